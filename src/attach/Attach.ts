@@ -3,6 +3,7 @@ import { Cause, ConfigProvider, Effect, Exit, Fiber } from "effect"
 import type * as Http from "node:http"
 import type * as Https from "node:https"
 import type { AnyGame } from "../games/Game.ts"
+import { misspellings } from "../games/Misspellings.ts"
 import * as Mount from "../layers/http/Mount.ts"
 import { schemeOf } from "../layers/sockets/Guarded.ts"
 import type { RoomsClient } from "../server/RoomsClient.ts"
@@ -42,6 +43,7 @@ export const attach = <G extends AnyGame>(
       throw new TypeError("attach takes a server of node:http or node:https, such as the result of app.listen().")
     }
     const settings = settingsOf(options)
+    for (const warning of misspellings(options.game)) console.warn(`hostless: in the game, ${warning}`)
     const mount = Mount.take(server, settings.path)
     if (mount === null) throw new TypeError(`The path ${settings.path} overlaps that of another game on this server.`)
 

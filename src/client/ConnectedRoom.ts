@@ -1,13 +1,17 @@
 /** The `Room` that `connect` returns: a client with listeners and promises, which changes node without leaving the page. */
+import { optionRulesOf } from "../core/Rules.ts"
 import { playedOf, positionOf, type PositionStore } from "../core/screen/Positions.ts"
 import { PositionWriter } from "../core/screen/PositionWriter.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
+import type { ContextGame } from "../games/form/Form.ts"
+import { movesOf } from "../games/form/Moves.ts"
 import type { RoomId, SeatId } from "../protocol/Ids.ts"
 import { isShowing } from "../protocol/RoomName.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
+import { type ContextState, Countdowns } from "./Context.ts"
 import { Events } from "./Events.ts"
 import { farewellOf } from "./Farewell.ts"
 import { Finder } from "./Finder.ts"
@@ -24,7 +28,7 @@ import { withRoom } from "./RoomLink.ts"
 import { gameLinkOf, mismatchOf, otherGame, seekerOf } from "./RoomNode.ts"
 import { RoomNotices } from "./RoomNotices.ts"
 import type { SavedSeat } from "./RoomSession.ts"
-import { stateOf } from "./RoomState.ts"
+import { contextOf, stateOf } from "./RoomState.ts"
 import { MatchKeeper } from "./saved/MatchKeeper.ts"
 import { invalid, Seating } from "./Seating.ts"
 import { SeatQueue } from "./SeatQueue.ts"
@@ -54,7 +58,9 @@ export class ConnectedRoom implements Room {
   private readonly position: PositionWriter
   private readonly optimism: OptimisticViews | undefined
   readonly updates = new Listeners<void>()
-  state: RoomState | null = null
+  readonly moves: ReturnType<typeof movesOf<Promise<void>>>
+  private readonly countdowns: Countdowns
+  state: RoomState & Partial<ContextState<ContextGame>> | null = null
   private shown: ReceivedView | null = null
   /** Why reconnecting has failed so far, or why the room was closed. */
   error: ClientError | null = null
@@ -95,7 +101,13 @@ export class ConnectedRoom implements Room {
     )
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined, setup.keepSeat)
-    this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose), this.report, game?.match?.defaults)
+    this.finder = new Finder(
+      this.client,
+      this.seating,
+      (choose) => this.go(choose),
+      this.report,
+      optionRulesOf(game)?.defaults
+    )
     this.news = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
     this.position = new PositionWriter({
       ...clock,
@@ -113,6 +125,8 @@ export class ConnectedRoom implements Room {
     this.keeper = opening.index && new MatchKeeper(this, opening, opening.index)
     this.passing = new PassingOver(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
+    this.moves = movesOf(game?.context, this.send)
+    this.countdowns = new Countdowns(game, () => clock.nowMs())
     this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
     this.unwatchTab = tab === null
       ? []
@@ -151,6 +165,15 @@ export class ConnectedRoom implements Room {
   }
   get link() {
     return this.state!.link
+  }
+  get lobby() {
+    return this.state!.lobby
+  }
+  get result() {
+    return this.state!.result
+  }
+  get options() {
+    return this.state!.options
   }
 
   start(endpoint: Endpoint): void {
@@ -203,6 +226,9 @@ export class ConnectedRoom implements Room {
     const waiting = client.silentMs(nowMs) > waitingAfterMs
     return { privateView, ...drawn, ...own, players, seat, waiting, nowMs, passedMs }
   }
+
+  readonly timeLeft = (timer: string, key: unknown = null): number | null =>
+    this.countdowns.timeLeft(timer, key, this.connection.status === "suspended")
 
   readonly setInput = (input: unknown): void => this.client.setInput(input)
 
@@ -490,6 +516,7 @@ export class ConnectedRoom implements Room {
         link: withRoom(gameLinkOf(client, this.opening), this.shown.view.room),
         tab: tab?.node
       }
+      this.countdowns.see(this.shown)
       const confirmed = stateOf(before, client, this.shown, around)
       const predicted = this.optimism?.views(
         this.shown,
@@ -497,7 +524,7 @@ export class ConnectedRoom implements Room {
         confirmed.seat,
         client.play.idles
       )
-      const state = this.state = { ...confirmed, ...predicted }
+      const state = this.state = { ...confirmed, ...predicted, ...contextOf(before, this.shown, this.game) }
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {
         this.changes.emit()

@@ -191,8 +191,10 @@ export interface JoinOptions {
   readonly code?: string | undefined
   /** Takes a seat with other players who have asked for the same `options`. It needs a server. */
   readonly quickMatch?: boolean | undefined
-  /** The match options, if this client opens the room. */
+  /** The room's options, if this client opens the room. */
   readonly options?: RoomOptions | undefined
+  /** What this player brings to a new seat, such as a character. The game needs `PlayerOptions`. */
+  readonly playerOptions?: RoomOptions | undefined
   /**
    * Up to 24 characters. A seat keeps the name that it was taken with.
    * @default the name that this tab used before, or "Player"

@@ -1,10 +1,14 @@
 /** Derives the public values of a room from a client. */
 import { isSame } from "../core/prediction/Same.ts"
 import { majority } from "../core/raft/Quorum.ts"
+import { optionRulesOf } from "../core/Rules.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
 import { seenFrom } from "../core/tab/Viewpoint.ts"
+import type { ContextGame } from "../games/form/Form.ts"
+import type { AnyGame } from "../games/Game.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
+import type { ContextState } from "./Context.ts"
 import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
 
@@ -140,3 +144,18 @@ export const stateOf = (
     link: around.link
   }
 }
+
+type Context = ContextState<ContextGame> & { readonly timers: unknown }
+
+/** Nothing unless the game comes from `game()`. The timers are there so that their changes reach the room's listeners. */
+export const contextOf = (
+  before: Partial<Context> | null,
+  { view: { context, options } }: ReceivedView,
+  game: AnyGame | undefined
+): Context | undefined =>
+  context && {
+    lobby: stable(before?.lobby, context.lobby),
+    result: stable(before?.result, context.result),
+    options: stable(before?.options, { ...optionRulesOf(game)?.defaults, ...options }),
+    timers: stable(before?.timers, context.timers)
+  }

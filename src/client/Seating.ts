@@ -1,4 +1,6 @@
 /** The room and seat that an app wants. They are stored, so that a reload resumes them. */
+import { playerOptionsProblem } from "../core/context/PlayerOptions.ts"
+import { optionRulesOf } from "../core/Rules.ts"
 import type { Played } from "../core/screen/Positions.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { mainRoom, nameOf, type RoomId, type SeatId } from "../protocol/Ids.ts"
@@ -37,6 +39,7 @@ export class Seating {
   retry: Retry | undefined
   private readonly id = randomToken()
   private options: RoomOptions | undefined
+  private playerOptions: RoomOptions | undefined
   private freshToken = ""
 
   /** `isDefault`: the app has named no room, so that it returns to the last one after a reload. */
@@ -82,6 +85,9 @@ export class Seating {
     const color = given.color?.toLowerCase() ?? profile.color
     if (!/^#[0-9a-f]{6}$/.test(color)) invalid(`${JSON.stringify(color)} is not a colour of the form #rrggbb.`)
     const options = this.optionsOf(given)
+    const problem = given.playerOptions && this.game && playerOptionsProblem(this.game, given.playerOptions)
+    if (problem) invalid(problem)
+    this.playerOptions = given.playerOptions ?? this.playerOptions
     const { refused, token: kept = null } = stored ?? {}
     const token = role === "play" ? kept ?? refused ?? fresh : role === "resume" ? kept : null
     if (token === fresh) this.freshToken = fresh
@@ -94,9 +100,9 @@ export class Seating {
   /** @throws ClientError if the game does not accept the options. */
   optionsOf(given: JoinOptions): RoomOptions | undefined {
     const { game } = this
-    const options = given.options && { ...game?.match?.defaults, ...given.options }
-    const problem = options && game
-      && (game.match ? schemaProblem(game.match.Options, options, true) : "the game has no matches")
+    const options = given.options && { ...optionRulesOf(game)?.defaults, ...given.options }
+    const Options = optionRulesOf(game)?.Options
+    const problem = options && game && (Options ? schemaProblem(Options, options, true) : "the game has no options")
     return problem ? invalid(`Invalid room options: ${problem}`) : options
   }
 
@@ -126,9 +132,10 @@ export class Seating {
     const { client, game, options } = this
     const exists = room === mainRoom || isShowing(room) || client.cluster?.rooms.some((one) => one.room === room)
     // A player's request opens a room with the default options. A spectator's does not.
-    const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
+    const opening = options ?? (token === null && !exists && game ? optionRulesOf(game)?.defaults ?? {} : undefined)
     if (opening !== undefined) client.signIn.send({ _tag: "open", room, options: opening })
-    const player = { profile, keepsSeat: this.keepsSeat ?? false, retry: this.retry }
+    const applicant = { ...profile, ...this.playerOptions && { options: this.playerOptions } }
+    const player = { profile: applicant, keepsSeat: this.keepsSeat ?? false, retry: this.retry }
     client.enter(room, token === null ? null : { ...player, token }, profile.name, played)
   }
 
@@ -141,7 +148,7 @@ export class Seating {
     if (Object.entries(options).every(([name, value]) => actual[name] === value)) return
     console.warn(
       `hostless: the room "main" always has the game's default options, so ${JSON.stringify(options)} was not applied. `
-        + "Name another room, or change match.defaults."
+        + "Name another room, or change the defaults."
     )
   }
 

@@ -4,6 +4,7 @@ import { prepare } from "../games/Prepare.ts"
 import { type Clock, systemClock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
+import type { GameRoom } from "./Context.ts"
 import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
 import type { JoinOptions, PrivateViewOf, Room, ViewOf } from "./Room.ts"
@@ -92,6 +93,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   onCheck: true,
   onUpdating: true,
   options: true,
+  playerOptions: true,
   predicts: true,
   quickMatch: true,
   resume: true,
@@ -133,9 +135,9 @@ const warnOfUnknown = (options: ConnectOptions): void => {
  * room.onView((view) => console.log(view))
  * ```
  */
-export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>> => {
+export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>> => {
   if (typeof options.game?.view !== "function") {
-    throw new ClientError("invalid", "connect() needs the game from define().")
+    throw new ClientError("invalid", "connect() needs the game from game() or define().")
   }
   warnOfUnknown(options)
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
@@ -149,10 +151,10 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
 /** The global `hostlessFrame`, which exists only in the inspector's frames. */
 export type FrameHook = (options: ConnectOptions, connect: (options: ConnectOptions) => Promise<Room>) => Promise<Room>
 
-export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>> => {
+export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>> => {
   await prepare(options.game)
   const hook: FrameHook = Reflect.get(globalThis, "hostlessFrame")
-  return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as Room<G>
+  return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as GameRoom<G>
 }
 
 const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
@@ -243,7 +245,7 @@ export const connectIn = async <G extends AnyGame>(
   options: ConnectOptions<G>,
   tab: Opening.Tab | null,
   clock: Clock
-): Promise<Room<G>> => {
+): Promise<GameRoom<G>> => {
   if (![undefined, true, false, "lobby"].includes(options.roomList)) {
     throw new ClientError("invalid", "roomList must be true, false or \"lobby\".")
   }
@@ -273,6 +275,6 @@ export const connectIn = async <G extends AnyGame>(
     }
     opening.useLink()
     room.news.handedOver()
-    return room as Room as Room<G>
+    return room as Room as GameRoom<G>
   })
 }

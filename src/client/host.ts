@@ -2,6 +2,7 @@
 import type { AnyGame } from "../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
 import { connectInFrame, type ConnectOptions } from "./connect.ts"
+import type { ContextOf } from "./Context.ts"
 import type { Room } from "./Room.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
 import type { Absence, TabStatus } from "./tab/TabStatus.ts"
@@ -76,8 +77,10 @@ export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
  * console.log(`Invite others with ${room.link}`)
  * ```
  */
-export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<TabRoom<G>> => {
-  if (typeof options.game?.view !== "function") throw new ClientError("invalid", "host() needs the game from define().")
+export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<ContextOf<G> & TabRoom<G>> => {
+  if (typeof options.game?.view !== "function") {
+    throw new ClientError("invalid", "host() needs the game from game() or define().")
+  }
   if (globalThis.document === undefined) {
     throw new ClientError("invalid", "host() needs a browser. In Node, use LanNode or connect().")
   }
@@ -87,5 +90,5 @@ export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<
   if (folder === null && options.worker === undefined) {
     throw new ClientError("invalid", "host() needs the worker option, unless \"hostless build\" has written the page.")
   }
-  return (await import("./tab/Hosting.ts")).hostInBrowser(options, folder)
+  return (await import("./tab/Hosting.ts")).hostInBrowser(options, folder) as Promise<ContextOf<G> & TabRoom<G>>
 }

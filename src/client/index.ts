@@ -12,10 +12,12 @@
 export type { Explanation } from "../core/diagnosis/Explain.ts"
 export type { PredictionMeasures } from "../core/prediction/Predictor.ts"
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
+export type { MatchEnd } from "../games/form/Form.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
 export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
 export { connect, type ConnectOptions } from "./connect.ts"
+export type { GameRoom } from "./Context.ts"
 export { host, type HostOptions, type TabRoom } from "./host.ts"
 export { type ListOptions, listOwnRooms, type OwnRoom } from "./listOwnRooms.ts"
 export {

@@ -12,12 +12,10 @@ import type { EventOf, RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import { encodeBody } from "../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../protocol/Ids.ts"
 import { RoomOptions } from "../protocol/Match.ts"
-import { type Applying, around, withResult } from "./Applying.ts"
+import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
 import { isFinished } from "./backend/Record.ts"
 import { check, fitsExactly } from "./ClientValues.ts"
-import { normalised } from "./Commands.ts"
 import * as Match from "./Match.ts"
-import { called } from "./prediction/Trail.ts"
 import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
 
 /** Limits the size of a room's state: its receipts hold at most this many reasons in all. */
@@ -97,14 +95,14 @@ const attempt = (
   by: Actor,
   action: unknown
 ): unknown => {
-  const { game, match, moderation, seats } = state
+  const { match, moderation, seats } = state
   if (!isAction(rules, action)) return refuse(notAnAction)
   if (isFinished(state)) return refuse("The match is over.")
   if (state.commands?.some(({ _tag }) => _tag === "close")) return refuse("The room is closed.")
   const watching = (name: string): unknown =>
     rules.onSpectatorAction === undefined
       ? refuse("You are not playing in a match.")
-      : normalised(rules.onSpectatorAction(game, action, name), game)
+      : callPrivately(rules, state, "onSpectatorAction", action, name)
   if (typeof by === "string") {
     return moderation?.isLocked === true ? refuse("The moderator has locked this room.") : watching(by)
   }
@@ -113,10 +111,13 @@ const attempt = (
   if (moderation?.muted.includes(by) === true) return refuse("The moderator has muted you.")
   if (isInLobby(rules, state)) {
     const lobby = { seats: seats.map(({ seat }) => seat), options: state.options! }
-    return normalised(rules.onLobbyAction!(game, action, by, lobby), game)
+    return callPrivately(rules, state, "onLobbyAction", action, by, lobby)
   }
   const plays = match === null || (match.stage === "playing" && match.players.includes(by))
-  return plays ? called(rules, "onAction", game, action, by) : watching(record.profile.name)
+  // Rules with a context know the stage themselves.
+  return plays || rules.context !== undefined
+    ? call(rules, state, "onAction", action, by)
+    : watching(record.profile.name)
 }
 
 /** Ends a match that the game's new state has decided. */

@@ -32,6 +32,8 @@ const kinds = {
   event: { schema: "Event", bytesMax: eventBytesMax },
   answer: { schema: "Answer", bytesMax: effectBytesMax },
   "account's data": { schema: "AccountData", bytesMax: accountBytesMax },
+  "player's choice": { schema: "PlayerOptions", bytesMax: Infinity },
+  "timer's argument": { schema: "timer", bytesMax: effectBytesMax },
   "set of options": { schema: "Options", bytesMax: Infinity }
 }
 

@@ -2,7 +2,7 @@
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { ruleReturns } from "./RuleReturns.ts"
-import { withoutUndefined } from "./UndefinedFields.ts"
+import { asStored } from "./StoredForm.ts"
 
 export type Command<Effect = unknown, Event = unknown> =
   | { readonly _tag: "emit"; readonly effect: Effect }
@@ -12,6 +12,12 @@ export type Command<Effect = unknown, Event = unknown> =
   | { readonly _tag: "close" }
   | { readonly _tag: "options"; readonly options: RoomOptions }
   | { readonly _tag: "deadline"; readonly afterMs: number | null }
+
+/** Only a rule with a context returns these. `alarm` moves the deadline to the first timer, and `start` begins a match. */
+export type ContextCommand =
+  | Command
+  | { readonly _tag: "alarm"; readonly atMs: number | null }
+  | { readonly _tag: "start"; readonly seats: ReadonlyArray<SeatId> }
 
 /** A registered symbol, because a game's bundle may contain its own copy of this module. */
 const commandsKey: unique symbol = Symbol.for("hostless/Commands")
@@ -24,7 +30,7 @@ export interface WithCommands<State, Effect = never, Event = never> {
 export const noCommands: ReadonlyArray<never> = []
 
 /** The commands in a rule's result. */
-export const commandsOf = (result: unknown): ReadonlyArray<Command> =>
+export const commandsOf = (result: unknown): ReadonlyArray<ContextCommand> =>
   (result as Partial<WithCommands<unknown>> | null)?.[commandsKey]?.[1] ?? noCommands
 
 const unwrapped = (result: unknown): unknown =>
@@ -36,14 +42,14 @@ export const stateOf = (result: unknown): unknown => {
   return unwrapped(result)
 }
 
-/** Whether a state is known to be plain data, which has no `undefined` fields. */
+/** Whether a state is known to be plain data in its stored form. */
 export type IsPlain = (state: unknown, before: unknown) => boolean
 
-/** A rule's result without the `undefined` fields of its state. `before` is the state that the rule was given. */
+/** A rule's result with its state in the stored form. `before` is the state that the rule was given. */
 export const normalised = (result: unknown, before?: unknown, isPlain?: IsPlain): unknown => {
   const returned = unwrapped(result)
-  if (returned === before || isPlain?.(returned, before)) return result
-  const state = withoutUndefined(returned, before)
+  if (Object.is(returned, before) || isPlain?.(returned, before)) return result
+  const state = asStored(returned, before)
   return Object.is(state, returned) ? result : returned === result ? state : including(state, commandsOf(result))
 }
 
@@ -51,7 +57,7 @@ type Commanded<Given, Effect = never, Event = never> = Given extends
   WithCommands<infer State, infer Effects, infer Events> ? WithCommands<State, Effects | Effect, Events | Event>
   : WithCommands<Given, Effect, Event>
 
-const including = (given: unknown, more: ReadonlyArray<Command>): never =>
+export const including = (given: unknown, more: ReadonlyArray<ContextCommand>): never =>
   ({ [commandsKey]: [unwrapped(given), [...commandsOf(given), ...more]] }) as never
 
 /**

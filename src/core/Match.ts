@@ -59,13 +59,20 @@ export const considered = (match: Match, around: Around): Match => {
   if (!isOpen(match) || present.length < playersMin || !present.every((seat) => match.ready.includes(seat))) {
     return match
   }
+  return started(match, present, around)
+}
+
+/** Begins a start attempt with those of the seats that are present, if they are enough. */
+export const started = (match: Match, seats: ReadonlyArray<SeatId>, around: Around): Match => {
+  const players = around.present.filter((seat) => seats.includes(seat))
+  if (!isOpen(match) || players.length < around.playersMin) return match
   return {
     ...opened,
     stage: "starting",
     round: match.round,
     ready: match.ready,
     ballot: match.ballot + 1,
-    players: present,
+    players,
     until: after(around, voteSeconds)
   }
 }

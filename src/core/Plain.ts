@@ -1,4 +1,5 @@
 /** Finds the parts of a value that are not plain data, and so do not reach another node unchanged. */
+import { withinState } from "../protocol/StateKey.ts"
 import { depthMax, isContainer } from "./StateHash.ts"
 
 /** Leaves room for the message and the room's record, which enclose the game's state. */
@@ -22,6 +23,21 @@ export const kindOf = (value: unknown): string | null => {
   return `an instance of ${name && name !== "Object" ? name : "a class"}`
 }
 
+/** MessagePack keeps half a surrogate pair in a string of up to this length. */
+const shortTextMax = 50
+
+const halfPairs = /\p{Surrogate}/gu
+
+/** A number or string as it would be loaded again. */
+export const storedScalar = (value: unknown): unknown => {
+  if (value === 0) return 0
+  return typeof value === "string" && value.length > shortTextMax ? value.replace(halfPairs, "\ufffd") : value
+}
+
+/** Whether `storedScalar` changes the value. It does not change `before`. */
+export const isAltered = (value: unknown, before?: unknown): boolean =>
+  typeof value === "string" ? value !== before && storedScalar(value) !== value : Object.is(value, -0)
+
 /** Returns the first part of the value that is not plain data, or null. */
 export const findNotPlain = (value: unknown, depthLeft: number = stateDepthMax): NotPlain | null => {
   const what = kindOf(value)
@@ -39,5 +55,7 @@ export const findNotPlain = (value: unknown, depthLeft: number = stateDepthMax):
 const stepsShownMax = 8
 
 /** Formats a path within the state, such as `state.players.3.x`. */
-export const statePath = (path: ReadonlyArray<PropertyKey>): string =>
-  ["state", ...path.slice(0, stepsShownMax).map(String)].join(".") + (path.length > stepsShownMax ? "…" : "")
+export const statePath = (whole: ReadonlyArray<PropertyKey>): string => {
+  const path = withinState(whole)
+  return ["state", ...path.slice(0, stepsShownMax).map(String)].join(".") + (path.length > stepsShownMax ? "…" : "")
+}

@@ -4,14 +4,14 @@ import { type SeatId, seatIdMax } from "../protocol/Ids.ts"
 import type { Match as MatchRecord } from "../protocol/Match.ts"
 import type { Measure, MeasureOf } from "../protocol/Moderation.ts"
 import { withoutSeat } from "./Announcing.ts"
-import { type Applying, around, withResult } from "./Applying.ts"
+import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
 import { idsOf, isUnclaimed, withFormer } from "./backend/Record.ts"
 import { normalised, stateOf } from "./Commands.ts"
+import { playerOptionsProblem } from "./context/PlayerOptions.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
 import { mayPause } from "./Pauses.ts"
-import { called } from "./prediction/Trail.ts"
 import type { AnyRules } from "./Rules.ts"
 import { derive } from "./SecretRandom.ts"
 import { hasJoined } from "./Secrets.ts"
@@ -38,18 +38,12 @@ export const initialGame = (
 /** Derives a different seed for each match in a room. */
 const seedOf = (seed: number, round: number): number => (seed + Math.imul(round - 1, 0x9e3779b9)) >>> 0
 
-const withSeat = (
-  state: Applying,
-  seat: SeatId,
-  change: (record: SeatRecord) => SeatRecord,
-  rule: AnyRules["away"]
-): Applying => {
-  const next = { ...state, seats: state.seats.map((record) => record.seat === seat ? change(record) : record) }
-  return rule === undefined ? next : withResult(next, rule(state.game, seat))
-}
+const withSeat = (state: Applying, seat: SeatId, change: (record: SeatRecord) => SeatRecord): Applying => (
+  { ...state, seats: state.seats.map((record) => record.seat === seat ? change(record) : record) }
+)
 
-const presenceRule = (rules: AnyRules, rule: "away" | "back"): AnyRules["away"] =>
-  rules[rule] && ((game, seat) => called(rules, rule, game, seat))
+const withPresence = (rules: AnyRules, state: Applying, rule: "away" | "back", seat: SeatId): Applying =>
+  rules[rule] === undefined ? state : withResult(state, call(rules, state, rule, seat))
 
 const withMatch = (
   rules: AnyRules,
@@ -62,8 +56,8 @@ export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applyin
   return withResult(
     state,
     account === undefined
-      ? called(rules, "join", state.game, seat, profile)
-      : normalised(rules.join(state.game, seat, profile, account), state.game)
+      ? call(rules, state, "join", seat, profile)
+      : callPrivately(rules, state, "join", seat, profile, account)
   )
 }
 
@@ -75,7 +69,7 @@ const joiningLate = (rules: AnyRules, state: Applying, seat: SeatId): Applying =
 
 /** Adds the player's seat, or replaces the vacant one with its number. */
 export const withRecord = (before: RoomState, event: EventOf<"seated">): RoomState => {
-  const { account, aliases, current, node, profile, seat, tokenHash } = event
+  const { account, aliases, current, node, options, profile, seat, tokenHash } = event
   const record = {
     seat,
     tokenHash,
@@ -83,6 +77,7 @@ export const withRecord = (before: RoomState, event: EventOf<"seated">): RoomSta
     ...(account !== undefined && { account }),
     ...(aliases !== undefined && { aliases }),
     profile,
+    ...(options !== undefined && { options }),
     node,
     awaySince: null,
     lastInput: 0 as SeatRecord["lastInput"],
@@ -106,6 +101,8 @@ export const entering = (rules: AnyRules, state: Applying, seat: SeatId): Applyi
 }
 
 export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
+  const problem = event.options && playerOptionsProblem(rules, event.options)
+  if (problem) throw new TypeError(problem)
   const [vacant, state] = [vacantSeat(before, event.seat), withRecord(before, event)]
   if (vacant === undefined) return entering(rules, state, event.seat)
   return vacant.awaySince === null ? state : back(rules, state, { ...event, _tag: "back" })
@@ -120,18 +117,17 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
   const next = withSeat(
     withFormer(state, idsOf([guest])),
     seat,
-    () => ({ ...guest, account, aliases, profile, tokenHash }),
-    undefined
+    () => ({ ...guest, account, aliases, profile, tokenHash })
   )
   return rules.onSignIn !== undefined && hasJoined(state, seat)
-    ? withResult(next, normalised(rules.onSignIn(state.game, seat, profile, account), state.game))
+    ? withResult(next, callPrivately(rules, next, "onSignIn", seat, profile, account))
     : next
 }
 
 export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
   withMatch(
     rules,
-    withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock }), presenceRule(rules, "away")),
+    withPresence(rules, withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock })), "away", seat),
     (match, context) => Match.away(match, seat, context, mayPause(rules, state, seat))
   )
 
@@ -151,12 +147,8 @@ export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">):
   const joins = isLate(rules, state, seat) && state.seats.some((record) => record.seat === seat)
   // The rules have not heard of a seat that was reserved in the lobby.
   const isUnknown = !hasJoined(state, seat) && state.seats.some((record) => record.seat === seat && isUnclaimed(record))
-  const next = withSeat(
-    state,
-    seat,
-    (record) => returned(record, event),
-    isUnknown || joins || event.isMove ? undefined : presenceRule(rules, "back")
-  )
+  const present = withSeat(state, seat, (record) => returned(record, event))
+  const next = isUnknown || joins || event.isMove ? present : withPresence(rules, present, "back", seat)
   return joins
     ? joiningLate(rules, next, seat)
     : withMatch(rules, next, (match, context) => Match.back(match, seat, context))
@@ -167,7 +159,7 @@ export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying 
   const seats = state.seats.filter((record) => record.seat !== seat)
   const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
   const next = plays
-    ? withResult({ ...Outbox.leaving(state, seat), seats }, called(rules, "leave", state.game, seat))
+    ? withResult({ ...Outbox.leaving(state, seat), seats }, call(rules, state, "leave", seat))
     : { ...state, seats }
   return withMatch(rules, next, (match, context) => Match.left(match, seat, rules.outcome(next.game).over, context))
 }
@@ -175,10 +167,18 @@ export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying 
 export const substituted = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
   withMatch(rules, state, (match, context) => Match.substituted(match, seat, context))
 
+export const started = (rules: AnyRules, state: Applying, seats: ReadonlyArray<SeatId>): Applying =>
+  withMatch(rules, state, (match, context) => Match.started(match, seats, context))
+
+/** Runs `setup`, if the rules have one. It expects the state that `initial` has returned. */
+export const setUp = (rules: AnyRules, state: Applying): Applying =>
+  rules.context === undefined ? state : withResult(state, callPrivately(rules, state, "setup"))
+
 /** A fresh game for the match that has just been agreed on, with its players. */
 export const begun = (rules: AnyRules, state: Applying): Applying => {
   const { players, round } = state.match!
   const fresh = { ...state, game: initialGame(rules, state, state.options, round) }
+  if (rules.context !== undefined) return setUp(rules, fresh)
   return players.reduce((now: Applying, one) => joining(rules, now, one), fresh)
 }
 
@@ -199,14 +199,13 @@ export const moderated = (rules: AnyRules, state: Applying, measure: Measure): A
     case "mute":
       // The game treats a muted player as away. A player who really is away is left as is.
       return state.seats.some(({ awaySince, seat }) => seat === measure.seat && awaySince === null)
-        ? withSeat(next, measure.seat, (record) => record, presenceRule(rules, measure.on ? "away" : "back"))
+        ? withPresence(rules, next, measure.on ? "away" : "back", measure.seat)
         : next
     case "rename":
       return withSeat(
         next,
         measure.seat,
-        (record) => ({ ...record, profile: { ...record.profile, name: measure.name } }),
-        undefined
+        (record) => ({ ...record, profile: { ...record.profile, name: measure.name } })
       )
     case "remove":
       return left(rules, { ...next, ...Moderation.barringAliases(state, measure.seat) }, measure.seat)

@@ -13,10 +13,10 @@ import type { Match as MatchRecord } from "../protocol/Match.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
 import * as Actions from "./Actions.ts"
 import * as Announcing from "./Announcing.ts"
-import { type Applying, around, withResult } from "./Applying.ts"
+import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
 import * as Backend from "./backend/Events.ts"
 import { idsOf, isFinished, withFormer } from "./backend/Record.ts"
-import { normalised, stateOf } from "./Commands.ts"
+import { stateOf } from "./Commands.ts"
 import * as Suspended from "./faults/Suspended.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
@@ -25,7 +25,6 @@ import * as Nonces from "./Nonces.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Pauses from "./Pauses.ts"
 import * as Players from "./Players.ts"
-import { called } from "./prediction/Trail.ts"
 import * as QuickMatch from "./QuickMatch.ts"
 import * as RoomTime from "./RoomTime.ts"
 import type { AnyRules, SeatInput } from "./Rules.ts"
@@ -107,10 +106,13 @@ const unlessClosed = (state: RoomState): RoomState =>
 const first = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): RoomState => {
   const { creation, salt, snapshot } = event
   const empty = Outbox.salted(opened(rules, event, reign), salt)
+  const fresh = empty.match === null && snapshot === undefined ? Players.setUp(rules, empty) : empty
   const filled = creation
-    ? Backend.created(rules, empty, creation)
-    : snapshot && Backend.imported(rules, empty, snapshot)
-  if (filled === undefined) return empty
+    ? Backend.created(rules, fresh, creation)
+    : snapshot
+    ? Backend.imported(rules, empty, snapshot)
+    : fresh
+  if (filled === empty) return empty
   const done = Outbox.concluded(rules, filled, completed(rules, filled))
   return unlessClosed(done.time === undefined ? done : RoomTime.recorded(filled, done, event))
 }
@@ -255,7 +257,7 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
     }
     : Actions.unlessOver(
       rules,
-      withResult(state, normalised(rules.onAnswer(state.game, pending.effect, answer), state.game))
+      withResult(state, callPrivately(rules, state, "onAnswer", pending.effect, answer))
     )
 }
 
@@ -264,6 +266,8 @@ const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): Ro
   const next = commands.reduce<Applying>((state, command) => {
     if (command._tag === "options") throw new TypeError("Only onLobbyAction can return setOptions.")
     if (command._tag === "close") return toBeClosed(state)
+    if (command._tag === "alarm") return state
+    if (command._tag === "start") return Players.started(rules, state, command.seats)
     if (command._tag === "announce") return Announcing.announced(rules, state, command)
     if (command._tag === "deadline") return RoomTime.withDeadline(rules, state, command.afterMs)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
@@ -348,7 +352,7 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
     return copyOf({ ...state, seq: event.seq, clock: state.clock + 1 as Clock, seats, match })
   }
   const steps = state.match === null && state.suspended === undefined && !isFinished(state)
-  const game = steps ? called(rules, "step", state.game, inputs) : state.game
+  const game = steps ? call(rules, state, "step", inputs) : state.game
   const next = copyOf(state)
   next.seq = event.seq
   next.clock = state.clock + 1 as Clock
@@ -373,7 +377,9 @@ const tickMatch = (
     return state
   }
   const still = match.held.length === 0 ? match : { ...match, held: [] }
-  const game = called(rules, "step", state.game, played(match, inputs))
+  // A context begins at the clock before the tick, as it does without a match.
+  const room = rules.context === undefined ? state : copyOf({ ...state, clock: state.clock - 1 as Clock, match: still })
+  const game = call(rules, room, "step", played(match, inputs))
   state.game = stateOf(game)
   const next = state.game === game ? state : withResult(state, game)
   const now = rules.outcome(next.game).over ? Match.over(still) : still

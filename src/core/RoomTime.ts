@@ -6,11 +6,10 @@
 import type { Event, RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import type { RoomTime } from "../protocol/RoomTime.ts"
 import { unlessOver } from "./Actions.ts"
-import { type Applying, withResult } from "./Applying.ts"
+import { type Applying, call, withResult } from "./Applying.ts"
 import { isFinished } from "./backend/Record.ts"
 import { isOn } from "./Match.ts"
 import * as Pauses from "./Pauses.ts"
-import { called } from "./prediction/Trail.ts"
 import type { AnyRules } from "./Rules.ts"
 import { ticksOf } from "./Stepless.ts"
 
@@ -21,6 +20,12 @@ export const keepsTime = ({ lifetime, onDeadline, onWake }: AnyRules): boolean =
   (lifetime ?? onDeadline ?? onWake) !== undefined
 
 export const begun: RoomTime = { originMs: null, elapsedMs: 0, usedMs: 0, deadlineMs: null, away: [] }
+
+/** The record for a room that has had none. Rules with a context have counted its ticks as its time. */
+export const begunIn = ({ context, tickRate }: AnyRules, { clock }: RoomState): RoomTime => {
+  const elapsedMs = context === undefined ? 0 : clock * 1_000 / tickRate
+  return { ...begun, elapsedMs, usedMs: elapsedMs }
+}
 
 const withTime = (state: Applying, change: Partial<RoomTime>): Applying => ({
   ...state,
@@ -44,7 +49,7 @@ const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
   const next = passed(state, sleptMs, Pauses.holdsDeadline(state))
   return rules.onWake === undefined || isFinished(state) || (state.match !== null && state.match.stage !== "playing")
     ? next
-    : unlessOver(rules, withResult(next, called(rules, "onWake", state.game, sleptMs)))
+    : unlessOver(rules, withResult(next, call(rules, next, "onWake", sleptMs)))
 }
 
 /** Lets the event's time pass. Call it before the rules' commands are carried out. */
@@ -52,7 +57,8 @@ export const advanced = (rules: AnyRules, before: RoomState, state: Applying, ev
   if (event._tag === "timed") return skipped(rules, state, event.atMs)
   const ticks = ticksOf(event)
   if (ticks > 0) return passed(state, ticks * 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
-  return state.match?.round === before.match?.round ? state : withTime(state, { deadlineMs: null })
+  // With a context, `setup` has replaced the deadline.
+  return state.match?.round === before.match?.round || rules.context ? state : withTime(state, { deadlineMs: null })
 }
 
 export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number | null): Applying => {
@@ -80,7 +86,7 @@ export const isDue = ({ deadlineMs, elapsedMs }: RoomTime): boolean =>
 export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
   if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "idled" && _tag !== "timed")) return state
   if (hasEnded(before, state)) return state
-  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), called(rules, "onDeadline", state.game)))
+  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), call(rules, state, "onDeadline")))
 }
 
 /** A room wakes a little early and loses its seats just before it ends, and right clocks differ a little too. */

@@ -3,10 +3,12 @@ import type { RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts
 import type { Match as MatchRecord, MatchView } from "../protocol/Match.ts"
 import { lineageShownMax, type RoomView, type SeatView } from "../protocol/View.ts"
 import { isFinished } from "./backend/Record.ts"
+import { contextView } from "./context/RoomFacts.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { phaseOf } from "./Phase.ts"
 import { predicts } from "./prediction/PredictedRules.ts"
+import { isSame } from "./prediction/Same.ts"
 import type { AnyRules } from "./Rules.ts"
 import * as Secrets from "./Secrets.ts"
 
@@ -49,7 +51,11 @@ export const viewAround = (
     const known = previous?.state.moderation === moderation ? previous.view.moderation : undefined
     shown.moderation = known ?? Moderation.view(moderation)
   }
-  if (rules.onLobbyAction !== undefined && state.options !== null) shown.options = state.options
+  if ((rules.onLobbyAction ?? rules.context) !== undefined && state.options !== null) shown.options = state.options
+  if (rules.context !== undefined) {
+    const context = contextView(rules, state)
+    shown.context = isSame(context, previous?.view.context) ? previous!.view.context! : context
+  }
   return shown
 }
 

@@ -59,6 +59,25 @@ export interface Lifetime {
   readonly seatMs?: number
 }
 
+/** The options that a room or a player may choose. */
+export interface OptionRules {
+  readonly Options?: Schema.Schema.AnyNoContext
+  readonly defaults?: RoomOptions
+}
+
+/**
+ * Marks the rules that `game` has compiled. Their state is an envelope (`protocol/RuleEnvelope.ts`), and the room itself is the last
+ * argument of each rule that returns a state.
+ */
+export interface ContextRules {
+  /** Whether each move takes an argument. */
+  readonly moves: Readonly<Record<string, boolean>>
+  readonly shownTimers: ReadonlyArray<string>
+  /** Those of a game without `match`. */
+  readonly options?: Required<OptionRules>
+  readonly playerOptions?: Required<OptionRules>
+}
+
 // oxlint-disable-next-line typescript/no-explicit-any -- most games have no actions
 export interface Rules<State, Input, Action = any> {
   /** Ticks per second, 1 to 240. */
@@ -77,6 +96,10 @@ export interface Rules<State, Input, Action = any> {
    * state that the `lobby` has left.
    */
   readonly initial: (seed: number, options?: unknown, secret?: SecretRandom, lobby?: State) => State
+  /** @internal */
+  readonly context?: ContextRules
+  /** With `context`: begins a game or a match, and runs `join` for its first players. @internal */
+  readonly setup?: (state: State) => State
   /** Adds a player. `account` is set if the server file's `onAuth` has admitted the player. */
   readonly join: (state: State, seat: SeatId, profile: Profile, account?: Account) => State
   /** Removes a player permanently. */
@@ -149,3 +172,8 @@ export interface Rules<State, Input, Action = any> {
 /** The rules of a game whose state and input types do not matter. */
 // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own state and input types
 export type AnyRules = Rules<any, any>
+
+/** The options of the game's rooms, or undefined if they have none. */
+export const optionRulesOf = <Match extends OptionRules>(
+  game: { readonly match?: Match | undefined; readonly context?: ContextRules | undefined } | undefined
+): Match & OptionRules | Required<OptionRules> | undefined => game?.match ?? game?.context?.options

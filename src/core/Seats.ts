@@ -1,8 +1,8 @@
 /** Seat assignment. Pure, so a host and a committed log reach the same decisions. */
 import type { Account } from "../protocol/Account.ts"
 import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
-import type { PeerId, Profile, SeatToken, TokenHash } from "../protocol/Ids.ts"
-import { type MatchView, playersMax, type RoomOptions } from "../protocol/Match.ts"
+import type { PeerId, SeatToken, TokenHash } from "../protocol/Ids.ts"
+import { type Applicant, type MatchView, playersMax, type RoomOptions } from "../protocol/Match.ts"
 import type { CurrentToken } from "../protocol/SeatTokens.ts"
 import { isUnclaimed, placeholderName } from "./backend/Record.ts"
 import * as Match from "./Match.ts"
@@ -35,7 +35,7 @@ type Draft = Omit<EventOf<"left">, "seq"> | Omit<EventOf<"seated">, "seq">
 /** A player who asks for a seat. */
 export interface Taker {
   readonly tokenHash: TokenHash
-  readonly profile: Profile
+  readonly profile: Applicant
   /** The node that serves the player's client. */
   readonly node: PeerId
   /** The seat's current token. */
@@ -92,7 +92,7 @@ export const adopt = (
  */
 export const fresh = (
   state: RoomState,
-  { account, alias, next, node, profile, tokenHash }: Taker,
+  { account, alias, next, node, profile: { options, ...profile }, tokenHash }: Taker,
   seatsMax: number,
   isReserved: (record: SeatRecord) => boolean = () => false
 ): ReadonlyArray<Draft> | "full" | "locked" | "removed" => {
@@ -113,6 +113,7 @@ export const fresh = (
       seat: state.nextSeat,
       tokenHash,
       profile: { ...profile, color: unlike(profile.color, colors) },
+      ...(options !== undefined && { options }),
       node,
       ...(next !== undefined && { current: next }),
       ...(account !== undefined && { account }),

@@ -42,7 +42,7 @@ export const derive = (secret: string, round: number): SecretRandom => ({
 export const forTest = (seed: number): SecretRandom => derive("00".repeat(keyBytes), seed >>> 0)
 
 /** Draws several numbers, computing each block of the keystream only once. */
-class Draws {
+export class Draws {
   private readonly key: string
   private drawn: number
   private block: DataView | null = null
@@ -68,6 +68,16 @@ class Draws {
     let word = this.word()
     while (word >= fair) word = this.word()
     return word % limit
+  }
+
+  /** A copy in a uniformly random order (Fisher–Yates). */
+  shuffled<A>(items: ReadonlyArray<A>): Array<A> {
+    const shuffled = [...items]
+    for (let last = shuffled.length - 1; last > 0; last--) {
+      const other = this.below(last + 1)
+      ;[shuffled[last], shuffled[other]] = [shuffled[other]!, shuffled[last]!]
+    }
+    return shuffled
   }
 
   private word(): number {
@@ -98,10 +108,5 @@ export const shuffle = <A>(
   items: ReadonlyArray<A>
 ): readonly [shuffled: Array<A>, next: SecretRandom] => {
   const draws = new Draws(random)
-  const shuffled = [...items]
-  for (let last = shuffled.length - 1; last > 0; last--) {
-    const other = draws.below(last + 1)
-    ;[shuffled[last], shuffled[other]] = [shuffled[other]!, shuffled[last]!]
-  }
-  return [shuffled, draws.next]
+  return [draws.shuffled(items), draws.next]
 }

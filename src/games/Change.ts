@@ -47,7 +47,7 @@ const refitted = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
   if (problem !== null) {
     return `${savedBy(game, old, game.version)}, whose State has changed without a new version: ${problem}.`
   }
-  const { match, receipts, seq, time = RoomTime.keepsTime(game) ? RoomTime.begun : undefined } = old
+  const { match, receipts, seq, time = RoomTime.keepsTime(game) ? RoomTime.begunIn(game, old) : undefined } = old
   return {
     ...old,
     ...(match && old.rules!.shape !== rules.shape && { match: { ...match, held: [] } }),

@@ -82,6 +82,8 @@ export interface MatchRules<Options = any> {
 export type Migration<State = any> = ((state: any) => State) | {
   readonly state: (state: any) => State
   readonly options?: (options: any) => RoomOptions
+  /** @internal */
+  readonly playerOptions?: (options: any) => RoomOptions
   readonly effect?: (effect: any) => unknown
   readonly accountData?: (data: any) => unknown
 }

@@ -8,12 +8,13 @@ import type { RoomOptions } from "../protocol/Match.ts"
 import type { AnyGame, Backend, Bot, Game, MatchRules, Migration } from "./Contract.ts"
 import { withDefaults } from "./Defaults.ts"
 import { check } from "./GameChecks.ts"
+import { type SchemaOf, withEffectSchemas } from "./StandardSchemas.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
 export type { AnyGame, Backend, Bot, Game, MatchRules, Migration, Outcome, PredictionOptions } from "./Contract.ts"
 
 /** A value with literals of every kind. As a contextual type, it keeps a rule's literals from being widened. */
-type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readonly [key: string]: Literals }
+export type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readonly [key: string]: Literals }
 
 /** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */
 type Result<A, Hint> = NoInfer<A> | NoInfer<Hint>
@@ -50,11 +51,36 @@ export interface Definition<
     | "join"
     | "leave"
     | "step"
+    | "State"
+    | "Input"
+    | "Action"
+    | "View"
+    | "PrivateView"
+    | "Event"
     | Exclude<Optional, "privateView" | "predict" | "ahead">
     | keyof Backend
-  >,
-  Backend<Effect, Value, Data, Command, Summary>
+  >
 {
+  /** Plain data. Like every schema here, it may come from Effect, Zod, Valibot or any other Standard Schema. */
+  readonly State: SchemaOf<State>
+  readonly Input: SchemaOf<Input>
+  /** Discrete moves, applied exactly once and in order. Requires `onAction`. */
+  readonly Action?: SchemaOf<Action>
+  /** Providing it cuts client traffic to about a tenth. */
+  readonly View?: SchemaOf<View>
+  readonly PrivateView?: SchemaOf<PrivateView>
+  /** The events that the rules `announce` to clients. */
+  readonly Event?: SchemaOf<Event>
+  /** The effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
+  readonly Effect?: SchemaOf<Effect>
+  /** What `onEffect` returns. Without it, `onAnswer` gets null. */
+  readonly Answer?: SchemaOf<Value>
+  /** The `data` that `onAuth` returns. */
+  readonly AccountData?: SchemaOf<Data>
+  /** The commands that the backend sends to `onCommand`. */
+  readonly Command?: SchemaOf<Command>
+  /** What `summary` returns. */
+  readonly Summary?: SchemaOf<Summary>
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
   readonly version: Version
   /** `migrations[n]` converts a state of version `n` to version `n + 1`, so that its matches continue. */
@@ -145,7 +171,7 @@ export interface Definition<
     privateView: NoInfer<PrivateView>
   ) => { readonly view: Result<View, Hint>; readonly privateView?: Result<PrivateView, Hint> }
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
-  readonly match?: MatchRules<Options>
+  readonly match?: Omit<MatchRules<Options>, "Options"> & { readonly Options: SchemaOf<Options> }
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
 }
 
@@ -193,7 +219,8 @@ type Written<Given> = [keyof Game] extends [Given] ? never : Given & ("join" | "
 type Abridged<Complete extends Record<Defaulted, unknown>, Given, State, View> =
   & Omit<Complete, Defaulted | "view" | "View">
   & Partial<Pick<Complete, Defaulted>>
-  & Partial<Pick<Game<State, any, View>, "view" | "View">>
+  & Partial<Pick<Game<State, any, View>, "view">>
+  & { readonly View?: SchemaOf<View> }
   & Pick<Complete, Written<Given>>
 
 /** Without `view`, clients see the state. `Given` is `never` if the caller has written out the type arguments. */
@@ -302,7 +329,7 @@ export const define = <
   >,
   Given
 > => {
-  const game = withDefaults(definition as unknown as Partial<AnyGame>)
+  const game = withDefaults(withEffectSchemas(definition) as unknown as Partial<AnyGame>)
   check(game)
   return game as never
 }

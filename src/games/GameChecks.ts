@@ -9,6 +9,7 @@ import { hasSecrets } from "../core/Secrets.ts"
 import type { AnyGame, PredictionOptions } from "./Contract.ts"
 import { defaults } from "./Defaults.ts"
 import { notPlainField } from "./PlainSchema.ts"
+import { schemaMistake } from "./StandardSchemas.ts"
 
 const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
 
@@ -153,7 +154,7 @@ const checkMigrations = ({ migrations = {}, startsAfreshAt, undoVersion, version
       return `migrations has the key ${key}, but each key is the version that it migrates from, so version must be above it, and is ${version}`
     }
     const isValid = typeof step === "function" || typeof step?.state === "function" &&
-        Object.keys(step).every((name) => ["state", "options", "effect", "accountData"].includes(name))
+        Object.keys(step).every((name) => ["state", "options", "playerOptions", "effect", "accountData"].includes(name))
     if (!isValid) {
       return `migrations[${key}] must be a function, or an object with state and maybe options, effect and accountData`
     }
@@ -166,9 +167,10 @@ const checkMigrations = ({ migrations = {}, startsAfreshAt, undoVersion, version
 const problemOf = (game: AnyGame): string | null => {
   const { match, name, ordering, seats: { max, min }, tickRate, version } = game
   if (game.State === undefined || game.initial === undefined) return "State and initial are required"
-  if ([game.State, game.Input, game.Action].some(Predicate.hasProperty("~effect/Schema/Schema"))) {
-    return `its schemas come from Effect 4, but hostless needs Effect 3. Run "npm install effect@3"`
-  }
+  const { Action, Input, PrivateView, State, View } = game
+  const [foreign] = Object.entries({ State, Input, Action, View, PrivateView, "match.Options": match?.Options })
+    .flatMap(([member, schema]) => schema === undefined ? [] : schemaMistake(member, schema) ?? [])
+  if (foreign !== undefined) return foreign
   if (!/^[a-z0-9-]{1,48}$/.test(name)) return "name must be 1 to 48 characters from a-z, 0-9 and -"
   if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `version is ${version}, but must be a positive integer`
   if (!isCountUpTo(tickRate, 240)) return `tickRate is ${tickRate}, but must be an integer from 1 to 240`

@@ -5,14 +5,20 @@
 import { noReceipts } from "../core/Actions.ts"
 import { forgotten } from "../core/Announcing.ts"
 import { commandsOf } from "../core/Commands.ts"
+import { enveloped, secretFor } from "../core/context/Adoption.ts"
+import { isEnvelope, ownState } from "../core/context/OwnState.ts"
+import { playerOptionsProblem } from "../core/context/PlayerOptions.ts"
 import { attempt, orThrow } from "../core/faults/TimeLimit.ts"
+import { initialGame } from "../core/Players.ts"
 import { faultOf, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
 import { ruleReturns } from "../core/RuleReturns.ts"
+import { optionRulesOf } from "../core/Rules.ts"
 import * as Boundary from "../core/sequencer/Boundary.ts"
-import { withoutUndefined } from "../core/UndefinedFields.ts"
+import { asStored } from "../core/StoredForm.ts"
 import type { SeatRecord } from "../protocol/Event.ts"
 import { decodeBody, encodeBody } from "../protocol/Frame.ts"
+import type { RoomOptions } from "../protocol/Match.ts"
 import type { Pending } from "../protocol/Outbox.ts"
 import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { hasSecrets } from "../protocol/View.ts"
@@ -29,13 +35,20 @@ class Unfit extends Error {}
 /** A copy as another node would decode it, which a careless migration may also change. */
 const copyOf = <A>(value: A): A => decodeBody(encodeBody(value, "msgpack")) as A
 
-const convert = (game: AnyGame, from: number, part: keyof Exclude<Migration, Function>, given: unknown): unknown => {
+/** The steps of a game with a context also get the `room`. */
+const convert = (
+  game: AnyGame,
+  from: number,
+  part: keyof Exclude<Migration, Function>,
+  given: unknown,
+  ...room: [RoomState?]
+): unknown => {
   let value = given
   for (let version = from; version < game.version; version++) {
     const step = game.migrations![version]!
     const change = typeof step !== "function" ? step[part] : part === "state" ? step : undefined
     try {
-      if (change !== undefined) value = change(value)
+      if (change !== undefined) value = Reflect.apply(change, undefined, [value, ...room])
     } catch (thrown) {
       throw new Unfit(`migrations[${version}] threw ${thrown}`)
     }
@@ -47,8 +60,17 @@ const convert = (game: AnyGame, from: number, part: keyof Exclude<Migration, Fun
   return value
 }
 
-const stateOf = (game: AnyGame, from: number, old: unknown): unknown => {
-  const state = withoutUndefined(convert(game, from, "state", old))
+/** `room` is converted already, apart from its game. */
+const convertedState = (game: AnyGame, from: number, room: RoomState): unknown => {
+  if (game.context !== undefined) return convert(game, from, "state", enveloped(room), room)
+  const isBeforeSetup = isEnvelope(room.game) && ownState(room.game) === null
+  return isBeforeSetup
+    ? initialGame(game, { ...room, game: undefined }, room.options)
+    : convert(game, from, "state", ownState(room.game))
+}
+
+const stateOf = (game: AnyGame, from: number, room: RoomState): unknown => {
+  const state = asStored(convertedState(game, from, room))
   const problem = contentCheck(game)(state)
   if (problem !== null) throw new Unfit(problem)
   const excess = schemaProblem(game.State, state, true)
@@ -58,11 +80,12 @@ const stateOf = (game: AnyGame, from: number, old: unknown): unknown => {
 
 /** Options that the new version has added get their defaults. */
 const optionsOf = (game: AnyGame, from: number, old: RoomState["options"]): RoomState["options"] => {
-  if (game.match === undefined) return old
-  const given = { ...game.match.defaults, ...convert(game, from, "options", old) as object }
+  const rules = optionRulesOf(game)
+  if (rules === undefined) return game.context === undefined ? old : null
+  const given = { ...rules.defaults, ...convert(game, from, "options", old ?? {}) as object }
   const options = Boundary.options(game, given)
   if (options !== null) return options
-  throw new Unfit(`the room's options do not match Options: ${schemaProblem(game.match.Options, given) ?? "too many"}`)
+  throw new Unfit(`the room's options do not match Options: ${schemaProblem(rules.Options, given) ?? "too many"}`)
 }
 
 const pendingOf = (game: AnyGame, from: number, pending: Pending): Pending => {
@@ -73,8 +96,17 @@ const pendingOf = (game: AnyGame, from: number, pending: Pending): Pending => {
   throw new Unfit(`a waiting effect does not match the Effect schema: ${withoutValue(problem)}`)
 }
 
+const withPlayerOptions = (game: AnyGame, from: number, { options: old, ...record }: SeatRecord): SeatRecord => {
+  if (old === undefined || game.context?.playerOptions === undefined) return record
+  const options = convert(game, from, "playerOptions", old) as RoomOptions
+  const problem = playerOptionsProblem(game, options)
+  if (problem === null) return { ...record, options }
+  throw new Unfit(`the options of seat ${record.seat} do not fit. ${withoutValue(problem)}`)
+}
+
 /** `join` gets an account's data again in each match. */
-const seatOf = (game: AnyGame, from: number, record: SeatRecord): SeatRecord => {
+const seatOf = (game: AnyGame, from: number, old: SeatRecord): SeatRecord => {
+  const record = withPlayerOptions(game, from, old)
   if (record.account === undefined) return record
   const data = convert(game, from, "accountData", record.account.data)
   const problem = game.AccountData && schemaProblem(game.AccountData, data)
@@ -91,12 +123,13 @@ export const structureProblem = (game: AnyGame, { match, secret }: RoomState): s
     : null
 
 const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
-  const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, secret, seq, time, ...others } = old
+  const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, secret: had, seq, time, ...others } = old
+  const secret = had ?? (game.context !== undefined && hasSecrets(game) ? secretFor(old) : undefined)
   const { rules: _r, stranded: _t, undo: _u, ...rest } = others
-  const problem = structureProblem(game, old)
+  const problem = structureProblem(game, { ...old, ...secret && { secret } })
   if (problem !== null) throw new Unfit(problem)
-  const kept = time ?? RoomTime.begun
-  return {
+  const kept = time ?? RoomTime.begunIn(game, old)
+  const room: RoomState = {
     ...rest,
     seq,
     ...(secret !== undefined && { secret }),
@@ -106,7 +139,7 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
     match: match && { ...match, held: [] },
     ...((receipts ?? game.Action) !== undefined && { receipts: receipts ?? noReceipts(seq) }),
     ...(outbox && { outbox: { ...outbox, pending: outbox.pending.map((one) => pendingOf(game, from, one)) } }),
-    ...(RoomTime.keepsTime(game) && { time: game.onDeadline === undefined ? { ...kept, deadlineMs: null } : kept }),
+    ...(RoomTime.keepsTime(game) && { time: kept }),
     ...(old.suspended &&
       {
         suspended: {
@@ -115,9 +148,12 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
         }
       }),
     ...forgotten(game, old),
-    migrated: { from, seq },
-    game: stateOf(game, from, old.game)
+    migrated: { from, seq }
   }
+  const state = stateOf(game, from, { ...room, ...time && { time } })
+  if (room.time === undefined) return { ...room, game: state }
+  const deadlineMs = isEnvelope(state) ? state.timers[0]?.atMs ?? null : game.onDeadline ? kept.deadlineMs : null
+  return { ...room, time: { ...kept, deadlineMs }, game: state }
 }
 
 /**

@@ -14,6 +14,7 @@ export type Rule = (state: unknown, ...rest: ReadonlyArray<unknown>) => unknown
 /** The rules that return the next state. The type makes sure that a new `on…` rule is added here. */
 export const transitions: ReadonlyArray<string> = Object.keys(
   {
+    setup: true,
     join: true,
     leave: true,
     away: true,
@@ -27,7 +28,7 @@ export const transitions: ReadonlyArray<string> = Object.keys(
     onDeadline: true,
     onWake: true,
     onSignIn: true
-  } satisfies Record<keyof AnyGame & `on${string}` | "join" | "leave" | "away" | "back" | "step", true>
+  } satisfies Record<keyof AnyGame & `on${string}` | "join" | "leave" | "away" | "back" | "step" | "setup", true>
 )
 
 /** Replaces each of the game's rules that take a state. */

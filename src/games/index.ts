@@ -1,5 +1,5 @@
 /**
- * The API for defining a game (start with `define`), and the built-in games.
+ * The API for defining a game (start with `game`), and the built-in games.
  * @example
  * ```ts
  * import { Pong } from "hostless/games"
@@ -22,6 +22,11 @@ export {
 export * as Maths from "../core/Maths.ts"
 export { type Answer, type CommandContext, type Lifetime, type Lobby, reasonOf } from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
+export type { Context, Dice, LobbyContext, Player, PlayerContext, TimerContext } from "./form/Context.ts"
+export type { Draft } from "./form/Drafts.ts"
+export type { BotContext, ContextGame, StateOf } from "./form/Form.ts"
+export { game } from "./form/Game.ts"
+export { move, moveForEveryone, timer, withoutDraft } from "./form/Marks.ts"
 export {
   type AnyGame,
   type Backend,

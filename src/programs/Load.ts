@@ -3,6 +3,7 @@ import { Command, Options } from "@effect/cli"
 import { Console, Effect, Predicate } from "effect"
 import { WebSocket } from "ws"
 import { parseUrl, webSocketEndpoint } from "../client/WebSocketEndpoint.ts"
+import { optionRulesOf } from "../core/Rules.ts"
 import { decodeText } from "../core/text/Typed.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
@@ -46,14 +47,14 @@ const options = {
 
 type Given = Command.Command.ParseConfig<typeof options>
 
-const seatsOf = ({ match, name, seats }: AnyGame, chosen: unknown): Effect.Effect<AnyGame["seats"], string> => {
-  if (chosen === undefined) return Effect.succeed(match?.players(match.defaults) ?? { ...seats, min: 1 })
-  if (match === undefined) return Effect.fail(`${name} has no match options. Remove --options.`)
-  const all = Predicate.isRecord(chosen) ? { ...match.defaults, ...chosen } : chosen
-  const problem = schemaProblem(match.Options, all, true)
-  return problem
-    ? Effect.fail(`--options does not match match.Options: ${problem}`)
-    : Effect.succeed(match.players(all))
+const seatsOf = (game: AnyGame, chosen: unknown): Effect.Effect<AnyGame["seats"], string> => {
+  const rules = optionRulesOf(game)
+  const seatsWith = (all: unknown): AnyGame["seats"] => game.match?.players(all) ?? { ...game.seats, min: 1 }
+  if (chosen === undefined) return Effect.succeed(seatsWith(rules?.defaults))
+  if (rules === undefined) return Effect.fail(`${game.name} has no match options. Remove --options.`)
+  const all = Predicate.isRecord(chosen) ? { ...rules.defaults, ...chosen } : chosen
+  const problem = schemaProblem(rules.Options, all, true)
+  return problem ? Effect.fail(`--options does not match match.Options: ${problem}`) : Effect.succeed(seatsWith(all))
 }
 
 const tokensIn = (file: string, players: number): Effect.Effect<ReadonlyArray<string>, string> =>

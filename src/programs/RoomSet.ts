@@ -1,6 +1,7 @@
 /** `--set NAME=VALUE`: the options of a new room. */
 import { Options } from "@effect/cli"
 import { Effect, Schema, SchemaAST } from "effect"
+import { optionRulesOf } from "../core/Rules.ts"
 import { tidy } from "../core/text/Typed.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
@@ -45,10 +46,12 @@ const namesIn = (ast: SchemaAST.AST): ReadonlyArray<string | null> => {
  * Merges the given options with the game's defaults; null if none were given. Fails with StartError if the game rejects
  * them, or has no option of that name.
  */
-export const check = ({ match, name }: AnyGame, given: RoomOptions): Effect.Effect<RoomOptions | null, StartError> => {
+export const check = (game: AnyGame, given: RoomOptions): Effect.Effect<RoomOptions | null, StartError> => {
+  const { name } = game
+  const match = optionRulesOf(game)
   if (Object.keys(given).length === 0) return Effect.succeed(null)
   const names = match === undefined ? [] : namesIn(SchemaAST.typeAST(match.Options.ast))
-  const withDefault = Object.keys({ ...match?.defaults, ...match?.internetDefaults })
+  const withDefault = Object.keys({ ...match?.defaults, ...game.match?.internetDefaults })
   const known = [...new Set([...withDefault, ...names.filter((one) => one !== null)])]
   const spelt = (option: string): string =>
     known.includes(option) ? option : known.find((one) => one.toLowerCase() === option.toLowerCase()) ?? option

@@ -36,6 +36,8 @@ const current = optional(CurrentToken)
 const account = optional(Account)
 /** Other hashes by which a guest, or a former guest, is known: those of its client's first token and of its guest id. */
 const aliases = optional(Schema.Array(TokenHash).pipe(Schema.maxItems(2)))
+/** What the player has brought along. It needs `eventFormat` 3. */
+const playerOptions = optional(RoomOptions)
 /** A reign's random number. See `core/Nonces.ts`. */
 const nonce = optional(Count)
 /** Set if the reign's host logs only events that it has applied. If one of them fails, the fault is the reader's alone. */
@@ -118,7 +120,8 @@ export const Seated = Schema.TaggedStruct("seated", {
   node: PeerId,
   current,
   account,
-  aliases
+  aliases,
+  options: playerOptions
 })
 
 /** A guest has signed in, and the seat now belongs to that account. */
@@ -317,6 +320,7 @@ export const SeatRecord = Schema.Struct({
   account,
   aliases,
   profile: Profile,
+  options: playerOptions,
   node: PeerId,
   /** The tick at which the player went away, or null while the player is present. */
   awaySince: Schema.NullOr(Clock),

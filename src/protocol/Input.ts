@@ -2,9 +2,9 @@
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import * as Action from "./Action.ts"
-import { Count, InputNumber, PeerId, Profile, RoomId, SeatId, SeatToken, TokenHash } from "./Ids.ts"
+import { Count, InputNumber, PeerId, RoomId, SeatId, SeatToken, TokenHash } from "./Ids.ts"
 import { inputsPerMessageMax } from "./Limits.ts"
-import { Act, RoomOptions } from "./Match.ts"
+import { Act, Applicant, RoomOptions } from "./Match.ts"
 import { Measure } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
 import { Settlement } from "./Outbox.ts"
@@ -39,7 +39,7 @@ export const SeatInputs = Schema.TaggedStruct("inputs", {
 export const TakeSeat = Schema.TaggedStruct("take-seat", {
   ...ofRoom,
   tokenHash: TokenHash,
-  profile: Profile,
+  profile: Applicant,
   node: PeerId,
   /** The seat's current token, without which an existing seat does not move. */
   proof: optional(SeatToken),

@@ -4,7 +4,8 @@
  * It is all part of the room's log, so a new host continues a start, countdown or pause exactly where it was.
  */
 import { Schema } from "effect"
-import { Clock, Count, SeatId } from "./Ids.ts"
+import { Clock, Count, Profile, SeatId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 /** The maximum number of players in a match, which equals that of seats in a room. Up to 0.4.0 it was 64. */
 export const playersMax = 256
@@ -65,3 +66,7 @@ export const RoomOptions = Schema.Record({
   value: Schema.Union(Schema.Boolean, Schema.JsonNumber, Schema.String.pipe(Schema.maxLength(64)))
 }).pipe(Schema.filter((options) => Object.keys(options).length <= optionsMax))
 export type RoomOptions = typeof RoomOptions.Type
+
+/** The profile of a player who asks for a seat. Its `options` go into the seat's record, and never into a view. */
+export const Applicant = Schema.Struct({ ...Profile.fields, options: optional(RoomOptions) })
+export type Applicant = typeof Applicant.Type

@@ -1,7 +1,10 @@
 /** Explains why a value does not match a schema. */
 import { Either, ParseResult, type Schema } from "effect"
+import { withinState } from "./StateKey.ts"
 
 const lengthMax = 200
+
+const fieldAt = (path: ReadonlyArray<PropertyKey>): string => withinState(path).map(String).join(".")
 
 /** Removes the offending value from a problem, for logging it in a game with secrets. */
 export const withoutValue = (problem: string): string => problem.replace(/, actual .*/s, "")
@@ -16,8 +19,8 @@ export const schemaProblem = (schema: Schema.Schema.AnyNoContext, value: unknown
   const issues = ParseResult.ArrayFormatter.formatIssueSync(result.left)
   // A union reports an issue for each member. The deepest one comes from the member that fits best.
   const { message, path } = issues.reduce((best, issue) => issue.path.length > best.path.length ? issue : best)
-  const field = path.map(String).join(".")
-  const alternatives = issues.filter((issue) => issue.path.map(String).join(".") === field)
+  const field = fieldAt(path)
+  const alternatives = issues.filter((issue) => fieldAt(issue.path) === field)
   const expected = alternatives.map((issue) => /^Expected (.*?), (actual .*)$/s.exec(issue.message))
   const text = expected.every((found) => found !== null)
     ? `Expected ${[...new Set(expected.map((found) => found[1]))].join(" | ")}, ${expected[0]![2]}`

@@ -4,7 +4,7 @@ import * as Action from "./Action.ts"
 import { Count, Epoch, isNormalised, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
 import { NumberedInput, SeatInputs } from "./Input.ts"
 import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
-import { Act, RoomOptions } from "./Match.ts"
+import { Act, Applicant, RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
 import { Renewal, Retry } from "./SeatTokens.ts"
 import { Subscription } from "./Subscription.ts"
@@ -30,7 +30,7 @@ export const Join = Schema.TaggedStruct("join", {
   subscription: Subscription,
   room: NamedRoom,
   seat: Schema.NullOr(
-    Schema.Struct({ token: SeatToken, profile: Profile, renewal: optional(Renewal) })
+    Schema.Struct({ token: SeatToken, profile: Applicant, renewal: optional(Renewal) })
   ),
   /**
    * The client's previous seat. Views acknowledge its inputs until `seated` arrives, so a player who changes node has

@@ -7,7 +7,7 @@ import { bytesUpTo } from "./PlainData.ts"
 
 /**
  * Format 2 has the events `suspended`, `resumed`, `restarted` and `adopted`, the fields `failed`, `isMove` and `countsPauses`,
- * and the changes that a backend makes. Format 3 has the same events, but a rule may set a field to `undefined`.
+ * and the changes that a backend makes. In format 3, a seat may have `options`, and a rule may set a field to `undefined`.
  */
 export const eventFormat = 3
 

@@ -1,6 +1,7 @@
 /** The view of a room that clients receive, either in full (a snapshot) or as a delta against an earlier view. */
 import { Schema } from "effect"
 import { announcedFields } from "./Announced.ts"
+import { ContextView } from "./ContextView.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { MatchView, RoomOptions } from "./Match.ts"
@@ -40,8 +41,9 @@ export const RoomView = Schema.Struct({
   match: Schema.NullOr(MatchView).annotations(rare),
   /** The moderation state, once the moderator or the rules have taken an action. */
   moderation: optional(ModerationView).annotations(rare),
-  /** Set if the game's lobby can change the options. */
+  /** Set if the game's lobby can change the options, or if its rules have a context. */
   options: optional(RoomOptions).annotations(rare),
+  context: optional(ContextView).annotations(rare),
   ended: Schema.Boolean.annotations(rare),
   /** The recent events that the rules have announced to everyone. */
   events: announced.events,
@@ -79,6 +81,7 @@ interface Shaped {
   readonly hasSecrets?: true
   readonly ordering?: "tick" | "committed"
   readonly onLobbyAction?: unknown
+  readonly context?: unknown
 }
 
 /** Whether the game hides part of its state from players. */
@@ -97,13 +100,14 @@ export const ownViewOf = ({ Event, PrivateView }: Shaped): Schema.Schema<OwnView
 export const gameViewOf = ({ View = Schema.Unknown }: Shaped): Schema.Schema.AnyNoContext => View
 
 export const sharedViewOf = (game: Shaped): Schema.Schema<SharedView> => {
-  const { acks, events: _, options, seatEvents: __, state: ___, ...always } = {
+  const { acks, context, events: _, options, seatEvents: __, state: ___, ...always } = {
     ...RoomView.fields,
     game: gameViewOf(game)
   }
   const shared = {
     ...always,
     ...(game.onLobbyAction !== undefined && { options }),
+    ...(game.context !== undefined && { options, context }),
     ...(game.Event !== undefined && announcedFields(game.Event))
   }
   return Schema.Struct(game.ordering === "committed" ? { ...shared, acks } : shared) as never

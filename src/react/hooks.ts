@@ -2,6 +2,7 @@
 import * as React from "react"
 import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
+import type { GameRoom } from "../client/Context.ts"
 import { type Reload, reloadForUpdate } from "../client/reloadForUpdate.ts"
 import type {
   ActionOf,
@@ -40,14 +41,18 @@ export interface RoomResult<G extends AnyGame> {
   readonly error: ClientError | null
 }
 
+interface Connected<G extends AnyGame> extends RoomResult<G> {
+  readonly room: GameRoom<G> | null
+}
+
 const connecting = { room: null, error: null }
 
 /**
  * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `code`, `unlisted`, `quickMatch`, `spectate`, `key` or a `url` that is not
  * a function changes. The other options are read when it connects.
  */
-export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> => {
-  const [result, setResult] = useState<RoomResult<G>>(connecting)
+export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): Connected<G> => {
+  const [result, setResult] = useState<Connected<G>>(connecting)
   const latest = useLatest(options)
   const target = JSON.stringify([
     options.url,

@@ -11,6 +11,7 @@
  * }
  * ```
  */
+export { type MovesResult, useLobby, useMoves, useOptions, useResult, useSecondsLeft } from "./contextHooks.ts"
 export {
   type ActionResult,
   type BasicRoom,

@@ -97,8 +97,12 @@ const disksOf = (settings: Settings, plan: ReadonlyArray<PlannedFault>, chance: 
 }
 
 /** Replaces the game's default room options, which the main room opens with. */
-const gameOf = ({ game, room }: Settings): AnyGame =>
-  room === null || game.match === undefined ? game : { ...game, match: { ...game.match, defaults: room } }
+const gameOf = ({ game, room }: Settings): AnyGame => {
+  const { context, match } = game
+  if (room === null) return game
+  if (match !== undefined) return { ...game, match: { ...match, defaults: room } }
+  return context?.options ? { ...game, context: { ...context, options: { ...context.options, defaults: room } } } : game
+}
 
 const driftOf = (plan: ReadonlyArray<PlannedFault>): ReadonlyArray<number> => {
   for (const { fault } of plan) if (fault.kind === "clock-drift") return fault.ppm

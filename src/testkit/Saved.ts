@@ -1,11 +1,17 @@
 /** Puts a state of an older version through the migration that a node would run. */
 import * as Match from "../core/Match.ts"
 import { playerColors } from "../core/PlayerColors.ts"
+import { withRecord } from "../core/Players.ts"
 import type { RoomState } from "../core/Room.ts"
+import * as RoomTime from "../core/RoomTime.ts"
+import { forTest } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { migrate, migratesFrom } from "../games/Migrate.ts"
+import type { EventOf } from "../protocol/Event.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
+import { emptyEnvelope } from "../protocol/RuleEnvelope.ts"
+import { stateKey } from "../protocol/StateKey.ts"
 
 /** A match as an older version of the game has left it. */
 export interface SavedMatch {
@@ -15,6 +21,12 @@ export interface SavedMatch {
   readonly options?: RoomOptions
   /** The effects that had no answer yet. */
   readonly effects?: ReadonlyArray<unknown>
+  /** For a game from `game()`: the timers that were running. The deadline of a version from `define` is named `deadline`. */
+  readonly timers?: ReadonlyArray<
+    { readonly name: string; readonly inMs: number; readonly key?: string | number; readonly arg?: unknown }
+  >
+  /** For a game from `game()`: the state of its lobby. */
+  readonly lobby?: unknown
 }
 
 const zeros = "0".repeat(32)
@@ -39,16 +51,50 @@ const roomOf = (game: AnyGame, saved: SavedMatch, names: ReadonlyArray<string>):
 }
 
 /** @throws TypeError with the message that a node would log. */
+const converted = (game: AnyGame, version: number, old: RoomState): RoomState => {
+  if (!migratesFrom(game, version)) {
+    throw new TypeError(`Version ${game.version} of ${game.name} has no migration from version ${version}.`)
+  }
+  const room = migrate(game, version, old)
+  if (typeof room === "string") throw new TypeError(room)
+  return room
+}
+
+/** For a game with a context, whose migrations need a whole room. It continues `opened` with these players. */
+export const migratedRoom = (
+  game: AnyGame,
+  saved: SavedMatch,
+  opened: RoomState,
+  players: ReadonlyArray<Omit<EventOf<"seated">, "seq">>
+): RoomState => {
+  const seated = players.reduce((room: RoomState, one) => withRecord(room, { ...one, seq: room.seq }), opened)
+  const seats = seated.seats.map(({ seat }) => seat)
+  const timers = (saved.timers ?? []).map(({ inMs, key = null, ...timer }) => ({ ...timer, key, atMs: inMs }))
+    .sort((a, b) => a.atMs - b.atMs)
+  const round = opened.match === null ? 0 : 1
+  const pending = (saved.effects ?? []).map((effect, at) => ({
+    _tag: "effect",
+    effect,
+    key: `saved-${at}`,
+    round,
+    seq: opened.seq
+  }))
+  return converted(game, saved.version, {
+    ...seated,
+    options: saved.options ?? (opened.options && {}),
+    match: opened.match && { ...Match.opened, stage: "playing", round, players: seats },
+    outbox: { ...opened.outbox, pending },
+    time: { ...RoomTime.begun, deadlineMs: timers[0]?.atMs ?? null },
+    game: { ...emptyEnvelope(forTest(0), saved.lobby ?? null), [stateKey]: saved.state, seats, timers }
+  } as RoomState)
+}
+
 export const migrated = (
   game: AnyGame,
   saved: SavedMatch,
   names: ReadonlyArray<string>
 ): Required<Pick<SavedMatch, "effects" | "state">> & { readonly options: RoomOptions | null } => {
-  if (!migratesFrom(game, saved.version)) {
-    throw new TypeError(`Version ${game.version} of ${game.name} has no migration from version ${saved.version}.`)
-  }
-  const room = migrate(game, saved.version, roomOf(game, saved, names))
-  if (typeof room === "string") throw new TypeError(room)
+  const room = converted(game, saved.version, roomOf(game, saved, names))
   const effects = room.outbox!.pending.flatMap((one) => one._tag === "effect" ? [one.effect] : [])
   return { state: room.game, options: room.options, effects }
 }

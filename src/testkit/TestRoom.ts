@@ -1,12 +1,8 @@
 /** Calls a game's rules as a node would, and throws at the mistakes that would end a room. */
-import type { Schema } from "effect"
 import { eventOf } from "../core/Announcing.ts"
 import type { Applying } from "../core/Applying.ts"
 import { summaryOf } from "../core/backend/Summaries.ts"
-import { exactChangeGuard } from "../core/checks/ChangeValidation.ts"
-import { check } from "../core/ClientValues.ts"
 import { type Command, commandsOf, normalised, stateOf } from "../core/Commands.ts"
-import { stateBytesMax, StateCheck } from "../core/faults/StateCheck.ts"
 import * as Match from "../core/Match.ts"
 import { pendingIn } from "../core/Outbox.ts"
 import { phaseOf } from "../core/Phase.ts"
@@ -17,110 +13,18 @@ import * as RoomTime from "../core/RoomTime.ts"
 import { type Answer, reasonOf, type SeatInput } from "../core/Rules.ts"
 import * as SecretRandom from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
-import { isEqual } from "../core/StateHash.ts"
-import { FrozenCopies } from "../games/FrozenCopies.ts"
+import type { ContextGame } from "../games/form/Form.ts"
 import type { AnyGame, Outcome } from "../games/Game.ts"
-import { differenceOf } from "../games/Mutations.ts"
+import { misspellings } from "../games/Misspellings.ts"
 import * as RuleWarnings from "../games/RuleWarnings.ts"
-import { mainRoom } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
-import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import { checkSleep, matching, sleptMsMin, StateGuard, valid, warn } from "./Checks.ts"
+import { ContextRoom } from "./ContextRoom.ts"
 import { replayed } from "./Recorded.ts"
 import { migrated, type SavedMatch } from "./Saved.ts"
-
-type StateOf<G extends AnyGame> = G["State"]["Type"]
-type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
-type EventOf<G extends AnyGame> = NonNullable<G["Event"]>["Type"]
-
-export interface TestRoomOptions {
-  /** The names of the players, who get the seats 1, 2 and so on. */
-  readonly players?: ReadonlyArray<string>
-  /** For the state, the secret generator and the bots. @default 1 */
-  readonly seed?: number
-  /** Laid over the match's default options. */
-  readonly options?: RoomOptions
-  /** The actions that seats send in the lobby, before the match begins. One that is refused throws. */
-  readonly lobby?: ReadonlyArray<readonly [seat: number, action: unknown]>
-  /** Continues a match of an older version through `migrations`. The `players` are in it already, so they do not join. */
-  readonly saved?: SavedMatch
-  /**
-   * The contents of a recording's file. Its events run again, and then the one that has failed, so `testRoom` throws the
-   * rule's error until the bug is fixed. The room continues from there, with the recording's players.
-   */
-  readonly recording?: string | Uint8Array
-}
-
-/** A match that is under way. Time passes only in `tick` and `sleep`. */
-export interface TestRoom<G extends AnyGame> {
-  /** Assign to it to set up a position. */
-  state: StateOf<G>
-  /** What every client sees. */
-  readonly view: ReturnType<G["view"]>
-  readonly outcome: Outcome
-  /** The effects that the rules have emitted and that have no answer yet, oldest first. */
-  readonly effects: ReadonlyArray<NonNullable<G["Effect"]>["Type"]>
-  /** The events that the rules have announced to everyone, oldest first. */
-  readonly events: ReadonlyArray<EventOf<G>>
-  /** The events that this seat's client has received: those for everyone and its own, in order. */
-  eventsFor(seat: number): ReadonlyArray<EventOf<G>>
-  /** The seats that are taken. */
-  readonly seats: ReadonlyArray<number>
-  readonly isLocked: boolean
-  /** Whether a rule has returned `closeRoom`. */
-  readonly isClosed: boolean
-  /** The time until `onDeadline` is called, or null. */
-  readonly deadlineInMs: number | null
-  /** Ends the oldest effect, as the server file would. */
-  answer(answer: Answer<NonNullable<G["Answer"]>["Type"]>): void
-  /** What only this seat sees. */
-  privateView(seat: number): NonNullable<G["PrivateView"]>["Type"]
-  /** Returns the player's seat. */
-  join(name: string, account?: { readonly id: string; readonly data?: unknown }): number
-  leave(seat: number): void
-  away(seat: number): void
-  back(seat: number): void
-  /** Sends an input for the next tick. A committed game applies it at once. */
-  input(seat: number, input: G["Input"]["Type"]): void
-  /** Applies an action of a seat, or of a spectator with this name. Returns the reason for a refusal, or null. */
-  send(from: number | string, action: ActionOf<G>): string | null
-  /** Applies a command, as the backend would send it. Returns the reason for a refusal, or null. */
-  command(command: NonNullable<G["Command"]>["Type"]): string | null
-  /** What `listOwnRooms` would tell this seat's player. */
-  summary(seat: number): NonNullable<G["Summary"]>["Type"]
-  /** Lets the game's bot play this seat during `tick`. */
-  addBot(seat: number): void
-  /** Advances by this many ticks, or until the match is over. */
-  tick(count?: number): void
-  /**
-   * Lets real time pass while the room is asleep. It wakes at each deadline and at the end, and calls `onWake` before
-   * `onDeadline`. Less than a second passes in ticks instead. Seats and the room do not expire.
-   */
-  sleep(ms: number): void
-}
-
-// oxlint-disable-next-line no-console -- A test has no Effect runtime, and its runner shows the console.
-const warn = (message: string): void => console.warn(`hostless: ${message}`)
-
-/** A room does not skip a shorter time. */
-const sleptMsMin = 1_000
+import type { GameTestRoom, TestRoom, TestRoomOptions } from "./Types.ts"
 
 const closed = "The room is closed."
-
-const valid = (...given: Parameters<typeof check>): unknown => {
-  const [what, , schema] = given
-  const checked = schema === undefined && (what === "action" || what === "effect")
-    ? `This game defines no ${what === "action" ? "Action" : "Effect"}.`
-    : check(...given)
-  if (typeof checked === "string") throw new TypeError(checked)
-  return checked.value
-}
-
-/** `before` is a valid value, and the parts that `value` shares with it are skipped. */
-const matching = <A>(what: string, value: A, schema: Schema.Schema.AnyNoContext | undefined, before?: A): A => {
-  const problem = schema && !exactChangeGuard(schema)(value, before) && schemaProblem(schema, value, true)
-  if (problem) throw new TypeError(`${what} does not match its schema: ${problem}`)
-  return value
-}
 
 class Room implements TestRoom<AnyGame> {
   readonly effects: Array<unknown> = []
@@ -129,9 +33,6 @@ class Room implements TestRoom<AnyGame> {
   isClosed = false
   private options: RoomOptions | undefined
   private now: unknown
-  /** The last state that a rule has returned, unless it has been changed since. */
-  private validated: unknown
-  private copies = new FrozenCopies()
   /** A recording may end outside a match. */
   private isInLobby = false
   private lastSeat = 0
@@ -142,24 +43,17 @@ class Room implements TestRoom<AnyGame> {
   private readonly memories = new Map<number, unknown>()
   private readonly inputs: Array<SeatInput<unknown>> = []
   private readonly random: () => number
-  private readonly states: StateCheck
-  private hasWarnedOfField = false
+  private readonly guard: StateGuard
 
   constructor(private readonly game: AnyGame, given: TestRoomOptions) {
     const { lobby = [], options, players = [], recording, saved, seed = 1 } = given
     this.random = Random.source(seed)
-    this.states = new StateCheck(game, game.ordering === "committed" ? Infinity : stateBytesMax, this.warnOfField)
+    this.guard = new StateGuard(game)
     if (recording !== undefined) {
-      if ((options ?? saved) !== undefined || lobby.length + players.length > 0) {
-        throw new TypeError("A recording has its own players, options and state.")
-      }
       this.continueFrom(replayed(game, recording))
       return
     }
     if (saved !== undefined) {
-      if (options !== undefined || lobby.length > 0) {
-        throw new TypeError("A saved match has its own options, and no lobby.")
-      }
       this.resume(saved, players)
       return
     }
@@ -203,7 +97,7 @@ class Room implements TestRoom<AnyGame> {
   }
 
   set state(state: unknown) {
-    this.now = this.checked("The state", matching("The state", normalised(state), this.game.State))
+    this.now = this.guard.checked("The state", matching("The state", normalised(state), this.game.State))
   }
 
   get view(): unknown {
@@ -307,9 +201,7 @@ class Room implements TestRoom<AnyGame> {
   }
 
   sleep(ms: number): void {
-    if (!(typeof ms === "number" && ms >= 0 && ms <= RoomTime.spanMaxMs)) {
-      throw new RangeError(`sleep takes up to a year in milliseconds, but got ${ms}.`)
-    }
+    checkSleep(ms)
     if (!RoomTime.keepsTime(this.game)) throw new TypeError("This game defines no lifetime, onDeadline or onWake.")
     for (const endMs = this.time.elapsedMs + ms; endMs - this.time.elapsedMs >= 0.5;) {
       const sleptMs = Math.ceil(Math.min(endMs, this.time.deadlineMs ?? Infinity) - this.time.elapsedMs - 0.01)
@@ -393,62 +285,45 @@ class Room implements TestRoom<AnyGame> {
     return seat
   }
 
-  /** Applies a node's check to a state. `before` is a valid one. */
-  private checked(what: string, state: unknown, before?: unknown): unknown {
-    const { State } = this.game
-    const roomWith = (game: unknown): RoomState => ({ room: mainRoom, game }) as RoomState
-    try {
-      this.states.check(roomWith(state), before === undefined ? null : roomWith(before))
-    } catch (cause) {
-      // A node's message would hide the value of a secret.
-      const problem = schemaProblem(State, state)
-      const reason = problem === null
-        ? `is not valid. ${(cause as Error).message}`
-        : `does not match its schema: ${problem}`
-      throw new TypeError(`${what} ${reason}`, { cause })
-    }
-    return state
-  }
-
-  private readonly warnOfField = (state: unknown): void => {
-    const problem = this.hasWarnedOfField ? null : schemaProblem(this.game.State, state, true)
-    if (problem === null) return
-    this.hasWarnedOfField = true
-    warn(`The state has a field that State does not name, which breaks prediction and migrations: ${problem}`)
-  }
-
   /** Returns the reason for a refusal, or null. */
   private apply(name: keyof AnyGame, ...rest: ReadonlyArray<unknown>): string | null {
     const rule = this.game[name] as ((...all: ReadonlyArray<unknown>) => unknown) | undefined
     if (rule === undefined) return null
-    // A test may arrange the state in place.
-    if (this.now !== this.validated || !isEqual(this.copies.of(this.now), this.now)) {
-      this.copies = new FrozenCopies()
-      this.validated = undefined
-    }
-    const copy = this.copies.of(this.now)
     const isTimed = this.game.onDeadline !== undefined && !this.isOver
-    const next = normalised(rule.call(this.game, this.now, ...rest), this.validated)
-    const changed = differenceOf(copy, this.now)
-    if (changed !== null) throw new TypeError(`${name} has changed ${changed} in place. Return a new state instead.`)
+    const { guard, now } = this
+    const next = guard.watching(name, now, () => normalised(rule.call(this.game, now, ...rest), guard.validated))
     const reason = reasonOf(next)
     if (reason === null) {
-      this.validated = this.checked(`The state after ${name}`, stateOf(next), this.validated)
-      this.copies.of(this.validated, this.now)
-      this.now = this.validated
+      guard.accept(name, now, stateOf(next))
+      this.now = guard.validated
     }
-    for (const command of commandsOf(next)) this.carryOut(name, command)
+    for (const command of commandsOf(next)) this.carryOut(name, command as Command)
     if (isTimed && this.isOver) this.time = { ...this.time, deadlineMs: null }
     return reason
   }
 }
 
+/** A suite makes many rooms of one game. */
+const reported = new WeakSet<AnyGame>()
+
 /**
- * Starts a room with these players. Inputs, actions, states and views are checked against the game's schemas, and a rule
- * that changes its state in place throws. One that reads a clock or `Math.random` logs a warning.
+ * Starts a room with these players. Inputs, moves, states and views are checked against the game's schemas. A rule that
+ * reads a clock or `Math.random` logs a warning.
  * For a game with `prepare`, await `prepare(game)` first.
  */
-export const testRoom = <G extends AnyGame>(game: G, options: TestRoomOptions = {}): TestRoom<G> =>
-  new Room(RuleWarnings.warning(game, warn), options) as TestRoom<
-    AnyGame
-  > as TestRoom<G>
+export const testRoom: {
+  <G extends ContextGame>(game: G, options?: TestRoomOptions): GameTestRoom<G>
+  <G extends AnyGame>(game: G, options?: TestRoomOptions): TestRoom<G>
+} = (game: AnyGame, options: TestRoomOptions = {}): never => {
+  const { lobby = [], options: chosen, players = [], recording, saved } = options
+  if (recording !== undefined && ((chosen ?? saved) !== undefined || lobby.length + players.length > 0)) {
+    throw new TypeError("A recording has its own players, options and state.")
+  }
+  if (saved !== undefined && (chosen !== undefined || lobby.length > 0)) {
+    throw new TypeError("A saved match has its own options, and no lobby.")
+  }
+  if (!reported.has(game)) misspellings(game).forEach(warn)
+  reported.add(game)
+  const watched = RuleWarnings.warning(game, warn)
+  return (game.context === undefined ? new Room(watched, options) : new ContextRoom(watched, options)) as never
+}

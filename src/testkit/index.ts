@@ -11,4 +11,5 @@
  * ```
  */
 export type { SavedMatch } from "./Saved.ts"
-export { type TestRoom, testRoom, type TestRoomOptions } from "./TestRoom.ts"
+export { testRoom } from "./TestRoom.ts"
+export type { GameTestRoom, TestRoom, TestRoomOptions } from "./Types.ts"

@@ -1,7 +1,7 @@
 /** A field that is `undefined` counts as missing, and nodes, `testRoom` and `simulate` agree on which states are valid. */
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
-import { withoutUndefined } from "../../src/core/UndefinedFields.ts"
+import { asStored } from "../../src/core/StoredForm.ts"
 import { type AnyGame, emit } from "../../src/games/index.ts"
 import { load } from "../../src/games/Load.ts"
 import { migrate } from "../../src/games/Migrate.ts"
@@ -91,9 +91,9 @@ it("a predicting client computes the node's state", () => {
 
 it("only the objects around an undefined field are copied", () => {
   const before = { list: Array.from({ length: 40 }, (_, id) => ({ id })), other: {} }
-  assert.strictEqual(withoutUndefined(before), before)
+  assert.strictEqual(asStored(before), before)
   const next = Object.freeze({ ...before, list: [...before.list.slice(3), Object.freeze({ id: 40, a: undefined })] })
-  const state = withoutUndefined(next, before) as typeof before
+  const state = asStored(next, before) as typeof before
   assert.deepEqual(state.list.at(-1), { id: 40 })
   assert.isTrue(state.other === before.other && state.list[0] === before.list[3])
 })

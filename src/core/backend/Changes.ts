@@ -3,6 +3,7 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import type { ChangeAnswer, ChangeOf, PlayerRef, RoomChange } from "../../protocol/RoomChange.ts"
 import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { check } from "../ClientValues.ts"
+import { withOwnState } from "../context/OwnState.ts"
 import { sourceOf } from "../faults/Revision.ts"
 import { type CheckedRules, stateBytesMax } from "../faults/StateCheck.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
@@ -132,13 +133,14 @@ const unlessDeadlineFails = (rules: BackendRules, state: RoomState, resumed: Dra
 const resume = (
   rules: BackendRules,
   target: RoomState | Vacancy,
-  { key, state: game }: ChangeOf<"resume">,
+  { key, state: repaired }: ChangeOf<"resume">,
   atMs: number
 ): Decided => {
   const state = "seeds" in target ? target.expired : target
   if (state === undefined) return noRoom
   if (hasEnded(state)) return state.why === "expired" ? rejected("busy", "The room is still expiring.") : ended
   const { suspended: suspension, ...running } = state
+  const game = repaired === undefined ? undefined : withOwnState(state.game, repaired)
   if (state === target && suspension === undefined) {
     return game === undefined
       ? repeated

@@ -4,8 +4,7 @@ import { type EventOf, RoomSnapshot, type RoomSnapshot as RoomState } from "../.
 import { bodyReader } from "../../protocol/Reading.ts"
 import { storedReason } from "../Actions.ts"
 import { forgotten } from "../Announcing.ts"
-import { type Applying, withResult } from "../Applying.ts"
-import { normalised } from "../Commands.ts"
+import { type Applying, callPrivately, withResult } from "../Applying.ts"
 import * as Match from "../Match.ts"
 import * as Outbox from "../Outbox.ts"
 import * as Players from "../Players.ts"
@@ -79,8 +78,8 @@ export const commanded = (
   before: RoomState,
   { atMs, command, mark }: EventOf<"commanded">
 ): Applying => {
-  const { backend, game, match, seats } = before
-  const result = rules.onCommand!(game, command, {
+  const { backend, match, seats } = before
+  const result = callPrivately(rules, before, "onCommand", command, {
     players: seats.map(({ account, seat }) => ({ seat, id: account?.id ?? null })),
     stage: match?.stage ?? (isFinished(before) ? "over" : "playing")
   })
@@ -88,7 +87,7 @@ export const commanded = (
   const reason = reasonOf(result)
   const keys = CommandKeys.including(backend?.keys ?? [], mark, reason && storedReason(reason), atMs)
   if (reason !== null) return withRecord(before, { keys })
-  const state = withResult(withRecord(before, { keys }), normalised(result, game))
+  const state = withResult(withRecord(before, { keys }), result)
   return match !== null && Match.isOn(match) && rules.outcome(state.game).over
     ? { ...state, match: Match.over(match) }
     : state

@@ -10,6 +10,7 @@ import { phaseOf } from "../Phase.ts"
 import { playerColors } from "../PlayerColors.ts"
 import { withNewLifetime } from "../Renewal.ts"
 import { faultOf, type RoomState } from "../Room.ts"
+import { optionRulesOf } from "../Rules.ts"
 import * as Seats from "../Seats.ts"
 import { digest, hashToken, tokenOfAccount } from "../SeatTokens.ts"
 import { hasSecrets } from "../Secrets.ts"
@@ -29,10 +30,10 @@ type Reserved = NonNullable<EventOf<"opened">["creation"]>["seats"][number]
 const taken: ChangeAnswer = rejected("conflict", "A room with this id exists already, with other contents.", "id")
 
 const optionsOf = (rules: BackendRules, given: RoomOptions): RoomOptions | string => {
-  const all = { ...rules.match?.defaults, ...given }
-  const options = Boundary.options({ ...rules.match?.Options && { match: { Options: rules.match.Options } } }, all)
+  const all = { ...optionRulesOf(rules)?.defaults, ...given }
+  const options = Boundary.options(rules, all)
   if (options === null) {
-    const checked = check("set of options", all, rules.match!.Options)
+    const checked = check("set of options", all, optionRulesOf(rules)!.Options)
     return typeof checked === "string" ? checked : "There are too many options."
   }
   const unknown = Object.keys(given).find((name) => !Object.hasOwn(options, name))
@@ -88,7 +89,7 @@ export const create = (
   if (problem !== null) return rejected("invalid", problem, "seats")
   const seats = seatsOf(rules, change)
   if ("_tag" in seats) return seats
-  const opened = opening(target.room, target.seeds, rules.match && options, null, target.before)
+  const opened = opening(target.room, target.seeds, optionRulesOf(rules) && options, null, target.before)
   return [{ ...opened, creation: { digest: created, atMs, seats, isOpen, start } }]
 }
 

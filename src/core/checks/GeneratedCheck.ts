@@ -3,7 +3,7 @@
  * code from the State schema that does the work of `growthOf` and `changeGuard` in one pass. Long lists, unions of objects
  * and recursive schemas are passed on to those two.
  *
- * The generated code can only confirm a state. In any doubt it returns NaN, and the caller asks the interpreted checks,
+ * The generated code can only confirm a state, which must be in its stored form. In any doubt it returns NaN, and the caller asks the interpreted checks,
  * which also name the problem.
  */
 import type { Schema, SchemaAST } from "effect"
@@ -75,7 +75,7 @@ class Generator {
   /** An expression for the growth of the variable `value` over the variable `before`. */
   private growth(ast: SchemaAST.AST, value: string, before: string, depthLeft: number): string {
     const isValid = this.scalar(ast, value)
-    if (isValid !== null) return `(${isValid} ? ${numberBytes} : NaN)`
+    if (isValid !== null) return `(${isValid} && !Object.is(${value}, -0) ? ${numberBytes} : NaN)`
     const body = depthLeft === 0 ? null : this.body(ast, depthLeft)
     return `${body === null ? this.interpreted(ast, depthLeft) : this.define(body)}(${value}, ${before})`
   }
@@ -83,7 +83,7 @@ class Generator {
   private interpreted(ast: SchemaAST.AST, depthLeft: number): string {
     const isValid = changeGuard(schemaOf(ast))
     return this.constant((value: unknown, before: unknown): number => {
-      const bytes = growthOf(value, before, depthLeft)
+      const bytes = growthOf(value, before, depthLeft, true)
       return !Number.isNaN(bytes) && isValid(value, before) ? bytes : NaN
     })
   }
@@ -114,7 +114,8 @@ class Generator {
     const conditions = types.map((type) => this.scalar(type, "value"))
     const others = types.filter((_, at) => conditions[at] === null)
     if (others.length > 1) return null
-    return `if (${conditions.filter((one) => one !== null).join(" || ")}) return ${numberBytes}
+    return `if (Object.is(value, -0)) return NaN
+      if (${conditions.filter((one) => one !== null).join(" || ")}) return ${numberBytes}
       return ${this.growth(others[0]!, "value", "before", depthLeft)}`
   }
 
@@ -125,7 +126,9 @@ class Generator {
       let bytes = ${headerBytes}
       for (let at = 0; at < value.length; at++) {
         const part = value[at], old = at < known.length ? known[at] : undefined
-        if (part !== old || old === undefined) bytes += ${this.growth(ast.rest[0]!.type, "part", "old", depthLeft - 1)}
+        if (!Object.is(part, old) || old === undefined) bytes += ${
+      this.growth(ast.rest[0]!.type, "part", "old", depthLeft - 1)
+    }
       }
       return bytes`
   }
@@ -138,7 +141,7 @@ class Generator {
       for (const key of keysToCheck(known, value)) {
         const part = value[key], old = fieldOf(known, key)
         if (old === undefined) bytes += keyBytes(key)
-        else if (part === old) continue
+        else if (Object.is(part, old)) continue
         bytes += ${this.growth(type, "part", "old", depthLeft - 1)}
       }
       return bytes`
@@ -151,7 +154,7 @@ class Generator {
         unchecked--
         old = known[${JSON.stringify(name)}]
         if (old === undefined) bytes += ${keyBytes(String(name))}
-        if (part !== old) bytes += ${this.growth(type, "part", "old", depthLeft - 1)}
+        if (!Object.is(part, old)) bytes += ${this.growth(type, "part", "old", depthLeft - 1)}
       }${isOptional ? "" : " else return NaN"}`
     )
     return `if (!isPlainRecord(value)) return NaN

@@ -1,5 +1,5 @@
 /** Bounds the size of a state from its changes, so that it seldom has to be encoded. */
-import { kindOf } from "../Plain.ts"
+import { isAltered, kindOf } from "../Plain.ts"
 import {
   counterpart,
   fieldOf,
@@ -26,7 +26,7 @@ const fitsInto = (value: number, before: number): boolean =>
       Math.clz32(value ^ value >> 31) >= Math.clz32(before ^ before >> 31)
     : !Number.isInteger(before)
 
-const ofList = (list: ReadonlyArray<unknown>, before: unknown, depthLeft: number): number => {
+const ofList = (list: ReadonlyArray<unknown>, before: unknown, depthLeft: number, isStrict: boolean): number => {
   const known = Array.isArray(before) ? before : noEntries
   const { fresh, gone } = narrowed(known, list)
   const moves = movesOf(gone, fresh)
@@ -34,14 +34,14 @@ const ofList = (list: ReadonlyArray<unknown>, before: unknown, depthLeft: number
   for (let at = 0; at < fresh.length; at++) {
     const part = fresh[at]
     const old = counterpart(gone, moves, at)
-    if (part === old && part !== undefined) continue
-    bytes += growthOf(part, old, depthLeft)
+    if (Object.is(part, old) && part !== undefined) continue
+    bytes += growthOf(part, old, depthLeft, isStrict)
     if (Number.isNaN(bytes)) break
   }
   return bytes
 }
 
-const ofRecord = (record: Fields, before: unknown, depthLeft: number): number => {
+const ofRecord = (record: Fields, before: unknown, depthLeft: number, isStrict: boolean): number => {
   if (Object.getPrototypeOf(record) !== Object.prototype && kindOf(record) !== null) return NaN
   const known = isRecord(before) ? before : noFields
   let bytes = known === noFields ? headerBytes : 0
@@ -49,15 +49,19 @@ const ofRecord = (record: Fields, before: unknown, depthLeft: number): number =>
     const part = record[key]
     const old = fieldOf(known, key)
     if (old === undefined) bytes += keyBytes(key)
-    else if (part === old) continue
-    bytes += growthOf(part, old, depthLeft)
+    else if (Object.is(part, old)) continue
+    bytes += growthOf(part, old, depthLeft, isStrict)
     if (Number.isNaN(bytes)) break
   }
   return bytes
 }
 
-/** An upper bound on the bytes that the value has gained over `before`. NaN if it is not plain data. */
-export const growthOf = (value: unknown, before: unknown, depthLeft: number): number => {
+/**
+ * An upper bound on the bytes that the value has gained over `before`. NaN if it is not plain data or, with `isStrict`, if
+ * storing it would change a number or string.
+ */
+export const growthOf = (value: unknown, before: unknown, depthLeft: number, isStrict = false): number => {
+  if (isStrict && isAltered(value)) return NaN
   if (typeof value === "number") return typeof before === "number" && fitsInto(value, before) ? 0 : numberBytes
   if (typeof value === "boolean" || value === null) return 1
   if (typeof value === "string") return headerBytes + 3 * value.length
@@ -66,5 +70,7 @@ export const growthOf = (value: unknown, before: unknown, depthLeft: number): nu
     return headerBytes + Math.max(0, value.length - (before instanceof Uint8Array ? before.length : 0))
   }
   if (depthLeft === 0) return NaN
-  return Array.isArray(value) ? ofList(value, before, depthLeft - 1) : ofRecord(value as Fields, before, depthLeft - 1)
+  return Array.isArray(value)
+    ? ofList(value, before, depthLeft - 1, isStrict)
+    : ofRecord(value as Fields, before, depthLeft - 1, isStrict)
 }

@@ -6,8 +6,9 @@
  * the encoding does not enforce.
  */
 import type { Schema, SchemaAST } from "effect"
+import { anything, foreignOf } from "../../protocol/ForeignMark.ts"
 import { depthMax } from "../../protocol/Frame.ts"
-import { guardOf } from "../../protocol/PlainForm.ts"
+import { exactGuardOf, guardOf } from "../../protocol/PlainForm.ts"
 import { isRare, type Packing, packingOf } from "../../protocol/Wire.ts"
 import { hash } from "../StateHash.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
@@ -48,9 +49,13 @@ const layout = 1
 /**
  * Compiles a codec. Do this once per schema, since it costs as much as a few hundred messages. An exact codec is for
  * values that rules compute with: it rounds nothing, and keeps the sign of zero and the order of a record's keys.
+ * Only the codec of a view, which is never stored, may follow the outline of a foreign schema.
  */
-export const compile = <A, I>(schema: Schema.Schema<A, I>, { isExact = false } = {}): Codec<A> => {
-  const part: Part<A> = partOf(schema.ast, { isExact, suspended: new Map() })
+export const compile = <A, I>(
+  schema: Schema.Schema<A, I>,
+  { isExact = false, isView = false }: { readonly isExact?: boolean; readonly isView?: boolean } = {}
+): Codec<A> => {
+  const part: Part<A> = partOf(schema.ast, { isExact, isView, suspended: new Map() })
   return {
     hash: hash([layout, part.shape]),
     write: (out, value, base) =>
@@ -63,6 +68,7 @@ export const compile = <A, I>(schema: Schema.Schema<A, I>, { isExact = false } =
 
 interface Within {
   readonly isExact: boolean
+  readonly isView: boolean
   /** The placeholders for the recursive schemas being compiled. */
   readonly suspended: Map<SchemaAST.AST, Part>
 }
@@ -73,6 +79,8 @@ const literalPart = (values: ReadonlyArray<unknown>, { isExact }: Within): Part 
 const partOf = (ast: SchemaAST.AST, within: Within): Part => {
   const literals = literalsOf(ast)
   if (literals !== null) return literalPart(literals, within)
+  const outline = within.isView ? foreignOf(ast)?.outline : null
+  if (outline) return outlined(outline, within)
   switch (ast._tag) {
     case "NumberKeyword":
     case "Refinement":
@@ -213,6 +221,13 @@ const unionOf = (types: ReadonlyArray<SchemaAST.AST>, within: Within): Part => {
     ? literalPart(values, within)
     : union([{ is: (value) => values.includes(value), part: literalPart(values, within) }, ...members])
 }
+
+/** A valid value need not fit its outline, and then travels as MessagePack. */
+const outlined = (outline: SchemaAST.AST, within: Within): Part =>
+  union([
+    { is: exactGuardOf(outline), part: partOf(outline, within) },
+    { is: () => true, part: foreign(anything) }
+  ])
 
 /** Compiles a recursive schema. */
 const suspended = (ast: SchemaAST.AST, within: Within): Part => {

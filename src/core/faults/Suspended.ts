@@ -8,9 +8,8 @@ import type { RoomTime } from "../../protocol/RoomTime.ts"
 import type { Attempt, Suspension } from "../../protocol/Suspension.ts"
 import { unlessOver } from "../Actions.ts"
 import { withoutSeat } from "../Announcing.ts"
-import { type Applying, withResult } from "../Applying.ts"
+import { type Applying, callPrivately, withResult } from "../Applying.ts"
 import { idsOf, withCall, withFormer } from "../backend/Record.ts"
-import { normalised } from "../Commands.ts"
 import * as Match from "../Match.ts"
 import * as Players from "../Players.ts"
 import type { AnyRules } from "../Rules.ts"
@@ -97,7 +96,7 @@ export const resumed = (rules: AnyRules, before: RoomState, { atMs, repair }: Ev
     atMs
   )
   for (const { answer, effect } of rules.onAnswer === undefined ? [] : answers) {
-    state = unlessOver(rules, withResult(state, normalised(rules.onAnswer!(state.game, effect, answer), state.game)))
+    state = unlessOver(rules, withResult(state, callPrivately(rules, state, "onAnswer", effect, answer)))
   }
   for (const { awaySince, node, seat } of before.seats) {
     if (leavers.includes(seat)) state = Players.left(rules, state, seat)
@@ -132,6 +131,9 @@ export const restarted = (rules: AnyRules, before: RoomState, { atMs }: EventOf<
     game: Players.initialGame(rules, { ...room, game: undefined }, options, restartRounds + restarts)
   }
   if (match !== null) return fresh
-  const joined = fresh.seats.reduce((state, { seat }) => Players.joining(rules, state, seat), fresh)
+  const joined = fresh.seats.reduce(
+    (state, { seat }) => Players.joining(rules, state, seat),
+    Players.setUp(rules, fresh)
+  )
   return absentIn(fresh).reduce((state, seat) => Players.away(rules, state, seat), joined)
 }

@@ -15,6 +15,7 @@ import { type Recorder, storedWith } from "../recording/Recorder.ts"
 import * as Room from "../Room.ts"
 import { reasonOf } from "../Rules.ts"
 import { sharedView } from "../Secrets.ts"
+import { hasUndefinedField } from "../StoredForm.ts"
 import { developmentOf } from "./Development.ts"
 import { isFatal, revisionOf } from "./Revision.ts"
 import { type CheckedRules, StateCheck } from "./StateCheck.ts"
@@ -185,6 +186,9 @@ export class Trial {
     if (typeof next !== "string" && next.suspended === undefined) {
       this.check(verdict, next)
       if (this.olderPeers.size > 0) this.refuseUndefinedFields(verdict)
+      if (this.olderPeers.size > 0 && event._tag === "seated" && event.options !== undefined) {
+        throw new TypeError("The player has options, which hostless 0.5.0 cannot store. Upgrade every node.")
+      }
       if (event._tag === "resumed" && state?.suspended?.rule === "view") sharedView(this.rules, next.game)
     }
     return next
@@ -193,7 +197,7 @@ export class Trial {
   /** A node of 0.5.0 would keep such a field, and store it as null, which no release could load again. */
   private refuseUndefinedFields(verdict: Verdict): void {
     for (const [rule, result] of this.results) {
-      if (reasonOf(result) !== null || Object.is(normalised(result, verdict.state?.game), result)) continue
+      if (reasonOf(result) !== null || !hasUndefinedField(stateOf(result), verdict.state?.game)) continue
       verdict.rule = rule
       throw new TypeError("A field of the state is undefined, which hostless 0.5.0 cannot store. Upgrade every node.")
     }

@@ -43,7 +43,7 @@ const remember = (before: unknown, call: Call, after: unknown): void => {
 
 type Callable = Record<PublicRule, (...given: ReadonlyArray<unknown>) => unknown>
 
-/** A host checks every new state anyway. If it does so as `step` returns, it need not search for `undefined` fields too. */
+/** A host checks every new state anyway. If it does so as `step` returns, it need not check its stored form too. */
 export interface Tried {
   readonly confirmsStep?: IsPlain
 }
@@ -54,17 +54,20 @@ const isPublicAction = ({ prediction }: AnyRules, result: unknown): boolean => {
   return isAllowed && commandsOf(result).every(({ _tag }) => _tag !== "emit")
 }
 
-/** Calls a rule that the game has, and returns its result. */
-export const called = <Rule extends PublicRule>(
+/** Calls a rule that the game has, and returns its result. A rule with a context also gets the `room`, which no client has. */
+export const called = (
   rules: AnyRules,
-  rule: Rule,
-  ...given: Parameters<NonNullable<AnyRules[Rule]>>
+  rule: PublicRule,
+  state: unknown,
+  given: ReadonlyArray<unknown>,
+  room?: object
 ): unknown => {
   const isPlain = rule === "step" ? (rules as Tried).confirmsStep : undefined
-  const result = normalised((rules as unknown as Callable)[rule](...given), given[0], isPlain)
+  const all = room === undefined ? given : [...given, room]
+  const result = normalised((rules as unknown as Callable)[rule](state, ...all), state, isPlain)
   if (!rules.prediction) return result
   const isPrivate = rule === "onAction" && !isPublicAction(rules, result)
-  if (!isPrivate) remember(given[0], [rule, ...given.slice(1)], stateOf(result))
+  if (!isPrivate) remember(state, [rule, ...given], stateOf(result))
   return result
 }
 

@@ -5,6 +5,7 @@
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import { after, hashOf, printOf, type RecordedGame } from "../journal/Recorded.ts"
 import { continues, eventsOf, hashAt, type Segment } from "../journal/Segment.ts"
+import { setUp } from "../Players.ts"
 import { initialGame, type RoomState } from "../Room.ts"
 import { firstDifferences, hash } from "../StateHash.ts"
 import { decode, folded, NoReplay, type Replay, trailerOf } from "./Replay.ts"
@@ -75,7 +76,9 @@ export const isOpening = ({ backend, clock, lineage, migrated, seq }: RoomState)
 
 const beginsRight = (game: RecordedGame, state: RoomState): boolean => {
   try {
-    return !isOpening(state) || hash(initialGame(game, state, state.options ?? undefined)) === hash(state.game)
+    if (!isOpening(state)) return true
+    const fresh = { ...state, game: initialGame(game, state, state.options ?? undefined) }
+    return hash((state.match === null ? setUp(game, fresh) : fresh).game) === hash(state.game)
   } catch {
     return false
   }

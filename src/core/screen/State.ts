@@ -51,7 +51,7 @@ export interface Options {
 export interface Player {
   /** The player's first token, which names the seat. */
   readonly token: SeatToken
-  readonly profile: Profile
+  readonly profile: Profile & { readonly options?: RoomOptions }
   /**
    * For a thin client: where to keep the tokens that replace the first one. With it, a node that the player has left
    * cannot take the seat back. Without it, `token` stays valid, and the nodes derive a new token from it for each move.

@@ -81,7 +81,7 @@ const isChecked = (base: SharedView, view: SharedView): boolean =>
  * example because it uses `Math.sin`, the browser detects that and requests a full view.
  */
 const checksumOf = (game: Viewed, isExact: boolean): (view: SharedView) => number => {
-  const codec = compile(gameViewOf(game), { isExact })
+  const codec = compile(gameViewOf(game), { isExact, isView: true })
   const out = new BitWriter()
   return (view) => {
     out.clear()
@@ -95,7 +95,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
   const checksum = checksumOf(game, isExact)
   const rounded = new RoundedViews(codec)
   const next = (before: SharedView): SharedView => {
-    const { ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
+    const { context, ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
     const [seq, clock] = [before.seq + 1 as SharedView["seq"], before.clock + 1 as SharedView["clock"]]
     const game = match === null || match.stage === "playing" ? ahead(before) : before.game
     const view: { -readonly [Field in keyof SharedView]: SharedView[Field] } = {
@@ -110,6 +110,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
     }
     if (moderation) view.moderation = moderation
     if (options) view.options = options
+    if (context) view.context = context
     if (events) view.events = events
     if (seatEvents) view.seatEvents = seatEvents
     return rounded.after(view, before, before)
@@ -147,7 +148,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
 }
 
 const sharedCodec = (game: Viewed): ViewCodec => {
-  const codec = compile(sharedViewOf(game))
+  const codec = compile(sharedViewOf(game), { isView: true })
   const ahead = aheadOf(game)
   return ahead !== null ? foreseeing(game, codec, ahead, false) : {
     ...codec,
@@ -160,7 +161,7 @@ const sharedCodec = (game: Viewed): ViewCodec => {
 /** With `prediction`, the state travels in the place of the game's view, which the client computes from it. */
 const stateCodec = (game: Viewed & PredictedRules): ViewCodec => {
   const viewed = { ...game, View: game.State, ahead: (state: unknown) => stateOf(game.step(state, [])) }
-  const views = compile(sharedViewOf(viewed), { isExact: true })
+  const views = compile(sharedViewOf(viewed), { isExact: true, isView: true })
   const codec = foreseeing(viewed, views, aheadOf(viewed)!, true)
   const calls = new CallsCodec(game)
   const packed = (view: SharedView): SharedView => ({ ...view, game: view.state })
@@ -202,7 +203,7 @@ export const viewCodec = (game: Viewed): ViewCodec => {
   if (predicts(game)) return stateCodec(game)
   const shared = sharedCodec(game)
   if (!hasSecrets(game)) return shared
-  const own = compile(ownViewOf(game))
+  const own = compile(ownViewOf(game), { isView: true })
   return { ...shared, own, schemas: game, hash: hash([shared.hash, own.hash]) }
 }
 

@@ -5,10 +5,11 @@
  */
 import type { Schema } from "effect"
 import { isReadable, nameOf, Profile, type SeatId } from "../../protocol/Ids.ts"
-import { RoomOptions } from "../../protocol/Match.ts"
+import { type Applicant, RoomOptions } from "../../protocol/Match.ts"
 import { check, type Checked, fitsExactly, stripped } from "../ClientValues.ts"
 import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { logsCodec } from "../codec/Logs.ts"
+import { type AnyRules, optionRulesOf } from "../Rules.ts"
 import { firstDifferences } from "../StateHash.ts"
 
 type AnySchema = Schema.Schema.AnyNoContext
@@ -91,15 +92,20 @@ export const playerName = (name: string): string => {
 }
 
 /** A valid profile. Only a program that runs on the node can supply one that needs more than copying. */
-const profile = ({ bot, color, name }: Profile): Profile => ({
-  name: playerName(name),
-  color: /^#[0-9a-f]{6}$/i.test(color) ? color.toLowerCase() : "#808080",
-  ...(bot === true && { bot })
-})
+const profile = ({ bot, color, name, options }: Applicant): Applicant => {
+  const chosen = options && check("player's choice", options, RoomOptions)
+  return {
+    name: playerName(name),
+    color: /^#[0-9a-f]{6}$/i.test(color) ? color.toLowerCase() : "#808080",
+    ...(bot === true && { bot }),
+    // Invalid options are refused with their seat.
+    ...(chosen && { options: typeof chosen === "string" ? options : chosen.value as RoomOptions })
+  }
+}
 
 interface Chosen {
   readonly _tag: string
-  readonly profile?: Profile
+  readonly profile?: Applicant
   readonly by?: SeatId | string
   readonly actions?: ReadonlyArray<unknown>
 }
@@ -118,11 +124,9 @@ const hasNoFields = ({ ast }: AnySchema): boolean =>
   ast._tag === "TypeLiteral" && ast.propertySignatures.length + ast.indexSignatures.length === 0
 
 /** A room's options in normal form, without those that the game does not name. Null if the game rejects them. */
-export const options = (
-  { match }: { readonly match?: { readonly Options: AnySchema } },
-  given: unknown
-): RoomOptions | null => {
-  if (match === undefined || hasNoFields(match.Options)) return {}
-  const checked = check("set of options", stripped(match.Options, given), match.Options)
+export const options = (game: Pick<AnyRules, "context" | "match">, given: unknown): RoomOptions | null => {
+  const Options = optionRulesOf(game)?.Options
+  if (Options === undefined || hasNoFields(Options)) return {}
+  const checked = check("set of options", stripped(Options, given), Options)
   return typeof checked !== "string" && fitsExactly(RoomOptions, checked.value) ? checked.value as RoomOptions : null
 }

@@ -116,7 +116,8 @@ export class IdleRooms {
     if (mayIdle(this.game)) return this.condensed(state, drafts, dueInTicks, isQuiet)
     const count = this.countOf(state)
     const { before } = count
-    const isStill = !this.ordersAll && before?.seq === state.seq - 1 && isUnchanged(before, state)
+    const isStill = !this.ordersAll && this.game.context === undefined && before?.seq === state.seq - 1 &&
+      isUnchanged(before, state)
     const events = isStill
       ? this.condensed(state, drafts, Math.min(dueInTicks, this.ticksIn(stillEveryMs)), false)
       : [...this.catchUp(state), ...drafts]

@@ -1,5 +1,6 @@
 /** A room's state as the inspector shows it. */
 import type { Position } from "../../protocol/Inspection.ts"
+import { ownState } from "../context/OwnState.ts"
 import { attempt, Failed, RuleTimeout } from "../faults/TimeLimit.ts"
 import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
@@ -21,7 +22,7 @@ export const positionOf = (rules: AnyRules, state: RoomState, looping: Set<strin
   return {
     tick: clock,
     stage: match?.stage ?? null,
-    state: game,
+    state: ownState(game),
     view: viewOf("view", () => sharedView(rules, game)),
     seats: seats.map((record) => ({
       seat: record.seat,

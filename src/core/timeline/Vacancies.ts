@@ -18,12 +18,18 @@ export const vacated = (
 /** The event that gives the player a vacant seat, or null. */
 export const claim = (
   { seats }: RoomState,
-  { account, next, node, profile, tokenHash }: Taker
+  { account, next, node, profile: { options: _, ...profile }, tokenHash }: Taker
 ): Omit<EventOf<"seated">, "seq"> | null => {
   const vacant = seats.filter(isVacant)
   const record = seats.find((one) => one.tokenHash === tokenHash)
     ?? vacant.find((one) => one.profile.bot === profile.bot) ?? vacant[0]
   if (record === undefined || !isVacant(record)) return null
-  const player = { tokenHash, node, ...(next && { current: next }), ...(account && { account }) }
+  const player = {
+    tokenHash,
+    node,
+    ...(next && { current: next }),
+    ...(account && { account }),
+    ...(record.options && { options: record.options })
+  }
   return { _tag: "seated", seat: record.seat, profile: { ...profile, color: record.profile.color }, ...player }
 }

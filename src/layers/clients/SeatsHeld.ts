@@ -4,6 +4,7 @@
  */
 import { Clock, Duration, Effect, Scope } from "effect"
 import type * as Room from "../../core/Room.ts"
+import { optionRulesOf } from "../../core/Rules.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
 import type { Player } from "../../core/screen/State.ts"
 import { Tenure } from "../../core/screen/Tenure.ts"
@@ -128,7 +129,7 @@ const asking = ({ acting, peerId: node, replica, server }: SeatDeps, room: RoomI
     if (tenure.isSuperseded(state)) return Effect.void
     // Only the room's state shows whether the client has a guest's seat there.
     if (state === null && tenure.adopts) {
-      const opening = options ?? acting.game.match?.defaults ?? {}
+      const opening = options ?? optionRulesOf(acting.game)?.defaults ?? {}
       return server.submit((reign) => ({ _tag: "open-room", reign, room, options: opening }))
     }
     const request = tenure.request(state, node, randomToken())

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import type { Verdict } from "../../core/faults/Trial.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
+import { optionRulesOf } from "../../core/Rules.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { DevContext, Leader } from "../ticking/DevHooks.ts"
 import type { Host } from "../ticking/SleepHooks.ts"
@@ -37,7 +38,7 @@ export const ofHost = ({ alone, context, isSure, ordering }: Host): Engine => ({
     const state = context.store.get(room)?.state
     return ordering.order(context.hosting!, room, (state && context.sequencer.idle?.catchUp(state)) ?? [])
   },
-  open: (room) => ordering.open(context.hosting!, room, context.game.match?.defaults),
+  open: (room) => ordering.open(context.hosting!, room, optionRulesOf(context.game)?.defaults),
   order: ({ room }, drafts) => {
     // Inputs are buffered by the number of their seat, and clients resend them.
     if (drafts.some((draft) => draft._tag === "placed" && draft.seats)) context.room(room)?.inputs.clear()

@@ -5,7 +5,7 @@
 import { Effect } from "effect"
 import { check } from "../../core/ClientValues.ts"
 import { findNotPlain } from "../../core/Plain.ts"
-import { withoutUndefined } from "../../core/UndefinedFields.ts"
+import { asStored } from "../../core/StoredForm.ts"
 import { originOf } from "../../core/updates/RulesId.ts"
 import { againstLimit, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -85,7 +85,7 @@ export const end = (backend: Backend, { id, key, scores, winner }: RequestOf<"en
     }, { winner }))
 
 const sendableState = (given: unknown): Call<unknown> => {
-  const state = withoutUndefined(given)
+  const state = asStored(given)
   const found = findNotPlain(state)
   if (found !== null) return invalid(["state", ...found.path].join("."), `is ${found.what}, which is not plain data`)
   const bytes = sizeOf(state)

@@ -1,5 +1,6 @@
 /** The calls that change nothing. Their results are copies, so a caller in the process cannot change a room through them. */
 import { Effect, Struct } from "effect"
+import { ownState } from "../../core/context/OwnState.ts"
 import { attempt, Failed } from "../../core/faults/TimeLimit.ts"
 import { pendingIn } from "../../core/Outbox.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -107,7 +108,7 @@ export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<
       ...infoOf(entry),
       seq: state.seq,
       options: state.options,
-      state: state.game,
+      state: ownState(state.game),
       winner: statusOf(entry.listing, entry.isAwake) === "over" ? winnerOf(backend.game, state) : null,
       effects: pendingIn(state).map(({ _tag, round: _round, seq: _seq, ...pending }) => pending),
       suspended: state.suspended === undefined ? null : Struct.pick(state.suspended, "rule", "atMs")

@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { keepsTime } from "../../core/RoomTime.ts"
+import { optionRulesOf } from "../../core/Rules.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { type Demand, hasSlot, shardedLimit } from "../../core/sequencer/Lifecycle.ts"
 import { opening, type Seeds } from "../../core/sequencer/Opening.ts"
@@ -79,7 +80,8 @@ const opened = (
   given: RoomOptions | Opener | null
 ): Effect.Effect<RoomState, PlacementError> => {
   if (typeof given === "function") return given({ end, reign, room }, seeds)
-  const options = game.match && Boundary.options(game, given ?? game.match.defaults)
+  const optionRules = optionRulesOf(game)
+  const options = optionRules && Boundary.options(game, given ?? optionRules.defaults)
   if (options === null) return refuse("no-room")
   const drafts = [opening(room, seeds, options, null, end ?? undefined)]
   const { isUndecided, state } = supervisor.judge([{ room, state: null, end, drafts, reign }])[0]!

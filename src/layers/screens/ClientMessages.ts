@@ -1,6 +1,7 @@
 /** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
 import { Effect } from "effect"
 import { LogLimiter } from "../../core/admission/LogLimiter.ts"
+import { playerOptionsProblem } from "../../core/context/PlayerOptions.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { loggable } from "../../core/text/Thrown.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
@@ -116,6 +117,8 @@ export const make = Effect.fnUntraced(function*(
     screen.opening = null
     if (join.version !== protocolVersion) return screen.send(otherVersion(join))
     screen.subscription = subscription
+    const explanation = seat?.profile.options && playerOptionsProblem(game, seat.profile.options)
+    if (explanation) return refuse(screen, subscription, new SeatError({ reason: "refused", explanation }))
     screen.views.announced(join, feeds.codec.hash)
     noteAbilities(screen, join)
     screen.hasSeat = () => seat !== null && client.hasSeat?.(room, seat.token) === true

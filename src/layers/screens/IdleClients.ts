@@ -10,10 +10,12 @@ const promptAfterMs = 150
 const requestEveryMs = 200
 
 /** Returns a function to call with each check of a client. That returns the time until the next call. */
-export const make = (client: Client, run: (effect: Effect.Effect<void>) => void) => {
+export const make = (client: Client, run: (effect: Effect.Effect<void>) => void, showsTimers: boolean) => {
   const prompt = encode({ _tag: "prompt" })
   const promptedAtMs = new WeakMap<Screen, number>()
   const requestedAtMs = new WeakMap<RoomFeed, number>()
+
+  const caughtUp = new WeakMap<Screen, RoomFeed>()
 
   const keepTicking = (feed: RoomFeed, nowMs: number): number => {
     if (client.keepTicking === undefined) return Infinity
@@ -30,6 +32,12 @@ export const make = (client: Client, run: (effect: Effect.Effect<void>) => void)
     if (feed === null) return Infinity
     // A client that does not know of faults does not know of idle rooms either.
     if (!knowsFaults) return keepTicking(feed, nowMs)
+    if (showsTimers && caughtUp.get(screen) !== feed) {
+      if (feed.newest === null) return promptAfterMs
+      caughtUp.set(screen, feed)
+      // The last view may be a minute old, and the client counts a timer down from it.
+      if (feed.newest.view.context!.timers.length > 0) keepTicking(feed, nowMs)
+    }
     if (feed.newest?.view.match == null || seating === null || !isPresent) return Infinity
     const leftMs = promptAfterMs - screen.silentMs(nowMs)
     if (leftMs > 0) return leftMs

@@ -1,5 +1,6 @@
 /** Answers clients that look for a room, and limits how fast a player can guess the codes of unlisted ones. */
 import { Duration, Effect, Option } from "effect"
+import { optionRulesOf } from "../../core/Rules.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { withoutCause } from "../../core/text/Disclosure.ts"
@@ -101,7 +102,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
       const { room, waits } = wanted
       return waits !== undefined && isQuickRoom(room) ? better(screen, room, waits.avoided) : existing(screen, room)
     }
-    const options = Boundary.options(game, { ...game.match?.defaults, ...wanted.options })
+    const options = Boundary.options(game, { ...optionRulesOf(game)?.defaults, ...wanted.options })
     if (options === null) return Effect.fail(badOptions)
     const open = (room: RoomId) => opened(screen, room, options)
     if (wanted._tag === "unlisted") return Effect.flatMap(Effect.mapError(finder.unusedCode, problemOf), open)

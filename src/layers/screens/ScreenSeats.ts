@@ -28,7 +28,7 @@ export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNul
   const name = Boundary.playerName(access?.name ?? profile.name)
   return access === null ? { token, profile: { ...profile, name }, ...(renewal && { renewal }) } : {
     token: tokenOfAccount(access.account),
-    profile: { name, color: profile.color },
+    profile: { name, color: profile.color, ...(profile.options && { options: profile.options }) },
     // The client's own token tells its connection from the account's others.
     renewal: renewal ?? { next: token, earlier: [] },
     account: access.account,

@@ -120,7 +120,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       storedLosses.deliver(screen, now())
     },
     probed: cluster.sendRoundTrips,
-    attend: mayIdle(game) ? IdleClients.make(client, run) : () => Infinity
+    attend: mayIdle(game) ? IdleClients.make(client, run, (game.context?.shownTimers.length ?? 0) > 0) : () => Infinity
   })
   const welcomes = yield* Welcomes.make(keptMs, gate.offers, presence.resting)
   const pass: Gate["pass"] = (screen, message, handle) => {

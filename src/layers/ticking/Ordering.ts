@@ -18,6 +18,7 @@ import { longestOf } from "../../core/health/Path.ts"
 import type { LiveRoom } from "../../core/LiveRoom.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import type * as Room from "../../core/Room.ts"
+import { optionRulesOf } from "../../core/Rules.ts"
 import { type Missing, missingBy } from "../../core/sequencer/Absences.ts"
 import { checkEveryMs, isCompared } from "../../core/sequencer/IdleRooms.ts"
 import { emptyKeptMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
@@ -263,6 +264,6 @@ export class Ordering {
   reopenMainRoom(mine: Hosting): Effect.Effect<unknown> {
     const { game, nowMs, store } = this.context
     this.mainRoomMissedAtMs = nowMs()
-    return store.get(mainRoom) === undefined ? this.open(mine, mainRoom, game.match?.defaults) : Effect.void
+    return store.get(mainRoom) === undefined ? this.open(mine, mainRoom, optionRulesOf(game)?.defaults) : Effect.void
   }
 }

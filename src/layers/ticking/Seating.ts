@@ -1,5 +1,6 @@
 /** Passes clients' requests to the host's sequencer, after checking their epoch. */
 import { Effect, type PubSub } from "effect"
+import { optionRulesOf } from "../../core/Rules.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -60,7 +61,7 @@ export const make = (
     if (context.isClosed(room)) return
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
-    const opened = wantsSeat ? yield* open(mine, room, message.options ?? game.match?.defaults) : null
+    const opened = wantsSeat ? yield* open(mine, room, message.options ?? optionRulesOf(game)?.defaults) : null
     const live = context.room(room)
     const absent = isBackendRoom(room) ? "no-room" : "too-many-rooms"
     const decision = live === undefined ? absent : sequencer.request(live, from, message)
@@ -79,7 +80,7 @@ export const make = (
     if (isBackendRoom(room) || !context.hasSlot()) return
     const options = Boundary.options(game, given)
     if (options === null) counters.inputsInvalid++
-    else return yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
+    else return yield* ordering.open(mine, room, optionRulesOf(game) && options)
   })
 
   return { onInput, takeOwn, counters }

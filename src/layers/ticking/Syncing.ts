@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
+import { optionRulesOf } from "../../core/Rules.ts"
 import * as ColdStart from "../../core/sync/ColdStart.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
@@ -183,7 +184,7 @@ export const make = (
       if (isWornOut(store.get(room)!.state)) yield* order(mine, room, [{ _tag: "ended", why: "numbers" }])
     }
     for (const [peer, heads] of mine.sync.answers) yield* late.welcome(mine, peer, heads)
-    if (store.get(mainRoom) === undefined) yield* open(mine, mainRoom, game.match?.defaults)
+    if (store.get(mainRoom) === undefined) yield* open(mine, mainRoom, optionRulesOf(game)?.defaults)
     for (const room of store.ids()) yield* continueRoom(mine, room)
     mine.hasBegun = true
     yield* showEnds(mine)

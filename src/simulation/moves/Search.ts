@@ -1,5 +1,6 @@
 /** Searches for moves at which a rule fails. It needs no nodes, so it tries far more of them than a simulated cluster. */
 import { source } from "../../core/Random.ts"
+import { optionRulesOf } from "../../core/Rules.ts"
 import { mayIdle } from "../../core/Stepless.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { type BotTurn, generated, isPlaying, ofBots } from "./Choice.ts"
@@ -54,7 +55,7 @@ class Walker {
 
   private begin(random: Source): Walk {
     const { bot, match, seats } = this.referee.game
-    const options = match === undefined ? null : this.room ?? match.defaults
+    const options = this.room ?? optionRulesOf(this.referee.game)?.defaults ?? null
     const { max, min } = match?.players(options) ?? seats
     const players = Math.min(max, min + below(random, random() < 0.9 ? 3 : 16))
     const known = random() < 0.95 ? this.corpus.pick(random) : undefined

@@ -6,12 +6,21 @@
 import { Arbitrary, FastCheck, Schema, SchemaAST } from "effect"
 import { check, fitsExactly } from "../../core/ClientValues.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { type Foreign, foreignOf } from "../../protocol/ForeignMark.ts"
 import { below, constantsOf, type Limits, numberWithin, partsOf, pick, type Source, textWithin } from "./Primitives.ts"
 
 const triesMax = 12
 /** Bounds the work for one value of a recursive or heavily filtered schema. */
 const drawsMax = 2_000
 const depthMax = 12
+
+const guessesMax = 200
+
+const replacedAt = (whole: unknown, [key, ...rest]: ReadonlyArray<PropertyKey>, part: unknown): unknown => {
+  if (key === undefined) return part
+  const copy = Array.isArray(whole) ? [...whole] : { ...whole as object }
+  return Object.assign(copy, { [key]: replacedAt(Reflect.get(copy, key), rest, part) })
+}
 
 interface Drawing {
   readonly random: Source
@@ -66,6 +75,11 @@ export class Values {
     const inner = (part: SchemaAST.AST): unknown => this.draw(part, drawing, depth + 1)
     const sample = (make = () => Arbitrary.make(Schema.make<unknown>(ast))) => pick(random, this.samplesOf(ast, make))
     if (SchemaAST.ArbitraryAnnotationId in ast.annotations) return sample()
+    const foreign = foreignOf(ast)
+    if (foreign !== undefined) {
+      const { outline } = foreign
+      return (outline && this.firstFit(ast, () => inner(outline))) ?? this.guessed(foreign, drawing)
+    }
     switch (ast._tag) {
       case "BooleanKeyword":
         return random() < 0.5
@@ -107,6 +121,29 @@ export class Values {
       default:
         return sample()
     }
+  }
+
+  /** For a foreign schema without an outline: replaces the part that the schema objects to, until it accepts the whole. */
+  private guessed({ faultIn }: Foreign, { hints, random }: Drawing): unknown {
+    const guesses = [
+      () => pick(random, hints()),
+      () => numberWithin({ type: "integer" }, random),
+      () => textWithin({}, random),
+      () => pick(random, [true, false, null]),
+      () => ({}),
+      () => Array.from({ length: below(random, 4) }, () => null)
+    ]
+    let value: unknown
+    let path: ReadonlyArray<PropertyKey> | null = []
+    for (let tries = 0; tries < guessesMax && path !== null; tries++) {
+      value = replacedAt(value, path, pick(random, guesses)!())
+      try {
+        path = faultIn(value)
+      } catch {
+        path = []
+      }
+    }
+    return path === null ? value : undefined
   }
 
   private firstFit(ast: SchemaAST.AST, next: () => unknown): unknown {

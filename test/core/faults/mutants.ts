@@ -8,7 +8,7 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
     "removing undefined fields",
     "an undefined field is missing",
     "Commands",
-    "withoutUndefined(returned, before)",
+    "asStored(returned, before)",
     "returned"
   ],
   [

@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
 import { type AnyGame, define, Gather, Pong, Raftian, Schema } from "../../src/games/index.ts"
-import { misspellings } from "../../src/programs/rules/Misspellings.ts"
+import { misspellings } from "../../src/games/Misspellings.ts"
 
 it.each([
   ["lifeTime", "lifetime"],
@@ -34,8 +34,12 @@ it("warns about mistakes in match, and about true in place of predict", () => {
   ])
 })
 
-it("leaves a game's own members alone", () => {
+it("names every other member that it does not know, and none of the built-in games'", () => {
   for (const game of [Gather, Pong, Raftian] as Array<AnyGame>) {
-    assert.deepEqual(misspellings({ ...game, title: "", levels: [], deck: [], box: 1 } as AnyGame), [])
+    assert.deepEqual(misspellings(game), [])
+    assert.deepEqual(misspellings({ ...game, deck: [], playerView: () => null } as AnyGame), [
+      `"deck" is ignored.`,
+      `"playerView" is ignored. Did you mean "privateView"?`
+    ])
   }
 })

@@ -1,0 +1,114 @@
+/** What a rule of `game` knows about its room, and what it can ask of it. Everything here comes from the room's log. */
+import type { Stage } from "../../protocol/Match.ts"
+
+/** The types that a game's schemas give to its context. Without them, a `Context` fits every game, which suits a helper. */
+export interface ContextTypes {
+  readonly options: any
+  readonly playerOptions: any
+  readonly timer: any
+  readonly event: any
+  readonly effect: any
+  readonly accountData: any
+  readonly lobby: any
+}
+
+export interface Player<Options = any> {
+  /** Seats count from 1 and are not reused, so they can have gaps. Key your records by seat. */
+  readonly seat: number
+  readonly name: string
+  /** `#rrggbb` */
+  readonly color: string
+  readonly bot: boolean
+  /** Whether the player is disconnected but may return. */
+  readonly away: boolean
+  /** Whether the player is ready for the next match. */
+  readonly ready: boolean
+  /** The `playerOptions` that the player has joined with, laid over `playerDefaults`. */
+  readonly options: Options
+}
+
+/** Every node draws the same numbers. Players cannot predict them, unless the game has `prediction`. */
+export interface Dice {
+  /** An integer from `min` to `max`, both included. */
+  int(min: number, max: number): number
+  /** An integer from 1 to `sides`. @default 6 sides */
+  die(sides?: number): number
+  /** A number with 0 ≤ r < 1. */
+  float(): number
+  pick<A>(items: ReadonlyArray<A>): A
+  /** Returns a shuffled copy. */
+  shuffle<A>(items: ReadonlyArray<A>): Array<A>
+}
+
+/** Tells apart timers of one name, such as one for each seat. */
+export type TimerKey = string | number | null
+
+export interface Ending {
+  /** @default the player with the highest score, or null for a tie or without scores */
+  readonly winner?: number | null | undefined
+  /** By seat. @default the result of the game's `scores` */
+  readonly scores?: Readonly<Record<string, number>> | undefined
+}
+
+export interface Context<Types extends ContextTypes = ContextTypes> {
+  /** The players of the game, in the order of their seats. For a lobby's move, everybody who has a seat. */
+  readonly players: ReadonlyArray<Player<Types["playerOptions"]>>
+  /** @throws RangeError if the seat is empty. In `leave`, it still knows the player who leaves. */
+  player(seat: number): Player<Types["playerOptions"]>
+  /** The seat of the next player after `seat`, or of the first player after the last one. `seat` may have left. */
+  next(seat: number): number
+  /** What the server file's `onAuth` has returned for this seat, or null for a guest. */
+  account(seat: number): { readonly id: string; readonly data: Types["accountData"] } | null
+  readonly options: Types["options"]
+  /** The lobby's state, which outlasts matches and which everybody sees. Change it in place. */
+  readonly lobby: Types["lobby"]
+  /** A game without a lobby is `playing` until it ends. */
+  readonly stage: Stage
+  /** Ticks since the room opened. */
+  readonly tick: number
+  /** Whole milliseconds since the room opened. It also advances during pauses. */
+  readonly now: number
+  readonly random: Dice
+
+  /** Runs a timer after `ms`. Setting the same name and key again replaces it. Timers wait during pauses. */
+  after(ms: number, timer: Types["timer"], options?: { readonly key?: TimerKey; readonly arg?: unknown }): void
+  cancel(timer: Types["timer"], key?: TimerKey): void
+  /** In milliseconds, or null if the timer is not running. */
+  timeLeft(timer: Types["timer"], key?: TimerKey): number | null
+
+  /** Sends an event to the clients' `room.onEvent`, or with `to` to one seat's. */
+  announce(event: Types["event"], options?: { readonly to: number }): void
+  /** Sends an effect to the server file's `onEffect`. */
+  emit(effect: Types["effect"]): void
+  /** Ends the match, and cancels its timers. The rest of this rule still runs. */
+  end(ending?: Ending): void
+  /** Removes a player, who cannot return to this room. The rule `leave` follows. */
+  remove(seat: number): void
+  /** Refuses new players, or admits them again. */
+  lock(isLocked?: boolean): void
+  /** Ends the room. */
+  close(): void
+  /** Stops a move or a command, and undoes all that it has done. Only its sender receives the reason. */
+  refuse(reason: string): never
+}
+
+/** The context of a rule that concerns one player. */
+export interface PlayerContext<Types extends ContextTypes = ContextTypes> extends Context<Types> {
+  readonly seat: number
+  readonly name: string
+}
+
+export interface TimerContext<Types extends ContextTypes = ContextTypes> extends Context<Types> {
+  /** The key that was given to `after`, or null. */
+  readonly key: any
+}
+
+export interface LobbyContext<Types extends ContextTypes = ContextTypes> extends PlayerContext<Types> {
+  /** Changes some of the options of the next match. It refuses the move if they are invalid, or during a match. */
+  setOptions(options: Partial<Types["options"]>): void
+  /**
+   * Starts a match without waiting for the others. It refuses the move if too few of the seats are present.
+   * @default the sender and the players who are ready
+   */
+  start(seats?: ReadonlyArray<number>): void
+}

@@ -1,0 +1,226 @@
+/** The argument and the result of `game`, whose types follow from its schemas. */
+import type { Answer, Lifetime, SeatInput } from "../../core/Rules.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import type { Backend, Game, PredictionOptions } from "../Contract.ts"
+import type { SchemaOf } from "../StandardSchemas.ts"
+import type { Context, ContextTypes, LobbyContext, PlayerContext, TimerContext } from "./Context.ts"
+import type { Draft } from "./Drafts.ts"
+import type { Frozen } from "./Marks.ts"
+
+/** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */
+type Result<A, Hint> = NoInfer<Frozen<A>> | NoInfer<Hint>
+
+export type Rule<State, Ctx> = (state: Draft<State>, ctx: Ctx) => void
+
+/** Each of these moves as a client sends it. */
+export type Sent<Moves> = {
+  [Name in keyof Moves & string]: Moves[Name] extends { readonly "~arg": [infer Arg] }
+    ? { readonly move: Name; readonly arg: Arg }
+    : { readonly move: Name }
+}[keyof Moves & string]
+
+/** What a bot knows: as much as its player. */
+export interface BotContext<View = any, PrivateView = any> {
+  readonly view: View
+  readonly privateView: PrivateView
+  readonly seat: number
+  /** Returns a number with 0 ≤ r < 1. */
+  readonly random: () => number
+  /** Keeps what the bot stores in it until the next call. It is empty again after a change of host. */
+  readonly memory: Record<string, any>
+}
+
+type Converter<Next, Types extends ContextTypes> = (
+  old: any,
+  ctx: Context<Omit<Types, "timer"> & { timer: string }>
+) => Next
+
+/** Converts a room to the next version. The function converts the state. The object can convert the room's other data too. */
+export type Upgrade<Next = unknown, Types extends ContextTypes = ContextTypes> = Converter<Next, Types> | {
+  readonly state: Converter<Next, Types>
+  readonly lobby?: (lobby: any) => unknown
+  readonly options?: (options: any) => RoomOptions
+  readonly playerOptions?: (options: any) => RoomOptions
+  readonly effect?: (effect: any) => unknown
+  readonly accountData?: (data: any) => unknown
+}
+
+export interface PlayerCount {
+  /** With it, the game has a lobby, and a match starts for all its players at once. Without it, players drop in and out. */
+  readonly min?: number
+  /** The number of seats. @default 8 */
+  readonly max?: number
+}
+
+/** The members that mention none of the game's types. */
+export interface Settings {
+  /** 1 to 48 lower-case letters, digits and `-`. Nodes that run a different game are refused. @default "game" */
+  readonly name?: string
+  /** Increase it whenever the rules of a published game change, and add a migration. @default 1 */
+  readonly version?: number
+  /** Gives up the matches of the versions before this one that have no migration. */
+  readonly startsAfreshAt?: number
+  /** Between tabs: discards all play since the update to this later version. */
+  readonly undoVersion?: number
+  /** Ticks per second, 1 to 240. A timer runs in the first tick in which it is due. @default 20 */
+  readonly tickRate?: number
+  /** With `committed`, moves and inputs go through a Raft log. Such a game has no clock and no lobby. @default "tick" */
+  readonly ordering?: "tick" | "committed"
+  /** Whether players can join a match that is under way. @default false */
+  readonly lateJoin?: boolean
+  /** Whether a match pauses for everyone while a player is away. @default true with `step` and without `lifetime` */
+  readonly pauseWhenAway?: boolean
+  /** In a game with timers, for how long in total each player may pause one match. @default 30000 */
+  readonly pauseAllowanceMs?: number
+  /** Keeps rooms and seats for days or months. */
+  readonly lifetime?: Lifetime
+  /**
+   * Lets clients run the rules ahead of the host. They then receive the whole state, the generator, all timers and the players'
+   * options, but never an account.
+   * @default false
+   */
+  readonly prediction?: boolean | PredictionOptions
+  /** The maximum size of one move as MessagePack, up to 15,360. @default 1024 */
+  readonly actionBytesMax?: number
+  /** Loads what the rules need, such as WebAssembly. Nodes wait for it once, before they call any rule. */
+  readonly prepare?: () => Promise<unknown>
+}
+
+/** The members whose types the schemas decide. `Types` is that of the context. */
+export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summary, Types extends ContextTypes, Hint> {
+  /** Returns the first state: when a match starts, or without a lobby when the room opens. */
+  readonly setup: (ctx: Context<Types>) => Result<State, Hint>
+  /** Runs on every tick, with the inputs that have arrived, sorted by seat. A turn-based game needs none. */
+  readonly step?: (state: Draft<State>, inputs: ReadonlyArray<SeatInput<Draft<Input>>>, ctx: Context<Types>) => void
+  /** Runs for each player who enters the game, also for those with whom a match starts, after `setup`. */
+  readonly join?: Rule<State, PlayerContext<Types>>
+  /** Runs when a player is gone for good. If only one player of a match remains, that player then wins. */
+  readonly leave?: Rule<State, PlayerContext<Types>>
+  /** Runs when a player disconnects. It is followed by `back` or `leave`. */
+  readonly away?: Rule<State, PlayerContext<Types>>
+  readonly back?: Rule<State, PlayerContext<Types>>
+  /** Runs when a guest signs in and keeps the seat. */
+  readonly onSignIn?: Rule<State, PlayerContext<Types>>
+  /** Runs when a second or more has passed without ticks: the room slept, or no host ran it. */
+  readonly onWake?: (state: Draft<State>, sleptMs: number, ctx: Context<Types>) => void
+  /** Runs when an effect has ended, unless another match has begun since it was emitted. */
+  readonly onAnswer?: (
+    state: Draft<State>,
+    effect: NoInfer<Types["effect"]>,
+    answer: Answer<Value>,
+    ctx: Context<Types>
+  ) => void
+  /** Applies a command from the backend, once for each key. It may refuse. */
+  readonly onCommand?: (state: Draft<State>, command: Draft<Command>, ctx: Context<Types>) => void
+  /** What `listOwnRooms` tells this seat's player. At most 256 bytes. Before the first match, the summary is null. */
+  readonly summary?: (state: State, seat: number) => Result<Summary, Hint>
+  /** The players' scores by seat, for results and room lists. */
+  readonly scores?: (state: State) => Readonly<Record<string, number>>
+  /** What happens when a player stays away from a match. @default "bot" if the game has one, and otherwise "forfeit" */
+  readonly absence?: "bot" | "forfeit" | ((options: NoInfer<Types["options"]>) => "bot" | "forfeit")
+  /** The options of a room whose creator has chosen none. */
+  readonly defaults?: NoInfer<Types["options"]>
+  /** Options that matches played over WebRTC get unless their creator sets them. */
+  readonly internetDefaults?: Partial<NoInfer<Types["options"]>>
+  /** The options of a player who has brought none. */
+  readonly playerDefaults?: NoInfer<Types["playerOptions"]>
+  /** The timers whose time left clients may read. */
+  readonly shownTimers?: ReadonlyArray<NoInfer<Types["timer"]>>
+  /** `migrations[n]` converts a state of version `n` to version `n + 1`, so that its matches continue. */
+  readonly migrations?: { readonly [from: number]: Upgrade<unknown, Types> }
+  /** Extrapolates a view by one tick without new inputs. Clients are sent only what it gets wrong. It returns a new view. */
+  readonly ahead?: (view: View) => Result<View, Hint>
+  /** Advances a view by one tick for this seat, so that its own inputs show at once. It returns a new view. */
+  readonly predict?: (view: View, seat: number, inputs: ReadonlyArray<Input>) => Result<View, Hint>
+  /** Like `predict`, for a player whose own object is in the private view. */
+  readonly predictPrivate?: (
+    privateView: PrivateView,
+    seat: number,
+    inputs: ReadonlyArray<Input>,
+    view: View
+  ) => Result<PrivateView, Hint>
+}
+
+/** Shows a player's own move at once, by changing the views in place as the host probably will. */
+export type MovePredictions<View, PrivateView> = Readonly<
+  Record<
+    string,
+    (seen: { view: Draft<View>; privateView: Draft<PrivateView>; readonly seat: number }, arg: any) => void
+  >
+>
+
+export interface LobbyRules<State, Moves, Hint> {
+  /** The lobby's own state, such as teams or a chat. It outlasts matches, and everybody sees it. */
+  readonly State?: SchemaOf<State>
+  readonly setup?: () => Result<State, Hint>
+  /** Moves on the lobby's state. Players can make them at any time, also during a match. */
+  readonly moves?: Moves
+}
+
+/** The types of a game that its `Game` does not have. */
+export interface GameTypes {
+  readonly state: unknown
+  readonly lobby: unknown
+  readonly options: unknown
+  readonly playerOptions: unknown
+  readonly timer: string
+}
+
+/** The result of `game`. */
+export interface ContextGame<
+  Types extends GameTypes = any,
+  Input = any,
+  View = any,
+  Action = any,
+  PrivateView = any,
+  Schemas extends Backend = Backend,
+  Event = any
+> extends Game<any, Input, View, Action, PrivateView, Schemas, Event> {
+  /** It exists only for the compiler. */
+  readonly "~types": Types
+}
+
+/** The type of the state that a game's rules get. */
+export type StateOf<G extends ContextGame> = G["~types"]["state"]
+
+/** How a match has ended. */
+export interface MatchEnd {
+  /** A seat, or null if nobody has won. */
+  readonly winner: number | null
+}
+
+/** A function for each of these moves. */
+export type MoveCalls<Action, Outcome> = unknown extends Action ? Readonly<Record<string, (arg?: any) => Outcome>> : {
+  readonly [One in Action as One extends { readonly move: infer Name extends string } ? Name : never]: One extends
+    { readonly arg: infer Arg } ? (arg: Arg) => Outcome : () => Outcome
+}
+
+/** A definition as the compiler of `game` sees it, once it has been checked. */
+export interface Form
+  extends
+    Settings,
+    Omit<Rulebook<any, any, any, any, any, any, any, ContextTypes, never>, "defaults" | "playerDefaults">
+{
+  readonly players?: PlayerCount | ((options: any) => Required<PlayerCount>)
+  readonly defaults?: RoomOptions
+  readonly playerDefaults?: RoomOptions
+  readonly moves?: Readonly<Record<string, Rule<any, PlayerContext>>>
+  readonly timers?: Readonly<Record<string, Rule<any, TimerContext>>>
+  readonly lobby?: LobbyRules<any, Readonly<Record<string, Rule<any, LobbyContext>>>, never>
+  readonly view?: (state: any) => unknown
+  readonly privateView?: (state: any, seat: number) => unknown
+  readonly predictMoves?: MovePredictions<any, any>
+  readonly bot?: (ctx: BotContext) => unknown
+  readonly State: SchemaOf<any>
+  readonly Input?: SchemaOf<any>
+  readonly View?: SchemaOf<any>
+  readonly PrivateView?: SchemaOf<any>
+  readonly Options?: SchemaOf<any>
+  readonly PlayerOptions?: SchemaOf<any>
+  readonly Event?: SchemaOf<any>
+  readonly Effect?: SchemaOf<any>
+  readonly Answer?: SchemaOf<any>
+  readonly AccountData?: SchemaOf<any>
+  readonly Command?: SchemaOf<any>
+  readonly Summary?: SchemaOf<any>
+}

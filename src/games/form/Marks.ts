@@ -1,0 +1,85 @@
+/** `move`, `timer`, `forEveryone` and `withoutDraft`, which add to a rule what a plain function cannot say. */
+import type { SchemaOf } from "../StandardSchemas.ts"
+
+/** A registered symbol, because a game's bundle may contain its own copy of this module. */
+const key = Symbol.for("hostless/Rule")
+
+export type Run = (...given: ReadonlyArray<any>) => unknown
+
+/** A rule as `game` calls it. */
+export interface Marked {
+  readonly run: Run
+  /** Set if the rule has an argument, even if its schema is `undefined` by mistake. */
+  readonly takes?: { readonly Arg: unknown }
+  readonly isForEveryone?: true
+  readonly isWithoutDraft?: true
+}
+
+export const marksOf = (rule: Run): Marked => Reflect.get(rule, key) ?? { run: rule }
+
+/** The result calls the rule, so that one rule can use another. The rule itself may be in use without the mark. */
+const marked = (helper: string, rule: unknown, marks: Omit<Marked, "run">): never => {
+  if (typeof rule !== "function") throw new TypeError(`${helper} needs a function as its last argument.`)
+  const known = marksOf(rule as Run)
+  return Object.assign((...given: ReadonlyArray<unknown>) => known.run(...given), {
+    [key]: { ...known, ...marks }
+  }) as never
+}
+
+// The helpers return anonymous function types. Only then does the compiler wait for `State` before it checks their rules.
+
+/**
+ * A move with an argument, which is checked against the schema before the rule runs. A move without one is a plain function.
+ * @example
+ * ```ts
+ * moves: {
+ *   bid: move(Schema.Int, (state, coins, ctx) => {
+ *     if (coins <= state.high) return ctx.refuse("Bid higher.")
+ *     state.high = coins
+ *   })
+ * }
+ * ```
+ */
+export const move = <Arg, State, Ctx>(
+  Arg: SchemaOf<Arg>,
+  rule: (state: State, arg: NoInfer<Arg>, ctx: Ctx) => void
+): { (state: State, ctx: Ctx): void; readonly "~arg": [Arg] } => marked("move", rule, { takes: { Arg } })
+
+/** A timer with an argument, which `ctx.after` takes as `arg`. A timer without one is a plain function. */
+export const timer = <Arg, State, Ctx>(
+  Arg: SchemaOf<Arg>,
+  rule: (state: State, arg: NoInfer<Arg>, ctx: Ctx) => void
+): { (state: State, ctx: Ctx): void; readonly "~arg": [Arg] } => marked("timer", rule, { takes: { Arg } })
+
+/** A spectator has no seat, and chooses its own `name`. */
+export type Anyone<Ctx> = Omit<Ctx, "seat"> & { readonly seat: number | null }
+
+/**
+ * Like `move`, but spectators may make it too. `ctx.seat` is then null.
+ * @example
+ * ```ts
+ * chat: moveForEveryone(Schema.String, (lobby, text, ctx) => lobby.lines.push(`${ctx.name}: ${text}`))
+ * ```
+ */
+export const moveForEveryone = <Arg, State, Ctx>(
+  Arg: SchemaOf<Arg>,
+  rule: (state: State, arg: NoInfer<Arg>, ctx: Anyone<Ctx>) => void
+): { (state: State, ctx: Ctx): void; readonly "~arg": [Arg] } =>
+  marked("moveForEveryone", rule, { takes: { Arg }, isForEveryone: true })
+
+/** The opposite of `Draft`. */
+export type Frozen<A> = A extends Uint8Array | string | number | boolean | null | undefined ? A
+  : unknown extends A ? A
+  : { readonly [Key in keyof A]: Frozen<A[Key]> }
+
+/**
+ * A rule that gets the state itself, must not change it, and returns the next one. That is faster if the rule visits
+ * thousands of objects.
+ * @example
+ * ```ts
+ * step: withoutDraft((state) => ({ ...state, fish: state.fish.map(swim) }))
+ * ```
+ */
+export const withoutDraft = <State, Rest extends ReadonlyArray<unknown>>(
+  rule: (state: Frozen<State>, ...rest: Rest) => NoInfer<Frozen<State>>
+): (state: State, ...rest: Rest) => void => marked("withoutDraft", rule, { isWithoutDraft: true })

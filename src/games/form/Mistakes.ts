@@ -1,0 +1,242 @@
+/** Names the mistakes in a definition, in the words of `game`. The checks that it shares with `define` follow later. */
+import { Predicate } from "effect"
+import { check, fitsExactly } from "../../core/ClientValues.ts"
+import { RoomOptions } from "../../protocol/Match.ts"
+import { schemaMistake } from "../StandardSchemas.ts"
+import type { Form } from "./Form.ts"
+import { marksOf, type Run } from "./Marks.ts"
+import { effectSchema, hasLobby } from "./Plan.ts"
+import { likely } from "./Spelling.ts"
+
+type Kind = "rule" | "schema" | "other"
+
+const members: Readonly<Record<keyof Form, Kind>> = {
+  AccountData: "schema",
+  Answer: "schema",
+  Command: "schema",
+  Effect: "schema",
+  Event: "schema",
+  Input: "schema",
+  Options: "schema",
+  PlayerOptions: "schema",
+  PrivateView: "schema",
+  State: "schema",
+  Summary: "schema",
+  View: "schema",
+  absence: "other",
+  actionBytesMax: "other",
+  ahead: "rule",
+  away: "rule",
+  back: "rule",
+  bot: "rule",
+  defaults: "other",
+  internetDefaults: "other",
+  join: "rule",
+  lateJoin: "other",
+  leave: "rule",
+  lifetime: "other",
+  lobby: "other",
+  migrations: "other",
+  moves: "other",
+  name: "other",
+  onAnswer: "rule",
+  onCommand: "rule",
+  onSignIn: "rule",
+  onWake: "rule",
+  ordering: "other",
+  pauseAllowanceMs: "other",
+  pauseWhenAway: "other",
+  playerDefaults: "other",
+  players: "other",
+  predict: "rule",
+  predictMoves: "other",
+  predictPrivate: "rule",
+  prediction: "other",
+  prepare: "rule",
+  privateView: "rule",
+  scores: "rule",
+  setup: "rule",
+  shownTimers: "other",
+  startsAfreshAt: "other",
+  step: "rule",
+  summary: "rule",
+  tickRate: "other",
+  timers: "other",
+  undoVersion: "other",
+  version: "other",
+  view: "rule"
+}
+
+/** Members of `define` and of other libraries, with what takes their place. */
+const replacements: Readonly<Record<string, string>> = {
+  Action: "moves",
+  endIf: "ctx.end",
+  initial: "setup",
+  match: "players",
+  maxPlayers: "players",
+  minPlayers: "players",
+  onAction: "moves",
+  onDeadline: "timers",
+  onLobbyAction: "lobby",
+  onSpectatorAction: "moveForEveryone",
+  outcome: "ctx.end",
+  playerView: "privateView",
+  predictAction: "predictMoves",
+  seats: "players",
+  update: "step"
+}
+
+/** The first member requires the second. */
+const requirements: ReadonlyArray<readonly [keyof Form, keyof Form]> = [
+  ["Options", "defaults"],
+  ["defaults", "Options"],
+  ["internetDefaults", "Options"],
+  ["PlayerOptions", "playerDefaults"],
+  ["playerDefaults", "PlayerOptions"],
+  ["privateView", "view"],
+  ["PrivateView", "privateView"],
+  ["View", "view"],
+  ["Input", "step"],
+  ["summary", "Summary"],
+  ["pauseAllowanceMs", "timers"]
+]
+
+const ofMatches: ReadonlyArray<keyof Form> = [
+  "lobby",
+  "lateJoin",
+  "absence",
+  "pauseWhenAway",
+  "pauseAllowanceMs",
+  "internetDefaults"
+]
+
+const ofTicks: ReadonlyArray<keyof Form> = ["timers", "lifetime", "onWake", "Options", "PlayerOptions"]
+
+function* unknownIn(path: string, given: unknown, known: ReadonlyArray<string>): Iterable<string> {
+  if (given === undefined) return
+  if (!Predicate.isRecord(given)) return yield `${path} must be an object`
+  for (const name of Object.keys(given)) {
+    if (!known.includes(name)) yield `${path} has no member "${name}".${likely(name, known)}`
+  }
+}
+
+function* inMembers(form: Form): Iterable<string> {
+  for (const [name, member] of Object.entries(form)) {
+    if (!Object.hasOwn(members, name)) {
+      const advice = Object.hasOwn(replacements, name)
+        ? ` Use "${replacements[name]}".`
+        : likely(name, Object.keys(members))
+      yield `it has the unknown member "${name}".${advice}`
+    }
+    if (member === undefined) continue
+    const kind = members[name as keyof Form]
+    if (kind === "rule" && typeof member !== "function") yield `${name} must be a function`
+    if (kind === "schema") yield* schemaMistakes(name, member)
+  }
+  if (form.State === undefined || form.setup === undefined) yield "State and setup are required"
+  for (const [name, needed] of requirements) {
+    if (form[name] !== undefined && form[needed] === undefined) yield `${name} requires ${needed}`
+  }
+}
+
+const schemaMistakes = (path: string, schema: unknown): ReadonlyArray<string> => {
+  const mistake = schemaMistake(path, effectSchema(schema))
+  return mistake === null ? [] : [mistake]
+}
+
+function* inRules(path: string, rules: unknown = {}): Iterable<string> {
+  if (!Predicate.isRecord(rules)) return yield `${path} must be an object of functions`
+  for (const [name, rule] of Object.entries(rules)) {
+    if (typeof rule !== "function") return yield `${path}.${name} must be a function`
+    const { isWithoutDraft, run, takes } = marksOf(rule as Run)
+    if (takes !== undefined) yield* schemaMistakes(`the argument of ${path}.${name}`, takes.Arg)
+    else if (run.length > 2) {
+      yield `${path}.${name} takes an argument, so it needs a schema: ${
+        path === "timers" ? "timer" : "move"
+      }(schema, rule)`
+    }
+    if (isWithoutDraft && path === "lobby.moves") yield `${path}.${name} cannot use withoutDraft`
+  }
+}
+
+function* inOptions(
+  schema: "Options" | "PlayerOptions",
+  path: string,
+  form: Form,
+  defaults: unknown
+): Iterable<string> {
+  if (form[schema] === undefined) return
+  if (!fitsExactly(RoomOptions, defaults)) {
+    yield `${path} must be up to 16 numbers, booleans and strings of up to 64 characters`
+  }
+  const checked = check(
+    schema === "Options" ? "set of options" : "player's choice",
+    defaults,
+    effectSchema(form[schema])
+  )
+  if (typeof checked === "string") yield `${path} is invalid. ${checked}`
+}
+
+function* inLobby(form: Form): Iterable<string> {
+  const { absence, bot, lobby, moves = {}, players } = form
+  if (typeof players !== "function") yield* unknownIn("players", players, ["min", "max"])
+  for (const name of ofMatches) if (form[name] !== undefined && !hasLobby(form)) yield `${name} requires players.min`
+  if (typeof absence !== "function" && ![undefined, "bot", "forfeit"].includes(absence)) {
+    yield `absence must be "bot", "forfeit" or a function of the options`
+  }
+  if (absence === "bot" && bot === undefined) yield `absence: "bot" requires bot`
+  yield* unknownIn("lobby", lobby, ["State", "setup", "moves"])
+  if ((lobby?.State === undefined) !== (lobby?.setup === undefined)) {
+    yield "lobby.State and lobby.setup must be given together"
+  }
+  if (lobby?.State !== undefined) yield* schemaMistakes("lobby.State", lobby.State)
+  yield* inRules("lobby.moves", lobby?.moves)
+  for (const name of Object.keys(lobby?.moves ?? {})) {
+    if (Object.hasOwn(moves, name)) yield `moves and lobby.moves both have "${name}"`
+  }
+}
+
+function* inForm(form: Form): Iterable<string> {
+  const { migrations = {}, moves = {}, ordering, predictMoves, prediction, shownTimers = [], timers = {} } = form
+  yield* inMembers(form)
+  yield* inRules("moves", moves)
+  yield* inRules("timers", timers)
+  yield* inLobby(form)
+  yield* inOptions("Options", "defaults", form, form.defaults)
+  yield* inOptions("PlayerOptions", "playerDefaults", form, form.playerDefaults)
+  yield* unknownIn("predictMoves", predictMoves, Object.keys(moves))
+  if (!Array.isArray(shownTimers)) yield "shownTimers must be an array of names"
+  for (const name of shownTimers) {
+    if (!Object.hasOwn(timers, name)) {
+      yield `shownTimers has "${name}", which is no timer.${likely(name, Object.keys(timers))}`
+    }
+  }
+  for (const [from, step] of Object.entries(migrations)) {
+    if (typeof step === "function") continue
+    yield* unknownIn(`migrations[${from}]`, step, [
+      "state",
+      "lobby",
+      "options",
+      "playerOptions",
+      "effect",
+      "accountData"
+    ])
+    if (typeof step?.state !== "function") yield `migrations[${from}] must be a function, or an object with state`
+  }
+  if (prediction && predictMoves !== undefined) {
+    yield "with prediction, clients run the moves themselves, so remove predictMoves"
+  }
+  if (![undefined, "tick", "committed"].includes(ordering)) yield `ordering must be "tick" or "committed"`
+  if (ordering !== "committed") return
+  for (const name of ofTicks) if (form[name] !== undefined) yield `${name} cannot be used with ordering: "committed"`
+  if (hasLobby(form)) yield `a lobby needs a clock, so players.min cannot be used with ordering: "committed"`
+}
+
+export const invalid = ({ name = "game" }: Form, mistake: string, options?: ErrorOptions): TypeError =>
+  new TypeError(`Invalid game "${name}": ${mistake}${/[.?]$/.test(mistake) ? "" : "."}`, options)
+
+/** @throws TypeError that names the first mistake. Each check may rely on the ones before it. */
+export const checkForm = (form: Form): void => {
+  if (!Predicate.isRecord(form)) throw new TypeError("game() needs an object with at least State and setup.")
+  for (const mistake of inForm(form)) throw invalid(form, mistake)
+}

@@ -1,0 +1,55 @@
+/** A checked definition, arranged for its calls. */
+import type { Schema } from "effect"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import { defaults } from "../Defaults.ts"
+import { adapted } from "../StandardSchemas.ts"
+import type { Form, PlayerCount } from "./Form.ts"
+import { type Marked, marksOf, type Run } from "./Marks.ts"
+
+export interface Named extends Marked {
+  /** Such as `moves.bid`. */
+  readonly path: string
+  readonly Arg: Schema.Schema.AnyNoContext | undefined
+}
+
+export interface Plan {
+  readonly form: Form
+  readonly tickRate: number
+  readonly hasLobby: boolean
+  readonly isCommitted: boolean
+  readonly predicts: boolean
+  readonly playersFor: (options: RoomOptions) => Required<PlayerCount>
+  readonly moves: ReadonlyMap<string, Named>
+  readonly lobbyMoves: ReadonlyMap<string, Named>
+  readonly timers: ReadonlyMap<string, Named>
+}
+
+export const effectSchema = (schema: unknown): Schema.Schema.AnyNoContext | undefined =>
+  adapted(schema) as Schema.Schema.AnyNoContext | undefined
+
+const named = (group: string, rules: Readonly<Record<string, Run>> = {}): ReadonlyMap<string, Named> =>
+  new Map(
+    Object.entries(rules).map(([name, rule]) => {
+      const marks = marksOf(rule)
+      return [name, { ...marks, path: `${group}.${name}`, Arg: effectSchema(marks.takes?.Arg) }]
+    })
+  )
+
+export const hasLobby = ({ players }: Form): boolean => typeof players === "function" || players?.min !== undefined
+
+export const planOf = (form: Form): Plan => {
+  const { players = {} } = form
+  const fixed = typeof players === "function" ? {} : players
+  const { min = 1, max = Math.max(min, defaults.seats.max) } = fixed
+  return {
+    form,
+    tickRate: form.tickRate ?? defaults.tickRate,
+    hasLobby: hasLobby(form),
+    isCommitted: form.ordering === "committed",
+    predicts: Boolean(form.prediction),
+    playersFor: typeof players === "function" ? players : () => ({ min, max }),
+    moves: named("moves", form.moves),
+    lobbyMoves: named("lobby.moves", form.lobby?.moves),
+    timers: named("timers", form.timers)
+  }
+}

@@ -1,0 +1,18 @@
+/** Suggests the name that a developer probably meant. */
+import { distance } from "fastest-levenshtein"
+
+/** Makes `onJoin`, `joins` and `jion` equal to `join`, which is too short for an edit distance. */
+export const lettersOf = (name: string): string => name.toLowerCase().replace(/^on|s$/g, "").split("").sort().join("")
+
+/** A sentence with a leading space, or nothing if no name is close. */
+export const likely = (given: unknown, known: Iterable<string>): string => {
+  const name = String(given)
+  const scored = [...known].map((one) => ({
+    one,
+    edits: lettersOf(one) === lettersOf(name) ? 0.5 : distance(name.toLowerCase(), one.toLowerCase())
+  }))
+  const [best] = scored.filter(({ edits, one }) => edits <= Math.max(1, one.length / 3)).sort((a, b) =>
+    a.edits - b.edits
+  )
+  return best === undefined ? "" : ` Did you mean "${best.one}"?`
+}

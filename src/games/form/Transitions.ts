@@ -1,0 +1,262 @@
+/** Runs a definition's rules on an envelope. Each function here is a rule of the engine's contract. */
+import { isDraft } from "mutative"
+import { type ContextCommand, including } from "../../core/Commands.ts"
+import { type FactRules, RoomFacts } from "../../core/context/RoomFacts.ts"
+import { dueMarginMs } from "../../core/RoomTime.ts"
+import { reasonOf, refuse, type SeatInput } from "../../core/Rules.ts"
+import { isContainer } from "../../core/StateHash.ts"
+import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { SeatId } from "../../protocol/Ids.ts"
+import type { Stage } from "../../protocol/Match.ts"
+import type { Envelope, Facts } from "../../protocol/RuleEnvelope.ts"
+import { stateKey } from "../../protocol/StateKey.ts"
+import { copyOf } from "../Mutations.ts"
+import { Call, type Occasion, refused } from "./Call.ts"
+import { changed } from "./Drafts.ts"
+import { type Marked, marksOf, type Run } from "./Marks.ts"
+import type { Plan } from "./Plan.ts"
+
+export interface Move {
+  readonly move: string
+  readonly arg?: unknown
+}
+
+/** Clients that predict call a rule without the room. */
+type Room = RoomState | undefined
+
+/** They become part of the room's state, so their text must not change. */
+const notPlaying: Readonly<Record<Stage, string>> = {
+  lobby: "The match has not started yet.",
+  starting: "The match has not started yet.",
+  countdown: "The match has not started yet.",
+  playing: "You are not playing in this match.",
+  frozen: "The match is paused.",
+  resuming: "The match is paused.",
+  over: "The match is over."
+}
+
+export const checkSynchronous = (rule: string, returned: unknown): void => {
+  if (!(returned instanceof Promise)) return
+  returned.catch(() => {})
+  throw new TypeError(`${rule} returned a Promise, but a rule cannot wait. Use a timer, or an effect with onAnswer.`)
+}
+
+/** An envelope on its way through the rules of one event. */
+class Transition {
+  envelope: Envelope
+  private commands: ReadonlyArray<ContextCommand> = []
+  private refusal: string | null = null
+
+  constructor(
+    private readonly plan: Plan,
+    private readonly first: Envelope,
+    readonly facts: Facts,
+    readonly room: Room
+  ) {
+    this.envelope = first
+  }
+
+  get isOver(): boolean {
+    return this.envelope.result !== null
+  }
+
+  /** The engine's result. A deadline that has just fired, or is left from the last match, needs the alarm in any case. */
+  result(setsAlarm = false): unknown {
+    if (this.refusal !== null) return refuse(this.refusal)
+    const { commands, envelope, first, plan } = this
+    const atMs = envelope.timers[0]?.atMs ?? null
+    const isMoved = plan.timers.size > 0 && (setsAlarm || atMs !== (first.timers[0]?.atMs ?? null))
+    if (isMoved) return including(envelope, [{ _tag: "alarm", atMs }, ...commands])
+    return commands.length === 0 ? envelope : including(envelope, commands)
+  }
+
+  /** `body` returns the next state. */
+  call(occasion: Omit<Occasion, "facts" | "room">, body: (call: Call) => unknown): void {
+    const call = new Call(this.plan, this.envelope, { ...occasion, facts: this.facts, room: this.room })
+    try {
+      const state = body(call)
+      if (call.refusal === null) this.envelope = call.envelopeWith(state)
+    } catch (thrown) {
+      if (thrown !== refused) throw thrown
+    }
+    this.refusal = call.refusal
+    if (call.commands !== null) this.commands = [...this.commands, ...call.commands]
+  }
+
+  /** Runs a rule on the game's state. `given` comes from the log, which a rule with a draft could change by mistake. */
+  run(
+    { isWithoutDraft, run }: Marked,
+    given: ReadonlyArray<unknown>,
+    occasion: Omit<Occasion, "facts" | "room">
+  ): void {
+    const { rule } = occasion
+    const before = this.envelope[stateKey] as object
+    this.call(occasion, (call) => {
+      const invoke = (state: unknown, all: ReadonlyArray<unknown>): unknown => {
+        const returned = run(state, ...all, call.context)
+        checkSynchronous(rule, returned)
+        const reason = reasonOf(returned)
+        if (reason !== null) call.refuse(reason)
+        call.settleLobby()
+        return returned
+      }
+      if (isWithoutDraft) {
+        const next = invoke(before, given)
+        if (isContainer(next)) return next
+        throw new TypeError(`${rule} uses withoutDraft, so it must return the next state.`)
+      }
+      let hasReturnedState = false
+      const next = changed(before, (draft) => {
+        const returned = invoke(draft, given.map((one) => copyOf(one)))
+        hasReturnedState = isContainer(returned) && !isDraft(returned) &&
+          Object.keys(before).every((key) => key in returned)
+      })
+      if (hasReturnedState && next === before) {
+        throw new TypeError(
+          `${rule} returned a new state, which is ignored. Change the state in place, or use withoutDraft.`
+        )
+      }
+      return next
+    })
+  }
+
+  /** Runs the timers that are due at this time. One that they set runs in a later tick at the earliest. */
+  runTimers(untilMs: number, ticksAhead: number): void {
+    for (const timer of this.envelope.timers) {
+      if (timer.atMs > untilMs + dueMarginMs) return
+      if (!this.envelope.timers.includes(timer)) continue
+      const rule = this.plan.timers.get(timer.name)
+      if (rule === undefined) throw new TypeError(`The timer "${timer.name}" is due, but the game no longer has it.`)
+      this.envelope = { ...this.envelope, timers: this.envelope.timers.filter((other) => other !== timer) }
+      this.run(rule, rule.Arg ? [timer.arg] : [], { rule: rule.path, key: timer.key, isRepeatable: true, ticksAhead })
+    }
+  }
+}
+
+export class Transitions {
+  private readonly stepRule: Marked | undefined
+
+  constructor(private readonly plan: Plan, private readonly factRules: FactRules) {
+    this.stepRule = plan.form.step && marksOf(plan.form.step)
+  }
+
+  setup(before: Envelope, room: RoomState): unknown {
+    const seats = room.match?.players ?? []
+    const transition = this.begin({ ...before, seats }, room)
+    transition.call({ rule: "setup" }, (call) => {
+      const state: unknown = this.plan.form.setup(call.context)
+      checkSynchronous("setup", state)
+      if (!isContainer(state)) throw new TypeError("setup must return the first state, which is an object or an array.")
+      call.settleLobby()
+      return state
+    })
+    for (const seat of seats) this.runFor(transition, "join", seat)
+    return transition.result(true)
+  }
+
+  join(before: Envelope, seat: SeatId, room: RoomState): unknown {
+    const seats = [...before.seats.filter((other) => other !== seat), seat].sort((a, b) => a - b)
+    const transition = this.begin({ ...before, seats }, room)
+    this.runFor(transition, "join", seat)
+    return transition.result()
+  }
+
+  leave(before: Envelope, seat: SeatId, room: RoomState): unknown {
+    if (!before.seats.includes(seat)) return before
+    const seats = before.seats.filter((other) => other !== seat)
+    const transition = this.begin({ ...before, seats }, room)
+    this.runFor(transition, "leave", seat)
+    if (seats.length === 1 && this.plan.hasLobby && this.plan.playersFor(transition.facts.options).min > 1) {
+      transition.call({ rule: "leave" }, (call) => {
+        call.end({ winner: seats[0]! })
+        return transition.envelope[stateKey]
+      })
+    }
+    return transition.result()
+  }
+
+  /** The rules do not hear of players who wait in the lobby. */
+  presence(name: "away" | "back" | "onSignIn", before: Envelope, seat: SeatId, room: RoomState): unknown {
+    const transition = this.begin(before, room)
+    const { stage } = transition.facts
+    const isOn = !this.plan.hasLobby || (stage !== "lobby" && stage !== "starting" && stage !== "over")
+    if (isOn && before.seats.includes(seat)) this.runFor(transition, name, seat)
+    return transition.result()
+  }
+
+  /** It runs the timers too, so that clients predict them. */
+  step(before: Envelope, inputs: ReadonlyArray<SeatInput<unknown>>, room: Room): unknown {
+    const transition = this.begin(before, room)
+    const { facts } = transition
+    if (this.stepRule !== undefined && !transition.isOver) {
+      transition.run(this.stepRule, [inputs], { rule: "step", isRepeatable: true, ticksAhead: 1 })
+    }
+    if (transition.envelope.timers.length > 0) transition.runTimers(this.timeOf(facts, 1), 1)
+    if (this.plan.predicts) transition.envelope = { ...transition.envelope, facts: { ...facts, tick: facts.tick + 1 } }
+    return transition.result()
+  }
+
+  onDeadline(before: Envelope, room: Room): unknown {
+    const transition = this.begin(before, room)
+    transition.runTimers(Math.max(before.timers[0]?.atMs ?? 0, this.timeOf(transition.facts, 0)), 0)
+    return transition.result(true)
+  }
+
+  /** A spectator has a name and no seat. */
+  move(before: Envelope, { arg, move }: Move, by: SeatId | string, room: Room): unknown {
+    const transition = this.begin(before, room)
+    const inLobby = this.plan.lobbyMoves.get(move)
+    const rule = inLobby ?? this.plan.moves.get(move)!
+    const sender = typeof by === "string" ? { seat: null, name: by } : { seat: by }
+    if (sender.seat === null && rule.isForEveryone !== true) return refuse("Spectators cannot make this move.")
+    const given = rule.Arg ? [arg] : []
+    const occasion = { ...sender, rule: rule.path, isRepeatable: true }
+    if (inLobby !== undefined) {
+      transition.call({ ...occasion, kind: "lobby move" }, (call) => {
+        checkSynchronous(rule.path, rule.run(call.lobby, ...given.map((one) => copyOf(one)), call.context))
+        return before[stateKey]
+      })
+      return transition.result()
+    }
+    const stage = transition.isOver && transition.facts.stage === "playing" ? "over" : transition.facts.stage
+    const mayMove = rule.isForEveryone === true || before.seats.includes(by as SeatId)
+    if (stage !== "playing" || !mayMove) return refuse(notPlaying[stage])
+    const isOutside = typeof by === "number" && !before.seats.includes(by)
+    const outsider = isOutside && { seat: null, name: transition.facts.players.find(({ seat }) => seat === by)?.name }
+    transition.run(rule, given, { ...occasion, ...outsider, kind: "move" })
+    return transition.result()
+  }
+
+  /** Runs a rule that the backend or the passage of time has caused. */
+  outside(
+    name: "onAnswer" | "onCommand" | "onWake",
+    before: Envelope,
+    given: ReadonlyArray<unknown>,
+    room: Room
+  ): unknown {
+    if (before[stateKey] === null) return name === "onCommand" ? refuse(notPlaying.lobby) : before
+    const transition = this.begin(before, room)
+    if (name === "onWake" && transition.isOver) return before
+    transition.run(marksOf(this.plan.form[name] as Run), given, {
+      rule: name,
+      ...name === "onCommand" && { kind: "command" }
+    })
+    return transition.result()
+  }
+
+  /** With prediction, the engine has brought the envelope's facts up to date, and clients have only those. */
+  private begin(envelope: Envelope, room: Room): Transition {
+    const facts = envelope.facts ?? (room && new RoomFacts(this.factRules, room))
+    if (facts === undefined) throw new TypeError("The rules of game() need a room. Test them with testRoom.")
+    return new Transition(this.plan, envelope, facts, room)
+  }
+
+  private timeOf({ offsetMs, tick }: Facts, ticksAhead: number): number {
+    return (tick + ticksAhead) * 1_000 / this.plan.tickRate + offsetMs
+  }
+
+  private runFor(transition: Transition, rule: "away" | "back" | "join" | "leave" | "onSignIn", seat: SeatId): void {
+    const written = this.plan.form[rule]
+    if (written !== undefined) transition.run(marksOf(written), [], { rule, seat })
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * What a room stores as the state of a game whose rules have a context (see `games/form`). The game's own state lies beside the
+ * context's data, so logs, snapshots and prediction carry both without knowing the difference. A view is made from the game's
+ * own state alone.
+ */
+import { Schema } from "effect"
+import { ContextView } from "./ContextView.ts"
+import { Count, SeatId } from "./Ids.ts"
+import { RoomOptions, Stage } from "./Match.ts"
+import { optional } from "./Optional.ts"
+import { stateKey } from "./StateKey.ts"
+
+export const envelopeFormat = 1
+
+const Seat = Schema.typeSchema(SeatId)
+
+const Timer = Schema.Struct({
+  name: Schema.String,
+  key: ContextView.fields.timers.value.fields.key,
+  arg: optional(Schema.Unknown),
+  /** On the scale of `RoomTime.elapsedMs`. */
+  atMs: Schema.Number
+})
+export type Timer = typeof Timer.Type
+
+/** What a rule learns about its room, apart from accounts. */
+const Facts = Schema.Struct({
+  tick: Count,
+  /** How far the room's time is ahead of its ticks. */
+  offsetMs: Schema.Int,
+  stage: Stage,
+  /** The tick at which the countdown ends. */
+  startTick: Schema.NullOr(Count),
+  options: RoomOptions,
+  players: Schema.Array(Schema.Struct({
+    seat: Seat,
+    name: Schema.String,
+    color: Schema.String,
+    bot: Schema.Boolean,
+    away: Schema.Boolean,
+    ready: Schema.Boolean,
+    options: RoomOptions
+  }))
+})
+export type Facts = typeof Facts.Type
+
+const fields = {
+  format: Schema.Literal(envelopeFormat),
+  /** The players who have joined the game, in ascending order. */
+  seats: Schema.Array(Seat),
+  random: Schema.Struct({ key: Schema.String, drawn: Count }),
+  /** In the order in which they fire. The first one is the room's deadline. */
+  timers: Schema.Array(Timer),
+  result: Schema.NullOr(Schema.Struct({
+    /** Missing if the scores decide. */
+    winner: optional(Schema.NullOr(Seat)),
+    scores: Schema.NullOr(Schema.Record({ key: Schema.String, value: Schema.Number }))
+  })),
+  /** Set with `prediction`, because clients run the rules without the room. */
+  facts: optional(Facts)
+}
+
+export interface Envelope extends Schema.Struct.Type<typeof fields> {
+  /** Null until `setup` has run. */
+  readonly [stateKey]: unknown
+  readonly lobby: unknown
+}
+
+export const envelopeOf = (
+  State: Schema.Schema.AnyNoContext,
+  Lobby: Schema.Schema.AnyNoContext
+): Schema.Schema<Envelope> => Schema.Struct({ [stateKey]: Schema.NullOr(State), lobby: Lobby, ...fields })
+
+export const emptyEnvelope = (random: Envelope["random"], lobby: unknown): Envelope => (
+  { [stateKey]: null, lobby, format: envelopeFormat, seats: [], random, timers: [], result: null }
+)

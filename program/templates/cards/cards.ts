@@ -1,5 +1,6 @@
 /** The deck and the numbers of the game, shared by the rules, the bot and the page. A card is a string such as "10♥". */
 export const rules = {
+  tickRate: 10,
   handSize: 6,
   turnSeconds: 20,
   pauseSeconds: 4,

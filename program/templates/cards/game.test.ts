@@ -16,31 +16,31 @@ const table = (...hand: Array<string>) => {
 /** Ada passes off the card as an eight. */
 const claimed = (card: string) => {
   const room = table(card, "9♦")
-  room.send(ada, { _tag: "claim", card, suit: "♠" })
+  room.moves(ada).claim({ card, suit: "♠" })
   return room
 }
 
 test("a card must follow the suit or rank, in its player's turn", () => {
   const room = table("7♠", "9♦")
-  expect(room.send(ada, { _tag: "play", card: "9♦" })).toBe("9♦ cannot be played face up on 7♥.")
-  expect(room.send(ada, { _tag: "play", card: "A♥" })).toBe("You do not hold that card.")
-  expect(room.send(bo, { _tag: "play", card: "3♣" })).toBe("It is not your turn.")
-  expect(room.send(ada, { _tag: "play", card: "7♠" })).toBeNull()
+  expect(room.moves(ada).play("9♦")).toBe("9♦ cannot be played face up on 7♥.")
+  expect(room.moves(ada).play("A♥")).toBe("You do not hold that card.")
+  expect(room.moves(bo).play("3♣")).toBe("It is not your turn.")
+  expect(room.moves(ada).play("7♠")).toBeNull()
   expect(room.view.turn).toBe(bo)
 })
 
 test.each([["2♥", 4], ["Q♥", 2]])("after %s the next player is skipped, and holds %i cards", (card, size) => {
   const room = table(card, "9♦")
-  room.send(ada, { _tag: "play", card })
+  room.moves(ada).play(card)
   expect(room.view).toMatchObject({ turn: 3, handSizes: { [bo]: size } })
 })
 
 test("a card that is shown at once looks as it does when the host has applied it", () => {
-  for (const action of [{ _tag: "play", card: "7♠" }, { _tag: "claim", card: "9♦", suit: "♣" }] as const) {
+  for (const action of [{ move: "play", arg: "7♠" }, { move: "claim", arg: { card: "9♦", suit: "♣" } }] as const) {
     const room = table("7♠", "9♦")
-    const { privateView, view } = game.predictAction(room.view, action, ada, room.privateView(ada))
+    const { privateView, view } = game.predictAction!(room.view, action, ada, room.privateView(ada))
     room.send(ada, action)
-    expect(room.view).toMatchObject({ top: view.top, faceDown: view.faceDown, handSizes: view.handSizes })
+    expect(room.view).toMatchObject({ top: view?.top, faceDown: view?.faceDown, handSizes: view?.handSizes })
     expect(room.privateView(ada)).toEqual(privateView)
   }
 })
@@ -52,16 +52,18 @@ test("a bluff looks exactly like a real eight", () => {
 
 test("the loser of a call draws cards", () => {
   const [real, bluff] = [claimed("8♦"), claimed("K♣")]
-  for (const room of [real, bluff]) room.send(bo, { _tag: "call" })
+  for (const room of [real, bluff]) room.moves(bo).call()
   expect(real.view).toMatchObject({ turn: 3, top: "8♦", handSizes: { [ada]: 1, [bo]: 2 + rules.wrongCallDraws } })
   expect(bluff.view).toMatchObject({ turn: bo, top: "K♣", handSizes: { [ada]: 1 + rules.caughtDraws, [bo]: 2 } })
 })
 
 test("the last card wins the hand, unless it is a bluff", () => {
   const room = table("8♦")
-  room.send(ada, { _tag: "claim", card: "8♦", suit: "♠" })
-  expect(room.view.players[ada].points).toBe(2)
-  expect(table("K♣").send(ada, { _tag: "claim", card: "K♣", suit: "♠" })).toBe("You cannot go out on a bluff.")
+  room.moves(ada).claim({ card: "8♦", suit: "♠" })
+  expect(room.view).toMatchObject({ turn: null, points: { [ada]: 2 } })
+  room.tick(rules.pauseSeconds * game.tickRate)
+  expect(room.view).toMatchObject({ turn: bo, handSizes: { [ada]: rules.handSize } })
+  expect(table("K♣").moves(ada).claim({ card: "K♣", suit: "♠" })).toBe("You cannot go out on a bluff.")
 })
 
 test("a player who runs out of time draws a card", () => {
@@ -72,9 +74,20 @@ test("a player who runs out of time draws a card", () => {
 
 test("a spectator can only chat", () => {
   const room = table("9♦")
-  room.send("Dee", { _tag: "chat", text: "Hi" })
-  expect(room.view.chat).toMatchObject([{ name: "Dee", text: "Hi" }])
-  expect(room.send("Dee", { _tag: "draw" })).not.toBeNull()
+  room.moves("Dee").chat("Hi")
+  expect(room.lobby.chat).toMatchObject([{ name: "Dee", text: "Hi" }])
+  expect(room.moves("Dee").draw()).not.toBeNull()
+})
+
+test("the chat outlasts a match, which the last player at the table wins", () => {
+  const room = table("9♦")
+  room.moves(bo).chat("Bye")
+  room.leave(ada)
+  room.leave(bo)
+  expect(room.result).toEqual({ winner: 3 })
+  room.join("Dee")
+  room.start()
+  expect(room.lobby.chat).toMatchObject([{ name: "Bo", text: "Bye" }])
 })
 
 test("bots finish a match without losing a card, although a player leaves", { timeout: 60_000 }, () => {
@@ -85,5 +98,5 @@ test("bots finish a match without losing a card, although a player leaves", { ti
   room.tick(100_000)
   const { deck, hands, pile } = room.state
   expect([...deck, ...pile, ...Object.values(hands).flat()].sort()).toEqual([...allCards].sort())
-  expect(Math.max(...room.outcome.standings.map(({ score }) => score))).toBeGreaterThanOrEqual(5)
+  expect(room.view.points[room.result!.winner!]).toBeGreaterThanOrEqual(5)
 })

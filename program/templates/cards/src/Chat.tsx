@@ -1,11 +1,11 @@
-import { useAction, useView } from "hostless/react"
+import { useLobby, useMoves } from "hostless/react"
 import { rules } from "../cards.ts"
 import type { RoomProps } from "./props.ts"
 
 export const Chat = ({ room }: RoomProps) => {
-  const chat = useView(room, (view) => view.chat)
-  const { error, send } = useAction(room)
-  const submit = (form: FormData) => void send({ _tag: "chat", text: String(form.get("text")) })
+  const { chat } = useLobby(room)
+  const { error, moves } = useMoves(room)
+  const submit = (form: FormData) => void moves.chat(String(form.get("text")))
   return (
     <aside aria-label="Chat">
       <div className="lines">

@@ -1,4 +1,4 @@
-import { useMatch, usePlayers, useSeat, useView } from "hostless/react"
+import { useMatch, useOptions, usePlayers, useResult, useSeat, useView } from "hostless/react"
 import { rules } from "../cards.ts"
 import game from "../game.ts"
 import { Card } from "./Card.tsx"
@@ -28,10 +28,12 @@ export const Lobby = ({ room }: RoomProps) => {
   const match = useMatch(room)!
   const players = usePlayers(room)
   const seat = useSeat(room)
-  const view = useView(room)
+  const points = useView(room)?.points
+  const result = useResult(room)
+  const { pointsToWin } = useOptions(room)
   const isOpen = match.stage === "lobby" || match.stage === "over"
-  const winner = match.stage === "over" && view.winner !== null ? view.players[view.winner] : undefined
-  const title = winner ? `${winner.name} wins with ${winner.points} points` : "Waiting for players"
+  const winner = players.find((player) => player.seat === result?.winner)
+  const title = winner ? `${winner.name} wins with ${points?.[winner.seat]} points` : "Waiting for players"
   return (
     <section className="sheet">
       <h2>{isOpen ? title : `Dealing in ${match.secondsLeft ?? 3}…`}</h2>
@@ -56,7 +58,7 @@ export const Lobby = ({ room }: RoomProps) => {
           The next player may <b>call</b>. A liar draws {rules.caughtDraws} cards, and a wrong caller{" "}
           {rules.wrongCallDraws}.
         </li>
-        <li>Go out to score a point for each card in the largest hand left. {view.pointsToWin} points win.</li>
+        <li>Go out to score a point for each card in the largest hand left. {pointsToWin} points win.</li>
       </ul>
     </section>
   )

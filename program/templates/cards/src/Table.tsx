@@ -1,46 +1,58 @@
 import type { Player as Seated } from "hostless/client"
-import { useAction, usePlayers, usePrivateView, useSeat, useView } from "hostless/react"
+import { useMoves, useOptions, usePlayers, usePrivateView, useSeat, useSecondsLeft, useView } from "hostless/react"
 import { useState } from "react"
 import { follows, isEight, rules, suitOf, suits } from "../cards.ts"
-import type { Action, PrivateView, View } from "../schemas.ts"
+import type { PrivateView, View } from "../schemas.ts"
 import { Card } from "./Card.tsx"
 import type { RoomProps } from "./props.ts"
 
-const Player = ({ player: { away, color, name, seat, self }, view }: { player: Seated; view: View }) => (
-  <li
-    className={`player ${self ? "self" : ""} ${view.turn === seat ? "turn" : ""}`}
-    data-seat={seat}
-    style={{ "--color": color }}
-  >
-    <b>{name}{away && " (away)"}</b>
-    <span className="backs">
-      {Array.from({ length: Math.min(view.handSizes[seat], 8) }, (_, n) => <i key={n} />)} {view.handSizes[seat]}
-    </span>
-    <small>
-      <span className="points">{view.players[seat].points}</span> of {view.pointsToWin} points
-    </small>
-    <progress aria-label="Time left" max={rules.turnSeconds} value={view.turn === seat ? view.seconds : 0} />
-  </li>
-)
+const Player = ({ player, room, view }: RoomProps & { player: Seated; view: View }) => {
+  const { away, color, name, seat, self } = player
+  const { pointsToWin } = useOptions(room)
+  const seconds = useSecondsLeft(room, "turn") ?? 0
+  return (
+    <li
+      className={`player ${self ? "self" : ""} ${view.turn === seat ? "turn" : ""}`}
+      data-seat={seat}
+      style={{ "--color": color }}
+    >
+      <b>{name}{away && " (away)"}</b>
+      <span className="backs">
+        {Array.from({ length: Math.min(view.handSizes[seat], 8) }, (_, n) => <i key={n} />)} {view.handSizes[seat]}
+      </span>
+      <small>
+        <span className="points">{view.points[seat]}</span> of {pointsToWin} points
+      </small>
+      <progress aria-label="Time left" max={rules.turnSeconds} value={view.turn === seat ? seconds : 0} />
+    </li>
+  )
+}
 
 /** Your cards and moves. A card shows at once. If the rules refuse it, it comes back, and `error` has the reason. */
 const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) => {
-  const { error, pending, send } = useAction(room)
+  const { error, moves, pending } = useMoves(room)
+  const turnSeconds = useSecondsLeft(room, "turn") ?? 0
+  const pauseSeconds = useSecondsLeft(room, "nextHand") ?? 0
+  const current = usePlayers(room).find(({ seat }) => seat === view.turn)
   const [chosen, choose] = useState<string | null>(null)
   const isMyTurn = useSeat(room) === view.turn
   // A refusal can arrive after the turn has passed. It is shown until the next one begins.
   const [[wasMyTurn, stale], setTurn] = useState([isMyTurn, error] as const)
   if (isMyTurn !== wasMyTurn) setTurn([isMyTurn, isMyTurn ? error : stale])
   const canMove = isMyTurn && !pending
-  const move = (action: Action) => {
+  const play = (card: string) => {
     choose(null)
-    send(action)
+    void moves.play(card)
+  }
+  const claim = (card: string, suit: string) => {
+    choose(null)
+    void moves.claim({ card, suit })
   }
   const isClaiming = isMyTurn && chosen !== null && hand.includes(chosen)
   const prompt = isClaiming
     ? `${isEight(chosen) ? "Play your eight" : `Pass off ${chosen} as an eight`} and ask for`
-    : `Your turn (${view.seconds} s)${hand.length > 1 ? ". Grey cards are bluffs." : ""}`
-  const waiting = view.turn === null ? `Next hand in ${view.seconds}…` : `Waiting for ${view.players[view.turn].name}…`
+    : `Your turn (${turnSeconds} s)${hand.length > 1 ? ". Grey cards are bluffs." : ""}`
+  const waiting = current ? `Waiting for ${current.name}…` : `Next hand in ${pauseSeconds}…`
   return (
     <>
       <p className="prompt">{isMyTurn ? prompt : waiting}</p>
@@ -51,17 +63,17 @@ const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) =>
               key={suit}
               className="suit"
               data-suit={suit}
-              onClick={() => move({ _tag: "claim", card: chosen, suit })}
+              onClick={() => claim(chosen, suit)}
             >
               {suit}
             </button>
           ))
-          : <button disabled={!canMove} onClick={() => move({ _tag: "draw" })}>Draw a card</button>}
+          : <button disabled={!canMove} onClick={() => moves.draw()}>Draw a card</button>}
         {isMyTurn && !isClaiming && view.suspect !== null && (
           <button
             className="primary"
             disabled={!canMove}
-            onClick={() => move({ _tag: "call" })}
+            onClick={() => moves.call()}
           >
             Call the bluff
           </button>
@@ -76,8 +88,7 @@ const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) =>
               className={isMyTurn && (follows(card, view.top) || isEight(card)) ? "fits" : ""}
               aria-pressed={isClaiming && card === chosen}
               disabled={!canMove}
-              onClick={() =>
-                follows(card, view.top) ? move({ _tag: "play", card }) : choose(card === chosen ? null : card)}
+              onClick={() => follows(card, view.top) ? play(card) : choose(card === chosen ? null : card)}
             />
           </span>
         ))}
@@ -89,10 +100,14 @@ const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) =>
 export const Table = ({ room }: RoomProps) => {
   const view = useView(room)
   const own = usePrivateView(room)
-  const players = usePlayers(room).filter(({ seat }) => seat in view.players)
+  const seated = usePlayers(room)
+  if (view === null) return null
+  const players = seated.filter(({ seat }) => seat in view.handSizes)
   return (
     <section className="table">
-      <ul className="players">{players.map((player) => <Player key={player.seat} player={player} view={view} />)}</ul>
+      <ul className="players">
+        {players.map((player) => <Player key={player.seat} room={room} player={player} view={view} />)}
+      </ul>
       <div className="piles">
         <Card className="deck" />
         {view.faceDown
@@ -104,7 +119,7 @@ export const Table = ({ room }: RoomProps) => {
           : <Card key={`${view.top} up`} className="top" card={view.top} />}
       </div>
       <div className="moves" role="log">
-        {view.moves.slice(-3).map(({ id, name, text }) => (
+        {view.log.slice(-3).map(({ id, name, text }) => (
           <p key={id}>
             <b>{name}</b> {text}
           </p>

@@ -1,9 +1,9 @@
-import type { Room } from "hostless/client"
+import type { GameRoom } from "hostless/client"
 import type game from "../game.ts"
 
-/** The room's views and actions take their types from the game. */
+/** The room's views and moves take their types from the game. */
 export interface RoomProps {
-  readonly room: Room<typeof game>
+  readonly room: GameRoom<typeof game>
 }
 
 declare module "react" {

@@ -37,14 +37,25 @@ test("every fragment is used by a document", () => {
   assert.deepEqual(fragments.filter((path) => !blocks.some(({ code }) => read(path).includes(code))), [])
 })
 
-test("the reference names every member of a game, and every function that wraps a state", () => {
+/** The words that a page's prose sets as code. */
+const namedIn = (path: string): ReadonlyArray<string> =>
+  read(path).replace(/^```[^]*?^```/gm, "").match(/`[^`]+`/g)!.join().match(/\w+/g)!
+
+test("the reference names every member of a game and of its context", () => {
+  const members = read("src/games/form/Mistakes.ts").match(/\w+(?=: "(?:rule|schema|other)")/g)!
+  const context = read("src/games/form/Context.ts").replace(/interface ContextTypes [^}]+/, "")
+    .match(/(?<=^ {2}(?:readonly )?)\w+(?=\??[:(<])/gm)!
+  assert.includeMembers([...members, ...context], ["shownTimers", "lateJoin", "shuffle", "setOptions"])
+  assert.includeMembers([...namedIn("docs/reference.md")], [...members, ...context])
+})
+
+test("the page on define names every further member of the contract, and every function that wraps a state", () => {
   const members = ["src/games/Contract.ts", "src/core/Rules.ts"].flatMap((path) =>
     read(path).match(/(?<=readonly )\w+(?=\??:)/g)!
   )
   const wrappers = read("src/core/Commands.ts").match(/\w+(?= = <const Given)/g)!
   assert.includeMembers([...members, ...wrappers], ["onWake", "lateJoin", "think", "emit"])
-  const prose = read("docs/reference.md").replace(/^```[^]*?^```/gm, "")
-  const named = new Set(prose.match(/`[^`]+`/g)!.join().match(/\w+/g))
+  const named = new Set([...namedIn("docs/reference.md"), ...namedIn("docs/define.md")])
   assert.deepEqual([...members, ...wrappers].filter((name) => !named.has(name)), [])
 })
 

@@ -1,21 +1,20 @@
-import { define, Schema } from "hostless/games"
+import { game, Schema } from "hostless/games"
 
 /** The player with the most taps leads. */
-export const Taps = define({
+export const Taps = game({
   name: "taps",
   State: Schema.Record({ key: Schema.String, value: Schema.Int }),
   Input: Schema.Literal("tap"),
-  initial: (): { readonly [seat: string]: number } => ({}),
-  join: (taps, seat) => ({ ...taps, [seat]: 0 }),
-  leave: (taps, seat) => Object.fromEntries(Object.entries(taps).filter(([key]) => key !== `${seat}`)),
+  setup: () => ({}),
+  join: (taps, ctx) => {
+    taps[ctx.seat] = 0
+  },
+  leave: (taps, ctx) => {
+    delete taps[ctx.seat]
+  },
   step: (taps, inputs) => {
-    const next = { ...taps }
-    for (const { seat } of inputs) next[seat]! += 1
-    return next
+    for (const { seat } of inputs) taps[seat]! += 1
   },
-  outcome: (taps) => {
-    const score = (key: string) => ({ seat: Number(key), score: taps[key]!, gamesWon: 0 })
-    return { standings: Object.keys(taps).map(score), winner: null, over: false }
-  },
-  bot: { start: null, think: () => ({ input: "tap" as const, memory: null }) }
+  scores: (taps) => taps,
+  bot: () => ({ input: "tap" })
 })

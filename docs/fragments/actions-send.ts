@@ -1,7 +1,12 @@
-import { Console, Effect } from "effect"
-import type { HeldSeat } from "hostless/services"
+import { Effect } from "effect"
+import { mainRoom } from "hostless/protocol"
+import { type Client, gameClient } from "hostless/services"
+import { Sticks } from "./actions-game.ts"
 
-export const takeTwo = (seat: HeldSeat) =>
-  seat.action!({ _tag: "take", count: 2 }).pipe(
-    Effect.catchTag("ActionError", ({ detail, reason }) => Console.log(`${reason}: ${detail}`))
-  )
+declare const player: Parameters<Client["take"]>[1]
+
+export const takeTwo = Effect.gen(function*() {
+  const client = yield* gameClient(Sticks)
+  const seat = yield* client.take(mainRoom, player)
+  yield* seat.action({ move: "take", arg: 2 })
+})

@@ -1,5 +1,4 @@
-import { Schema } from "effect"
-import { define } from "hostless/games"
+import { game, Schema } from "hostless/games"
 import { connectRooms, defineServer, RoomsFailure } from "hostless/server"
 
 declare const order: { readonly id: string }
@@ -8,21 +7,13 @@ declare const tournament: {
   nextMatch(after: string, result: unknown): Promise<{ id: string; accounts: Array<string> }>
 }
 
-const Chess = define({
-  name: "chess",
-  version: 1,
-  tickRate: 1,
-  ordering: "tick",
-  seats: { min: 2, max: 2 },
+const Chess = game({
   State: Schema.Struct({ hints: Schema.Int }),
-  Input: Schema.Null,
   Command: Schema.Struct({ hints: Schema.Int }),
-  initial: () => ({ hints: 0 }),
-  join: (state) => state,
-  leave: (state) => state,
-  onCommand: (state, { hints }) => ({ hints: state.hints + hints }),
-  view: (state) => state,
-  outcome: () => ({ standings: [], winner: null, over: false })
+  setup: () => ({ hints: 0 }),
+  onCommand: (state, { hints }) => {
+    state.hints += hints
+  }
 })
 
 const rooms = connectRooms<typeof Chess>({ url: "http://127.0.0.1:8080/", token: process.env["GAME_BACKEND_TOKEN"]! })

@@ -1,6 +1,6 @@
-import type { AnyGame } from "hostless/games"
+import type { ContextGame } from "hostless/games"
 
-declare const game: AnyGame
+declare const game: ContextGame<any, any, any, { move: "serve" }>
 declare const draw: (view: unknown, points: unknown) => void
 declare const show: (message: string) => void
 
@@ -10,6 +10,6 @@ const room = await connect({ game, name: "Ada", track: (view) => ({ ball: [view.
 
 room.onFrame(({ points, view }) => draw(view, points))
 addEventListener("pointermove", ({ clientX }) => room.setInput({ aim: clientX }))
-await room.send({ _tag: "serve" }).catch((error) => show(error.message))
+await room.moves.serve().catch((error) => show(error.message))
 
 room.onRollback(({ cause, seconds }) => show(`The last ${Math.ceil(seconds)} s of play were undone (${cause}).`))

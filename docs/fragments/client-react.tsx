@@ -1,14 +1,12 @@
-import type { AnyGame } from "hostless/games"
+import game from "./pig.ts"
 
-declare const game: AnyGame
+import type { GameRoom } from "hostless/client"
+import { useMoves, useRoom, useSeat, useView } from "hostless/react"
 
-import type { Room } from "hostless/client"
-import { useAction, useRoom, useSeat, useView } from "hostless/react"
-
-const Table = ({ room }: { room: Room<typeof game> }) => {
-  const isMyTurn = useView(room, (view) => view.turn) === useSeat(room)
-  const { error, send } = useAction(room)
-  return <button disabled={!isMyTurn} onClick={() => send({ _tag: "draw" })}>{error?.message ?? "Draw"}</button>
+const Table = ({ room }: { room: GameRoom<typeof game> }) => {
+  const isMyTurn = useView(room, (view) => view?.turn) === useSeat(room)
+  const { error, moves } = useMoves(room)
+  return <button disabled={!isMyTurn} onClick={() => moves.roll(2)}>{error?.message ?? "Roll"}</button>
 }
 
 export const App = () => {

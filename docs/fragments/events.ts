@@ -1,22 +1,19 @@
-import { Schema } from "effect"
 import { connect } from "hostless/client"
-import { announce, type AnyGame, define } from "hostless/games"
+import { game, Schema } from "hostless/games"
 
-declare const rules: Pick<
-  AnyGame,
-  "join" | "leave" | "name" | "ordering" | "outcome" | "seats" | "tickRate" | "version" | "view"
->
 declare const play: (sound: string) => void
 
-export const game = define({
-  ...rules,
+const Boxing = game({
   State: Schema.Struct({ health: Schema.Int }),
-  Input: Schema.Literal("punch"),
   Event: Schema.Struct({ type: Schema.Literal("hit"), by: Schema.Int }),
-  initial: () => ({ health: 100 }),
-  step: (state, [punch]) =>
-    punch === undefined ? state : announce({ health: state.health - 1 }, { type: "hit", by: punch.seat })
+  setup: () => ({ health: 100 }),
+  moves: {
+    punch: (state, ctx) => {
+      state.health--
+      ctx.announce({ type: "hit", by: ctx.seat })
+    }
+  }
 })
 
-const room = await connect({ game })
+const room = await connect({ game: Boxing })
 room.onEvent(({ type }) => play(type))

@@ -1,37 +1,23 @@
-import { Schema } from "effect"
-import { define, refuse, removePlayer, setOptions } from "hostless/games"
+import { game, move, Schema } from "hostless/games"
 
-const Action = Schema.Union(
-  Schema.TaggedStruct("team", { team: Schema.Literal("red", "blue") }),
-  Schema.TaggedStruct("rounds", { rounds: Schema.Int }),
-  Schema.TaggedStruct("remove", { seat: Schema.Int })
-)
+const Team = Schema.Literal("red", "blue")
+const Teams = Schema.Record({ key: Schema.String, value: Team })
 
-export const Teams = define({
-  name: "teams",
-  version: 1,
-  tickRate: 10,
-  ordering: "tick",
-  seats: { min: 2, max: 8 },
-  State: Schema.Struct({ teams: Schema.Record({ key: Schema.String, value: Schema.String }) }),
-  Input: Schema.Null,
-  Action,
-  match: {
-    Options: Schema.Struct({ rounds: Schema.Int.pipe(Schema.between(1, 9)) }),
-    defaults: { rounds: 3 },
-    players: () => ({ min: 2, max: 8 }),
-    absence: () => "forfeit",
-    lateJoin: true
+export default game({
+  players: { min: 2, max: 8 },
+  Options: Schema.Struct({ rounds: Schema.Int.pipe(Schema.between(1, 9)) }),
+  defaults: { rounds: 3 },
+  lobby: {
+    State: Schema.Struct({ teams: Teams }),
+    setup: () => ({ teams: {} }),
+    moves: {
+      team: move(Team, (lobby, team, ctx) => {
+        lobby.teams[ctx.seat] = team
+      }),
+      rounds: move(Schema.Int, (_lobby, rounds, ctx) => ctx.setOptions({ rounds })),
+      start: (_lobby, ctx) => ctx.seat === ctx.players[0]!.seat ? ctx.start() : ctx.refuse("Ask the first player.")
+    }
   },
-  onLobbyAction: (state, action, seat, lobby) => {
-    if (action._tag === "team") return { ...state, teams: { ...state.teams, [seat]: action.team } }
-    if (seat !== lobby.seats[0]) return refuse("Only the first player can do that.")
-    return action._tag === "rounds" ? setOptions(state, { rounds: action.rounds }) : removePlayer(state, action.seat)
-  },
-  initial: (_seed, _options, _secret, lobby) => ({ teams: lobby?.teams ?? {} }),
-  onAction: () => refuse("The match has begun."),
-  join: (state) => state,
-  leave: (state) => state,
-  view: (state) => state,
-  outcome: () => ({ standings: [], winner: null, over: false })
+  State: Schema.Struct({ teams: Teams, roundsLeft: Schema.Int }),
+  setup: (ctx) => ({ teams: ctx.lobby.teams, roundsLeft: ctx.options.rounds })
 })

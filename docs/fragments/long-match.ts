@@ -1,46 +1,32 @@
-import { Schema } from "effect"
-import { define, emit, refuse, setDeadline } from "hostless/games"
+import { type Context, type Draft, game, move, Schema } from "hostless/games"
 
 const day = 24 * 60 * 60 * 1000
 
-const State = Schema.Struct({
-  players: Schema.Array(Schema.Struct({ seat: Schema.Int, account: Schema.String })),
-  turn: Schema.Int,
-  words: Schema.Array(Schema.String)
-})
-type State = typeof State.Type
-
-const current = ({ players, turn }: State) => players[turn % players.length]
+const State = Schema.Struct({ turn: Schema.Int, words: Schema.Array(Schema.String) })
 
 /** Gives the next player a day, and has the server file notify them. */
-const nextTurn = (before: State) => {
-  const state = { ...before, turn: before.turn + 1 }
-  const player = current(state)
-  return player === undefined ? state : emit(setDeadline(state, day), { yourTurn: player.account })
+const nextTurn = (state: Draft<typeof State.Type>, ctx: Context) => {
+  if (ctx.players.length === 0) return
+  state.turn = ctx.next(state.turn)
+  ctx.after(day, "turn")
+  ctx.emit({ yourTurn: ctx.account(state.turn)?.id ?? "" })
 }
 
-export default define({
+export default game({
   name: "words",
-  version: 1,
-  tickRate: 1,
-  ordering: "tick",
-  seats: { min: 1, max: 4 },
   lifetime: { roomMs: 90 * day, seatMs: 14 * day },
   State,
-  Input: Schema.Null,
-  Action: Schema.String,
   Effect: Schema.Struct({ yourTurn: Schema.String }),
-  initial: () => ({ players: [], turn: 0, words: [] }),
-  join: (state, seat, _profile, account) => ({
-    ...state,
-    players: [...state.players, { seat, account: account?.id ?? "" }]
-  }),
-  leave: (state, seat) => ({ ...state, players: state.players.filter((player) => player.seat !== seat) }),
-  onAction: (state, word, seat) =>
-    current(state)?.seat === seat
-      ? nextTurn({ ...state, words: [...state.words, word] })
-      : refuse("It is not your turn."),
-  onDeadline: nextTurn,
-  view: (state) => ({ words: state.words, turn: current(state)?.seat ?? null }),
-  outcome: () => ({ standings: [], winner: null, over: false })
+  setup: () => ({ turn: 0, words: [] }),
+  join: (state, ctx) => {
+    if (ctx.players.length === 1) nextTurn(state, ctx)
+  },
+  moves: {
+    play: move(Schema.String, (state, word, ctx) => {
+      if (ctx.seat !== state.turn) return ctx.refuse("It is not your turn.")
+      state.words.push(word)
+      nextTurn(state, ctx)
+    })
+  },
+  timers: { turn: nextTurn }
 })

@@ -1,6 +1,5 @@
 import RAPIER from "@dimforge/rapier2d-deterministic-compat"
-import { Schema } from "effect"
-import { define } from "hostless/games"
+import { type Draft, game, Schema } from "hostless/games"
 
 const tickRate = 30
 
@@ -9,17 +8,14 @@ const State = Schema.Struct({
   world: Schema.Uint8ArrayFromSelf,
   balls: Schema.Record({ key: Schema.String, value: Ball })
 })
-type State = typeof State.Type
 
-/** Runs `change` on the restored world and returns the next state. No Rapier object outlives the call. */
-const withWorld = (state: State, change: (world: RAPIER.World) => State["balls"]): State => {
+/** Runs `change` on the restored world and stores the result. No Rapier object outlives the call. */
+const withWorld = (state: Draft<typeof State.Type>, change: (world: RAPIER.World) => void) => {
   const world = RAPIER.World.restoreSnapshot(state.world)
   try {
-    const balls = Object.entries(change(world)).map(([seat, { handle }]) => {
-      const { x, y } = world.getRigidBody(handle).translation()
-      return [seat, { handle, x, y }]
-    })
-    return { world: world.takeSnapshot(), balls: Object.fromEntries(balls) }
+    change(world)
+    for (const ball of Object.values(state.balls)) Object.assign(ball, world.getRigidBody(ball.handle).translation())
+    state.world = world.takeSnapshot()
   } finally {
     // WebAssembly memory is not garbage-collected.
     world.free()
@@ -27,18 +23,15 @@ const withWorld = (state: State, change: (world: RAPIER.World) => State["balls"]
 }
 
 /** Each player kicks a ball around a box. */
-export const Balls = define({
+export const Balls = game({
   name: "balls",
-  version: 1,
   tickRate,
-  ordering: "tick",
-  seats: { min: 1, max: 8 },
   // Clients run Rapier too. Without this line they get only the view.
   prediction: true,
   State,
   Input: Schema.Literal(-1, 1),
   prepare: () => RAPIER.init(),
-  initial: (): State => {
+  setup: () => {
     const world = new RAPIER.World({ x: 0, y: -9.81 })
     world.timestep = 1 / tickRate
     for (const [x, y] of [[0, -15], [0, 15], [-15, 0], [15, 0]] as const) {
@@ -48,17 +41,16 @@ export const Balls = define({
     world.free()
     return state
   },
-  join: (state, seat) =>
+  join: (state, { seat }) =>
     withWorld(state, (world) => {
       const body = world.createRigidBody(RAPIER.RigidBodyDesc.dynamic().setTranslation(seat % 8 - 4, 0))
       world.createCollider(RAPIER.ColliderDesc.ball(0.5).setRestitution(0.7), body)
-      return { ...state.balls, [seat]: { handle: body.handle, x: 0, y: 0 } }
+      state.balls[seat] = { handle: body.handle, x: 0, y: 0 }
     }),
-  leave: (state, seat) =>
+  leave: (state, { seat }) =>
     withWorld(state, (world) => {
-      const { [seat]: ball, ...others } = state.balls
-      if (ball !== undefined) world.removeRigidBody(world.getRigidBody(ball.handle))
-      return others
+      world.removeRigidBody(world.getRigidBody(state.balls[seat]!.handle))
+      delete state.balls[seat]
     }),
   step: (state, inputs) =>
     withWorld(state, (world) => {
@@ -66,13 +58,7 @@ export const Balls = define({
         world.getRigidBody(state.balls[seat]!.handle).applyImpulse({ x: input * 2, y: 4 }, true)
       }
       world.step()
-      return state.balls
     }),
   view: ({ balls }) => Object.fromEntries(Object.entries(balls).map(([seat, { x, y }]) => [seat, { x, y }])),
-  outcome: () => ({ standings: [], winner: null, over: false }),
-  bot: {
-    start: null,
-    think: (_view, _seat, memory, random) =>
-      ({ input: random() < 0.9 ? null : random() < 0.5 ? -1 : 1, memory }) as const
-  }
+  bot: ({ random }) => random() < 0.9 ? null : { input: random() < 0.5 ? -1 : 1 }
 })

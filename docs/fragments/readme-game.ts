@@ -1,9 +1,12 @@
-import { define, Schema } from "hostless/games"
+import { game, Schema } from "hostless/games"
 
-export default define({
+export default game({
   name: "tug",
   State: Schema.Struct({ rope: Schema.Int }),
-  Action: Schema.Literal("pull"),
-  initial: () => ({ rope: 0 }),
-  onAction: ({ rope }, _pull, seat) => ({ rope: rope + (seat % 2 === 1 ? 1 : -1) })
+  setup: () => ({ rope: 0 }),
+  moves: {
+    pull: (state, ctx) => {
+      state.rope += ctx.seat % 2 === 1 ? 1 : -1
+    }
+  }
 })

@@ -1,10 +1,9 @@
-import type { AnyGame } from "hostless/games"
-
-declare const game: AnyGame
+import { expect } from "vitest"
+import game from "./pig.ts"
 
 import { testRoom } from "hostless/testkit"
 
 const room = testRoom(game, { players: ["Ada", "Bo"] })
-room.input(1, { heading: 40, aim: 0, fire: true })
-room.tick(30)
-console.log(room.view, room.outcome)
+expect(room.moves(2).roll(1)).toBe("It is not your turn.")
+room.sleep(20_000)
+expect(room.view.turn).toBe(2)

@@ -20,6 +20,7 @@ const sidebars = {
       "actions",
       "hidden-information",
       "rules",
+      "define",
       "absent-players",
       "long-matches",
       "updates"

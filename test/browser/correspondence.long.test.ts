@@ -87,17 +87,18 @@ describe.skipIf(!hasPostgres)("correspondence chess in Express (needs PostgreSQL
     }
     const [ada, bo] = [await enter("ada"), await enter("bo")]
     await expect(enter("eve")).rejects.toThrow()
-    await expect(bo.send("Ke2")).rejects.toThrow("not legal")
-    await bo.send("e5")
+    await expect(bo.moves.play("Ke2")).rejects.toThrow("not legal")
+    await bo.moves.play("e5")
     const order = () => call("eve", `PUT /staff/matches/${id}/orders/1`, { account: "bo", extraDays: 2 })
     await Promise.all([order(), order()])
 
     await server.run.kill()
     server = second
-    await ada.send("g4")
+    await ada.moves.play("g4")
     expect(await order()).toEqual({ id, isRepeat: true })
-    const { state } = await call("eve", `GET /staff/matches/${id}`)
-    expect(state).toMatchObject({ moves: ["f3", "e5", "g4"], extraDays: { 2: 2 }, daysPerMove: 7 })
+    const { options, state } = await call("eve", `GET /staff/matches/${id}`)
+    expect(state).toMatchObject({ moves: ["f3", "e5", "g4"], extraDays: { 2: 2 } })
+    expect(options).toEqual({ daysPerMove: 7 })
     const exported = await call("eve", `GET /staff/matches/${id}/file`)
 
     server = await start(3000)
@@ -105,7 +106,7 @@ describe.skipIf(!hasPostgres)("correspondence chess in Express (needs PostgreSQL
     expect(await second.run.end(60_000)).toEqual({ code: 0, signal: null })
     expect(second.run.stdout).toBe("Listening.\n")
     expect(second.run.stderr).toContain("backend call")
-    await bo.send("Qh4#")
+    await bo.moves.play("Qh4#")
     expect(await winnersOf(id)).toEqual(["bo"])
 
     await call("eve", `PUT /staff/matches/${copy}/file`, exported)

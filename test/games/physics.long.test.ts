@@ -3,25 +3,27 @@ import { assert, beforeAll, it } from "vitest"
 import { Balls } from "../../docs/fragments/physics.ts"
 import { prepare } from "../../src/games/index.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
-import type { SeatId } from "../../src/protocol/Ids.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
+import { testRoom } from "../../src/testkit/index.ts"
 import { at, C, crash } from "../simulation/mutants/scenario.ts"
 
 beforeAll(() => prepare(Balls))
 
 it("a state that was sent to another node continues with the same bits", () => {
-  const seats = [1, 2, 3] as Array<SeatId>
-  const profile = { name: "Ada", color: "#336699" }
-  let here = Balls.leave(seats.reduce((state, seat) => Balls.join(state, seat, profile), Balls.initial(1)), seats[0]!)
-  const [start, inputs] = [Balls.view(here), [{ seat: seats[1]!, input: 1 as const }]]
-  let there = here
+  const [local, remote] = [0, 1].map(() => testRoom(Balls, { players: ["Ada", "Bo", "Cleo"] }))
+  const start = local!.view
+  for (const room of [local!, remote!]) room.leave(1)
   for (let tick = 0; tick < 200; tick++) {
-    here = Balls.step(here, tick % 20 === 0 ? inputs : [])
-    there = Balls.step(decodeBody(encodeBody(there, "msgpack")) as typeof there, tick % 20 === 0 ? inputs : [])
+    remote!.state = decodeBody(encodeBody(remote!.state, "msgpack")) as never
+    for (const room of [local!, remote!]) {
+      if (tick % 20 === 0) room.input(2, 1)
+      room.tick()
+    }
   }
+  const [here, there] = [local!.state, remote!.state]
   assert.deepEqual(there.balls, here.balls)
   assert.equal(Buffer.compare(there.world, here.world), 0)
-  assert.notDeepEqual(Balls.view(here), start)
+  assert.notDeepEqual(local!.view[2], start[2])
   for (const { x, y } of Object.values(here.balls)) assert.isBelow(Math.max(Math.abs(x), Math.abs(y)), 5)
 })
 

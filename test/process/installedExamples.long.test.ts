@@ -16,9 +16,9 @@ import { BotsPlaying, LanNode } from "hostless/layers"
 import { mainRoom } from "hostless/protocol"
 import { WebGateway } from "hostless/services"
 import { Taps } from "./own-game.js"
-const step = (taps, inputs) => {
-  const next = Taps.step(taps, inputs)
-  if (Object.values(next).some((count) => count > 99)) throw new RangeError("Nobody taps so often.")
+const step = (...given) => {
+  const next = Taps.step(...given)
+  if (Object.values(Taps.view(next)).some((count) => count > 99)) throw new RangeError("Nobody taps so often.")
   return next
 }
 const [address, port, bots] = process.argv.slice(2)

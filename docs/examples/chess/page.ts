@@ -18,5 +18,5 @@ draw()
 
 move.form!.addEventListener("submit", (event) => {
   event.preventDefault()
-  room.send(move.value).then(() => show("Saved."), (error) => show(error.message))
+  room.moves.play(move.value).then(() => show("Saved."), (error) => show(error.message))
 })

@@ -1,4 +1,4 @@
-import { define, Random, Schema, Spatial } from "hostless/games"
+import { game, Random, Schema, Spatial, withoutDraft } from "hostless/games"
 
 export const size = 4000
 export const sight = 400
@@ -19,18 +19,19 @@ const walk = (player: Player, heading = player.heading): Player => {
   return { ...player, heading, x: along(player.x, heading.dx), y: along(player.y, heading.dy) }
 }
 
-export default define({
+export default game({
   name: "meadow",
-  seats: { min: 1, max: 100 },
+  players: { max: 100 },
   State: Schema.Struct({ players: Schema.Array(Player), berries: Schema.Array(Berry) }),
   Input: Direction,
-  initial: () => ({ players: [], berries: Array.from({ length: 2000 }, (_, id) => grow(id)) }),
-  join: (state, seat) => ({
-    ...state,
-    players: [...state.players, { seat, x: size / 2, y: size / 2, heading: { dx: 0, dy: 0 }, score: 0 }]
-  }),
-  leave: (state, seat) => ({ ...state, players: state.players.filter((player) => player.seat !== seat) }),
-  step: (state, inputs) => {
+  setup: () => ({ players: [], berries: Array.from({ length: 2000 }, (_, id) => grow(id)) }),
+  join: (state, { seat }) => {
+    state.players.push({ seat, x: size / 2, y: size / 2, heading: { dx: 0, dy: 0 }, score: 0 })
+  },
+  leave: (state, { seat }) => {
+    state.players = state.players.filter((player) => player.seat !== seat)
+  },
+  step: withoutDraft((state, inputs) => {
     const headings = new Map<number, Player["heading"]>(inputs.map(({ input, seat }) => [seat, input]))
     const eaten = new Set<typeof Berry.Type>()
     const players = state.players.map((before) => {
@@ -42,7 +43,7 @@ export default define({
     // An unchanged list keeps its index.
     if (eaten.size === 0) return { ...state, players }
     return { players, berries: state.berries.map((berry) => eaten.has(berry) ? grow(berry.id + 2000) : berry) }
-  },
+  }),
 
   View: Schema.Struct({ best: Schema.Int }),
   view: ({ players }) => ({ best: Math.max(0, ...players.map(({ score }) => score)) }),

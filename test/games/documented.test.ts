@@ -1,0 +1,107 @@
+/** Plays the games that the manual shows. */
+import { expect, test } from "vitest"
+import chess from "../../docs/examples/chess/game.ts"
+import meadow from "../../docs/examples/meadow/game.ts"
+import { Sticks } from "../../docs/fragments/actions-game.ts"
+import count from "../../docs/fragments/bot.ts"
+import shop from "../../docs/fragments/commands.ts"
+import deal from "../../docs/fragments/hidden-game.ts"
+import teams from "../../docs/fragments/lobby.ts"
+import words from "../../docs/fragments/long-match.ts"
+import jokers from "../../docs/fragments/migrations.ts"
+import pig from "../../docs/fragments/pig.ts"
+import race from "../../docs/fragments/race.ts"
+import { Shop } from "../../docs/fragments/server-effects.ts"
+import { testRoom } from "../../src/testkit/index.ts"
+
+const players = ["Ada", "Bo"]
+const day = 24 * 60 * 60 * 1000
+
+test("the example of a test room passes", async () => {
+  await import("../../docs/fragments/testkit.ts")
+})
+
+test("Pig is played to its end", () => {
+  const room = testRoom(pig, { players })
+  for (let turn = 0; turn < 200 && room.result === null; turn++) {
+    const moves = room.moves(room.view.turn)
+    expect(room.view.pot < 10 ? moves.roll(2) : moves.bank()).toBeNull()
+  }
+  expect(room.view.points[room.result!.winner!]).toBeGreaterThanOrEqual(50)
+})
+
+test("a runner keeps running, and collects the coin", () => {
+  const room = testRoom(race, { players })
+  room.input(1, 1)
+  room.tick(19)
+  expect(room.view.runners[1]).toEqual({ x: 95, heading: 1, coins: 1 })
+})
+
+test("a spectator can chat, but cannot take sticks", () => {
+  const room = testRoom(Sticks, { players })
+  expect([room.moves(1).take(2), room.moves("Cleo").say("Hi")]).toEqual([null, null])
+  expect(room.moves("Cleo").take(1)).not.toBeNull()
+  expect(room.view).toEqual({ sticks: 19, chat: ["Cleo: Hi"] })
+})
+
+test("each player sees a hand, and nobody sees the deck", () => {
+  const room = testRoom(deal, { players })
+  expect(room.view).toEqual({ cardsLeft: 42 })
+  expect(room.privateView(2).hand).toHaveLength(5)
+})
+
+test("the first player starts a match with the lobby's choices", () => {
+  const room = testRoom(teams, { players: [...players, "Cleo"], start: false })
+  room.moves(2).team("blue")
+  room.moves(2).rounds(5)
+  room.ready(2)
+  expect([room.moves(2).start(), room.moves(1).start()]).toEqual(["Ask the first player.", null])
+  expect(room.view).toEqual({ teams: { 2: "blue" }, roundsLeft: 5 })
+})
+
+test("a turn of a long match passes after a day", () => {
+  const room = testRoom(words, { players })
+  expect(room.moves(1).play("cat")).toBeNull()
+  room.sleep(day)
+  expect([room.view.turn, room.effects.length]).toEqual([1, 3])
+})
+
+test("a chess player who runs out of bought days loses", () => {
+  const room = testRoom(chess, { players })
+  room.moves(1).play("e4")
+  room.state.extraDays[2] = 1
+  room.sleep(3.5 * day)
+  expect(room.result).toBeNull()
+  room.sleep(day)
+  expect(room.result).toEqual({ winner: 1 })
+})
+
+test("commands and answers change the state", () => {
+  const paid = testRoom(shop)
+  paid.join("Ada", { id: "u1" })
+  expect(paid.command({ account: "u1", coins: 3 })).toBeNull()
+  expect([paid.view.coins, paid.summary(1)]).toEqual([{ 1: 3 }, "your turn"])
+  const room = testRoom(Shop, { players })
+  room.moves(1).buy()
+  room.answer({ ok: true, value: { coins: 7 } })
+  expect(room.view).toEqual({ 1: { swords: 1, coins: 7 } })
+})
+
+test("a match crosses two versions", () => {
+  const room = testRoom(jokers, { players, saved: { version: 1, state: { points: { 1: 4 } } } })
+  expect(room.view).toEqual({ scores: { 1: 4 }, jokers: 0 })
+})
+
+test("the bot moves once, and then waits for another player", () => {
+  const room = testRoom(count, { players })
+  room.addBot(2)
+  room.tick(400)
+  expect(room.view).toEqual({ count: 2, lastSeat: 2 })
+})
+
+test("a player walks through the meadow", () => {
+  const room = testRoom(meadow, { players })
+  room.input(1, { dx: 1, dy: 0 })
+  room.tick(10)
+  expect(room.privateView(1).me.x).toBe(2100)
+})

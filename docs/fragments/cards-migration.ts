@@ -1,3 +1,4 @@
+// oxlint-disable no-explicit-any -- The state of an earlier version has no type.
 import type { Context } from "hostless/games"
 
 // In game.ts, set `version: 2` and add `migrations`.

@@ -38,7 +38,7 @@ const offerTo = (page: Page, name: string) =>
 describe.skipIf(findChromium() === null)("the next day (skipped without Chromium)", () => {
   test("each player opens the bare address and continues with the same hand", { timeout: 900_000 }, async () => {
     const project = copyTemplate("cards")
-    edit(join(project, "game.ts"), "players: () => ({ min: 2,", "players: () => ({ min: 3,")
+    edit(join(project, "game.ts"), "players: { min: 2,", "players: { min: 3,")
     await complete(project, node, program, "build", "./game.ts", "--relay", await relayOfYesterday())
     const site = join(project, "dist-web")
     // No bot may move for a player whose browser is slow to close or to start.

@@ -1,25 +1,30 @@
 /** Fixes the templates' random choices and lengthens their timers, so that neither luck nor load changes a test's course. */
 import { join } from "node:path"
-import * as SecretRandom from "../../src/core/SecretRandom.ts"
 import { edit, installTemplate } from "./templateProject.ts"
 
 type Edit = readonly [file: string, from: string | RegExp, to: string]
 
-const fixedSecret = `random: ${JSON.stringify(SecretRandom.forTest(1))}`
+/** Without its third argument, `initial` derives the generator's secret from the seed. */
+const fixedSecret: Edit = [
+  "game.ts",
+  /export default ([^]*)/,
+  `const made = $1
+  export default { ...made, initial: () => made.initial(1) }`
+]
 
 const edits = {
-  arena: [["game.ts", "Random.make(seed)", "Random.make(1)"], ["physics.ts", /gemsToWin: \d+/, "gemsToWin: 10000"]],
-  cards: [["game.ts", "chat: [], random", `chat: [], ${fixedSecret}`], [
+  arena: [fixedSecret, ["physics.ts", /gemsToWin: \d+/, "gemsToWin: 10000"]],
+  cards: [["game.ts", "ctx.random.shuffle(allCards)", "[...allCards].reverse()"], [
     "cards.ts",
     /turnSeconds: \d+/,
     "turnSeconds: 600"
   ]],
-  duel: [["fighter.ts", /roundTicks: .*,/, "roundTicks: 600 * 60,"]],
+  duel: [["fighter.ts", /roundMs: .*,/, "roundMs: 600_000,"]],
   party: [
-    ["game.ts", /^ {4}random\b/m, fixedSecret],
-    ["settings.ts", /(choose|draw)Seconds: \d+/g, "$1Seconds: 600"]
+    ["turns.ts", "ctx.random.shuffle(", "("],
+    ["settings.ts", /(choosing|drawing): \d+/g, "$1: 600"]
   ],
-  swarm: [["game.ts", "Random.make(seed)", "Random.make(1)"], ["physics.ts", /crowd: \d+/, "crowd: 0"]]
+  swarm: [fixedSecret, ["physics.ts", /crowd: \d+/, "crowd: 0"]]
 } satisfies Record<string, ReadonlyArray<Edit>>
 
 export type AppTemplate = keyof typeof edits

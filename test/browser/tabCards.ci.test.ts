@@ -26,7 +26,7 @@ describe.skipIf(findChromium() === null)("cards in three tabs (skipped without C
   test("continues with the same hands when the hosting tab closes", async () => {
     const project = copyTemplate("cards")
     // A starved tab's player is marked away, and a match for two would then begin without them.
-    edit(join(project, "game.ts"), "players: () => ({ min: 2,", "players: () => ({ min: 3,")
+    edit(join(project, "game.ts"), "players: { min: 2,", "players: { min: 3,")
     await complete(project, node, program, "build", "./game.ts", "--relay", (await startRelay()).url)
     const site = join(project, "dist-web")
     configure(site, { timeouts })

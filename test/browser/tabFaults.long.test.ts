@@ -12,7 +12,7 @@ import { edit } from "./templateProject.ts"
 
 /** The game `sound`, with a rule that loops while its Worker is marked as broken. */
 const loopingIn = (rule: string): string =>
-  `export default define({ ...sound, ${rule}: (...given) => { while (globalThis.isBroken) globalThis.hasLooped = true; return sound.${rule}(...given) } })`
+  `export default { ...sound, ${rule}: (...given) => { while (globalThis.isBroken) globalThis.hasLooped = true; return sound.${rule}(...given) } }`
 
 const setBroken = (page: Page, isBroken: boolean) => page.workers()[0]!.evaluate(`globalThis.isBroken = ${isBroken}`)
 

@@ -11,10 +11,12 @@ import { configure, entered, press, serveStatic, startBrowser, startGame, type T
 import { copyTemplate, handOf, say, sitDown } from "./templatePages.ts"
 import { edit } from "./templateProject.ts"
 
+const announcing = (text: string): string => `append(ctx.lobby.chat, "Dealer", "${text}")`
+
 /** Version 2 keeps the hands in a field of another name, and its migration leaves a line in the chat. */
 const upgrade = (project: string): void => {
   for (const file of ["game.ts", "schemas.ts"]) edit(join(project, file), /\bhands\b/g, "held")
-  const migration = `({ hands, ...state }) => chat({ ...state, held: hands }, "Dealer", "New rules")`
+  const migration = `({ hands, ...state }, ctx) => (${announcing("New rules")}, { ...state, held: hands })`
   edit(join(project, "game.ts"), "version: 1,", `version: 2, migrations: { 1: ${migration} },`)
 }
 
@@ -79,7 +81,10 @@ describe.skipIf(findChromium() === null)("an update of a site (skipped without C
     await sitDown(page, "Ada")
     await startGame(page)
     await entered(page)
-    await page.locator(".roster li").first().waitFor()
+    // Before its first match, a room has no state to migrate.
+    await press(page, "Add a bot")
+    await press(page, "Ready")
+    await handOf(page)
     cpSync(next, site, { recursive: true })
     await page.reload()
     await page.getByText("The new version cannot continue your match").waitFor()
@@ -138,7 +143,7 @@ describe.skipIf(findChromium() === null)("an update of a site (skipped without C
     const orders = [[2, 1, 0], [1, 0, 2], [0, 2, 1], [2, 0, 1], [1, 2, 0], [1]]
     const builds: Array<string> = []
     for (const at of orders.keys()) {
-      const migration = `${at + 1}: (state) => chat(state, "Dealer", "Version ${at + 2}"),`
+      const migration = `${at + 1}: (state, ctx) => (${announcing(`Version ${at + 2}`)}, state),`
       edit(join(project, "game.ts"), /version: \d+, migrations: \{/, `version: ${at + 2}, migrations: { ${migration}`)
       builds.push(await build(project))
     }

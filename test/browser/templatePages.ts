@@ -14,7 +14,7 @@ export const copyTemplate = (template: string): string => {
   cpSync(join(root, "program/templates", template), project, { recursive: true })
   mkdirSync(modules)
   symlinkSync(root, join(modules, "hostless"), "junction")
-  for (const name of ["effect", "qrcode", "react", "react-dom", "vite"]) {
+  for (const name of ["effect", "qrcode", "react", "react-dom", "vite", "zod"]) {
     symlinkSync(join(root, "node_modules", name), join(modules, name), "junction")
   }
   return project

@@ -53,15 +53,15 @@ describe("a dev server", () => {
       const seen = []
       for (let move = 0; move < 7; move++) {
         seen.push(hands())
-        await onTurn().send({ _tag: "draw" })
+        await onTurn().send({ move: "draw" })
         await world.sleep(200)
       }
       await control("step", { by: -5, unit: "move" })
       assert.deepEqual(hands(), seen[2])
       await control("play")
-      await onTurn().send({ _tag: "claim", card: onTurn().privateView!.hand[0]!, suit: "♠" })
+      await onTurn().send({ move: "claim", arg: { card: onTurn().privateView!.hand[0]!, suit: "♠" } })
       await world.sleep(200)
-      for (const { view } of rooms) assert.deepEqual([view.top, view.moves.length], ["8♠", 3])
+      for (const { view } of rooms) assert.deepEqual([view.top, view.log.length], ["8♠", 3])
       assert.notEqual((await control("measure")).players.length, 0)
     }))
 
@@ -71,7 +71,7 @@ describe("a dev server", () => {
       await control("bot")
       await assert.rejects(control("bot"), /Cannot add a bot/)
       ada.setReady()
-      while (ada.view.phase !== "fight") await world.sleep(200)
+      while (ada.view?.phase !== "fight") await world.sleep(200)
       const walk = async (move: -1 | 1): Promise<number> => {
         ada.setInput({ move, jump: false, block: false, quick: false, heavy: false })
         for (let frame = 0; frame < 20; frame++) await world.sleep(16).then(ada.frame)

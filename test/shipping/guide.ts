@@ -23,7 +23,7 @@ export const createProject = async (): Promise<string> => {
   const project = await createTemplate("party", "scribble")
   await complete(project, "npm", ...quietly, "--package-lock-only")
   writeFileSync(join(project, ".env.production"), block("VITE_TOKEN_URL="))
-  edit(join(project, "settings.ts"), /(choose|draw|absence)Seconds: \d+/g, "$1Seconds: 6000")
-  edit(join(project, "turns.ts"), ".slice(-12)", "")
+  edit(join(project, "settings.ts"), /(choosing|drawing|absenceSeconds): \d+/g, "$1: 6000")
+  edit(join(project, "turns.ts"), "if (guesses.length > 12) guesses.shift()", "")
   return project
 }

@@ -4,8 +4,8 @@ import game from "./game.ts"
 
 test("players take turns", () => {
   const room = testRoom(game, { players: ["Ada", "Bo"] })
-  room.send(1, { add: 3 })
-  expect(room.send(1, { add: 1 })).toContain("Wait")
-  room.send(2, { add: 2 })
+  room.moves(1).add(3)
+  expect(room.moves(1).add(1)).toContain("Wait")
+  room.moves(2).add(2)
   expect(room.view.count).toBe(5)
 })

@@ -80,7 +80,7 @@ export default game({
     state.deck.push(...state.hands[ctx.seat])
     delete state.hands[ctx.seat]
     state.suspect = null
-    if (state.turn === ctx.seat && ctx.players.length > 0) giveTurn(state, ctx.next(ctx.seat), ctx)
+    if (state.turn === ctx.seat) giveTurn(state, ctx.next(ctx.seat), ctx)
   },
 
   moves: {

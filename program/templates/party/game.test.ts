@@ -5,59 +5,73 @@ import { rules, tickRate } from "./settings.ts"
 
 const [ada, bo, cleo] = [1, 2, 3]
 const players = ["Ada", "Bo", "Cleo"]
-const stroke = { _tag: "draw", ink: 0, pen: 1, points: [{ x: 1, y: 2 }], continues: false } as const
+const stroke = { ink: 0, pen: 1, points: [{ x: 1, y: 2 }], continues: false }
 
 /** Ada is drawing "ice cream". */
 const drawing = () => {
   const room = testRoom(game, { players, options: { rounds: 1 } })
   room.tick()
-  room.state = { ...room.state, choices: ["ice cream", "kite", "moon"] }
-  room.send(ada, { _tag: "choose", index: 0 })
+  room.state.choices = ["ice cream", "kite", "moon"]
+  room.moves(ada).choose(0)
   return room
 }
 
 test("the lobby's avatars and rounds carry into the match", () => {
-  const lobby = [[bo, { _tag: "avatar", avatar: 7 }], [ada, { _tag: "rounds", rounds: 4 }]] as const
-  const { view } = testRoom(game, { players, lobby })
-  expect(Object.values(view.players).map(({ avatar }) => avatar)).toEqual([0, 7, 2])
-  expect(view.rounds).toBe(4)
-  expect(() => testRoom(game, { players, lobby: [[bo, { _tag: "avatar", avatar: 0 }]] })).toThrow("Someone else")
-  expect(() => testRoom(game, { players, lobby: [[bo, { _tag: "rounds", rounds: 1 }]] })).toThrow("first player")
+  const room = testRoom(game, { players, start: false })
+  expect(room.moves(bo).avatar(0)).toBe("Someone else has that one.")
+  expect(room.moves(bo).rounds(1)).toBe("Only the first player can set the rounds.")
+  room.moves(bo).avatar(7)
+  room.moves(ada).rounds(4)
+  room.start()
+  expect(Object.values(room.view.players).map(({ avatar }) => avatar)).toEqual([0, 7, 2])
+  expect(room.options.rounds).toBe(4)
+})
+
+test("the first player can start before everyone is ready", () => {
+  const room = testRoom(game, { players, start: false })
+  expect(room.moves(ada).start()).toBe("At least 2 players must be ready.")
+  room.ready(bo)
+  expect(room.moves(bo).start()).toBe("Only the first player can start the game.")
+  expect(room.moves(ada).start()).toBeNull()
+  expect(room.stage).toBe("playing")
+  expect(room.moves(cleo).guess("kite")).toBe("There is nothing to guess right now.")
 })
 
 test("only the first player can remove someone", () => {
   const room = drawing()
-  expect(room.send(bo, { _tag: "remove", seat: cleo })).toBe("Only the first player can remove someone.")
-  expect(room.send(ada, { _tag: "remove", seat: cleo })).toBeNull()
+  expect(room.moves(bo).remove(cleo)).toBe("Only the first player can remove someone.")
+  expect(room.moves(ada).remove(cleo)).toBeNull()
   expect(room.seats).toEqual([ada, bo])
 })
 
 test("only the drawer sees the word, even after a close guess and a right one", () => {
   const room = drawing()
-  expect(room.send(bo, { _tag: "guess", text: "ice creams" })).toBe("So close!")
-  expect(room.send(bo, { _tag: "guess", text: "Ice-Cream!" })).toBeNull()
+  expect(room.moves(bo).guess("ice creams")).toBe("So close!")
+  expect(room.moves(bo).guess("Ice-Cream!")).toBeNull()
   expect(room.privateView(ada).word).toBe("ice cream")
   expect(JSON.stringify([room.view, room.privateView(bo), room.privateView(cleo)])).not.toMatch(/cream/i)
   expect(room.view.clue).toBe("___ _____")
-  room.tick(rules.drawSeconds * tickRate / 2)
+  room.tick(rules.seconds.drawing * tickRate / 2)
   expect(room.view.clue.replace(/[_ ]/g, "")).toHaveLength(1)
+  room.tick(rules.seconds.drawing * tickRate / 4 + 1)
+  expect(room.view.clue.replace(/[_ ]/g, "")).toHaveLength(2)
 })
 
 test("only the drawer draws, and undo takes back a whole stroke", () => {
   const room = drawing()
-  expect(room.send(bo, stroke)).toBe("It is not your turn to draw.")
-  for (const continues of [false, false, true]) room.send(ada, { ...stroke, continues })
+  expect(room.moves(bo).draw(stroke)).toBe("It is not your turn to draw.")
+  for (const continues of [false, false, true]) room.moves(ada).draw({ ...stroke, continues })
   expect(room.view.strokes.map(({ points }) => points.length)).toEqual([1, 2])
-  room.send(ada, { _tag: "undo" })
+  room.moves(ada).undo()
   expect(room.view.strokes).toHaveLength(1)
 })
 
 test("an early guess earns more, and the turn ends when everyone has the word", () => {
   const room = drawing()
-  room.send(bo, { _tag: "guess", text: "ice cream" })
-  expect(room.send(bo, { _tag: "guess", text: "ice cream" })).toBe("You already know the word.")
-  room.tick(rules.drawSeconds * tickRate / 2)
-  room.send(cleo, { _tag: "guess", text: "ice cream" })
+  room.moves(bo).guess("ice cream")
+  expect(room.moves(bo).guess("ice cream")).toBe("You already know the word.")
+  room.tick(rules.seconds.drawing * tickRate / 2)
+  room.moves(cleo).guess("ice cream")
   expect(Object.values(room.view.players).map(({ score }) => score)).toEqual([300, 500, 300])
   expect(room.view).toMatchObject({ phase: "reveal", clue: "ice cream" })
 })
@@ -70,12 +84,22 @@ test("a turn ends if its drawer leaves or stays away", () => {
   expect([left.view.phase, away.view.phase]).toEqual(["reveal", "reveal"])
 })
 
+test("the game waits while everyone is away", () => {
+  const room = drawing()
+  for (const seat of room.seats) room.away(seat)
+  room.tick(60 * tickRate)
+  expect(room.view.phase).toBe("waiting")
+  room.back(cleo)
+  room.tick()
+  expect(room.view).toMatchObject({ phase: "choosing", drawer: cleo })
+})
+
 test("a late player gets a turn, and the match ends after the last one", () => {
   const room = drawing()
   const dev = room.join("Dev", { id: "dev", data: { wins: 3 } })
   const drawers = new Set<number | null>()
   for (const seat of room.seats) room.addBot(seat)
-  while (!room.outcome.over) {
+  while (room.result === null) {
     drawers.add(room.view.drawer)
     room.tick(tickRate)
   }
@@ -88,13 +112,13 @@ test("thirty players get their own avatars, short rounds and a fair share for dr
   expect(new Set(Object.values(room.view.players).map(({ avatar }) => avatar)).size).toBe(30)
   const drawers: Array<number> = []
   room.tick()
-  while (!room.outcome.over) {
+  while (room.result === null) {
     const drawer = room.view.drawer!
     drawers.push(drawer)
-    room.send(drawer, { _tag: "choose", index: 0 })
-    for (const seat of room.seats) room.send(seat, { _tag: "guess", text: room.state.word })
+    room.moves(drawer).choose(0)
+    for (const seat of room.seats) room.moves(seat).guess(room.state.word)
     expect(room.view.players[drawer].gained).toBeLessThanOrEqual(rules.drawerPointsMax)
-    room.tick(rules.revealSeconds * tickRate)
+    room.tick(rules.seconds.reveal * tickRate)
   }
   expect(drawers).toEqual(room.seats.slice(0, 2 * rules.turnsPerRound))
 })

@@ -1,120 +1,139 @@
 /**
  * Scribble Night. Players take turns to draw a secret word on their phones, and the others race to guess it.
  *
- * hostless runs the lobby and the countdown, and passes the lobby's actions to `onLobbyAction`. It calls `initial` and
- * `join` when a match starts, `onAction` for each stroke and guess and `step` on every tick, until `outcome` reports that
- * the match is over. The drawing and the timer are part of the state, so they survive the host.
+ * hostless runs the lobby and the countdown, and calls `setup` and `join` when a match starts. Moves and timers then
+ * change the state in place, until one of them calls `ctx.end`. The drawing and the timers survive the host.
  */
-import { Record, Schema, Struct } from "effect"
-import { define, refuse, removePlayer, setOptions } from "hostless/games"
+import { game, move, type PlayerContext, timer } from "hostless/games"
+import { z } from "zod"
 import { bot } from "./bot.ts"
-import { AccountData, Action, PrivateView, Rounds, Shared, State, View } from "./schemas.ts"
+import { AccountData, Avatar, Choice, Guess, Lobby, Piece, PrivateView, Rounds, Seat, State, View } from "./schemas.ts"
 import { avatarsOf, rules, tickRate } from "./settings.ts"
-import { change, choose, clueOf, draw, endTurn, guess, seatsOf } from "./turns.ts"
+import { choose, drawMs, endTurn, guess } from "./turns.ts"
 
-const remove = (state: State, seats: ReadonlyArray<number>, by: number, seat: number) => {
-  if (by !== seats[0]) return refuse("Only the first player can remove someone.")
-  return seat !== by && seats.includes(seat) ? removePlayer(state, seat) : refuse("You cannot remove that player.")
+const checkDrawer = (state: State, phase: State["phase"], ctx: PlayerContext) => {
+  if (ctx.seat !== state.drawer) ctx.refuse("It is not your turn to draw.")
+  if (state.phase !== phase) ctx.refuse("You cannot do that right now.")
 }
 
-export default define({
+const checkFirst = (action: string, ctx: PlayerContext) => {
+  if (ctx.seat !== ctx.players[0].seat) ctx.refuse(`Only the first player can ${action}.`)
+}
+
+export default game({
   name: "my-game",
   // Increase this when the rules change. Nodes with different versions do not play together.
   version: 1,
   tickRate,
-  ordering: "tick",
-  seats: rules.players,
-  match: {
-    Options: Schema.Struct({ rounds: Rounds }),
-    defaults: { rounds: 2 },
-    players: () => rules.players,
-    // Phones fall asleep. The bot holds the seat meanwhile, so its player keeps the score.
-    absence: () => "bot",
-    pauseWhenAway: false,
-    lateJoin: true
-  },
-  State,
+  players: rules.players,
+  lateJoin: true,
+  Options: z.object({ rounds: Rounds }),
+  defaults: { rounds: 2 },
   AccountData,
-  // Players could work out the words from `seed`, so they come from the secret generator.
-  initial: (_seed, { rounds }, random, lobby) => ({
-    picks: lobby?.picks ?? {},
-    used: lobby?.used ?? [],
-    drawers: lobby?.drawers ?? [],
+  State,
+  setup: () => ({
     players: {},
-    rounds,
     round: 1,
-    phase: "starting",
+    phase: "waiting",
     drawer: null,
-    strokes: [],
-    guesses: [],
-    timer: 0,
-    absence: 0,
     choices: [],
     word: "",
-    hints: [],
-    random
+    clue: "",
+    strokes: [],
+    guesses: []
   }),
-  join: (state, seat, { name }, account) => {
-    const avatar = avatarsOf(state.picks, [...seatsOf(state), seat])[seat]
-    const player = { name, avatar, score: 0, gained: 0, drewIn: 0, isAway: false, wins: account?.data.wins ?? 0 }
-    return { ...state, picks: { ...state.picks, [seat]: avatar }, players: { ...state.players, [seat]: player } }
+  join: (state, ctx) => {
+    const { lobby, name, seat } = ctx
+    lobby.avatars = { ...lobby.avatars, ...avatarsOf(lobby.avatars, ctx.players) }
+    const wins = ctx.account(seat)?.data.wins ?? 0
+    state.players[seat] = { name, avatar: lobby.avatars[seat], score: 0, gained: 0, drewIn: 0, isAway: false, wins }
+    if (state.phase === "waiting") ctx.after(0, "phase")
   },
-  leave: (state, seat) => {
-    const next = { ...state, players: Record.remove(state.players, `${seat}`) }
-    if (seatsOf(next).length < rules.players.min) return { ...next, phase: "over" }
-    return seat === state.drawer && state.phase !== "reveal" ? endTurn(next) : next
+  leave: (state, ctx) => {
+    delete state.players[ctx.seat]
+    if (ctx.players.length < rules.players.min) ctx.end({ winner: null })
+    else if (ctx.seat === state.drawer && state.phase !== "reveal") endTurn(state, ctx)
   },
-  away: (state, seat) => change(state, seat, { isAway: true }),
-  back: (state, seat) => change(state, seat, { isAway: false }),
+  // Phones fall asleep. The bot holds the seat meanwhile, so its player keeps the score.
+  away: (state, ctx) => {
+    state.players[ctx.seat].isAway = true
+    if (ctx.seat === state.drawer && state.phase === "drawing") ctx.after(rules.absenceSeconds * 1000, "absence")
+  },
+  back: (state, ctx) => {
+    state.players[ctx.seat].isAway = false
+    if (ctx.seat === state.drawer) ctx.cancel("absence")
+    if (state.phase === "waiting") ctx.after(0, "phase")
+  },
 
-  // Strokes and guesses are actions, which are applied exactly once and in order. The game has no held inputs.
-  Input: Schema.Null,
-  Action,
-  onLobbyAction: (state, action, seat, { seats }) => {
-    if (action._tag === "remove") return remove(state, seats, seat, action.seat)
-    if (action._tag === "rounds") {
-      if (seat !== seats[0]) return refuse("Only the first player can set the rounds.")
-      return setOptions(state, { rounds: action.rounds })
-    }
-    if (action._tag !== "avatar") return refuse("The game has not started yet.")
-    const picks = avatarsOf(state.picks, seats)
-    const isTaken = seats.some((other) => other !== seat && picks[other] === action.avatar)
-    return isTaken ? refuse("Someone else has that one.") : { ...state, picks: { ...picks, [seat]: action.avatar } }
+  moves: {
+    choose: move(Choice, (state, index, ctx) => {
+      checkDrawer(state, "choosing", ctx)
+      choose(state, index, ctx)
+    }),
+    draw: move(Piece, (state, { continues, ink, pen, points }, ctx) => {
+      checkDrawer(state, "drawing", ctx)
+      const count = state.strokes.reduce((sum, stroke) => sum + stroke.points.length, points.length)
+      if (count > rules.pointsPerDrawing) return ctx.refuse("You are out of ink. Undo something to get it back.")
+      const last = state.strokes.at(-1)
+      if (continues && last !== undefined) last.points.push(...points)
+      else state.strokes.push({ ink, pen, points })
+    }),
+    undo: (state, ctx) => {
+      checkDrawer(state, "drawing", ctx)
+      state.strokes.pop()
+    },
+    clear: (state, ctx) => {
+      checkDrawer(state, "drawing", ctx)
+      state.strokes = []
+    },
+    guess: move(Guess, guess)
   },
-  onAction: (state, action, seat) => {
-    if (action._tag === "guess") return guess(state, seat, action.text)
-    if (action._tag === "remove") return remove(state, seatsOf(state), seat, action.seat)
-    if (action._tag === "avatar" || action._tag === "rounds") return refuse("The game has already started.")
-    if (seat !== state.drawer) return refuse("It is not your turn to draw.")
-    if (action._tag === "choose") {
-      return state.phase === "choosing" ? choose(state, action.index) : refuse("You already have a word.")
-    }
-    if (state.phase !== "drawing") return refuse("You cannot draw right now.")
-    if (action._tag === "draw") return draw(state, action)
-    return { ...state, strokes: action._tag === "undo" ? state.strokes.slice(0, -1) : [] }
+  timers: {
+    /** A drawer who does not choose in time gets the first word. */
+    phase: (state, ctx) => {
+      if (state.phase === "choosing" && !state.players[state.drawer!].isAway) choose(state, 0, ctx)
+      else endTurn(state, ctx)
+    },
+    /** Gives away one letter at half time, and a second one of a long word when a quarter of the time is left. */
+    hint: timer(z.int(), (state, count, ctx) => {
+      const at = ctx.random.pick([...state.clue.matchAll(/_/g)]).index
+      state.clue = state.clue.slice(0, at) + state.word[at] + state.clue.slice(at + 1)
+      if (count > 1) ctx.after(drawMs / 4, "hint", { arg: count - 1 })
+    }),
+    absence: endTurn
   },
-  /** Runs the timer. A drawer who does not choose in time gets the first word. */
-  step: (state) => {
-    const isDrawerAway = state.drawer !== null && state.phase !== "reveal" && state.players[state.drawer]?.isAway
-    if (isDrawerAway && state.absence >= rules.absenceSeconds * tickRate) return endTurn(state)
-    if (state.timer > 1) return { ...state, timer: state.timer - 1, absence: isDrawerAway ? state.absence + 1 : 0 }
-    return state.phase === "choosing" && !isDrawerAway ? choose(state, 0) : endTurn(state)
+  shownTimers: ["phase"],
+  lobby: {
+    State: Lobby,
+    setup: () => ({ avatars: {}, used: [], drawers: [] }),
+    moves: {
+      avatar: move(Avatar, (lobby, avatar, ctx) => {
+        lobby.avatars = avatarsOf(lobby.avatars, ctx.players)
+        const isTaken = ctx.players.some(({ seat }) => seat !== ctx.seat && lobby.avatars[seat] === avatar)
+        if (isTaken) return ctx.refuse("Someone else has that one.")
+        lobby.avatars[ctx.seat] = avatar
+      }),
+      rounds: move(Rounds, (_lobby, rounds, ctx) => {
+        checkFirst("set the rounds", ctx)
+        ctx.setOptions({ rounds })
+      }),
+      /** Does not wait until everyone is ready. The others join the match as late players. */
+      start: (_lobby, ctx) => {
+        checkFirst("start the game", ctx)
+        ctx.start()
+      },
+      remove: move(Seat, (_lobby, seat, ctx) => {
+        checkFirst("remove someone", ctx)
+        if (!ctx.players.slice(1).some((other) => other.seat === seat)) ctx.refuse("You cannot remove that player.")
+        ctx.remove(seat)
+      })
+    }
   },
 
   View,
-  view: (state) => ({
-    ...Struct.pick(state, ...Struct.keys(Shared.fields)),
-    seconds: Math.ceil(state.timer / tickRate),
-    clue: clueOf(state)
-  }),
+  view: ({ choices: _choices, word: _word, ...shared }) => shared,
   PrivateView,
   privateView: ({ choices, drawer, word }, seat) => seat === drawer ? { choices, word } : { choices: [], word: "" },
-  outcome: (state) => {
-    const standings = seatsOf(state).map((seat) => ({ seat, score: state.players[seat].score, gamesWon: 0 }))
-    const [best, second] = [...standings].sort((a, b) => b.score - a.score)
-    const over = state.phase === "over"
-    // A tie has no winner, and neither has a game that everyone else has left.
-    return { standings, over, winner: over && second !== undefined && best.score > second.score ? best.seat : null }
-  },
+  scores: ({ players }) => Object.fromEntries(Object.entries(players).map(([seat, { score }]) => [seat, score])),
   bot
 })

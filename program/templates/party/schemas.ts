@@ -1,95 +1,70 @@
-/** The shapes of the game's data. Every type follows from them. */
-import { Schema } from "effect"
-import { SecretRandom } from "hostless/games"
+/** The shapes of the game's data, written with Zod. Every type follows from them. */
+import { z } from "zod"
 import { avatars, inks, pens, rules } from "./settings.ts"
 
-const Seat = Schema.Int
-const bySeat = <A>(value: Schema.Schema<A>) => Schema.Record({ key: Schema.String, value })
-const below = (count: number) => Schema.Int.pipe(Schema.between(0, count - 1))
-const Words = Schema.Array(Schema.String)
-const Avatar = below(avatars.length)
-const Point = Schema.Struct({ x: below(rules.paperSize), y: below(rules.paperSize) })
-export type Point = typeof Point.Type
+export const Seat = z.int()
+const bySeat = <Value extends z.ZodType>(value: Value) => z.record(z.string(), value)
+const below = (count: number) => z.int().min(0).max(count - 1)
+const Words = z.array(z.string())
 
-export const Rounds = Schema.Int.pipe(Schema.between(1, rules.roundsMax))
+export const Avatar = below(avatars.length)
+export const Rounds = z.int().min(1).max(rules.roundsMax)
+export const Choice = below(3)
+export const Guess = z.string().min(1).max(rules.guessLength)
 
-const Stroke = Schema.Struct({ ink: below(inks.length), pen: below(pens.length), points: Schema.Array(Point) })
-export type Stroke = typeof Stroke.Type
+const Point = z.object({ x: below(rules.paperSize), y: below(rules.paperSize) })
+export type Point = z.infer<typeof Point>
 
-export const Action = Schema.Union(
-  Schema.TaggedStruct("avatar", { avatar: Avatar }),
-  Schema.TaggedStruct("rounds", { rounds: Rounds }),
-  Schema.TaggedStruct("remove", { seat: Seat }),
-  Schema.TaggedStruct("choose", { index: below(3) }),
-  // A stroke is sent in pieces while it is being drawn. Each piece but the first `continues` the last stroke.
-  Schema.TaggedStruct("draw", {
-    ...Stroke.fields,
-    points: Schema.Array(Point).pipe(Schema.minItems(1), Schema.maxItems(rules.pointsPerAction)),
-    continues: Schema.Boolean
-  }),
-  Schema.TaggedStruct("undo", {}),
-  Schema.TaggedStruct("clear", {}),
-  Schema.TaggedStruct("guess", { text: Schema.String.pipe(Schema.minLength(1), Schema.maxLength(rules.guessLength)) })
-)
-export type Action = typeof Action.Type
+const Stroke = z.object({ ink: below(inks.length), pen: below(pens.length), points: z.array(Point) })
+export type Stroke = z.infer<typeof Stroke>
 
-/** What `onAuth` in server.ts passes to `join`. */
-export const AccountData = Schema.Struct({ wins: Schema.Int })
+/** A stroke is sent in pieces while it is being drawn. Each piece but the first `continues` the last stroke. */
+export const Piece = Stroke.extend({ points: z.array(Point).min(1).max(rules.pointsPerPiece), continues: z.boolean() })
+export type Piece = z.infer<typeof Piece>
 
-const Player = Schema.Struct({
-  name: Schema.String,
-  avatar: Avatar,
-  score: Schema.Int,
-  /** The points from this turn. A guesser who has any has found the word. */
-  gained: Schema.Int,
-  /** The last round in which the player drew. */
-  drewIn: Schema.Int,
-  isAway: Schema.Boolean,
-  /** Earlier wins on the leaderboard, or 0 without one. */
-  wins: Schema.Int
-})
-export type Player = typeof Player.Type
+/** What `onAuth` in server.ts passes to the rules. */
+export const AccountData = z.object({ wins: z.int() })
 
-/** The part of the state that everyone may see. */
-export const Shared = Schema.Struct({
-  /** The avatars that were picked in the lobby. */
-  picks: bySeat(Avatar),
-  players: bySeat(Player),
-  rounds: Schema.Int,
-  round: Schema.Int,
-  phase: Schema.Literal("starting", "choosing", "drawing", "reveal", "over"),
-  drawer: Schema.NullOr(Seat),
-  strokes: Schema.Array(Stroke),
-  /** The text of a right guess is null. */
-  guesses: Schema.Array(Schema.Struct({ id: Schema.Int, name: Schema.String, text: Schema.NullOr(Schema.String) }))
-})
-
-export const State = Schema.Struct({
-  ...Shared.fields,
-  /** Ticks until the phase ends. */
-  timer: Schema.Int,
-  /** Ticks for which the drawer has been away. */
-  absence: Schema.Int,
-  choices: Words,
-  word: Schema.String,
-  /** The positions of the letters that are given away as time runs out. */
-  hints: Schema.Array(Schema.Int),
+/** This outlasts matches, and everyone sees it. */
+export const Lobby = z.object({
+  avatars: bySeat(Avatar),
+  /** The words that were revealed recently. */
   used: Words,
-  /** The seats that have drawn, also in earlier matches. The latest comes last. */
-  drawers: Schema.Array(Seat),
-  random: SecretRandom.Schema
+  /** The seats that have drawn. The latest comes last. */
+  drawers: z.array(Seat)
 })
-export type State = typeof State.Type
+export type Lobby = z.infer<typeof Lobby>
 
-/** Everyone receives this, including the TV. A field of the state stays secret unless it is in `Shared`. */
-export const View = Schema.Struct({
-  ...Shared.fields,
-  seconds: Schema.Int,
-  /** The word with `_` for each hidden letter. It is complete only once the turn has ended. */
-  clue: Schema.String
+const Player = z.object({
+  name: z.string(),
+  avatar: Avatar,
+  score: z.int(),
+  /** The points from this turn. A guesser who has any has found the word. */
+  gained: z.int(),
+  /** The last round in which the player drew. */
+  drewIn: z.int(),
+  isAway: z.boolean(),
+  /** Earlier wins on the leaderboard, or 0 without one. */
+  wins: z.int()
 })
-export type View = typeof View.Type
+
+/** Everyone receives this, including the TV. A view with any other field is never sent. */
+export const View = z.object({
+  players: bySeat(Player),
+  round: z.int(),
+  /** The game is `waiting` while nobody is there to draw. */
+  phase: z.enum(["waiting", "choosing", "drawing", "reveal"]),
+  drawer: Seat.nullable(),
+  /** The word with `_` for each hidden letter. It is complete only once the turn has ended. */
+  clue: z.string(),
+  strokes: z.array(Stroke),
+  /** The text of a right guess is null. */
+  guesses: z.array(z.object({ id: z.int(), name: z.string(), text: z.string().nullable() }))
+})
+export type View = z.infer<typeof View>
 
 /** Both are empty for everyone but the drawer. */
-export const PrivateView = Schema.Struct({ choices: Words, word: Schema.String })
-export type PrivateView = typeof PrivateView.Type
+export const PrivateView = z.object({ choices: Words, word: z.string() })
+
+export const State = View.extend(PrivateView.shape)
+export type State = z.infer<typeof State>

@@ -6,9 +6,8 @@ export const rules = {
   roundsMax: 5,
   /** With more players than this, not everyone draws in each round. */
   turnsPerRound: 8,
-  chooseSeconds: 12,
-  drawSeconds: 75,
-  revealSeconds: 5,
+  /** How long each phase of a turn lasts. */
+  seconds: { choosing: 12, drawing: 75, reveal: 5 },
   /** A turn ends if its drawer has been disconnected for this long. */
   absenceSeconds: 20,
   /** A right guess earns `guessPoints`, and up to `speedPoints` more for being early. */
@@ -20,8 +19,8 @@ export const rules = {
   guessLength: 30,
   /** The width and height of the paper. */
   paperSize: 1000,
-  /** These two keep an action and the state small. */
-  pointsPerAction: 100,
+  /** These two keep a move and the state small. */
+  pointsPerPiece: 100,
   pointsPerDrawing: 5000
 }
 
@@ -78,7 +77,8 @@ export const inks = [
 export const pens = [{ name: "Thin", width: 8 }, { name: "Medium", width: 20 }, { name: "Thick", width: 60 }]
 
 /** Each seat's avatar: the one that its player has picked, or else one that is free. */
-export const avatarsOf = (picks: Readonly<Record<string, number>>, seats: ReadonlyArray<number>) => {
+export const avatarsOf = (picks: Readonly<Record<string, number>>, players: ReadonlyArray<{ seat: number }>) => {
+  const seats = players.map(({ seat }) => seat)
   const given: Record<string, number> = {}
   for (const seat of [...seats.filter((one) => one in picks), ...seats.filter((one) => !(one in picks))]) {
     let avatar = picks[seat] ?? (seat - 1) % avatars.length

@@ -1,81 +1,74 @@
 /** One turn: the drawer chooses a word and draws it, the others guess, and the word is revealed. */
-import { Record } from "effect"
-import { refuse, SecretRandom } from "hostless/games"
-import type { Action, Player, State } from "./schemas.ts"
-import { rules, tickRate } from "./settings.ts"
+import type { Context, PlayerContext } from "hostless/games"
+import type { Lobby, State } from "./schemas.ts"
+import { rules } from "./settings.ts"
 import { judge, words } from "./words.ts"
 
-const drawTicks = rules.drawSeconds * tickRate
+export const drawMs = rules.seconds.drawing * 1000
 
-export const seatsOf = (state: State) => Object.keys(state.players).map(Number)
-
-export const change = (state: State, seat: number, fields: Partial<Player>): State =>
-  seat in state.players
-    ? { ...state, players: { ...state.players, [seat]: { ...state.players[seat], ...fields } } }
-    : state
-
-const award = (state: State, seat: number, points: number) =>
-  change(state, seat, { score: state.players[seat].score + points, gained: state.players[seat].gained + points })
-
-/** The player who has waited longest draws next. A round ends when everyone has drawn, or after `turnsPerRound`. */
-export const nextTurn = (state: State): State => {
-  const present = seatsOf(state).filter((seat) => !state.players[seat].isAway)
-    .sort((a, b) => state.drawers.indexOf(a) - state.drawers.indexOf(b))
-  if (present.length === 0) return state
-  const hasDrawn = (seat: number) => state.players[seat].drewIn === state.round
-  const isFull = seatsOf(state).filter(hasDrawn).length >= rules.turnsPerRound
-  const waiting = isFull ? undefined : present.find((seat) => !hasDrawn(seat))
-  if (waiting === undefined && state.round >= state.rounds) return { ...state, phase: "over" }
-  const [drawer, round] = waiting === undefined ? [present[0], state.round + 1] : [waiting, state.round]
-  const [fresh, random] = SecretRandom.shuffle(state.random, words.filter((word) => !state.used.includes(word)))
-  const players = Record.map(state.players, (player) => ({ ...player, gained: 0 }))
-  const turn = { drawer, round, players, random, choices: fresh.slice(0, 3), word: "", strokes: [], guesses: [] }
-  const drawers = [...state.drawers.filter((seat) => seat !== drawer && seat in players), drawer]
-  const timer = rules.chooseSeconds * tickRate
-  return change({ ...state, ...turn, drawers, phase: "choosing", timer, absence: 0 }, drawer, { drewIn: round })
+const startPhase = (state: State, phase: keyof typeof rules.seconds, ctx: Context) => {
+  state.phase = phase
+  ctx.after(rules.seconds[phase] * 1000, "phase")
 }
 
-export const choose = (state: State, index: number): State => {
-  const word = state.choices[index]
-  const [order, random] = SecretRandom.shuffle(state.random, [...word].flatMap((sign, at) => sign === " " ? [] : [at]))
-  const hints = order.slice(0, word.length > 5 ? 2 : 1)
-  const used = [...state.used, word].slice(-Math.floor(words.length / 2))
-  return { ...state, phase: "drawing", timer: drawTicks, choices: [], word, hints, used, random }
+/** The player who has waited longest draws next. A round ends when everyone has drawn, or after `turnsPerRound`. */
+const nextTurn = (state: State, ctx: Context) => {
+  const lobby: Lobby = ctx.lobby
+  Object.assign(state, { phase: "waiting", drawer: null })
+  const seats = ctx.players.map(({ seat }) => seat).sort((a, b) => lobby.drawers.indexOf(a) - lobby.drawers.indexOf(b))
+  const present = seats.filter((seat) => !state.players[seat].isAway)
+  if (present.length === 0) return
+  const hasDrawn = (seat: number) => state.players[seat].drewIn === state.round
+  const isFull = seats.filter(hasDrawn).length >= rules.turnsPerRound
+  const waiting = isFull ? undefined : present.find((seat) => !hasDrawn(seat))
+  if (waiting === undefined) {
+    if (state.round >= ctx.options.rounds) return ctx.end()
+    state.round++
+  }
+  const drawer = waiting ?? present[0]
+  state.players[drawer].drewIn = state.round
+  lobby.drawers = [...lobby.drawers.filter((seat) => seat !== drawer && seats.includes(seat)), drawer]
+  for (const player of Object.values(state.players)) player.gained = 0
+  const choices = ctx.random.shuffle(words.filter((word) => !lobby.used.includes(word))).slice(0, 3)
+  Object.assign(state, { drawer, choices, word: "", clue: "", strokes: [], guesses: [] })
+  startPhase(state, "choosing", ctx)
+}
+
+export const choose = (state: State, index: number, ctx: Context) => {
+  state.word = state.choices[index]
+  state.clue = state.word.replace(/\S/g, "_")
+  state.choices = []
+  startPhase(state, "drawing", ctx)
+  ctx.after(drawMs / 2, "hint", { arg: state.word.length > 5 ? 2 : 1 })
 }
 
 /** A turn that ends before its word is chosen has nothing to reveal. */
-export const endTurn = (state: State): State =>
-  state.phase === "drawing" ? { ...state, phase: "reveal", timer: rules.revealSeconds * tickRate } : nextTurn(state)
-
-export const draw = (state: State, { continues, ink, pen, points }: Extract<Action, { _tag: "draw" }>) => {
-  const count = state.strokes.reduce((sum, stroke) => sum + stroke.points.length, points.length)
-  if (count > rules.pointsPerDrawing) return refuse("You are out of ink. Undo something to get it back.")
-  const last = continues ? state.strokes.at(-1) : undefined
-  const strokes = last === undefined
-    ? [...state.strokes, { ink, pen, points }]
-    : [...state.strokes.slice(0, -1), { ...last, points: [...last.points, ...points] }]
-  return { ...state, strokes }
+export const endTurn = (state: State, ctx: Context) => {
+  if (state.phase !== "drawing") return nextTurn(state, ctx)
+  ctx.cancel("hint")
+  ctx.cancel("absence")
+  ctx.lobby.used = [...ctx.lobby.used, state.word].slice(-Math.floor(words.length / 2))
+  state.clue = state.word
+  startPhase(state, "reveal", ctx)
 }
 
-export const guess = (state: State, seat: number, text: string) => {
-  const { gained, name } = state.players[seat]
-  if (state.phase !== "drawing" || state.drawer === null) return refuse("There is nothing to guess right now.")
-  if (seat === state.drawer || gained > 0) return refuse("You already know the word.")
+const award = (player: State["players"][string], points: number) => {
+  player.score += points
+  player.gained += points
+}
+
+export const guess = (state: State, text: string, ctx: PlayerContext) => {
+  const { drawer, guesses, players } = state
+  if (state.phase !== "drawing" || drawer === null) return ctx.refuse("There is nothing to guess right now.")
+  if (ctx.seat === drawer || players[ctx.seat].gained > 0) return ctx.refuse("You already know the word.")
   const verdict = judge(text, state.word)
   // Only the sender sees a refusal, so a near miss gives nothing away to the others.
-  if (verdict === "close") return refuse("So close!")
-  const line = { id: (state.guesses.at(-1)?.id ?? 0) + 1, name, text: verdict === "right" ? null : text }
-  const next = { ...state, guesses: [...state.guesses, line].slice(-12) }
-  if (verdict === "wrong") return next
-  const points = rules.guessPoints + 10 * Math.round(rules.speedPoints / 10 * state.timer / drawTicks)
-  const share = Math.min(rules.drawerPoints, Math.floor(rules.drawerPointsMax / (seatsOf(state).length - 1)))
-  const scored = award(award(next, seat, points), state.drawer, share)
-  return Object.values(scored.players).every((one) => one.gained > 0 || one.isAway) ? endTurn(scored) : scored
-}
-
-/** One letter is shown at half time, and a longer word gets another when a quarter of the time is left. */
-export const clueOf = ({ hints, phase, timer, word }: State): string => {
-  if (phase !== "drawing") return word
-  const shown = new Set(hints.filter((_, index) => timer <= drawTicks / (2 + 2 * index)))
-  return [...word].map((sign, at) => sign === " " || shown.has(at) ? sign : "_").join("")
+  if (verdict === "close") return ctx.refuse("So close!")
+  guesses.push({ id: (guesses.at(-1)?.id ?? 0) + 1, name: ctx.name, text: verdict === "right" ? null : text })
+  if (guesses.length > 12) guesses.shift()
+  if (verdict === "wrong") return
+  const speed = (ctx.timeLeft("phase") ?? 0) / drawMs
+  award(players[ctx.seat], rules.guessPoints + 10 * Math.round(speed * rules.speedPoints / 10))
+  award(players[drawer], Math.min(rules.drawerPoints, Math.floor(rules.drawerPointsMax / (ctx.players.length - 1))))
+  if (Object.values(players).every(({ gained, isAway }) => gained > 0 || isAway)) endTurn(state, ctx)
 }

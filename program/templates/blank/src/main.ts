@@ -11,9 +11,9 @@ connect({ game, roomList: false }).then((room) => {
     heading.textContent = count >= 21 ? `Player ${lastSeat} wins!` : `${count} of 21`
     status.textContent = `You are player ${room.seat}.`
   })
-  for (const add of [1, 2, 3] as const) {
+  for (const amount of [1, 2, 3] as const) {
     const button = document.body.appendChild(document.createElement("button"))
-    button.textContent = `Add ${add}`
-    button.onclick = () => room.send({ add }).catch(showError)
+    button.textContent = `Add ${amount}`
+    button.onclick = () => room.moves.add(amount).catch(showError)
   }
 }, showError)

@@ -1,5 +1,5 @@
 /** Before a match and after it. The TV has no seat, so it gets no controls. */
-import { useAction, useMatch, usePlayers, useSeat, useView } from "hostless/react"
+import { useLobby, useMatch, useMoves, useOptions, usePlayers, useSeat, useView } from "hostless/react"
 import { avatars, avatarsOf, rules } from "../settings.ts"
 import { Avatar, Podium, Remove } from "./Players.tsx"
 import type { RoomProps } from "./props.ts"
@@ -10,22 +10,28 @@ export const Lobby = ({ room }: RoomProps) => {
   const match = useMatch(room)!
   const players = usePlayers(room)
   const own = useSeat(room)
-  const picks = avatarsOf(useView(room).picks, players.map(({ seat }) => seat))
-  const { error, send } = useAction(room)
+  const view = useView(room)
+  const picks = avatarsOf(useLobby(room).avatars, players)
+  const { error, moves } = useMoves(room)
   const isFirst = own !== null && own === players[0]?.seat
   const isOver = match.stage === "over"
-  const rounds = Number(match.options?.rounds)
+  const { rounds } = useOptions(room)
   const present = players.filter(({ away }) => !away)
   const readyCount = present.filter(({ ready }) => ready).length
   const missing = rules.players.min - players.length
+  const starters = present.filter(({ ready, self }) => ready || self).length
+  const canStartEarly = isFirst && starters >= rules.players.min && starters < present.length
   return (
     <main className="lobby">
-      {isOver ? <Podium room={room} /> : <h2>{players.length === 0 ? "Grab your phones!" : "Who's playing?"}</h2>}
+      {isOver && view
+        ? <Podium room={room} view={view} />
+        : <h2>{players.length === 0 ? "Grab your phones!" : "Who's playing?"}</h2>}
       {own !== null && (
         <button className={match.ready ? "" : "primary"} onClick={() => room.setReady(!match.ready)}>
           {match.ready ? "Not ready" : isOver ? "Play again" : "Ready"}
         </button>
       )}
+      {canStartEarly && <button onClick={() => moves.start()}>Start now</button>}
       <p className="hint">
         {rounds === 1 ? "1 round" : `${rounds} rounds`} · {missing > 0
           ? `Waiting for ${missing} more ${missing === 1 ? "player" : "players"}`
@@ -39,7 +45,7 @@ export const Lobby = ({ room }: RoomProps) => {
               key={name}
               aria-pressed={picks[own] === avatar}
               disabled={picks[own] !== avatar && Object.values(picks).includes(avatar)}
-              onClick={() => send({ _tag: "avatar", avatar })}
+              onClick={() => moves.avatar(avatar)}
             >
               <Avatar avatar={avatar} />
             </button>
@@ -53,7 +59,7 @@ export const Lobby = ({ room }: RoomProps) => {
             <button
               key={count}
               aria-pressed={count === rounds}
-              onClick={() => send({ _tag: "rounds", rounds: count })}
+              onClick={() => moves.rounds(count)}
             >
               {count}
             </button>

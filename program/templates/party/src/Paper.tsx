@@ -1,9 +1,9 @@
 /** The drawing, and the drawer's tools. */
-import { useAction, useView } from "hostless/react"
+import { useMoves } from "hostless/react"
 import { type PointerEvent, useRef, useState } from "react"
-import type { Point, Stroke } from "../schemas.ts"
+import type { Piece, Point, Stroke } from "../schemas.ts"
 import { inks, pens, rules, tickRate } from "../settings.ts"
-import type { RoomProps } from "./props.ts"
+import type { MatchProps } from "./props.ts"
 
 const viewBox = `0 0 ${rules.paperSize} ${rules.paperSize}`
 /** Points that are closer together add traffic, but no detail. */
@@ -20,9 +20,9 @@ const Lines = ({ strokes }: { strokes: ReadonlyArray<Stroke> }) =>
     />
   ))
 
-export const Paper = ({ room }: RoomProps) => (
+export const Paper = ({ strokes }: { strokes: ReadonlyArray<Stroke> }) => (
   <svg className="paper" viewBox={viewBox} role="img" aria-label="The drawing">
-    <Lines strokes={useView(room).strokes} />
+    <Lines strokes={strokes} />
   </svg>
 )
 
@@ -33,16 +33,16 @@ const pointOf = ({ clientX, clientY, currentTarget }: PointerEvent): Point => {
 }
 
 /** Sends a stroke in pieces, about one per tick. It also stays in `local` until the host has confirmed all of it. */
-const usePen = (send: (piece: Stroke & { _tag: "draw"; continues: boolean }) => Promise<unknown>) => {
+const usePen = (send: (piece: Piece) => Promise<unknown>) => {
   const [local, setLocal] = useState<ReadonlyArray<Stroke>>([])
-  const held = useRef<{ pointer: number; stroke: Stroke & { points: Array<Point> }; sent: number }>(null)
+  const held = useRef<{ pointer: number; stroke: Stroke; sent: number }>(null)
   const sending = useRef<Promise<unknown>>(Promise.resolve())
   const flush = () => {
     const now = held.current
     if (now === null) return
     while (now.sent < now.stroke.points.length) {
-      const points = now.stroke.points.slice(now.sent, now.sent + rules.pointsPerAction)
-      sending.current = send({ _tag: "draw", ...now.stroke, points, continues: now.sent > 0 })
+      const points = now.stroke.points.slice(now.sent, now.sent + rules.pointsPerPiece)
+      sending.current = send({ ...now.stroke, points, continues: now.sent > 0 })
       now.sent += points.length
     }
   }
@@ -73,10 +73,9 @@ const usePen = (send: (piece: Stroke & { _tag: "draw"; continues: boolean }) => 
   return { local, down, move, up }
 }
 
-export const Easel = ({ room }: RoomProps) => {
-  const { strokes } = useView(room)
-  const { error, send } = useAction(room)
-  const { down, local, move, up } = usePen(send)
+export const Easel = ({ room, view: { strokes } }: MatchProps) => {
+  const { error, moves } = useMoves(room)
+  const { down, local, move, up } = usePen(moves.draw)
   const [ink, setInk] = useState(0)
   const [pen, setPen] = useState(1)
   return (
@@ -114,8 +113,8 @@ export const Easel = ({ room }: RoomProps) => {
             <i style={{ width: 4 + width / 3 }} />
           </button>
         ))}
-        <button className="undo" onClick={() => send({ _tag: "undo" })}>Undo</button>
-        <button className="clear" onClick={() => send({ _tag: "clear" })}>Clear</button>
+        <button className="undo" onClick={() => moves.undo()}>Undo</button>
+        <button className="clear" onClick={() => moves.clear()}>Clear</button>
       </div>
       {error && <p className="problem" role="alert">{error.message}</p>}
     </>

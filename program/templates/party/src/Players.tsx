@@ -1,8 +1,8 @@
 /** Avatars, the scoreboard and the podium. */
-import { useSeat, useView } from "hostless/react"
+import { usePlayers, useSeat } from "hostless/react"
 import type { View } from "../schemas.ts"
 import { avatars } from "../settings.ts"
-import type { RoomProps } from "./props.ts"
+import type { MatchProps, RoomProps } from "./props.ts"
 
 export const Avatar = ({ avatar }: { avatar: number }) => (
   <span className="avatar" style={{ "--color": avatars[avatar].color }} role="img" aria-label={avatars[avatar].name}>
@@ -12,7 +12,7 @@ export const Avatar = ({ avatar }: { avatar: number }) => (
 
 export const Remove = ({ name, room, seat }: RoomProps & { name: string; seat: number }) => {
   // It fails only if that player has left meanwhile.
-  const remove = () => confirm(`Remove ${name}?`) && room.send({ _tag: "remove", seat }).catch(() => {})
+  const remove = () => confirm(`Remove ${name}?`) && room.moves.remove(seat).catch(() => {})
   return <button className="quiet" aria-label={`Remove ${name}`} onClick={remove}>✕</button>
 }
 
@@ -24,10 +24,9 @@ const ranked = (players: View["players"]) =>
     place: 1 + Object.values(players).filter(({ score }) => score > player.score).length
   })).sort((a, b) => a.place - b.place)
 
-export const Scores = ({ room }: RoomProps) => {
-  const { drawer, players } = useView(room)
+export const Scores = ({ room, view: { drawer, players } }: MatchProps) => {
   const own = useSeat(room)
-  const isFirst = own === Number(Object.keys(players)[0])
+  const isFirst = usePlayers(room)[0]?.seat === own
   return (
     <ol className="scores people">
       {ranked(players).map(({ avatar, gained, isAway, name, score, seat, wins }) => (
@@ -45,8 +44,8 @@ export const Scores = ({ room }: RoomProps) => {
   )
 }
 
-export const Podium = ({ room }: RoomProps) => {
-  const all = ranked(useView(room).players)
+export const Podium = ({ room, view }: MatchProps) => {
+  const all = ranked(view.players)
   const ownSeat = useSeat(room)
   const rest = all.filter(({ seat }, index) => index >= 3 && (index < 8 || seat === ownSeat))
   const best = all.filter(({ place }) => place === 1).map(({ name }) => name)

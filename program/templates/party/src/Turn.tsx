@@ -1,17 +1,17 @@
 /** A match that is under way, on the TV and on the phones. */
-import { useAction, usePrivateView, useSeat, useView } from "hostless/react"
+import { useMoves, useOptions, usePrivateView, useSeat, useSecondsLeft } from "hostless/react"
 import { type FormEvent, useState } from "react"
 import { rules } from "../settings.ts"
 import { Easel, Paper } from "./Paper.tsx"
 import { Avatar, Scores } from "./Players.tsx"
-import type { RoomProps } from "./props.ts"
+import type { MatchProps, RoomProps } from "./props.ts"
 
 const Guess = ({ room }: RoomProps) => {
-  const { error, send } = useAction(room)
+  const { error, moves } = useMoves(room)
   const [text, setText] = useState("")
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    if (text.trim() !== "") void send({ _tag: "guess", text: text.trim() })
+    if (text.trim() !== "") void moves.guess(text.trim())
     setText("")
   }
   return (
@@ -32,10 +32,9 @@ const Guess = ({ room }: RoomProps) => {
   )
 }
 
-const Choosing = ({ room }: RoomProps) => {
-  const { drawer, players } = useView(room)
+const Choosing = ({ room, view: { drawer, players } }: MatchProps) => {
   const choices = usePrivateView(room)?.choices ?? []
-  const { send } = useAction(room)
+  const { moves } = useMoves(room)
   const player = drawer === null ? undefined : players[drawer]
   return (
     <div className="paper choosing">
@@ -45,7 +44,7 @@ const Choosing = ({ room }: RoomProps) => {
         <button
           key={word}
           className="primary"
-          onClick={() => send({ _tag: "choose", index })}
+          onClick={() => moves.choose(index)}
         >
           {word}
         </button>
@@ -54,14 +53,15 @@ const Choosing = ({ room }: RoomProps) => {
   )
 }
 
-export const Turn = ({ room }: RoomProps) => {
-  const { clue, drawer, guesses, phase, players, round, rounds, seconds } = useView(room)
+export const Turn = ({ room, view }: MatchProps) => {
+  const { clue, drawer, guesses, phase, players, round, strokes } = view
+  const { rounds } = useOptions(room)
+  const seconds = useSecondsLeft(room, "phase") ?? 0
   const word = usePrivateView(room)?.word
   const seat = useSeat(room)
   const isDrawing = phase === "drawing"
   const own = seat === null || seat === drawer ? undefined : players[seat]
   const doing = word ? "Draw this" : `${players[drawer ?? 0]?.name} is drawing`
-  const total = { choosing: rules.chooseSeconds, drawing: rules.drawSeconds }[phase as string] ?? rules.revealSeconds
   return (
     <main className="turn" data-phase={phase}>
       <div className="prompt">
@@ -73,13 +73,17 @@ export const Turn = ({ room }: RoomProps) => {
           className="timer"
           role="timer"
           data-urgent={isDrawing && seconds <= 10}
-          style={{ "--left": seconds / total }}
+          style={{ "--left": phase === "waiting" ? 0 : seconds / rules.seconds[phase] }}
         >
           {seconds}
         </b>
       </div>
       <div className="board">
-        {isDrawing && word ? <Easel room={room} /> : clue === "" ? <Choosing room={room} /> : <Paper room={room} />}
+        {isDrawing && word
+          ? <Easel room={room} view={view} />
+          : clue === ""
+          ? <Choosing room={room} view={view} />
+          : <Paper strokes={strokes} />}
         {own && own.gained > 0 && <p className="cheer">You got it! +{own.gained}</p>}
         {own?.gained === 0 && isDrawing && <Guess room={room} />}
       </div>
@@ -90,7 +94,7 @@ export const Turn = ({ room }: RoomProps) => {
           </li>
         ))}
       </ul>
-      <Scores room={room} />
+      <Scores room={room} view={view} />
     </main>
   )
 }

@@ -1,6 +1,6 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
 import type { ClientError } from "hostless/client"
-import { useMatch, usePlayers, useReload, useRoom, useSeat } from "hostless/react"
+import { useMatch, usePlayers, useReload, useRoom, useSeat, useView } from "hostless/react"
 import { StrictMode, useEffect, useState } from "react"
 import { createRoot } from "react-dom/client"
 import game from "../game.ts"
@@ -15,6 +15,7 @@ import { Logo, Welcome } from "./Welcome.tsx"
 const Room = ({ isTv, room }: RoomProps & { isTv: boolean }) => {
   const { secondsLeft, stage } = useMatch(room)!
   const seat = useSeat(room)
+  const view = useView(room)
   const isCrowd = usePlayers(room).length > 8
   const [error, setError] = useState<ClientError | null>(null)
   // Notices offers to take back a seat that has moved to another screen.
@@ -41,12 +42,16 @@ const Room = ({ isTv, room }: RoomProps & { isTv: boolean }) => {
       </header>
       <Notices room={room} />
       {isTv && <Invite room={room} />}
-      {isOpen ? <Lobby room={room} /> : stage === "playing" ? <Turn room={room} /> : (
-        <main className="countdown">
-          <h2>Get ready!</h2>
-          {stage === "countdown" && <b key={secondsLeft}>{Math.max(1, secondsLeft ?? 1)}</b>}
-        </main>
-      )}
+      {isOpen ?
+        <Lobby room={room} /> :
+        stage === "playing" && view ?
+        <Turn room={room} view={view} /> :
+        (
+          <main className="countdown">
+            <h2>Get ready!</h2>
+            {stage === "countdown" && <b key={secondsLeft}>{Math.max(1, secondsLeft ?? 1)}</b>}
+          </main>
+        )}
     </div>
   )
 }

@@ -119,7 +119,7 @@ const options = {
     Args.optional
   ),
   template: Options.choice("template", kinds).pipe(
-    Options.withDescription(`${kinds.map((kind) => `${kind} (${templates[kind]})`).join(", ")}; default: tick`),
+    Options.withDescription(`${kinds.map((kind) => `${kind} (${templates[kind]})`).join(", ")}; default: blank`),
     Options.optional
   )
 }
@@ -131,7 +131,7 @@ export const command = Command.make("new", options, ({ name, template }) =>
     }
     const given = Option.isSome(name) ? yield* check(name.value) : yield* askName
     const directory = resolve(given)
-    const chosen = Option.getOrNull(template) ?? (Option.isSome(name) ? "tick" : yield* askTemplate)
+    const chosen = Option.getOrNull(template) ?? (Option.isSome(name) ? "blank" : yield* askTemplate)
     yield* write(directory, chosen)
     const play = isApp(chosen) ? "npm run dev" : "npm start"
     yield* Console.log(`Created ${basename(directory)}. Next steps:\n\n  cd ${given}\n  npm install\n  ${play}`)

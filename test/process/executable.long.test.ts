@@ -46,7 +46,7 @@ describe.skipIf(!canInstallDebian)("the one file (skipped without root and deboo
   })
 
   test("creates a game, plays it without a second copy of Effect, and reports the line of an error", async () => {
-    await hostless("new coins")
+    await hostless("new coins --template tick")
     const game = join(debian, "tmp/coins")
     await complete(game, "npm", ...quietly)
     const node = await new Lan().start({

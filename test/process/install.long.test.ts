@@ -97,7 +97,7 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
     for (const study of ["maelstrom", "bench raft --seconds 1"]) {
       await assert.rejects(complete(project, ...hostless, ...study.split(" ")), /runs only in a clone/)
     }
-    await complete(project, ...hostless, "new", game)
+    await complete(project, ...hostless, "new", game, "--template", "tick")
     rmSync(project, { recursive: true })
     await installsTestsAndPlays(game)
   }
@@ -112,7 +112,7 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
     onTestFinished(() => rmSync(cached, { recursive: true, force: true }))
     const hostless = [...npx, spec]
     await plays(inDirectory(directory, ...hostless), "play", "gather")
-    await complete(directory, ...hostless, "new", "coins")
+    await complete(directory, ...hostless, "new", "coins", "--template", "tick")
     rmSync(cached, { recursive: true })
     await installsTestsAndPlays(join(directory, "coins"))
   }
@@ -123,7 +123,7 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
     await complete(clone, "npm", "ci", ...quietly.slice(1))
     assert.ok(!existsSync(join(clone, "dist")), "npm ci builds nothing")
     mkdirSync(dirname(game))
-    await complete(clone, "npx", "--no", "--", "hostless", "new", game)
+    await complete(clone, "npx", "--no", "--", "hostless", "new", game, "--template", "tick")
     rmSync(clone, { recursive: true })
     await installsTestsAndPlays(game)
   }

@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL("../../", import.meta.url))
 
 test("a new game passes its tests, and can be played from its file alone", async () => {
   const game = join(temporaryDirectory(), "coins")
-  const begun = await run(["new", game])
+  const begun = await run(["new", game, "--template", "tick"])
   assert.deepEqual([begun.code, begun.stderr], [0, ""])
   assert.match(begun.stdout, /^Created coins\. Next steps:\n\n {2}cd .*coins\n {2}npm install\n {2}npm start\n$/)
   mkdirSync(join(game, "node_modules", "@effect"), { recursive: true })
@@ -44,4 +44,13 @@ test("a new game passes its tests, and can be played from its file alone", async
   assert.equal(bad.code, 1)
   assert.match(bad.stderr, /"Not This" is not a valid game name/)
   assert.ok(!existsSync("Not This"))
+})
+
+test("the default template is blank", async () => {
+  const game = join(temporaryDirectory(), "my-game")
+  assert.match((await run(["new", game])).stdout, /npm install\n {2}npm run dev\n$/)
+  const [created, blank] = [game, join(root, "program/templates/blank")].map((folder) =>
+    readFileSync(join(folder, "game.ts"), "utf8")
+  )
+  assert.equal(created, blank)
 })

@@ -1,6 +1,11 @@
 import type { ContextGame } from "hostless/games"
 
-declare const game: ContextGame<any, any, any, { move: "serve" }>
+declare const game: ContextGame<
+  ContextGame["~types"],
+  { aim: number },
+  { ball: { x: number; y: number } },
+  { move: "serve" }
+>
 declare const draw: (view: unknown, points: unknown) => void
 declare const show: (message: string) => void
 

@@ -1,13 +1,16 @@
 /** For each cell of docs/features.md that is not a plain `yes`, what a user does, and the message that it returns. */
 import { join } from "node:path"
 import { assert } from "vitest"
+import { game, Schema } from "../../src/games/index.ts"
 import { type Feature, gameWith } from "./game.ts"
 
 type Message = () => string | Promise<string>
 
-const thrownBy = (feature: Feature): Message => () => {
+/** The page quotes `game`. `define` must refuse the same feature, in its own words. */
+const thrownBy = (feature: Feature, ofDefine: string, members: object): Message => () => {
+  assert.throws(() => gameWith(["committed", feature]), ofDefine)
   try {
-    gameWith(["committed", feature])
+    game({ ordering: "committed", State: Schema.Struct({}), setup: () => ({}), ...members })
     return "no error"
   } catch (error) {
     return (error as Error).message
@@ -15,9 +18,11 @@ const thrownBy = (feature: Feature): Message => () => {
 }
 
 export const ofDefine: Record<string, Message> = {
-  "matches, committed": thrownBy("matches"),
-  "prediction, committed": thrownBy("prediction"),
-  "sleeping, committed": thrownBy("sleeping")
+  "matches, committed": thrownBy("matches", "matches need a clock", { players: { min: 2 } }),
+  "prediction, committed": thrownBy("prediction", "prediction runs ahead of a clock", { prediction: true }),
+  "sleeping, committed": thrownBy("sleeping", "lifetime, onDeadline and onWake need ordering", {
+    lifetime: { roomMs: 60_000 }
+  })
 }
 
 export const sourceWith = (members: string) =>

@@ -29,7 +29,7 @@ export interface ContextRoom<G extends ContextGame> extends ContextState<G> {
 }
 
 /** The additions to a room, if the game has any. */
-export type ContextOf<G extends AnyGame> = G extends ContextGame ? ContextRoom<G> : unknown
+type ContextOf<G extends AnyGame> = G extends ContextGame ? ContextRoom<G> : unknown
 
 /** A connection to a room of this game. Use it as the type of a prop or a parameter. */
 export type GameRoom<G extends AnyGame = AnyGame> = ContextOf<G> & Room<G>

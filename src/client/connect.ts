@@ -1,4 +1,5 @@
 /** Connects an app to a room. */
+import type { ContextGame } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import { type Clock, systemClock } from "../webrtc/Clock.ts"
@@ -135,26 +136,29 @@ const warnOfUnknown = (options: ConnectOptions): void => {
  * room.onView((view) => console.log(view))
  * ```
  */
-export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>> => {
+export const connect: {
+  <G extends ContextGame>(options: ConnectOptions<G>): Promise<GameRoom<G>>
+  <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>>
+} = async (options: ConnectOptions): Promise<never> => {
   if (typeof options.game?.view !== "function") {
     throw new ClientError("invalid", "connect() needs the game from game() or define().")
   }
   warnOfUnknown(options)
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
-  if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return connectInFrame(options)
+  if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return await connectInFrame(options) as never
   await prepare(options.game)
   let arrived!: () => void
   const tab = await Opening.tabOfSite(options, new Promise((resolve) => arrived = resolve))
-  return withFaultNotice(await connectIn(options, tab, systemClock).finally(arrived))
+  return withFaultNotice(await connectIn(options, tab, systemClock).finally(arrived)) as never
 }
 
 /** The global `hostlessFrame`, which exists only in the inspector's frames. */
 export type FrameHook = (options: ConnectOptions, connect: (options: ConnectOptions) => Promise<Room>) => Promise<Room>
 
-export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>> => {
+export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>> => {
   await prepare(options.game)
   const hook: FrameHook = Reflect.get(globalThis, "hostlessFrame")
-  return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as GameRoom<G>
+  return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as Room<G>
 }
 
 const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
@@ -245,7 +249,7 @@ export const connectIn = async <G extends AnyGame>(
   options: ConnectOptions<G>,
   tab: Opening.Tab | null,
   clock: Clock
-): Promise<GameRoom<G>> => {
+): Promise<Room<G>> => {
   if (![undefined, true, false, "lobby"].includes(options.roomList)) {
     throw new ClientError("invalid", "roomList must be true, false or \"lobby\".")
   }
@@ -275,6 +279,6 @@ export const connectIn = async <G extends AnyGame>(
     }
     opening.useLink()
     room.news.handedOver()
-    return room as Room as GameRoom<G>
+    return room as Room as Room<G>
   })
 }

@@ -1,8 +1,9 @@
 /** Runs a node in this browser tab, and connects to it. */
+import type { ContextGame } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
 import { connectInFrame, type ConnectOptions } from "./connect.ts"
-import type { ContextOf } from "./Context.ts"
+import type { GameRoom } from "./Context.ts"
 import type { Room } from "./Room.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
 import type { Absence, TabStatus } from "./tab/TabStatus.ts"
@@ -77,7 +78,10 @@ export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
  * console.log(`Invite others with ${room.link}`)
  * ```
  */
-export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<ContextOf<G> & TabRoom<G>> => {
+export const host: {
+  <G extends ContextGame>(options: HostOptions<G>): Promise<GameRoom<G> & TabRoom<G>>
+  <G extends AnyGame>(options: HostOptions<G>): Promise<TabRoom<G>>
+} = async (options: HostOptions): Promise<never> => {
   if (typeof options.game?.view !== "function") {
     throw new ClientError("invalid", "host() needs the game from game() or define().")
   }
@@ -85,10 +89,10 @@ export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<
     throw new ClientError("invalid", "host() needs a browser. In Node, use LanNode or connect().")
   }
   // @ts-expect-error As in `connect`. The inspector sees only the dev server's nodes, so its frames play there.
-  if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return connectInFrame(options)
+  if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return connectInFrame(options) as Promise<never>
   const folder = siteFolder()
   if (folder === null && options.worker === undefined) {
     throw new ClientError("invalid", "host() needs the worker option, unless \"hostless build\" has written the page.")
   }
-  return (await import("./tab/Hosting.ts")).hostInBrowser(options, folder) as Promise<ContextOf<G> & TabRoom<G>>
+  return (await import("./tab/Hosting.ts")).hostInBrowser(options, folder) as Promise<never>
 }

@@ -51,36 +51,11 @@ export interface Definition<
     | "join"
     | "leave"
     | "step"
-    | "State"
-    | "Input"
-    | "Action"
-    | "View"
-    | "PrivateView"
-    | "Event"
     | Exclude<Optional, "privateView" | "predict" | "ahead">
     | keyof Backend
-  >
+  >,
+  Backend<Effect, Value, Data, Command, Summary>
 {
-  /** Plain data. Like every schema here, it may come from Effect, Zod, Valibot or any other Standard Schema. */
-  readonly State: SchemaOf<State>
-  readonly Input: SchemaOf<Input>
-  /** Discrete moves, applied exactly once and in order. Requires `onAction`. */
-  readonly Action?: SchemaOf<Action>
-  /** Providing it cuts client traffic to about a tenth. */
-  readonly View?: SchemaOf<View>
-  readonly PrivateView?: SchemaOf<PrivateView>
-  /** The events that the rules `announce` to clients. */
-  readonly Event?: SchemaOf<Event>
-  /** The effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
-  readonly Effect?: SchemaOf<Effect>
-  /** What `onEffect` returns. Without it, `onAnswer` gets null. */
-  readonly Answer?: SchemaOf<Value>
-  /** The `data` that `onAuth` returns. */
-  readonly AccountData?: SchemaOf<Data>
-  /** The commands that the backend sends to `onCommand`. */
-  readonly Command?: SchemaOf<Command>
-  /** What `summary` returns. */
-  readonly Summary?: SchemaOf<Summary>
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
   readonly version: Version
   /** `migrations[n]` converts a state of version `n` to version `n + 1`, so that its matches continue. */
@@ -171,7 +146,7 @@ export interface Definition<
     privateView: NoInfer<PrivateView>
   ) => { readonly view: Result<View, Hint>; readonly privateView?: Result<PrivateView, Hint> }
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
-  readonly match?: Omit<MatchRules<Options>, "Options"> & { readonly Options: SchemaOf<Options> }
+  readonly match?: MatchRules<Options>
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
 }
 
@@ -215,12 +190,39 @@ type Defaulted =
  */
 type Written<Given> = [keyof Game] extends [Given] ? never : Given & ("join" | "leave" | "step" | "outcome")
 
-/** A definition that may leave out the members that have a default. */
+/** The members that hold schemas. Each may come from Effect, Zod, Valibot or any other Standard Schema. */
+interface Schemas<State, Input, View, Action, PrivateView, Options, Effect, Value, Data, Event, Command, Summary> {
+  /** Plain data. */
+  readonly State: SchemaOf<State>
+  readonly Input?: SchemaOf<Input>
+  /** Discrete moves, applied exactly once and in order. Requires `onAction`. */
+  readonly Action?: SchemaOf<Action>
+  /** Providing it cuts client traffic to about a tenth. */
+  readonly View?: SchemaOf<View>
+  readonly PrivateView?: SchemaOf<PrivateView>
+  /** The events that the rules `announce` to clients. */
+  readonly Event?: SchemaOf<Event>
+  /** The effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
+  readonly Effect?: SchemaOf<Effect>
+  /** What `onEffect` returns. Without it, `onAnswer` gets null. */
+  readonly Answer?: SchemaOf<Value>
+  /** The `data` that `onAuth` returns. */
+  readonly AccountData?: SchemaOf<Data>
+  /** The commands that the backend sends to `onCommand`. */
+  readonly Command?: SchemaOf<Command>
+  /** What `summary` returns. */
+  readonly Summary?: SchemaOf<Summary>
+  /** Set it for a game of matches, which start for all players at once and end with a winner. */
+  readonly match?: Omit<MatchRules<Options>, "Options"> & { readonly Options: SchemaOf<Options> }
+}
+
+type AnySchemas = Schemas<any, any, any, any, any, any, any, any, any, any, any, any>
+
+/** A definition without its schemas, which may leave out the members that have a default. */
 type Abridged<Complete extends Record<Defaulted, unknown>, Given, State, View> =
-  & Omit<Complete, Defaulted | "view" | "View">
-  & Partial<Pick<Complete, Defaulted>>
+  & Omit<Complete, Defaulted | "view" | keyof AnySchemas>
+  & Partial<Pick<Complete, Exclude<Defaulted, "Input">>>
   & Partial<Pick<Game<State, any, View>, "view">>
-  & { readonly View?: SchemaOf<View> }
   & Pick<Complete, Written<Given>>
 
 /** Without `view`, clients see the state. `Given` is `never` if the caller has written out the type arguments. */
@@ -316,6 +318,7 @@ export const define = <
       State,
       View
     >
+    & Schemas<State, Input, View, Action, PrivateView, Options, Effect, Value, Data, Event, Command, Summary>
     & { readonly [Name in Given]?: unknown }
 ): Defined<
   Game<

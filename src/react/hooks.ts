@@ -19,6 +19,7 @@ import type {
   ViewOf
 } from "../client/Room.ts"
 import { listSavedMatches, type SavedMatch, type SavedMatchOptions } from "../client/saved/listSavedMatches.ts"
+import type { ContextGame } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"
 
 // Named imports would fail under an older React before this check could run.
@@ -41,7 +42,7 @@ export interface RoomResult<G extends AnyGame> {
   readonly error: ClientError | null
 }
 
-interface Connected<G extends AnyGame> extends RoomResult<G> {
+interface Connected<G extends ContextGame> extends RoomResult<G> {
   readonly room: GameRoom<G> | null
 }
 
@@ -51,8 +52,11 @@ const connecting = { room: null, error: null }
  * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `code`, `unlisted`, `quickMatch`, `spectate`, `key` or a `url` that is not
  * a function changes. The other options are read when it connects.
  */
-export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): Connected<G> => {
-  const [result, setResult] = useState<Connected<G>>(connecting)
+export const useRoom: {
+  <G extends ContextGame>(options: Omit<ConnectOptions<G>, "signal">): Connected<G>
+  <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G>
+} = (options: Omit<ConnectOptions, "signal">): never => {
+  const [result, setResult] = useState<RoomResult<AnyGame>>(connecting)
   const latest = useLatest(options)
   const target = JSON.stringify([
     options.url,
@@ -76,7 +80,7 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
       setResult(connecting)
     }
   }, [latest, options.game, target])
-  return result
+  return result as never
 }
 
 /** The result of `listSavedMatches`, which is empty at first. A match that is forgotten leaves the list. */

@@ -98,7 +98,8 @@ const warningsOf = ({ game, relay, relayOnly, stun, turn, turnCredentials }: Giv
   ...relay.filter((url) => /^(?:ws|http):\/\/(?!localhost|127\.)/i.test(url)).map((url) =>
     `Browsers block ${url} on a site that is served over HTTPS. Use wss:// there.`
   ),
-  ...!hasSecrets(game) ? [] : [
+  // Every game from `game()` has a secret generator, even if it never draws.
+  ...(game.context === undefined ? !hasSecrets(game) : game.privateView === undefined) ? [] : [
     `${game.name} has private views, but they hide nothing here: every tab holds the whole state, and its player can `
     + "read it. Play with people you trust, or run the game on a server."
   ],

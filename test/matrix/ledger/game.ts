@@ -2,6 +2,7 @@
 import { Schema } from "effect"
 import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/games/index.ts"
 import type { Mode } from "../modes.ts"
+import { contextRulesFor } from "./contextGame.ts"
 
 const Names = Schema.Array(Schema.String)
 export const State = Schema.Struct({ moves: Names, deadlines: Names, armedBy: Schema.String, version: Schema.Int })
@@ -21,7 +22,9 @@ export type Action = typeof Action.Type
 export type Rules = Partial<AnyGame>
 
 /** The game for a mode, with some members replaced. A later `version` has a migration from each earlier one. */
-export const rulesFor = ({ engine, ordering }: Mode, changes: Rules = {}): AnyGame => {
+export const rulesFor = (mode: Mode, changes: Rules = {}): AnyGame => {
+  if (mode.hasContext) return contextRulesFor(mode, changes)
+  const { engine, ordering } = mode
   const { lifetime, version = 1 } = changes
   const hasEffects = engine !== "tabs"
   const report = (state: unknown, name: string) => hasEffects ? emit(state, name) : state

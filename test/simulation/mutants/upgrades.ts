@@ -27,7 +27,7 @@ const setsAside = edit(
 export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "applying each step of a migration once",
-    edits: [edit("games/Migrate.ts", "value = change(value)", "value = change(change(value))")],
+    edits: [edit("games/Migrate.ts", "[value, ...room])", "[change(value), ...room])")],
     scenario: ticking(1_000, 1_000, 1_000),
     caughtBy: /^upgrade: .*another value of .*game/
   },

@@ -1,0 +1,123 @@
+/** What strict TypeScript says about a game from `game()`, with each schema library and the built declarations. */
+import { strict as assert } from "node:assert"
+import { spawnSync } from "node:child_process"
+import { join } from "node:path"
+import { test } from "vitest"
+import { root } from "./commands.ts"
+import { projectWith } from "./gameFile.ts"
+
+const libraries = {
+  effect: `import { Schema as S } from "effect"
+const [object, int, text, literals, list] = [S.Struct, S.Int, S.String, S.Literal("bid", "sold"), S.Array]`,
+  zod: `import { z } from "zod"
+const [object, int, text, literals, list] = [z.object, z.int(), z.string(), z.enum(["bid", "sold"]), z.array]`,
+  valibot: `import * as v from "valibot"
+const [object, int, text, literals, list] = [v.object, v.number(), v.string(), v.picklist(["bid", "sold"]), v.array]`
+}
+
+const source = `
+import { Effect, Stream } from "effect"
+import { connect, type GameRoom } from "hostless/client"
+import { type BotContext, type Context, define, game, move, moveForEveryone, timer, withoutDraft } from "hostless/games"
+import { mainRoom } from "hostless/protocol"
+import { useLobby, useMoves, useSecondsLeft, useView } from "hostless/react"
+import { gameClient } from "hostless/services"
+import { testRoom } from "hostless/testkit"
+
+const countDown = (ctx: Context) => ctx.after(1, "sell")
+const bot = ({ view }: BotContext<{ high: number }>) => ({ move: "bid", arg: view.high + 1 }) as const
+
+export const auction = game({
+  players: { min: 2, max: 4 },
+  State: object({ high: int, phase: literals, log: list(text) }),
+  Options: object({ floor: int }),
+  defaults: { floor: 1 },
+  Event: object({ sold: int }),
+  setup: (ctx) => ({ high: ctx.options.floor, phase: "bid", log: [] }),
+  moves: {
+    bid: move(int, (state, coins, ctx) => {
+      if (coins <= state.high) return ctx.refuse("Bid higher.")
+      state.high = coins
+      ctx.after(10_000, "sell")
+      countDown(ctx)
+    }),
+    pass: (state, ctx) => state.log.push(ctx.name),
+    double: move(int, withoutDraft((state, by, ctx) => ({ ...state, high: by * ctx.seat })))
+  },
+  timers: {
+    sell: (state, ctx) => ctx.announce({ sold: state.high }),
+    note: timer(text, (state, line) => state.log.push(line))
+  },
+  shownTimers: ["sell"],
+  lobby: {
+    State: object({ chat: list(text) }),
+    setup: () => ({ chat: [] }),
+    moves: { say: moveForEveryone(text, (lobby, line, ctx) => lobby.chat.push(ctx.name + line)) }
+  },
+  view: ({ high, phase }) => ({ high, phase }),
+  privateView: (state, seat) => ({ isHigh: state.high > seat }),
+  predictMoves: { bid: ({ view }, coins) => view.high = coins },
+  bot
+})
+
+const room = await connect({ game: auction })
+await room.moves.bid(5)
+export const high: number | undefined = room.view?.high
+export const useTable = (joined: GameRoom<typeof auction>) => [
+  useMoves(joined).moves.bid(6),
+  useView(joined)?.phase,
+  useLobby(joined).chat,
+  useSecondsLeft(joined, "sell")
+]
+testRoom(auction).moves(1).bid(7)
+export const views = Effect.map(gameClient(auction), ({ watch }) => Stream.map(watch(mainRoom), ({ view }) => view.game?.high))
+
+const walk = game({
+  State: object({ x: int, phase: literals }),
+  Input: object({ dx: int }),
+  setup: () => ({ x: 0, phase: "bid" }),
+  step: (state, inputs) => inputs.forEach(({ input }) => state.x += input.dx)
+})
+export const x: number = (await connect({ game: walk })).view.x
+
+const old = define({ State: object({ n: int }), Action: int, initial: () => ({ n: 0 }), onAction: (s, by) => ({ n: s.n + by }) })
+testRoom(old).send(1, 8)
+`
+
+/** Each replaces a piece of the source, and must give an error on that line. */
+const mistakes: ReadonlyArray<readonly [from: string, to: string, message: RegExp]> = [
+  ["room.moves.bid(5)", "room.moves.bdi(5)", /'bdi' does not exist/],
+  ["room.moves.bid(5)", `room.moves.bid("5")`, /'string' is not assignable/],
+  ["moves.bid(6)", "moves.bdi(6)", /'bdi' does not exist/],
+  ["moves.bid(6)", "moves.bid()", /Expected 1 argument/],
+  ["moves(1).bid(7)", "moves(1).bdi(7)", /'bdi' does not exist/],
+  ["moves(1).bid(7)", "moves(1).pass(7)", /Expected 0 arguments/],
+  ["state.high = coins", "state.hihg = coins", /'hihg' does not exist/],
+  ["state.high = coins", "state.phase = coins", /'number' is not assignable/],
+  [`ctx.after(10_000, "sell")`, `ctx.after(10_000, "sel")`, /"sel"/],
+  ["{ sold: state.high }", "{ sodl: state.high }", /'sodl' does not exist/],
+  ["ctx.options.floor", "ctx.options.flor", /'flor' does not exist/],
+  ["room.view?.high", "room.view.high", /possibly 'null'/],
+  ["room.view?.high", "room.view?.log", /'log' does not exist/],
+  ["view.game?.high", "view.game?.hihg", /'hihg' does not exist/],
+  ["input.dx)", "input.dy)", /'dy' does not exist/],
+  ["  Input:", "  playerView: () => 1, Input:", /'playerView' does not exist/],
+  ["send(1, 8)", `send(1, "8")`, /'string' is not assignable/]
+]
+
+test.each(Object.entries(libraries))("a typo is a type error with %s", (_, header) => {
+  const right = header + source
+  const files = mistakes.map(([from, to], at) => [`${at}.mts`, right.replace(from, to)] as const)
+  const project = projectWith({ "game.mts": right, ...Object.fromEntries(files) }, "zod", "valibot")
+  const flags = "--strict --noEmit --skipLibCheck --module nodenext --target es2022 game.mts".split(" ")
+  const { stdout } = spawnSync(join(root, "node_modules/.bin/tsc"), [...flags, ...files.map(([name]) => name)], {
+    cwd: project,
+    encoding: "utf8"
+  })
+  const errors = stdout.split(/^(?=\S)/m)
+  assert.deepEqual(errors.filter((one) => !/^\d+\.mts/.test(one)), [])
+  mistakes.forEach(([from, to, message], at) => {
+    const line = right.slice(0, right.indexOf(from)).split("\n").length
+    assert.match(errors.find((one) => one.startsWith(`${at}.mts(${line},`)) ?? assert.fail(`${to}: ${stdout}`), message)
+  })
+})

@@ -18,14 +18,6 @@ const modules = readdirSync(join(root, "src"), { recursive: true, encoding: "utf
   .map((path) => path.replaceAll(sep, "/"))
   .filter((path) => /(?<!\.d)\.tsx?$/.test(path) && !exclude.some((one) => `src/${path}/`.startsWith(`${one}/`)))
 
-/**
- * Under Effect 4 the library's imports fail before any code can run. Node then prints the line of the first import that has
- * failed, so the entry points of a game's project begin with one whose line says what to do.
- */
-const versionCheck = "export { Either } from \"effect\" "
-  + "// hostless needs Effect 3. Run \"npm install effect@3 @effect/platform-node@0.108\".\n"
-const checkedEntries = new Set(["client", "games", "testkit", "vite"].map((name) => `${name}/index.ts`))
-
 for (const path of modules) {
   const { code, errors } = transformSync(path, readFileSync(join(root, "src", path), "utf8"), {
     target: "es2022",
@@ -35,6 +27,5 @@ for (const path of modules) {
   if (errors.length > 0) throw new Error(`src/${path}: ${errors.map(({ message }) => message).join("\n")}`)
   const file = join(given, path.replace(/\.tsx?$/, ".js"))
   mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, checkedEntries.has(path) ? `import "../needs-effect-3.js"\n${code}` : code)
+  writeFileSync(file, code)
 }
-writeFileSync(join(given, "needs-effect-3.js"), versionCheck)

@@ -71,23 +71,6 @@ export const gameFile = (args) => {
   return !path.startsWith("-") && /[./\\]/.test(path) && !isLink ? resolve(path) : null
 }
 
-/**
- * Says what to install if this file would import another major version of Effect. Otherwise null.
- * @param {string} importer
- */
-const effectProblem = (importer) => {
-  let found = ""
-  try {
-    found = module.createRequire(importer)("effect/package.json").version
-  } catch {
-    // The import reports a missing package.
-    return null
-  }
-  return found.startsWith("3.")
-    ? null
-    : `hostless needs Effect 3, but this project has ${found}. Run "npm install effect@3 @effect/platform-node@0.108".`
-}
-
 /** Why the game in this file cannot be run, or null. @param {string} file */
 export const problemWith = (file) => {
   const runtime = ["bun", "deno"].find((name) => name in process.versions)
@@ -107,5 +90,5 @@ export const problemWith = (file) => {
   if (theirs !== ours) {
     return `This program is hostless ${ours}, but the game's project has ${theirs}. Run "npx hostless" in that project instead.`
   }
-  return effectProblem(file)
+  return null
 }

@@ -34,28 +34,35 @@ describe("the packages", () => {
     assert.deepStrictEqual(String(stdout).trim().split("\n"), ["imported", refused, refused, refused])
   })
 
-  it("have templates that name every required peer, because Yarn installs none by itself", () => {
+  it("depend on every peer that their dependencies require, because Yarn installs none by itself", () => {
     const peersOf = ({ peerDependencies = {}, peerDependenciesMeta = {} }: typeof library) =>
       Object.keys(peerDependencies).filter((name) => peerDependenciesMeta[name]?.optional !== true)
-    const peers = new Set(peersOf(library))
-    for (const name of peers) {
-      peersOf(JSON.parse(read(`node_modules/${name}/package.json`))).forEach((one) => peers.add(one))
-    }
-    for (const template of ["all", "arena", "blank", "cards", "duel", "party", "swarm"]) {
-      assert.containsAllKeys(JSON.parse(read(`program/templates/${template}/package.json`)).dependencies, [...peers])
-    }
+    const names = Object.keys(library.dependencies)
+    const manifests = [library, ...names.map((name) => JSON.parse(read(`node_modules/${name}/package.json`)))]
+    assert.includeMembers(names, manifests.flatMap(peersOf))
   })
 
-  it("declare Effect and optional integrations as peer dependencies", () => {
+  it("depend on Effect, so that an app may have another version, and declare optional integrations as peers", () => {
     assert.deepStrictEqual(Object.keys(library.dependencies), [
+      "@effect/cluster",
+      "@effect/experimental",
+      "@effect/platform",
+      "@effect/platform-node",
+      "@effect/rpc",
+      "@effect/sql",
+      "@effect/workflow",
       "@msgpack/msgpack",
       "@noble/ciphers",
       "@noble/curves",
       "@noble/hashes",
+      "@standard-schema/spec",
+      "effect",
+      "fastest-levenshtein",
       "fflate",
       "ipaddr.js",
       "jose",
       "msgpackr",
+      "mutative",
       "negotiator",
       "node-sqlite3-wasm",
       "nostr-tools",
@@ -83,7 +90,9 @@ describe("the packages", () => {
       for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies })) {
         assert.strictEqual(
           range,
-          name === "hostless" ? "file:vendor/hostless.tgz" : library.devDependencies[name],
+          name === "hostless"
+            ? "file:vendor/hostless.tgz"
+            : library.dependencies[name] ?? library.devDependencies[name],
           name
         )
       }

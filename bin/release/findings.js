@@ -37,7 +37,7 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
   /** @param {string} path */
   const belongs = (path) =>
     path === "LICENSE" || [page, lab, inspector, tab].some((bundle) => bundle.test(path)) || (directory === ""
-      ? tracked.has(path) || program.test(path) || isCompiled(path) || path === "dist/needs-effect-3.js"
+      ? tracked.has(path) || program.test(path) || isCompiled(path)
       : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz"
         || (path.startsWith("dist/web/shell/") && isCompiled(path)))
   const modules = Object.values(exports).flatMap((path) =>

@@ -8,6 +8,7 @@ import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
 import * as Inspector from "./Inspector.ts"
 import * as Outputs from "./Outputs.ts"
+import * as ProjectEffect from "./ProjectEffect.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
 import * as Routes from "./Routes.ts"
 
@@ -93,8 +94,8 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
   return {
     name: "hostless",
     api,
-    config: (_, { command }) => ({
-      resolve: { dedupe: ["effect"] },
+    config: ({ root = "." }, { command }) => ({
+      resolve: { dedupe: ProjectEffect.dedupeIn(resolve(root)) },
       // Vite's client makes this a global, also in a page whose HTML a framework has written.
       define: command === "serve" ? { hostlessNodeList: JSON.stringify(Routes.listPath) } : {}
     }),

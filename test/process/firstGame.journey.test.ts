@@ -1,13 +1,11 @@
 /** What a newcomer's project gets from the built package. */
-import { spawnSync } from "node:child_process"
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, test } from "vitest"
 import { testRoom } from "../../src/testkit/index.ts"
-import { root } from "./commands.ts"
 import { projectWith } from "./gameFile.ts"
-import { run, temporaryDirectory } from "./nodes.ts"
+import { run } from "./nodes.ts"
 
 const shop = `import { define, refuse, Schema } from "hostless/games"
 export default define({
@@ -45,30 +43,4 @@ test("simulate finds a throw that needs three moves in a game without a bot, and
   )
   assert.throws(() => testRoom(broken.default, { recording }), "planted")
   assert.deepEqual(testRoom(fixed.default, { recording }).state, { bag: [37], worn: 37 })
-})
-
-test("under Effect 4, the commands and the library say which version to install", async () => {
-  const project = temporaryDirectory()
-  const installed = (path: string): string => join(project, "node_modules", path)
-  mkdirSync(installed("effect"), { recursive: true })
-  // Like the real one, it has no Either.
-  writeFileSync(
-    installed("effect/package.json"),
-    JSON.stringify({ version: "4.2.3", type: "module", main: "index.js" })
-  )
-  writeFileSync(installed("effect/index.js"), "export const Schema = {}")
-  for (const path of ["package.json", "dist"]) {
-    cpSync(join(root, path), installed(`hostless/${path}`), { recursive: true })
-  }
-  for (const name of readdirSync(join(root, "node_modules")).filter((one) => !/^(?:@?effect|hostless)$/.test(one))) {
-    symlinkSync(join(root, "node_modules", name), installed(name))
-  }
-  writeFileSync(join(project, "game.mjs"), shop)
-  const advice = /hostless needs Effect 3.* Run "npm install effect@3/
-  assert.match((await run(["simulate", join(project, "game.mjs")])).stderr, advice)
-  for (const entry of ["vite", "games", "testkit", "client"]) {
-    // Vite prints the stack of an error in its config.
-    const program = `import("hostless/${entry}").catch((error) => console.log(error.stack))`
-    assert.match(spawnSync(process.execPath, ["-e", program], { cwd: project, encoding: "utf8" }).stdout, advice, entry)
-  }
 })

@@ -2,10 +2,11 @@
 import { Effect, Option } from "effect"
 import { createHash } from "node:crypto"
 import { readFile, realpath, stat } from "node:fs/promises"
-import { basename, join } from "node:path"
+import { basename, dirname, join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import type { AnyGame } from "../../games/Game.ts"
 import * as RulesFiles from "../../layers/assets/RulesFiles.ts"
+import * as ProjectEffect from "../../vite/ProjectEffect.ts"
 import { compiledMark } from "../../vite/Rules.ts"
 
 interface Found {
@@ -26,6 +27,9 @@ const read = async (file: string): Promise<Found> => {
   if (text.startsWith(compiledMark) && text.includes("\"file:///")) throw new Error("The rules use import.meta.url.")
   const statics = parse(text, basename(file))[0].filter(({ d }) => d === -1)
   const imports = await Promise.all(statics.map(async ({ e: end, n: name = "", s: start }) => {
+    if (/^effect(?:\/|$)/.test(name) && ProjectEffect.isForeign(dirname(file))) {
+      throw new Error(`${basename(file)} imports the project's Effect, but the page provides only Effect 3.`)
+    }
     if (RulesFiles.libraries.has(name)) return { start, end, target: name }
     if (!/^\.\.?\//.test(name)) throw new Error(`${basename(file)} imports "${name}", which the page does not provide.`)
     return { start, end, target: await realpath(fileURLToPath(new URL(name, pathToFileURL(file)))) }

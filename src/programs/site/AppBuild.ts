@@ -7,6 +7,7 @@ import { createRequire } from "node:module"
 import { join, resolve } from "node:path"
 import type * as Vite from "vite"
 import type { AnyGame } from "../../games/Game.ts"
+import * as ProjectEffect from "../../vite/ProjectEffect.ts"
 import { browsers } from "../../vite/Rules.ts"
 import { withLoopGuards } from "./LoopGuards.ts"
 
@@ -51,8 +52,8 @@ const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: E
   return {
     name: "hostless:site",
     enforce: "pre",
-    config: ({ build }) => ({
-      resolve: { dedupe: ["effect"] },
+    config: ({ build, root = "." }) => ({
+      resolve: { dedupe: ProjectEffect.dedupeIn(resolve(root)) },
       build: {
         ...build?.target === undefined && { target: browsers },
         // Vite preloads the chunks of a dynamic import through the document, which a Worker lacks.

@@ -1,9 +1,10 @@
 /** The site's folder with the shell, the node's Worker and the game's rules. */
 import { readFileSync } from "node:fs"
-import { basename, join } from "node:path"
+import { basename, dirname, join } from "node:path"
 import { sourceOf } from "../../core/faults/Revision.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as RulesFiles from "../../layers/assets/RulesFiles.ts"
+import * as ProjectEffect from "../../vite/ProjectEffect.ts"
 import * as ProjectVite from "../../vite/ProjectVite.ts"
 import { forBrowser } from "../../vite/Rules.ts"
 import * as RulesModules from "../rules/RulesModules.ts"
@@ -63,7 +64,9 @@ const checkImports = async ({ sources }: RulesFiles.Modules, prebuilt: string): 
 
 const rulesOf = async (file: string, prebuilt: string): Promise<RulesFiles.Modules> => {
   const project = ProjectVite.find(file)
-  const paths = Object.fromEntries([...RulesFiles.libraries].map(([name, bundle]) => [name, `./${bundle}.js`]))
+  const hasOwnEffect = ProjectEffect.isForeign(dirname(file))
+  const provided = [...RulesFiles.libraries].filter(([name]) => !hasOwnEffect || !name.startsWith("effect"))
+  const paths = Object.fromEntries(provided.map(([name, bundle]) => [name, `./${bundle}.js`]))
   const bundled = async (): Promise<RulesFiles.Modules> => {
     const code = await ProjectVite.using(project, (vite, config) => forBrowser(vite, config, file, paths))
     return { entry: "game.js", sources: new Map([["game.js", code]]) }

@@ -22,13 +22,13 @@ import { appendFileSync } from "node:fs"
 import game from "./game.js"
 const cpuMicros = ({ system, user } = process.cpuUsage()) => system + user
 let [ticks, stepMicros] = [0, 0]
-const step = (state, inputs) => {
+const step = (state, ...rest) => {
   const before = cpuMicros()
-  const next = game.step(state, inputs)
+  const next = game.step(state, ...rest)
   const hostMicros = cpuMicros()
   stepMicros += hostMicros - before
   if (++ticks % game.tickRate === 0) {
-    const totals = { ticks, stepMicros, hostMicros, ships: Object.keys(next.ships).length }
+    const totals = { ticks, stepMicros, hostMicros, ships: Object.keys(game.view(state).ships).length }
     appendFileSync(new URL("totals.jsonl", import.meta.url), JSON.stringify(totals) + "\\n")
   }
   return next

@@ -87,7 +87,14 @@ const studies = {
   what: "the studies",
   directory: join(root, ".cache", "bench"),
   stamp: stamps.all,
-  inputs: ["src", "bench", "package.json", "bin", "program/templates/arena", "test/evenings/World.ts"],
+  inputs: [
+    "src",
+    "bench",
+    "package.json",
+    "bin",
+    "test/compat/releases/0.5.0/templates/arena",
+    "test/evenings/World.ts"
+  ],
   steps: (next) => script("studies", "build-program.js", next, "studies")
 }
 

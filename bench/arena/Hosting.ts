@@ -19,7 +19,7 @@ const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: 
     ms[part] += performance.now() - startMs
     return result
   }
-  const game: AnyGame = { ...rules, step: (state, inputs) => timed("step", () => rules.step(state, inputs)) }
+  const game: AnyGame = { ...rules, step: (...given) => timed("step", () => rules.step(...given)) }
   const isInput = guard(game.Input)
   const feed = new RoomFeed(codec, game.tickRate, { encoded: 0 })
   const senders = new Map<number, ViewSender>()

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import type game from "../../program/templates/duel/game.ts"
-import type { State } from "../../program/templates/duel/schemas.ts"
-import type { Room } from "../../src/client/index.ts"
+import type { View } from "../../program/templates/duel/schemas.ts"
+import type { GameRoom } from "../../src/client/index.ts"
 import { press, startBrowser, type Tab } from "../browser/tabs.ts"
 import { copyTemplate, sitDown } from "../browser/templatePages.ts"
 import { eventually } from "../process/nodes.ts"
@@ -23,8 +23,8 @@ interface Response {
   readonly waiting: boolean
 }
 
-declare const room: Room<typeof game>
-declare const seen: { responses: Array<Response>; states: Record<number, State>; isAtRest: boolean }
+declare const room: GameRoom<typeof game>
+declare const seen: { responses: Array<Response>; states: Record<number, View>; isAtRest: boolean }
 
 /** The template, with its room exposed and no budget, because a busy machine would otherwise count as a slow device. */
 export const project = (): string => {
@@ -47,10 +47,12 @@ const observe = (): void => {
   pen.translate = (x, y) => translate(origins[origins.push(x) - 1]!, y)
   let [key, lastX] = ["", NaN]
   addEventListener("keydown", ({ code }) => key = code)
-  room.onView((view) => seen.states[view.tick] = view)
+  room.onView((view) => view && (seen.states[view.tick] = view))
   room.onFrame(({ seat, view, waiting }) => {
+    const drawn = origins.splice(0)
+    if (view === null || room.view === null) return
     // The camera comes first, then the fighters.
-    const x = origins.splice(0)[1 + Object.keys(view.fighters).indexOf(`${seat}`)]!
+    const x = drawn[1 + Object.keys(view.fighters).indexOf(`${seat}`)]!
     const versions = [room.view, view].map(({ fighters }) => fighters[seat!])
     if (key !== "") {
       const isConfirmed = versions[0]!.held.move !== 0
@@ -69,7 +71,7 @@ const until = (page: Page, holds: () => boolean): Promise<true> =>
 const walk = async (page: Page): Promise<ReadonlyArray<Response>> => {
   await until(page, () => seen.isAtRest)
   for (let step = 0; step < 10; step++) {
-    const x = await page.evaluate(() => room.view.fighters[room.seat!]!.x)
+    const x = await page.evaluate(() => room.view!.fighters[room.seat!]!.x)
     const key = x > 220 * Math.sign(x) ? "ArrowLeft" : "ArrowRight"
     await page.keyboard.down(key)
     await until(page, () => !seen.isAtRest)
@@ -81,15 +83,15 @@ const walk = async (page: Page): Promise<ReadonlyArray<Response>> => {
 
 /** Ada attacks until she has won. Bo jumps and hits back now and then, which her prediction cannot foresee. */
 const fight = async (ada: Page, bo: Page): Promise<void> => {
-  const isOver = (page: Page) => page.evaluate(() => room.view.phase === "over")
+  const isOver = (page: Page) => page.evaluate(() => room.result !== null)
   for (let turn = 0; !await isOver(ada); turn++) {
-    const isLeft = await ada.evaluate(() => room.view.fighters[room.seat!]!.facing === -1)
+    const isLeft = await ada.evaluate(() => room.view!.fighters[room.seat!]!.facing === -1)
     await ada.keyboard.press(isLeft ? "ArrowLeft" : "ArrowRight", { delay: 200 })
     await ada.keyboard.press("j", { delay: 90 })
     await ada.keyboard.press("k")
     if (turn % 4 === 0) await bo.keyboard.press(turn % 8 === 0 ? "j" : "w")
   }
-  await until(bo, () => room.view.phase === "over")
+  await until(bo, () => room.result !== null)
 }
 
 const isDrawn = ({ key, moved, vx, waiting }: Response): boolean =>
@@ -118,7 +120,7 @@ export const play = async (tabs: ReadonlyArray<Tab>, distant: number): Promise<v
     .then((all) => all.map((text): typeof seen.states => JSON.parse(text)))
   const common = Object.keys(first!).map(Number).filter((tick) => tick in second!)
   for (const tick of common) assert.deepEqual(first![tick], second![tick])
-  assert.equal(first![common.at(-1)!]!.phase, "over")
+  assert.ok(Object.values(first![common.at(-1)!]!.fighters).some(({ wins }) => wins === 2))
   await ada.getByRole("heading", { name: "You win" }).waitFor()
   await bo.getByRole("heading", { name: "Ada wins" }).waitFor()
   assert.deepEqual(tabs.flatMap(({ errors }) => errors), [])

@@ -1,31 +1,28 @@
 /** The `duel` template on three servers, whose host is stopped while the players on the other two keep moving. */
 import { strict as assert } from "node:assert"
-import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
-import type { Input, State } from "../../program/templates/duel/schemas.ts"
+import type { Input, View } from "../../program/templates/duel/schemas.ts"
 import { connect, type Room } from "../../src/client/index.ts"
 import type { Game } from "../../src/games/Game.ts"
 import { copyTemplate } from "../browser/templatePages.ts"
+import { edit } from "../browser/templateProject.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, Lan, now, sleep, split, untilAll } from "./nodes.ts"
 
-/** The duel, with a list of each seat's applied moves in its state. */
-const recorded = `
-  import { Schema } from "effect"
-  import { define } from "hostless/games"
-  import duel from "./game.ts"
-  const moves = Schema.Record({ key: Schema.String, value: Schema.Array(Schema.Int) })
-  const State = Schema.Struct({ ...duel.State.fields, moves })
-  const record = (all, { input, seat }) => ({ ...all, [seat]: [...all[seat] ?? [], input.move] })
-  export default define({
-    ...duel, State, View: State,
-    initial: (...given) => ({ ...duel.initial(...given), moves: {} }),
-    step: (state, inputs) => duel.step({ ...state, moves: inputs.reduce(record, state.moves) }, inputs)
-  })`
+/** The duel, with a list of each seat's applied moves in its state. Returns the game's file. */
+const recordedDuel = (): string => {
+  const project = copyTemplate("duel")
+  const file = join(project, "game.ts")
+  const moves = "moves: Schema.Record({ key: Schema.String, value: Schema.Array(Schema.Int) }),"
+  edit(join(project, "schemas.ts"), "tick: Schema.Int,", `$& ${moves}`)
+  edit(file, "tick: 0,", "$& moves: {},")
+  edit(file, "state.tick++", "$&\nfor (const { input, seat } of inputs) (state.moves[seat] ??= []).push(input.move)")
+  return file
+}
 
-type Recorded = State & { readonly moves: Readonly<Record<number, ReadonlyArray<number>>> }
+type Recorded = View & { readonly moves: Readonly<Record<number, ReadonlyArray<number>>> }
 type Duel = Game<Recorded, Input, Recorded>
 
 /** Longer than a failover takes with the default timeouts. After that much silence the picture may stop. */
@@ -62,8 +59,7 @@ test.each([
   ["the default timeouts", {}],
   ["a failover of two seconds", relaxed(2_000)]
 ])("fighters respond while the host is silent, and each input counts once, with %s", async (_, env) => {
-  const file = join(copyTemplate("duel"), "recorded.ts")
-  writeFileSync(file, recorded)
+  const file = recordedDuel()
   const { default: game }: { readonly default: Duel } = await import(file)
   const nodes = await new Lan().startAll(3, { command: ["serve", "--game", file, "--no-preempt"], env })
   const running = () => untilAll("one host", nodes, (status, all) => agreed(status, all) && status.clock > 120)
@@ -76,14 +72,14 @@ test.each([
       WebSocket,
       // A busy machine would otherwise count as a slow device.
       budgetMs: Infinity,
-      track: ({ fighters }) => Object.fromEntries(Object.entries(fighters).map(([seat, { x }]) => [seat, [x]]))
+      track: (view) => Object.fromEntries(Object.entries(view?.fighters ?? {}).map(([seat, { x }]) => [seat, [x]]))
     })
   ))
   for (const room of rooms) {
     onTestFinished(room.close)
     room.setReady()
   }
-  await eventually("the fight", async () => rooms.every(({ view }) => view.phase === "fight") || null)
+  await eventually("the fight", async () => rooms.every(({ view }) => view?.phase === "fight") || null)
 
   const fighters = rooms.map(fighterIn)
   const turns = async (count: number): Promise<void> => {

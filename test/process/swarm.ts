@@ -7,7 +7,7 @@ import type swarm from "../../program/templates/swarm/game.ts"
 import type { PrivateView } from "../../program/templates/swarm/schemas.ts"
 import { connect, type Room } from "../../src/client/index.ts"
 import * as Random from "../../src/core/Random.ts"
-import * as SecretRandom from "../../src/core/SecretRandom.ts"
+import { testRoom } from "../../src/testkit/index.ts"
 import { copyTemplate } from "../browser/templatePages.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, figure, Lan, now, type RealNode, split, untilAll } from "./nodes.ts"
@@ -48,7 +48,7 @@ const playerIn = (room: Room<Swarm>, { bot }: Swarm, faults: Array<string>) => {
   })
   let isActing = false
   const timer = setInterval(() => {
-    const { action, input } = bot.think(room.view, seat as never, null, random, room.privateView!)
+    const { action, input } = bot!.think(room.view, seat as never, null, random, room.privateView!)
     if (input !== null) room.setInput(input)
     if (action === undefined || isActing) return
     isActing = true
@@ -77,7 +77,7 @@ export const outliveHost = async ({ at, clients, isTimed, servers, ticks }: Crow
   const { file, host, others } = await serveSwarm(servers)
   const { default: game }: { readonly default: Swarm } = await import(file)
   assert.equal(game.tickRate, 1_000 / tickMs)
-  assert.ok(game.initial(1, undefined as never, SecretRandom.forTest(1)).plankton.length >= 2_000)
+  assert.ok(testRoom(game).state.plankton.length >= 2_000)
 
   const faults: Array<string> = []
   const nodes = at === "the host" ? [host] : [host, ...others]

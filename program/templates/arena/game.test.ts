@@ -51,13 +51,15 @@ test("a rock stops a shot and breaks into gems", () => {
   room.input(1, fire)
   room.tick(7)
   expect(room.view.shots[0].hitAt).toBeGreaterThan(1000)
-  expect(room.view.gems.filter((gem) => gem !== corner)).toHaveLength(rules.gemsInRock)
+  expect(room.view.gems.filter(({ x }) => x !== corner.x)).toHaveLength(rules.gemsInRock)
 })
 
 test("the first ship with a full load wins the round", () => {
   const room = duel({ gems: rules.gemsToWin })
   room.tick()
-  expect(room.outcome).toMatchObject({ winner: 2, standings: [{ gamesWon: 0 }, { score: 0, gamesWon: 1 }] })
+  expect(room.view).toMatchObject({ winner: 2, ships: { 1: { wins: 0 }, 2: { gems: 0, wins: 1 } } })
+  room.tick(rules.bannerMs * game.tickRate / 1000)
+  expect(room.view.winner).toBeNull()
 })
 
 test("gems never drift out of the arena", () => {
@@ -69,7 +71,7 @@ test("gems never drift out of the arena", () => {
 test("the prediction matches the rules while nothing collides", () => {
   const room = duel()
   const input = { heading: 40, aim: 128, fire: true }
-  const predicted = game.predict(room.view, 1, [input])
+  const predicted = game.predict!(room.view, 1, [input])
   room.input(1, input)
   room.tick()
   expect(predicted).toEqual(room.view)

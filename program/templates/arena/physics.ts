@@ -1,6 +1,6 @@
 /** How things move. The rules, the bot and the page all use these functions, so they agree on every position. */
 import { Maths } from "hostless/games"
-import { type Launch, type Point, type Ship, turn, type View } from "./schemas.ts"
+import { type Input, type Launch, type Point, type Ship, turn, type View } from "./schemas.ts"
 
 /** Distances are in world units, and speeds are per tick. */
 export const rules = {
@@ -20,7 +20,7 @@ export const rules = {
   reloadTicks: 7,
   respawnTicks: 60,
   shieldTicks: 75,
-  bannerTicks: 120
+  bannerMs: 4000
 }
 
 /** `Maths` gives the same bits in every JavaScript engine. `Math.sin` and `Math.cos` do not. */
@@ -54,25 +54,29 @@ export const driftAt = (launch: Launch, tick: number): Point => {
 
 export const shotAt = (shot: Launch, tick: number) => along(shot, rules.shotSpeed * (tick - shot.tick + 1))
 
-const fly = (ship: Ship): Ship => {
+const inside = (value: number) => Math.max(0, Math.min(rules.size, value))
+
+const fly = (ship: Ship) => {
   const push = ship.heading === null ? { x: 0, y: 0 } : directions[ship.heading]
-  const vx = snap(ship.vx * rules.glide + push.x * rules.thrust)
-  const vy = snap(ship.vy * rules.glide + push.y * rules.thrust)
-  const inside = (value: number) => Math.max(0, Math.min(rules.size, value))
-  return { ...ship, vx, vy, x: inside(ship.x + vx), y: inside(ship.y + vy) }
+  ship.vx = snap(ship.vx * rules.glide + push.x * rules.thrust)
+  ship.vy = snap(ship.vy * rules.glide + push.y * rules.thrust)
+  ship.x = inside(ship.x + ship.vx)
+  ship.y = inside(ship.y + ship.vy)
 }
 
-/** The predictable part of a tick: ships fly and fire, and old shots expire. */
-export const advance = <A extends View>(view: A): A => {
+/** The predictable part of a tick: ships steer, fly and fire, and old shots expire. The result has copies of all ships. */
+export const advance = (view: View, inputs: ReadonlyArray<{ seat: number; input: Input }> = []) => {
   const tick = view.tick + 1
   const shots = view.shots.filter((shot) => tick < shot.tick + rules.shotTicks)
-  const ships = { ...view.ships }
-  for (const [seat, before] of Object.entries(ships)) {
-    if (!isFlying(before)) continue
-    const ship = fly(before)
-    const fires = ship.fire && tick >= ship.firedAt + rules.reloadTicks
-    if (fires) shots.push({ x: ship.x, y: ship.y, angle: ship.aim, tick, seat: Number(seat), hitAt: null })
-    ships[seat] = fires ? { ...ship, firedAt: tick } : ship
+  const ships: Record<string, Ship> = {}
+  for (const seat in view.ships) ships[seat] = { ...view.ships[seat] }
+  for (const { input, seat } of inputs) if (seat in ships) Object.assign(ships[seat], input)
+  for (const [seat, ship] of Object.entries(ships)) {
+    if (!isFlying(ship)) continue
+    fly(ship)
+    if (!ship.fire || tick < ship.firedAt + rules.reloadTicks) continue
+    shots.push({ x: ship.x, y: ship.y, angle: ship.aim, tick, seat: Number(seat), hitAt: null })
+    ship.firedAt = tick
   }
   return { ...view, tick, ships, shots }
 }

@@ -1,6 +1,6 @@
 /** The shapes of the game's data. Every type follows from them. */
 import { Schema } from "effect"
-import { Random } from "hostless/games"
+import type { Draft } from "hostless/games"
 
 /** Angles are integers, with this many to a full turn. */
 export const turn = 256
@@ -25,22 +25,24 @@ const Ship = Schema.Struct({
  * while they fly, so hundreds of them cost almost no traffic. Their positions are computed in physics.ts.
  */
 const Launch = { ...Point, angle: Angle, tick: Schema.Int }
-export const View = Schema.Struct({
+
+/** Nothing here is secret, so clients see all of it. */
+export const State = Schema.Struct({
   tick: Schema.Int,
   ships: Schema.Record({ key: Schema.String, value: Ship }),
   gems: Schema.Array(Schema.Struct(Launch)),
   rocks: Schema.Array(Schema.Struct({ ...Launch, health: Schema.Int })),
   shots: Schema.Array(Schema.Struct({ ...Launch, seat: Schema.Int, hitAt: Schema.NullOr(Schema.Int) })),
-  lastWin: Schema.NullOr(Schema.Struct({ seat: Schema.Int, tick: Schema.Int }))
+  /** The seat that won the last round, for as long as that is shown. */
+  winner: Schema.NullOr(Schema.Int)
 })
 
-export const State = Schema.Struct({ ...View.fields, random: Random.Schema })
-
 export type Input = typeof Input.Type
-export type Ship = typeof Ship.Type
-export type View = typeof View.Type
-export type State = typeof State.Type
-export type Launch = View["gems"][number]
-export type Rock = View["rocks"][number]
-export type Shot = View["shots"][number]
+export type View = typeof State.Type
+/** The state as a rule gets it, to change in place. */
+export type State = Draft<View>
+export type Ship = State["ships"][string]
+export type Launch = State["gems"][number]
+export type Rock = State["rocks"][number]
+export type Shot = State["shots"][number]
 export type Point = Pick<Launch, "x" | "y">

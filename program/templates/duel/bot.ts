@@ -1,7 +1,7 @@
 /** The bot keeps its distance, blocks what a person could see coming, and punishes mistakes. It does not always get it right. */
-import type { Bot } from "hostless/games"
+import type { BotContext } from "hostless/games"
 import { attacks, idle, rules } from "./fighter.ts"
-import type { Fighter, Input, State } from "./schemas.ts"
+import type { Fighter, Input, View } from "./schemas.ts"
 
 /** The buttons to hold, and for how many ticks. */
 type Plan = readonly [buttons: Partial<Input>, ticks: number]
@@ -34,17 +34,16 @@ const planOf = (me: Fighter, foe: Fighter, roll: number): Plan => {
   return Math.abs(me.x) > rules.edge - 40 ? [{ move: forward, jump: true }, 10] : [{ move: back }, 12]
 }
 
-export const bot: Bot<Input, State, { readonly from: number; readonly until: number }> = {
-  start: { from: 0, until: 0 },
-  /** Called on every tick. An input of null keeps the previous one. */
-  think: ({ fighters, tick }, seat, memory, random) => {
-    const me = fighters[seat]
-    const foe = Object.values(fighters).find((fighter) => fighter !== me)
-    const isBusy = tick >= memory.from && tick < memory.until
-    if (me === undefined || foe === undefined || isBusy) return { input: null, memory }
-    const [buttons, ticks] = planOf(me, foe, random())
-    // An attack's button must be released before it can be pressed again.
-    if ((buttons.quick && me.held.quick) || (buttons.heavy && me.held.heavy)) return { input: idle, memory }
-    return { input: { ...idle, ...buttons }, memory: { from: tick, until: tick + ticks } }
-  }
+/** Called on every tick. If it returns null, the previous input stays. */
+export const bot = ({ memory, random, seat, view: { fighters, tick } }: BotContext<View>) => {
+  const me = fighters[seat]
+  const foe = Object.values(fighters).find((fighter) => fighter !== me)
+  const isBusy = tick >= memory.from && tick < memory.until
+  if (me === undefined || foe === undefined || isBusy) return null
+  const [buttons, ticks] = planOf(me, foe, random())
+  // An attack's button must be released before it can be pressed again.
+  if ((buttons.quick && me.held.quick) || (buttons.heavy && me.held.heavy)) return { input: idle }
+  memory.from = tick
+  memory.until = tick + ticks
+  return { input: { ...idle, ...buttons } }
 }

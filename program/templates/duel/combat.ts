@@ -1,11 +1,11 @@
 /** What the two fighters do to each other. */
-import { attackOf, attacks, type Draft, onRoof, rules, strike } from "./fighter.ts"
+import { attackOf, attacks, onRoof, rules, strike } from "./fighter.ts"
 import type { Event, Fighter } from "./schemas.ts"
 
 type Attack = typeof attacks.quick
 
 /** Fighters cannot walk through each other, but they can jump over each other. */
-export const separate = (a: Draft, b: Draft) => {
+export const separate = (a: Fighter, b: Fighter) => {
   const overlap = rules.bodyWidth - Math.abs(a.x - b.x)
   if (overlap <= 0 || Math.abs(a.y - b.y) >= rules.bodyHeight) return
   const side = Math.sign(b.x - a.x) || a.facing
@@ -27,7 +27,7 @@ export const landing = (fighter: Fighter, foe: Fighter): Attack | null => {
 }
 
 /** Applies an attack that has landed, and returns what it did to the foe. */
-export const resolve = (attack: Attack, fighter: Draft, foe: Draft): Event["type"] => {
+export const resolve = (attack: Attack, fighter: Fighter, foe: Fighter): Event["type"] => {
   fighter.hasHit = true
   if (foe.pose === "block" && foe.age < rules.parryTicks && foe.guard > 0) {
     strike(fighter, "stunned", rules.parriedTicks)

@@ -1,4 +1,4 @@
-/** The game's numbers, and what one fighter does in a tick. Times are in ticks, of which a second has 60. */
+/** The game's numbers, and what one fighter does in a tick. Times without a unit are in ticks, 60 a second. */
 import type { Event, Fighter, Input } from "./schemas.ts"
 
 export const rules = {
@@ -16,9 +16,9 @@ export const rules = {
   parriedTicks: 32,
   brokenTicks: 55,
   queueTicks: 12,
-  introTicks: 70,
-  roundTicks: 60 * 60,
-  resultTicks: 130
+  introMs: 1200,
+  roundMs: 60_000,
+  resultMs: 2200
 }
 
 /** An attack winds up for `startUp` ticks, can hit for `active` ticks, and then leaves the fighter open for `recovery`. */
@@ -51,16 +51,13 @@ export const attacks = {
 
 export const idle: Input = { move: 0, jump: false, block: false, quick: false, heavy: false }
 
-/** A copy of a fighter that the current tick may change. */
-export type Draft = { -readonly [Key in keyof Fighter]: Fighter[Key] }
-
 export const attackOf = ({ pose }: Fighter) => pose === "quick" || pose === "heavy" ? attacks[pose] : null
 
-export const strike = (fighter: Draft, pose: Fighter["pose"], stun = 0) =>
+export const strike = (fighter: Fighter, pose: Fighter["pose"], stun = 0) =>
   Object.assign(fighter, { pose, stun, age: 0, hasHit: false })
 
 /** Takes an input. An attack needs a new press, so holding its button does not repeat it. */
-export const press = (fighter: Draft, input: Input, tick: number) => {
+export const press = (fighter: Fighter, input: Input, tick: number) => {
   for (const attack of ["quick", "heavy"] as const) {
     if (input[attack] && !fighter.held[attack]) fighter.queued = { attack, until: tick + rules.queueTicks }
   }
@@ -74,7 +71,7 @@ const isFinished = (fighter: Fighter, held: Input) => {
 }
 
 /** Starts what the buttons ask for, if the fighter is able to. */
-export const act = (fighter: Draft, held: Input, foeX: number, report: (type: Event["type"]) => void) => {
+export const act = (fighter: Fighter, held: Input, foeX: number, report: (type: Event["type"]) => void) => {
   fighter.age++
   fighter.stun = Math.max(0, fighter.stun - 1)
   if (isFinished(fighter, held)) strike(fighter, "free")
@@ -103,7 +100,7 @@ export const act = (fighter: Draft, held: Input, foeX: number, report: (type: Ev
 
 export const onRoof = (x: number) => Math.max(-rules.edge, Math.min(rules.edge, x))
 
-export const move = (fighter: Draft, report: (type: Event["type"]) => void) => {
+export const move = (fighter: Fighter, report: (type: Event["type"]) => void) => {
   const isLunging = fighter.pose === "heavy" && fighter.y === 0 && fighter.age === attacks.heavy.startUp - 4
   if (isLunging) fighter.vx = 8 * fighter.facing
   fighter.x = onRoof(fighter.x + fighter.vx)

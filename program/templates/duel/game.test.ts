@@ -5,16 +5,14 @@ import game from "./game.ts"
 import type { Fighter, Input } from "./schemas.ts"
 
 const { heavy, quick } = attacks
+const ticksIn = (ms: number) => ms * game.tickRate / 1000
 
 /** The fight is on, and the fighters stand within reach of each other. */
 const faceOff = (second: Partial<Fighter> = {}, first: Partial<Fighter> = {}) => {
   const room = testRoom(game, { players: ["Ada", "Bo"] })
-  room.tick(rules.introTicks)
-  const { fighters } = room.state
-  room.state = {
-    ...room.state,
-    fighters: { 1: { ...fighters[1], x: 0, ...first }, 2: { ...fighters[2], x: 80, ...second } }
-  }
+  room.tick(ticksIn(rules.introMs))
+  Object.assign(room.state.fighters[1], { x: 0, ...first })
+  Object.assign(room.state.fighters[2], { x: 80, ...second })
   return {
     room,
     hold: (seat: number, buttons: Partial<Input>) => room.input(seat, { ...idle, ...buttons }),
@@ -27,7 +25,7 @@ test("nobody moves or attacks before the round begins", () => {
   const room = testRoom(game, { players: ["Ada", "Bo"] })
   const { x } = room.view.fighters[1]
   room.input(1, { ...idle, move: 1, quick: true })
-  room.tick(rules.introTicks)
+  room.tick(ticksIn(rules.introMs))
   expect(room.view).toMatchObject({ phase: "fight", fighters: { 1: { x, pose: "free" } } })
   room.tick()
   expect(room.view.fighters[1].x).toBe(x + rules.walkSpeed)
@@ -104,35 +102,34 @@ test("a block at the last moment stuns the attacker", () => {
 })
 
 test("a knockout wins the round, and the second one wins the match", () => {
-  for (const [wins, phase, winner] of [[0, "intro", null], [1, "over", 1]] as const) {
+  for (const [wins, phase, result] of [[0, "intro", null], [1, "result", { winner: 1 }]] as const) {
     const { hold, of, room } = faceOff({ health: 1 }, { wins })
     hold(1, { quick: true })
-    room.tick(quick.startUp + 1 + rules.resultTicks)
-    expect([room.view.phase, of(1).wins, room.outcome.winner]).toEqual([phase, wins + 1, winner])
+    room.tick(quick.startUp + 1 + ticksIn(rules.resultMs))
+    expect([room.view.phase, of(1).wins, room.result]).toEqual([phase, wins + 1, result])
   }
 })
 
 test("when time runs out, the healthier fighter wins the round", () => {
   for (const [health, winner] of [[50, 1], [rules.health, null]] as const) {
     const { room } = faceOff({ health })
-    room.state = { ...room.state, ticksLeft: 1 }
-    room.tick()
+    room.tick(ticksIn(rules.roundMs))
     expect(room.view).toMatchObject({ phase: "result", winner })
   }
-})
+}, 60_000)
 
 test("a player who leaves gives up the match", () => {
   const { room } = faceOff()
   room.leave(1)
-  expect(room.outcome).toMatchObject({ over: true, winner: 2 })
+  expect(room.result).toEqual({ winner: 2 })
 })
 
 test.each(["quick", "heavy", "block"] as const)("the bot beats a player who only uses %s", (button) => {
   const room = testRoom(game, { players: ["Ada", "Bot"] })
   room.addBot(2)
-  while (!room.outcome.over) {
+  while (room.result === null) {
     room.input(1, { ...idle, [button]: button === "block" || room.view.tick % 20 === 0 })
     room.tick(10)
   }
-  expect(room.outcome.winner).toBe(2)
+  expect(room.result.winner).toBe(2)
 }, 60_000)

@@ -3,39 +3,25 @@
  * block stops a quick one, and heavy attacks break a block. A block at the last moment parries.
  */
 import { Schema } from "effect"
-import { announce, define, type SeatInput, type WithCommands } from "hostless/games"
+import { type Context, game } from "hostless/games"
 import { bot } from "./bot.ts"
 import { landing, resolve, separate } from "./combat.ts"
-import { act, type Draft, idle, move, press, rules } from "./fighter.ts"
+import { act, idle, move, press, rules } from "./fighter.ts"
 import { Event, type Fighter, Input, State } from "./schemas.ts"
 
-type Fighters = Record<string, Draft>
-
-const fresh = (side: -1 | 1, { held, wins }: Pick<Fighter, "held" | "wins">): Fighter => ({
-  held,
-  queued: null,
-  x: 140 * side,
-  y: 0,
-  vx: 0,
-  vy: 0,
-  facing: side === 1 ? -1 : 1,
-  pose: "free",
-  age: 0,
-  stun: 0,
-  hasHit: false,
-  health: rules.health,
-  guard: rules.guard,
-  wins
-})
-
-const each = (fighters: State["fighters"], change: (fighter: Fighter, index: number) => Fighter): Fighters =>
-  Object.fromEntries(Object.entries(fighters).map(([seat, fighter], index) => [seat, change(fighter, index)]))
+/** The first fighter starts on the left. */
+const fresh = (index: number): Omit<Fighter, "held" | "wins"> => {
+  const facing = index === 0 ? 1 : -1
+  const { guard, health } = rules
+  const place = { x: -140 * facing, y: 0, vx: 0, vy: 0, facing } as const
+  return { ...place, queued: null, pose: "free", age: 0, stun: 0, hasHit: false, health, guard }
+}
 
 /** Moves both fighters by one tick. Returns for how many ticks they freeze. */
-const fight = (fighters: Fighters, isOn: boolean, events: Array<Event>) => {
+const fight = ({ fighters }: State, isOn: boolean, ctx: Context) => {
   const [first, second] = Object.entries(fighters).map(([seat, fighter]) => ({
     fighter,
-    report: (type: Event["type"]) => void events.push({ type, seat: Number(seat) })
+    report: (type: Event["type"]) => ctx.announce({ type, seat: Number(seat) })
   }))
   const pairs = [[first, second], [second, first]]
   for (const [{ fighter, report }, foe] of pairs) act(fighter, isOn ? fighter.held : idle, foe.fighter.x, report)
@@ -47,94 +33,62 @@ const fight = (fighters: Fighters, isOn: boolean, events: Array<Event>) => {
   return Math.max(...landed.map((attack) => attack?.freeze ?? 0))
 }
 
-const endRound = (state: State): State => {
+const endRound = (state: State, ctx: Context) => {
   const [[first, a], [second, b]] = Object.entries(state.fighters)
-  const winner = a.health === b.health ? null : Number(a.health > b.health ? first : second)
-  const fighters = each(
-    state.fighters,
-    (one) => one === state.fighters[`${winner}`] ? { ...one, wins: one.wins + 1 } : one
-  )
-  return { ...state, fighters, winner, phase: "result", ticksLeft: rules.resultTicks }
+  state.phase = "result"
+  state.winner = a.health === b.health ? null : Number(a.health > b.health ? first : second)
+  if (state.winner !== null) state.fighters[state.winner].wins++
+  ctx.cancel("endRound")
+  ctx.after(rules.resultMs, "nextRound")
 }
 
-const nextPhase = (state: State): State => {
-  const all = Object.values(state.fighters)
-  if (state.phase === "fight" && (state.ticksLeft === 0 || all.some(({ health }) => health === 0))) {
-    return endRound(state)
-  }
-  if (state.ticksLeft > 0) return state
-  if (state.phase === "intro") return { ...state, phase: "fight", ticksLeft: rules.roundTicks }
-  if (all.some(({ wins }) => wins >= state.roundsToWin)) return { ...state, phase: "over" }
-  const fighters = each(state.fighters, (fighter, index) => fresh(index === 0 ? -1 : 1, fighter))
-  return { ...state, fighters, round: state.round + 1, winner: null, phase: "intro", ticksLeft: rules.introTicks }
-}
-
-/** One tick. Clients run it too, often several times for the same tick, so sounds and particles are events. */
-const step = (state: State, inputs: ReadonlyArray<SeatInput<Input>>) => {
-  if (state.phase === "over" || Object.keys(state.fighters).length < 2) return state
-  const [tick, isOn] = [state.tick + 1, state.phase === "fight"]
-  const fighters = each(state.fighters, (fighter) => ({ ...fighter }))
-  for (const { input, seat } of inputs) press(fighters[seat], input, tick)
-  for (const fighter of Object.values(fighters)) {
-    if (!isOn || (fighter.queued !== null && fighter.queued.until < tick)) fighter.queued = null
-  }
-  const events: Array<Event> = []
-  const freeze = state.freeze > 0 ? state.freeze - 1 : fight(fighters, isOn, events)
-  return events.reduce<State | WithCommands<State, never, Event>>(
-    (next, event) => announce(next, event),
-    nextPhase({ ...state, tick, fighters, freeze, ticksLeft: state.ticksLeft - 1 })
-  )
-}
-
-export default define({
+export default game({
   name: "my-game",
   // Increase this when the rules change. Nodes with different versions do not play together.
   version: 1,
   tickRate: 60,
-  ordering: "tick",
-  // Clients run `step` ahead of the host, and roll back when the opponent does something else than they assumed.
+  // Clients run `step` and the timers ahead of the host, and roll back when the opponent surprises them.
   prediction: true,
-  seats: { min: 2, max: 2 },
-  match: {
-    Options: Schema.Struct({ roundsToWin: Schema.Int.pipe(Schema.between(1, 5)) }),
-    defaults: { roundsToWin: 2 },
-    players: () => ({ min: 2, max: 2 }),
-    absence: () => "bot"
-  },
+  players: { min: 2, max: 2 },
+  Options: Schema.Struct({ roundsToWin: Schema.Int.pipe(Schema.between(1, 5)) }),
+  defaults: { roundsToWin: 2 },
   State,
-  View: State,
   Input,
   Event,
-  initial: (_seed, { roundsToWin }) => ({
-    tick: 0,
-    round: 1,
-    roundsToWin,
-    phase: "intro",
-    ticksLeft: rules.introTicks,
-    freeze: 0,
-    winner: null,
-    fighters: {}
-  }),
-  join: (state, seat) => {
-    const fighter = fresh(Object.keys(state.fighters).length === 0 ? -1 : 1, { held: idle, wins: 0 })
-    return { ...state, fighters: { ...state.fighters, [seat]: fighter } }
+  setup: (ctx) => {
+    ctx.after(rules.introMs, "startFight")
+    const fighters = ctx.players.map(({ seat }, index) => [seat, { ...fresh(index), held: idle, wins: 0 }])
+    return { tick: 0, round: 1, phase: "intro", freeze: 0, winner: null, fighters: Object.fromEntries(fighters) }
   },
-  /** A player who leaves gives up the match. */
-  leave: (state, seat) => {
-    const { [seat]: _gone, ...fighters } = state.fighters
-    const [other] = Object.keys(fighters).map(Number)
-    return state.phase === "over" ? state : { ...state, fighters, phase: "over", winner: other ?? null }
+  /** The other player then wins the match. */
+  leave: (state, ctx) => delete state.fighters[ctx.seat],
+  /** One tick. Clients run it too, often several times for the same tick, so sounds and particles are events. */
+  step: (state, inputs, ctx) => {
+    const isOn = state.phase === "fight"
+    const fighters = Object.values(state.fighters)
+    state.tick++
+    for (const { input, seat } of inputs) press(state.fighters[seat], input, state.tick)
+    for (const fighter of fighters) {
+      if (!isOn || (fighter.queued !== null && fighter.queued.until < state.tick)) fighter.queued = null
+    }
+    state.freeze = state.freeze > 0 ? state.freeze - 1 : fight(state, isOn, ctx)
+    if (isOn && fighters.some(({ health }) => health === 0)) endRound(state, ctx)
   },
-  step,
-  view: (state) => state,
-  outcome: ({ fighters, phase, winner }) => ({
-    standings: Object.entries(fighters).map(([seat, { wins }]) => ({
-      seat: Number(seat),
-      score: wins,
-      gamesWon: phase === "over" && winner === Number(seat) ? 1 : 0
-    })),
-    winner: phase === "over" ? winner : null,
-    over: phase === "over"
-  }),
+  timers: {
+    startFight: (state, ctx) => {
+      state.phase = "fight"
+      ctx.after(rules.roundMs, "endRound")
+    },
+    endRound,
+    nextRound: (state, ctx) => {
+      const fighters = Object.values(state.fighters)
+      if (fighters.some(({ wins }) => wins >= ctx.options.roundsToWin)) return ctx.end()
+      fighters.forEach((fighter, index) => Object.assign(fighter, fresh(index)))
+      Object.assign(state, { round: state.round + 1, phase: "intro", winner: null })
+      ctx.after(rules.introMs, "startFight")
+    }
+  },
+  shownTimers: ["endRound"],
+  scores: ({ fighters }) => Object.fromEntries(Object.entries(fighters).map(([seat, { wins }]) => [seat, wins])),
   bot
 })

@@ -1,5 +1,6 @@
 /** The shapes of the game's data. Every type follows from them. */
 import { Schema } from "effect"
+import type { Draft } from "hostless/games"
 
 /** The buttons that a player holds. */
 export const Input = Schema.Struct({
@@ -36,9 +37,7 @@ const Fighter = Schema.Struct({
 export const State = Schema.Struct({
   tick: Schema.Int,
   round: Schema.Int,
-  roundsToWin: Schema.Int,
-  phase: Schema.Literal("intro", "fight", "result", "over"),
-  ticksLeft: Schema.Int,
+  phase: Schema.Literal("intro", "fight", "result"),
   /** Both fighters freeze for a few ticks after a hit, which gives it weight. */
   freeze: Schema.Int,
   /** The seat that won the round, or null for a draw. */
@@ -56,6 +55,8 @@ export const Event = Schema.Struct({
 })
 
 export type Input = typeof Input.Type
-export type Fighter = typeof Fighter.Type
-export type State = typeof State.Type
+export type Fighter = Draft<typeof Fighter.Type>
+export type View = typeof State.Type
+/** The state as a rule gets it, to change in place. */
+export type State = Draft<View>
 export type Event = typeof Event.Type

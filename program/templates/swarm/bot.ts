@@ -1,7 +1,7 @@
 /** The computer players: wild shoals, which the rules steer, and bots, which take a seat. Both see what a person would. */
-import type { Bot } from "hostless/games"
+import type { BotContext } from "hostless/games"
 import { angleOf, canCatch, distance, isAlive, isStingable, radiusOf } from "./physics.ts"
-import type { Action, Input, Point, PrivateView, Sea, Shoal, View } from "./schemas.ts"
+import type { Input, Point, PrivateView, Sea, Shoal, View } from "./schemas.ts"
 
 /** Flees from danger, or else hunts, or else feeds. */
 export const decide = (me: Shoal, { jellies, plankton, shoals }: Sea): Input => {
@@ -24,11 +24,8 @@ export const decide = (me: Shoal, { jellies, plankton, shoals }: Sea): Input => 
   }
 }
 
-export const bot: Bot<Input, View, null, Action, PrivateView> = {
-  start: null,
-  /** Called on every tick. An input of null keeps the previous one. */
-  think: (_view, _seat, memory, random, seen) => {
-    if (!seen || random() > 0.25) return { input: null, memory }
-    return isAlive(seen.me) ? { input: decide(seen.me, seen), memory } : { input: null, action: "respawn", memory }
-  }
+/** Called on every tick. If it returns null, the previous input stays. */
+export const bot = ({ privateView: seen, random }: BotContext<View, PrivateView>) => {
+  if (!seen || random() > 0.25) return null
+  return isAlive(seen.me) ? { input: decide(seen.me, seen) } : { move: "respawn" as const }
 }

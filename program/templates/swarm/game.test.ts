@@ -29,12 +29,12 @@ test("only one shoal eats a plankton, which reappears elsewhere", () => {
 
 test("the larger shoal takes the smaller one, whose player can then respawn", () => {
   const { room, shoal } = meeting({ fish: 30 }, here)
-  expect(room.send(2, "respawn")).toMatch(/still swimming/)
+  expect(room.moves(2).respawn()).toMatch(/still swimming/)
   room.tick(10)
   expect(shoal(1)).toMatchObject({ fish: 40, catches: 1 })
   expect(shoal(2)).toMatchObject({ fish: 0, caughtBy: 1 })
   expect(room.view.leaders[0]).toEqual({ id: 1, fish: 40 })
-  expect(room.send(2, "respawn")).toBeNull()
+  expect(room.moves(2).respawn()).toBeNull()
   expect(shoal(2)).toMatchObject({ fish: rules.firstFish, shieldTicks: rules.shieldTicks })
 })
 
@@ -79,7 +79,7 @@ test("wild shoals fill the sea, and a bot grows among them", () => {
 test("the prediction matches the rules while nothing collides", () => {
   const { room } = meeting()
   const input = { heading: 5, dash: false }
-  const predicted = game.predictPrivate(room.privateView(1)!, 1, [input], room.view)
+  const predicted = game.predictPrivate!(room.privateView(1)!, 1, [input], room.view)
   room.input(1, input)
   room.tick()
   expect(predicted).toEqual(room.privateView(1))

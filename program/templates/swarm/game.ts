@@ -2,61 +2,48 @@
  * The rules: lead the largest shoal in the sea. Eat plankton to grow, and swim into smaller shoals to take their fish.
  * A dash costs fish, and jellyfish sting only large shoals, so small ones can shelter among them.
  */
-import { define, Random, refuse } from "hostless/games"
+import { game, withoutDraft } from "hostless/games"
 import { bot } from "./bot.ts"
-import { distance, isAlive, isWild, radiusOf, rules, seenBy, swim } from "./physics.ts"
-import { Action, Input, PrivateView, type Shoal, State, View } from "./schemas.ts"
-import { addWildShoals, edit, feed, hunt, move, newJelly, newPlankton, newShoal, rank } from "./world.ts"
+import { distance, isAlive, radiusOf, rules, seenBy, swim } from "./physics.ts"
+import { Input, PrivateView, State, View, type World } from "./schemas.ts"
+import { advance, newJelly, newPlankton, newShoal, rank, shoalOf } from "./world.ts"
 
-const empty = { shoals: [], plankton: [], jellies: [], tick: 0, lastId: 0, ranking: [] }
-
-const shoalOf = ({ shoals }: State, seat: number) => shoals.find(({ id }) => id === seat)!
-const changed = (shoals: State["shoals"], seat: number, change: Partial<Shoal>) =>
-  shoals.map((shoal) => shoal.id === seat ? { ...shoal, ...change } : shoal)
-
-export default define({
+export default game({
   name: "my-game",
   // Increase this when the rules change. Nodes with different versions do not play together.
   version: 1,
   tickRate: 20,
-  seats: { min: 1, max: 100 },
+  players: { max: 100 },
   State,
   View,
   PrivateView,
   Input,
-  Action,
-  initial: (seed) =>
-    edit({ ...empty, random: Random.make(seed) }, (world) => {
-      world.plankton = Array.from({ length: rules.plankton }, () => newPlankton(world))
-      world.jellies = Array.from({ length: rules.jellies }, () => newJelly(world))
-    }),
-  join: (state, seat) => edit(state, (world) => world.shoals = [...world.shoals, newShoal(world, seat)]),
-  leave: (state, seat) =>
-    edit(state, (world) => {
-      world.shoals = world.shoals.filter(({ id }) => id !== seat)
-      rank(world)
-    }),
-  away: (state, seat) => ({ ...state, shoals: changed(state.shoals, seat, { heading: null, dash: false }) }),
-  onAction: (state, _respawn, seat) => {
-    const { dash, fish, heading } = shoalOf(state, seat)
-    if (fish > 0) return refuse("Your shoal is still swimming.")
-    return edit(state, (world) => {
-      world.shoals = changed(world.shoals, seat, { ...newShoal(world, seat), heading, dash })
-    })
+  setup: ({ random }) => {
+    const state: World = { shoals: [], plankton: [], jellies: [], lastId: 0, ranking: [] }
+    state.plankton = Array.from({ length: rules.plankton }, () => newPlankton(state, random))
+    state.jellies = Array.from({ length: rules.jellies }, () => newJelly(state, random))
+    return state
   },
-  step: (state, inputs) =>
-    edit(state, (world) => {
-      world.tick++
-      for (const { input, seat } of inputs) world.shoals = changed(world.shoals, seat, input)
-      move(world)
-      feed(world)
-      if (world.tick % 2 === 0) hunt(world)
-      // Every player is sent each change of the leaderboard, so it changes only twice a second.
-      if (world.tick % 10 === 0) {
-        addWildShoals(world)
-        rank(world)
-      }
-    }),
+  join: (state, { random, seat }) => state.shoals.push(newShoal(state, random, seat)),
+  leave: (state, { seat }) => {
+    state.shoals = state.shoals.filter(({ id }) => id !== seat)
+    rank(state)
+  },
+  away: (state, { seat }) => Object.assign(shoalOf(state, seat), { heading: null, dash: false }),
+  moves: {
+    respawn: (state, { random, refuse, seat }) => {
+      const shoal = shoalOf(state, seat)
+      if (isAlive(shoal)) return refuse("Your shoal is still swimming.")
+      Object.assign(shoal, newShoal(state, random, seat), { heading: shoal.heading, dash: shoal.dash })
+    }
+  },
+  /** A draft of 2,000 objects would be slow. So `step` copies the shoals, and replaces the other lists as a whole. */
+  step: withoutDraft((before, inputs, ctx) => {
+    const state = { ...before, shoals: before.shoals.map((shoal) => ({ ...shoal })) }
+    for (const { input, seat } of inputs) Object.assign(shoalOf(state, seat), input)
+    advance(state, ctx)
+    return state
+  }),
   view: ({ ranking }) => ({ leaders: ranking.slice(0, 10), count: ranking.length }),
   /** A client is sent only what is near its shoal. */
   privateView: (state, seat) => {
@@ -69,10 +56,6 @@ export default define({
     const me = swim({ ...seen.me, ...inputs.at(-1) })
     return { ...seen, me, plankton: seen.plankton.filter((one) => distance(me, one) > radiusOf(me)) }
   },
-  outcome: ({ shoals }) => ({
-    standings: shoals.filter((shoal) => !isWild(shoal)).map(({ fish, id }) => ({ seat: id, score: fish, gamesWon: 0 })),
-    winner: null,
-    over: false
-  }),
+  scores: ({ shoals }) => Object.fromEntries(shoals.map(({ fish, id }) => [id, fish])),
   bot
 })

@@ -43,7 +43,7 @@ export const sightOf = (shoal: Shoal) => rules.sight + 2 * radiusOf(shoal)
 export const canCatch = (hunter: Shoal, prey: Shoal) =>
   isAlive(prey) && hunter.fish > 1.15 * prey.fish && hunter.shieldTicks + prey.shieldTicks === 0
 
-/** Larger shoals are slower. One that does not move stays the same object, which costs nothing to check or send. */
+/** Larger shoals are slower. */
 export const swim = (shoal: Shoal): Shoal => {
   if (shoal.heading === null || !isAlive(shoal)) return shoal
   const speed = rules.speed / (1 + radiusOf(shoal) / 300) * (isDashing(shoal) ? rules.dashFactor : 1)

@@ -1,6 +1,6 @@
 /** The shapes of the game's data. Every type follows from them. */
 import { Schema } from "effect"
-import { Random, Wire } from "hostless/games"
+import { type Draft, Wire } from "hostless/games"
 
 /** Angles are integers, with this many to a full turn. */
 export const turn = 64
@@ -9,7 +9,6 @@ const Angle = Schema.Int.pipe(Schema.between(0, turn - 1))
 const RareInt = Schema.Int.annotations(Wire.rare)
 
 export const Input = Schema.Struct({ heading: Schema.NullOr(Angle), dash: Schema.Boolean })
-export const Action = Schema.Literal("respawn")
 
 /** The id of a player's shoal is the seat. All other ids are negative, and none is used twice. */
 const Thing = { id: RareInt, x: Schema.Number, y: Schema.Number }
@@ -28,13 +27,7 @@ const Shoal = Schema.Struct({
 const Sea = { shoals: Schema.Array(Shoal), plankton: Schema.Array(Plankton), jellies: Schema.Array(Jelly) }
 const Ranking = Schema.Array(Schema.Struct({ id: Schema.Int, fish: Schema.Int }))
 
-export const State = Schema.Struct({
-  ...Sea,
-  tick: Schema.Int,
-  lastId: Schema.Int,
-  ranking: Ranking,
-  random: Random.Schema
-})
+export const State = Schema.Struct({ ...Sea, lastId: Schema.Int, ranking: Ranking })
 
 /** Everybody gets the leaderboard, which has no positions. */
 export const View = Schema.Struct({ leaders: Ranking, count: Schema.Int })
@@ -43,11 +36,12 @@ export const View = Schema.Struct({ leaders: Ranking, count: Schema.Int })
 export const PrivateView = Schema.Struct({ ...Sea, me: Shoal, rank: Schema.Int })
 
 export type Input = typeof Input.Type
-export type Action = typeof Action.Type
 export type Plankton = typeof Plankton.Type
 export type Jelly = typeof Jelly.Type
-export type Shoal = typeof Shoal.Type
+export type Shoal = Draft<typeof Shoal.Type>
 export type State = typeof State.Type
+/** A state whose fields and shoals may be changed. */
+export type World = { -readonly [Key in keyof State]: Key extends "shoals" ? Array<Shoal> : State[Key] }
 export type View = typeof View.Type
 export type PrivateView = typeof PrivateView.Type
 export type Sea = Pick<State, keyof typeof Sea>

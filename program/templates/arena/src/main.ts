@@ -1,12 +1,12 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
-import { type ClientError, connect, type Room, showNetworkSliders } from "hostless/client"
-import game, { winnerOf } from "../game.ts"
+import { type ClientError, connect, type GameRoom, showNetworkSliders } from "hostless/client"
+import game from "../game.ts"
 import { isFlying, rules } from "../physics.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
 import { handleError, showNotices, updating } from "./notices.ts"
 
-type Arena = Room<typeof game>
+type Arena = GameRoom<typeof game>
 
 const [canvas, form] = [document.querySelector("canvas")!, document.querySelector("form")!]
 const [status, notice, scores, banner, goal] = ["status", "notice", "scores", "banner", "goal"]
@@ -35,7 +35,7 @@ const showScores = ({ players, view }: Arena) => {
 }
 
 const bannerOf = ({ players, seat, view }: Arena) => {
-  const winner = players.find((player) => player.seat === winnerOf(view))
+  const winner = players.find((player) => player.seat === view.winner)
   if (winner !== undefined) return winner.self ? "You win the round!" : `${winner.name} wins the round`
   return seat !== null && seat in view.ships && !isFlying(view.ships[seat]) ? "You spilled half of your gems" : ""
 }

@@ -1,7 +1,7 @@
 /** Draws the roof and the fighters on a 2D canvas. */
 import type { Frame } from "hostless/client"
 import { rules } from "../fighter.ts"
-import type { State } from "../schemas.ts"
+import type { View } from "../schemas.ts"
 import { drawFigure } from "./figure.ts"
 import type { Particles } from "./particles.ts"
 
@@ -75,7 +75,7 @@ export const painter = (canvas: HTMLCanvasElement, effects: Particles) => {
     }
   }
 
-  return ({ passedMs, players, points, view }: Frame<State>) => {
+  return ({ passedMs, players, points, view }: Frame<View | null>, result: Pick<View, "winner"> | null) => {
     theme = dark.matches ? themes.dark : themes.light
     const [width, height, density] = [innerWidth, innerHeight, Math.min(devicePixelRatio, 2)]
     // Setting the size also clears the canvas and resets the pen.
@@ -98,6 +98,8 @@ export const painter = (canvas: HTMLCanvasElement, effects: Particles) => {
     pen.translate(width / 2 - (camera.x + shake) * zoom, ground + shake * zoom / 2)
     pen.scale(zoom, zoom)
     drawCity()
+    // There is no view before the first match.
+    if (view === null) return
 
     for (const [seat, fighter] of Object.entries(view.fighters)) {
       const [x, y] = points[seat] ?? [fighter.x, fighter.y]
@@ -108,7 +110,7 @@ export const painter = (canvas: HTMLCanvasElement, effects: Particles) => {
       pen.fillStyle = theme.ink
       if (player?.self && view.phase === "intro") pen.fillText("You", 0, -152)
       pen.scale(fighter.facing, -1)
-      const hasWon = view.winner === Number(seat)
+      const hasWon = (result ?? view).winner === Number(seat)
       drawFigure(pen, fighter, { color: player?.color ?? theme.ledge, hasWon, ink: theme.ink, tick: view.tick })
       pen.restore()
     }

@@ -1,10 +1,10 @@
 /** The health bars, the banner and the menu. */
-import type { Frame, Room } from "hostless/client"
+import type { Frame, GameRoom } from "hostless/client"
 import { rules } from "../fighter.ts"
 import type game from "../game.ts"
-import type { State } from "../schemas.ts"
+import type { View } from "../schemas.ts"
 
-export type Duel = Room<typeof game>
+export type Duel = GameRoom<typeof game>
 
 export const byId = (id: string) => document.getElementById(id)!
 
@@ -13,24 +13,26 @@ const write = (element: Element, text: string) => {
   if (element.textContent !== text) element.textContent = text
 }
 
-const resultOf = ({ players, view }: Duel) => {
-  const winner = players.find(({ seat }) => seat === view.winner)
+const resultOf = ({ players, result, view }: Duel) => {
+  const winner = players.find(({ seat }) => seat === (result ?? view)?.winner)
   return winner === undefined ? null : winner.self ? "You win" : `${winner.name} wins`
 }
 
+const msLeftIn = (room: Duel) => room.timeLeft("endRound") ?? rules.roundMs
+
 /** A result comes from the confirmed `room.view`, so that a rollback never takes back a win. */
-const bannerOf = (room: Duel, { phase, round, ticksLeft }: State) => {
+const bannerOf = (room: Duel, view: View | null) => {
   const { secondsLeft, stage } = room.match!
   if (stage === "countdown" || stage === "resuming") return `${secondsLeft}`
   if (stage === "frozen") return "Waiting for a player…"
-  if (stage !== "playing") return ""
-  if (phase === "intro") return `Round ${round}`
-  if (room.view.phase === "result") return resultOf(room)?.concat(" the round") ?? "Draw"
-  return phase === "fight" && ticksLeft > rules.roundTicks - 40 ? "Fight!" : ""
+  if (stage !== "playing" || view === null) return ""
+  if (view.phase === "intro") return `Round ${view.round}`
+  if (room.view?.phase === "result") return resultOf(room)?.concat(" the round") ?? "Draw"
+  return view.phase === "fight" && msLeftIn(room) > rules.roundMs - 700 ? "Fight!" : ""
 }
 
-const showBars = ({ players, view }: Frame<State>) => {
-  const fighters = Object.entries(view.fighters)
+const showBars = (room: Duel, { players, view }: Frame<View | null>) => {
+  const fighters = Object.entries(view?.fighters ?? {})
   byId("bars").hidden = fighters.length < 2
   fighters.forEach(([seat, { guard, health, wins }], index) => {
     const bar = document.querySelectorAll<HTMLElement>(".fighter")[index]
@@ -39,10 +41,10 @@ const showBars = ({ players, view }: Frame<State>) => {
     bar.style.setProperty("--health", `${100 * health / rules.health}%`)
     bar.style.setProperty("--guard", `${100 * guard / rules.guard}%`)
     write(bar.querySelector("b")!, player?.name ?? "")
-    write(bar.querySelector("span")!, "●".repeat(wins).padEnd(view.roundsToWin, "○"))
+    write(bar.querySelector("span")!, "●".repeat(wins).padEnd(room.options.roundsToWin, "○"))
   })
-  if (view.phase === "result" || view.phase === "over") return
-  write(byId("clock"), `${Math.ceil((view.phase === "fight" ? view.ticksLeft : rules.roundTicks) / 60)}`)
+  const isDecided = view?.phase === "result" || room.view?.phase === "result"
+  if (!isDecided) write(byId("clock"), `${Math.ceil(msLeftIn(room) / 1000)}`)
 }
 
 const showMenu = (room: Duel) => {
@@ -66,8 +68,8 @@ const showMenu = (room: Duel) => {
   )
 }
 
-export const showHud = (room: Duel, frame: Frame<State>) => {
-  showBars(frame)
+export const showHud = (room: Duel, frame: Frame<View | null>) => {
+  showBars(room, frame)
   showMenu(room)
   write(byId("banner"), bannerOf(room, frame.view))
 }

@@ -30,7 +30,7 @@ const play = (room: Duel) => {
 
   watchControls(byId("pad"), (input) => room.setInput(input))
   room.onFrame((frame) => {
-    paint(frame)
+    paint(frame, room.result)
     showHud(room, frame)
   })
   room.onError(showError)
@@ -57,6 +57,6 @@ connect({
   roomList: false,
   onUpdating: () => byId("status").textContent = updating,
   // These points move smoothly between ticks, and glide to their new place after a correction.
-  track: ({ fighters }) => Object.fromEntries(Object.entries(fighters).map(([seat, { x, y }]) => [seat, [x, y]])),
+  track: (view) => Object.fromEntries(Object.entries(view?.fighters ?? {}).map(([seat, { x, y }]) => [seat, [x, y]])),
   snapBeyond: 150
 }).then(play, showError)

@@ -1,11 +1,11 @@
 /** The text around the canvas: the leaderboard, the player's size and position, and the screens between lives. */
-import type { Room } from "hostless/client"
+import type { GameRoom } from "hostless/client"
 import type game from "../game.ts"
 import { isAlive, isStingable, rules } from "../physics.ts"
 import type { PrivateView } from "../schemas.ts"
 import { hueOf, nameOf } from "./names.ts"
 
-export type SeaRoom = Room<typeof game>
+export type SeaRoom = GameRoom<typeof game>
 
 export const element = (id: string) => document.getElementById(id)!
 

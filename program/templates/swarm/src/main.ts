@@ -30,7 +30,7 @@ const play = (room: SeaRoom) => {
 
   onSubmit("join", () => room.join({ name: element("join").querySelector("input")!.value }).catch(showError))
   // The rules refuse the second half of a double click, which is not worth a message.
-  onSubmit("caught", () => room.send("respawn").catch((error) => error.reason === "refused" || showError(error)))
+  onSubmit("caught", () => room.moves.respawn().catch((error) => error.reason === "refused" || showError(error)))
 }
 
 connect({

@@ -1,5 +1,5 @@
 /** The rules of the app templates. A template is a package of its own, with no hostless installed. */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { inject } from "vitest"
@@ -9,13 +9,17 @@ const at = (path: string): string => fileURLToPath(new URL(`../../${path}`, impo
 
 export const templates = readdirSync(at("program/templates")).filter((name) => name !== "all")
 
-/** A template's rules, with the library taken from the source. */
-export const template = async (name: string): Promise<AnyGame> => {
-  const [from, to] = [at(`program/templates/${name}`), join(inject("scratch"), `template-${name}-${process.pid}`)]
-  mkdirSync(to, { recursive: true })
+type Edit = (source: string) => string
+
+/** A project's rules, with the library taken from the source. `edit` changes its `game.ts`. */
+export const rulesIn = async (from: string, edit: Edit = (source) => source): Promise<AnyGame> => {
+  const to = mkdtempSync(join(inject("scratch"), "template-"))
   for (const file of readdirSync(from).filter((file) => /\.[jt]s$/.test(file))) {
     const source = readFileSync(join(from, file), "utf8").replaceAll(/(?<=from "\.\/\w+\.)js"/g, "ts\"")
-    writeFileSync(join(to, file.replace(/js$/, "ts")), source.replaceAll("hostless/games", at("src/games/index.ts")))
+    const edited = file === "game.ts" ? edit(source) : source
+    writeFileSync(join(to, file.replace(/js$/, "ts")), edited.replaceAll("hostless/games", at("src/games/index.ts")))
   }
   return (await import(join(to, "game.ts")) as { default: AnyGame }).default
 }
+
+export const template = (name: string, edit?: Edit): Promise<AnyGame> => rulesIn(at(`program/templates/${name}`), edit)

@@ -1,0 +1,57 @@
+import { assert, describe, it } from "vitest"
+import { type TestRoom, testRoom } from "../../../src/testkit/index.ts"
+import { newCards, oldCards } from "./cardsUpdate.ts"
+
+const players = ["Ada", "Bo", "Cleo"]
+
+/** Ada has chatted, and is on turn with these cards. */
+const begun = (hand: Array<string>, pointsToWin = 15) => {
+  const room = testRoom(oldCards, { players, options: { pointsToWin } })
+  room.state = { ...room.state, top: "7♥", pile: ["7♥"], hands: { 1: hand, 2: ["3♣", "4♣"], 3: ["5♣"] } }
+  assert.isNull(room.send(1, { _tag: "chat", text: "Good luck" }))
+  return room
+}
+
+const updated = ({ state }: TestRoom<typeof oldCards>) =>
+  testRoom(newCards, { players, saved: { version: 1, state, options: { pointsToWin: state.pointsToWin } } })
+
+describe("a match of the cards template of 0.5.0", () => {
+  it("continues in mid-turn, with the time that was left and a claim that can be called", () => {
+    const old = begun(["K♣", "9♦"])
+    old.send(1, { _tag: "claim", card: "K♣", suit: "♠" })
+    old.tick(73)
+    const room = updated(old)
+    assert.strictEqual(room.timeLeft("turn"), 12_700)
+    assert.isNull(room.timeLeft("nextHand"))
+    for (const seat of room.seats) assert.deepEqual(room.privateView(seat), old.privateView(seat))
+    assert.deepEqual(room.state.deck, old.state.deck)
+    assert.deepEqual(room.lobby.chat, [{ id: 1, name: "Ada", text: "Good luck" }])
+    assert.deepEqual(room.view.log, old.view.moves)
+    assert.isNull(room.moves(2).call!())
+    assert.deepInclude(room.view, { top: "K♣", turn: 2, handSizes: { 1: 4, 2: 2, 3: 1 } })
+  })
+
+  it("ends the turn in the same tick as the old rules", () => {
+    const old = begun(["9♦"])
+    old.tick(73)
+    const room = updated(old)
+    for (const [ticks, turn] of [[126, 1], [1, 2]]) {
+      for (const one of [old, room]) one.tick(ticks)
+      assert.deepEqual([old.view.turn, room.view.turn], [turn, turn])
+    }
+    assert.deepEqual(room.privateView(1), old.privateView(1))
+  })
+
+  it("continues between hands, with the points and the room's options", () => {
+    const old = begun(["7♠"], 9)
+    old.send(1, { _tag: "play", card: "7♠" })
+    old.tick(15)
+    const room = updated(old)
+    assert.deepEqual([room.timeLeft("nextHand"), room.timeLeft("turn")], [2_500, null])
+    assert.deepEqual(room.options, { pointsToWin: 9 })
+    assert.lengthOf(room.lobby.chat, 1)
+    room.tick(25)
+    assert.deepInclude(room.view, { turn: 2, points: { 1: 2, 2: 0, 3: 0 }, handSizes: { 1: 6, 2: 6, 3: 6 } })
+    assert.strictEqual(room.timeLeft("turn"), 20_000)
+  })
+})

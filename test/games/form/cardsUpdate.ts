@@ -1,0 +1,15 @@
+/** The `cards` template of 0.5.0, and today's as its next version with the documented migration. */
+import { fileURLToPath } from "node:url"
+import type { ContextGame } from "../../../src/games/index.ts"
+import { rulesIn, template } from "../../setup/templates.ts"
+
+const at = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
+
+export const oldCards = await rulesIn(at("test/compat/releases/0.5.0/templates/cards"))
+
+export const newCards = await template(
+  "cards",
+  (source) =>
+    `import { migrations } from ${JSON.stringify(at("docs/fragments/cards-migration.ts"))}\n` +
+    source.replace(`"my-game"`, `"${oldCards.name}"`).replace("version: 1,", "version: 2, migrations,")
+) as ContextGame

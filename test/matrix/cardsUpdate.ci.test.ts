@@ -1,0 +1,92 @@
+/** A published game moves from `define` to `game` while people play it. */
+import { assert, describe, it } from "vitest"
+import type { GameRoom, Room } from "../../src/client/index.ts"
+import type { World } from "../evenings/World.ts"
+import { newCards, oldCards } from "../games/form/cardsUpdate.ts"
+import type { Running } from "./harness/Running.ts"
+import type { Way } from "./modes.ts"
+import { story } from "./ways.ts"
+
+const names = ["Ada", "Bo"]
+
+const until = async (world: World, holds: () => boolean): Promise<void> => {
+  while (!holds()) await world.sleep(50)
+}
+
+const begin = async (running: Running, world: World): Promise<Array<Room>> => {
+  const rooms: Array<Room> = []
+  for (const name of names) rooms.push(await running.join(name))
+  for (const room of rooms) {
+    // The update makes these pages outdated.
+    room.onError(() => {})
+    room.setReady(true)
+  }
+  await until(world, () => rooms.every(({ match }) => match?.stage === "playing"))
+  await rooms[0]!.send({ _tag: "chat", text: "Good luck" })
+  return rooms
+}
+
+/** Both players bluff, and ask for a suit that the other one holds. The last card cannot be a bluff, so it is played face up. */
+const playHand = async (rooms: Array<Room>, world: World): Promise<void> => {
+  while (rooms[0]!.view.turn !== null) {
+    const room = rooms.find(({ seat, view }) => view.turn === seat)!
+    const [card] = room.privateView.hand
+    const suit = rooms.find((other) => other !== room)!.privateView.hand[0].slice(-1)
+    await room.send({ _tag: "claim", card, suit }).catch(() => room.send({ _tag: "play", card }))
+    await world.sleep(200)
+  }
+}
+
+/** Tabs have reloaded with their nodes. */
+const reload = async (way: Way, running: Running, world: World): Promise<Array<GameRoom<typeof newCards>>> => {
+  const rooms = await Promise.all(names.map((name) => way === "tabs" ? running.roomOf(name) : running.join(name)))
+  await until(world, () => rooms.every(({ privateView, view }) => view?.points !== undefined && privateView !== null))
+  return rooms as Array<GameRoom<typeof newCards>>
+}
+
+const pointsIn = ({ view }: Room) =>
+  Object.fromEntries(Object.keys(view.players).map((seat) => [seat, view.players[seat].points]))
+
+describe.each(["servers", "runners", "tabs"] as const)("a match of the cards template of 0.5.0: %s", (way) => {
+  it("continues in mid-turn", () =>
+    story(way, oldCards, null, async (running, world) => {
+      const old = await begin(running, world)
+      await world.sleep(3_000)
+      const hands = old.map(({ privateView }) => privateView)
+      const { chat, seconds, top, turn } = old[0]!.view
+      const fromMs = world.nowMs
+      await running.update(newCards)
+      const rooms = await reload(way, running, world)
+      const leftMs = rooms[0]!.timeLeft("turn")!
+      assert.isAtMost(leftMs, seconds * 1_000)
+      assert.isAtLeast(leftMs, (seconds - 1) * 1_000 - (world.nowMs - fromMs))
+      assert.deepEqual(rooms.map(({ privateView }) => privateView), hands)
+      assert.deepInclude(rooms[0]!.view, { top, turn })
+      assert.deepEqual(rooms[1]!.lobby, { chat })
+      await world.sleep(leftMs - 500)
+      assert.strictEqual(rooms[0]!.view.turn, turn)
+      await world.sleep(1_000)
+      assert.deepInclude(rooms[0]!.view, { turn: rooms[1]!.seat })
+      await rooms[1]!.moves.draw!()
+      assert.deepEqual(Object.values(rooms[1]!.view.handSizes), [7, 7])
+    }, { limitMs: 90_000 }))
+
+  it("continues between hands", () =>
+    story(way, oldCards, null, async (running, world) => {
+      const old = await begin(running, world)
+      await playHand(old, world)
+      const points = pointsIn(old[0]!)
+      const { chat } = old[0]!.view
+      // A rolling update would take longer than the pause.
+      running.release = { ...running.release, game: newCards }
+      await running.restart(...running.nodes)
+      const rooms = await reload(way, running, world)
+      assert.isNull(rooms[0]!.view.turn)
+      assert.isAtMost(rooms[0]!.timeLeft("nextHand")!, 4_000)
+      await world.sleep(4_500)
+      assert.deepEqual(rooms[0]!.view.points, points)
+      assert.deepEqual(rooms[1]!.lobby, { chat })
+      assert.deepEqual(rooms.map(({ privateView }) => privateView.hand.length), [6, 6])
+      await rooms.find(({ seat, view }) => view.turn === seat)!.moves.draw!()
+    }, { limitMs: 90_000 }))
+})

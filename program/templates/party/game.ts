@@ -91,7 +91,8 @@ export default game({
   timers: {
     /** A drawer who does not choose in time gets the first word. */
     phase: (state, ctx) => {
-      if (state.phase === "choosing" && !state.players[state.drawer!].isAway) choose(state, 0, ctx)
+      const { drawer, phase, players } = state
+      if (phase === "choosing" && drawer !== null && !players[drawer].isAway) choose(state, 0, ctx)
       else endTurn(state, ctx)
     },
     /** Gives away one letter at half time, and a second one of a long word when a quarter of the time is left. */

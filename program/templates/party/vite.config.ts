@@ -6,7 +6,7 @@ export default defineConfig(({ mode }) => {
   const accounts = loadEnv(mode, ".").VITE_TOKEN_URL && { server: "./server.ts", serverOutput: "dist-node/server.js" }
   return {
     plugins: [hostless({ game: "./game.ts", rulesOutput: "dist-node/game.js", ...accounts })],
-    // React and the client together are just over Vite's default limit.
-    build: { chunkSizeWarningLimit: 700 }
+    // React, Zod and the client together are over Vite's default limit.
+    build: { chunkSizeWarningLimit: 900 }
   }
 })

@@ -147,8 +147,8 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
           answers: old.suspended.answers.map((one) => ({ ...one, effect: convert(game, from, "effect", one.effect) }))
         }
       }),
-    ...forgotten(game, old),
-    migrated: { from, seq }
+    migrated: { from, seq },
+    ...forgotten(game, old)
   }
   const state = stateOf(game, from, { ...room, ...time && { time } })
   if (room.time === undefined) return { ...room, game: state }

@@ -1,7 +1,10 @@
 /** Names the mistakes in a definition, in the words of `game`. The checks that it shares with `define` follow later. */
 import { Predicate } from "effect"
 import { check, fitsExactly } from "../../core/ClientValues.ts"
+import { isContainer } from "../../core/StateHash.ts"
+import { asStored } from "../../core/StoredForm.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
+import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { schemaMistake } from "../StandardSchemas.ts"
 import type { Form } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
@@ -177,6 +180,14 @@ function* inOptions(
   if (typeof checked === "string") yield `${path} is invalid. ${checked}`
 }
 
+function* inFirstLobby(State: unknown, setup: unknown): Iterable<string> {
+  if (typeof setup !== "function") return yield "lobby.setup must be a function"
+  const first = asStored(setup())
+  if (!isContainer(first)) yield "lobby.setup must return an object or an array"
+  const problem = schemaProblem(effectSchema(State)!, first, true)
+  if (problem !== null) yield `the result of lobby.setup does not match lobby.State: ${problem}`
+}
+
 function* inLobby(form: Form): Iterable<string> {
   const { absence, bot, lobby, moves = {}, players } = form
   if (typeof players !== "function") yield* unknownIn("players", players, ["min", "max"])
@@ -190,6 +201,7 @@ function* inLobby(form: Form): Iterable<string> {
     yield "lobby.State and lobby.setup must be given together"
   }
   if (lobby?.State !== undefined) yield* schemaMistakes("lobby.State", lobby.State)
+  if (lobby?.setup !== undefined) yield* inFirstLobby(lobby.State, lobby.setup)
   yield* inRules("lobby.moves", lobby?.moves)
   for (const name of Object.keys(lobby?.moves ?? {})) {
     if (Object.hasOwn(moves, name)) yield `moves and lobby.moves both have "${name}"`

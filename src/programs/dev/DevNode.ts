@@ -1,5 +1,6 @@
 /** Turns `hostless play` into a node of a dev server (see `protocol/DevChannel.ts`). */
 import { Effect, type Layer, type Queue, Schedule, type Scope } from "effect"
+import { writtenName } from "../../core/context/RuleNames.ts"
 import { type Development, withDevelopment } from "../../core/faults/Development.ts"
 import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -172,7 +173,16 @@ export class DevNode {
     const [tick, move] = [state?.clock ?? 0, event && moveOf(event)]
     const isLasting = result !== "refused" || event?._tag === "seated" || event?._tag === "opened"
     const problem = this.current.problemIn(rule, thrown)
-    Channel.report({ _tag: "failure", ...problem, room, tick, rule, move, result, isLasting })
+    Channel.report({
+      _tag: "failure",
+      ...problem,
+      room,
+      tick,
+      rule: writtenName(this.game, rule),
+      move,
+      result,
+      isLasting
+    })
   }
 }
 

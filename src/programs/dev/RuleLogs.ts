@@ -2,6 +2,7 @@
  * Decides what becomes of the output of rules. They run many times for one move: on every node, in repeated trials and in
  * replays. Only the trial on the node that orders the event counts, and its lines are sent at once, since it may never end.
  */
+import { writtenName } from "../../core/context/RuleNames.ts"
 import type { Development } from "../../core/faults/Development.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { hash } from "../../core/StateHash.ts"
@@ -15,6 +16,8 @@ const lengthMax = 100_000
 
 interface Call {
   readonly rule: string
+  /** As the developer knows it. */
+  readonly name: string
   readonly given: ReadonlyArray<unknown>
   runs: number
   lines: number
@@ -57,7 +60,7 @@ export class RuleLogs {
       return run(...given)
     })
     return wrapAll(checks(counted), (rule, run) => (...given) => {
-      this.call = { rule, given, runs: 0, lines: 0 }
+      this.call = { rule, name: writtenName(game, rule), given, runs: 0, lines: 0 }
       return this.during(() => run(...given), () => this.call = null)
     })
   }
@@ -83,11 +86,11 @@ export class RuleLogs {
     if (call === null && trial === null) return false
     const isCut = call !== null && ++call.lines > linesMax
     const text = isCut ? `Only the first ${linesMax} lines are shown.` : whole.slice(0, lengthMax)
-    const log = { _tag: "log", text, isError, rule: call?.rule ?? "rules" } as const
+    const log = { _tag: "log", text, isError, rule: call?.name ?? "rules" } as const
     if (trial !== null) {
       if (this.isNew(trial, `${log.rule} ${text}`)) this.send({ ...log, at: trial.at })
     } else if (log.rule === "bot") this.send({ ...log, at: null })
-    else if (!transitions.includes(log.rule) && log.rule !== "initial") this.sendOfView(log, call!)
+    else if (!transitions.includes(call!.rule) && call!.rule !== "initial") this.sendOfView(log, call!)
     return true
   }
 

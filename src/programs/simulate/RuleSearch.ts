@@ -4,6 +4,7 @@ import { Console } from "node:console"
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { Writable } from "node:stream"
+import { writtenName } from "../../core/context/RuleNames.ts"
 import { install, RuleTimeout } from "../../core/faults/TimeLimit.ts"
 import { recordedFailure } from "../../core/recording/Failures.ts"
 import * as RuleTimeouts from "../../layers/node/RuleTimeouts.ts"
@@ -99,7 +100,10 @@ export const run = (
   }
   const finding = shrunk(referee, first)
   const failure = recordedFailure({ ...finding ?? first, result: resultOf(finding ?? first) })
-  const detail = [`${failure.rule} threw ${failure.message}`, .../at .*:\d+:\d+.*/.exec(failure.stack) ?? []].join(", ")
+  const detail = [
+    `${writtenName(game, failure.rule)} threw ${failure.message}`,
+    .../at .*:\d+:\d+.*/.exec(failure.stack) ?? []
+  ].join(", ")
   if (finding === null) {
     // The simulation of the cluster names the rule that is not pure.
     note(`seed ${seed}: ${detail}, but the same moves do not fail again, so a rule is not pure`)

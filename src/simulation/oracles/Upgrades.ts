@@ -6,6 +6,7 @@ import { majority } from "../../core/raft/Quorum.ts"
 import * as Room from "../../core/Room.ts"
 import { firstDifferences } from "../../core/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { migrate } from "../../games/Migrate.ts"
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { SimulatedCluster } from "../SimulatedCluster.ts"
@@ -37,6 +38,20 @@ const placeOf = ({ reign, seed, seq }: Pick<Room.RoomState, "reign" | "seed" | "
   `${seed}/${keyOf(reign)}/${seq}`
 const holds = (state: Room.RoomState, earlier: Room.RoomState): boolean =>
   state.seed === earlier.seed && Room.contains(state, earlier)
+
+/** A migration with a context reads the whole room, so the oracle then shares its code with the nodes. */
+const expectedAfter = (old: AnyGame, next: AnyGame, before: Room.RoomState): Pick<Room.RoomState, "game" | "seats"> => {
+  if ((old.context ?? next.context) !== undefined) {
+    const room = migrate(next, old.version, before)
+    return typeof room === "string" ? before : room
+  }
+  let game = decodeBody(encodeBody(before.game, "msgpack"))
+  for (let version = old.version; version < next.version; version++) {
+    const step = next.migrations![version]!
+    game = typeof step === "function" ? step(game) : step.state(game)
+  }
+  return { game, seats: before.seats }
+}
 
 export class UpgradeOracle {
   private readonly oldStates = new BoundedMap<Room.RoomState>(rememberedMin)
@@ -146,12 +161,8 @@ export class UpgradeOracle {
     const last = state.lineage.findLast((entry) => entry.seq <= seq)
     const before = last && this.oldStates.get(placeOf({ reign: last.reign, seed: state.seed, seq }))
     if (before === undefined) return
-    let game = decodeBody(encodeBody(before.game, "msgpack"))
-    for (let version = old.version; version < next.version; version++) {
-      const step = next.migrations![version]!
-      game = typeof step === "function" ? step(game) : step.state(game)
-    }
-    const [other] = firstDifferences({ game, seats: before.seats }, { game: state.game, seats: state.seats }, 1)
+    const { game, seats } = expectedAfter(old, next, before)
+    const [other] = firstDifferences({ game, seats }, { game: state.game, seats: state.seats }, 1)
     if (other !== undefined) fail("upgrade", `${name} migrated ${headOf(state)} with another value of ${other.path}`)
   }
 

@@ -14,6 +14,8 @@ it.each([
   [{ players: { minimum: 2 } }, `players has no member "minimum".`],
   [{ players: { min: 2 }, lobby: { move: {} } }, `lobby has no member "move". Did you mean "moves"?`],
   [{ players: { min: 3, max: 2 } }, "3 to 2"],
+  [{ players: { min: 2 }, lobby: { State: z.int(), setup: () => 0 } }, "lobby.setup must return an object"],
+  [{ players: { min: 2 }, lobby: { State: base.State, setup: () => ({}) } }, "does not match lobby.State: n"],
   [{ lateJoin: true }, "lateJoin requires players.min"],
   [{ moves: { bid: (_state, _coins, _ctx) => {} } }, "moves.bid takes an argument, so it needs a schema"],
   [{ moves: { bid: move(undefined as never, nothing) } }, "the argument of moves.bid must be a schema"],

@@ -5,12 +5,12 @@
  */
 // oxlint-disable no-restricted-globals -- They are watched here, not read.
 import { commandsOf } from "../core/Commands.ts"
+import { writtenName } from "../core/context/RuleNames.ts"
 import * as Maths from "../core/Maths.ts"
 import type { AnyGame } from "./Game.ts"
 import { framesOf, type Rule, wrapRules } from "./Mutations.ts"
 
 const differs = "Nodes and predicting clients each get a different result."
-const useTicks = `${differs} Count ticks in the state instead.`
 
 /** The functions whose precision the language leaves to each engine. */
 const inexact =
@@ -34,7 +34,14 @@ const removeTraps = (): void => {
 }
 
 /** Returns a function that runs a rule, and calls `onCall` whenever that uses a clock, `Math.random` or inexact maths. */
-const trapping = (onCall: (source: string, advice: string) => void): (run: () => unknown) => unknown => {
+const trapping = (
+  { context }: AnyGame,
+  onCall: (source: string, advice: string) => void
+): (run: () => unknown) => unknown => {
+  const useTicks = `${differs} ${context ? "Use ctx.now or a timer" : "Count ticks in the state"} instead.`
+  const useSeed = `${differs} ${
+    context ? "Use ctx.random" : "Keep a generator from Random.make(seed) in the state"
+  } instead.`
   const calls = (source: string, advice: string): ProxyHandler<Rule> => ({
     apply: (original, self, given) => {
       onCall(source, advice)
@@ -48,7 +55,7 @@ const trapping = (onCall: (source: string, advice: string) => void): (run: () =>
     }
   }
   const [random, date, uptime] = [
-    calls("Math.random()", `${differs} Keep a generator from Random.make(seed) in the state instead.`),
+    calls("Math.random()", useSeed),
     calls("Date.now()", useTicks),
     calls("performance.now()", useTicks)
   ]
@@ -86,13 +93,12 @@ export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame
         warnings.push([mistake, mistake + rest()])
       }
     }
-    const trapped = trapping((source, advice) =>
-      note(`${name} calls ${source}`, () => {
+    const trapped = trapping(game, (source, advice) =>
+      note(`${writtenName(game, name)} calls ${source}`, () => {
         // The first four frames are this function, `note`, `onCall` and the trap.
         const line = framesOf(new Error())[4] ?? "at an unknown line"
         return `, ${line}. ${advice}`
-      })
-    )
+      }))
     return (...given) => {
       warnings.length = 0
       const result = trapped(() => rule(...given))

@@ -77,10 +77,10 @@ class Player {
       await this.open()
     }
     const [{ room }, number] = [this, ++this.sent]
-    const action = room.view.drawer === this.seat
-      ? { _tag: "draw", ink: 0, pen: 0, points: [{ x: number, y: 0 }], continues: false }
-      : { _tag: "guess", text: `${number}` }
-    await room.send(action).then(() => this.acknowledged.push(number), (error) => {
+    const sending = room.view.drawer === this.seat
+      ? room.moves.draw({ ink: 0, pen: 0, points: [{ x: number, y: 0 }], continues: false })
+      : room.moves.guess(`${number}`)
+    await sending.then(() => this.acknowledged.push(number), (error) => {
       if (!error.isOutdated && !this.isOutdated) throw error
       this.interrupted.push(number)
     })
@@ -107,9 +107,9 @@ const orders = {
     const { code } = await new Promise((offered) => table[0].room.offerCode(offered))
     while (table.length < size) table.push(await add({ code }))
     for (const { room } of table) room.setReady()
-    await until(() => table[0].room.view.phase === "choosing")
-    await table[0].room.send({ _tag: "choose", index: 0 })
-    await until(() => table.every(({ room }) => room.view.phase === "drawing"))
+    await until(() => table[0].room.view?.phase === "choosing")
+    await table[0].room.moves.choose(0)
+    await until(() => table.every(({ room }) => room.view?.phase === "drawing"))
     for (const player of table) repeat(player.name, () => player.move(), 3_000 + 100 * player.seat)
     return code
   },

@@ -1,6 +1,19 @@
 /** Values that a hand-written client might send. */
-import { Arbitrary, type Schema } from "effect"
+import { Arbitrary, Schema, SchemaAST } from "effect"
+import { foreignOf } from "../../src/protocol/ForeignMark.ts"
 import { FastCheck as fc } from "../setup/chance.ts"
+
+/** Replaces the foreign schemas in a game's moves and options. A search for values that pass their filters may never end. */
+const outlined = (ast: SchemaAST.AST): SchemaAST.AST => {
+  const foreign = foreignOf(ast)
+  if (foreign !== undefined) return foreign.outline ?? SchemaAST.unknownKeyword
+  if (SchemaAST.isUnion(ast)) return SchemaAST.Union.make(ast.types.map(outlined))
+  if (!SchemaAST.isTypeLiteral(ast)) return ast
+  const fields = ast.propertySignatures.map(({ isOptional, isReadonly, name, type }) =>
+    new SchemaAST.PropertySignature(name, outlined(type), isOptional, isReadonly)
+  )
+  return new SchemaAST.TypeLiteral(fields, ast.indexSignatures)
+}
 
 const pieces = ["a", "é", "語", "😀", "\ud800", "\udc00", "\ufeff", "\0", "\u200d", "x".repeat(70)]
 const words = ["__proto__", "constructor", "toJSON", "toString", "length", "$bytes", "_tag", "score", "0", ""]
@@ -38,7 +51,7 @@ const isRecord = (value: unknown): value is object =>
 /** Values that match the schema, or nearly: with a field added, replaced or moved. */
 export const around = (schema: Schema.Schema.AnyNoContext): fc.Arbitrary<unknown> => {
   if (schema.ast._tag === "UnknownKeyword") return anything
-  const valid = Arbitrary.make(schema)
+  const valid = Arbitrary.make(Schema.make(outlined(schema.ast)))
   const changed = fc.tuple(valid, text, anything, text, fc.constantFrom(-0, NaN, 1e308), fc.nat(3))
     .map(([value, key, other, odd, edge, how]) => {
       if (!isRecord(value)) return other

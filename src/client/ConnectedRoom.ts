@@ -1,4 +1,5 @@
 /** The `Room` that `connect` returns: a client with listeners and promises, which changes node without leaving the page. */
+import { moveProblem } from "../core/context/RuleNames.ts"
 import { optionRulesOf } from "../core/Rules.ts"
 import { playedOf, positionOf, type PositionStore } from "../core/screen/Positions.ts"
 import { PositionWriter } from "../core/screen/PositionWriter.ts"
@@ -125,7 +126,12 @@ export class ConnectedRoom implements Room {
     this.keeper = opening.index && new MatchKeeper(this, opening, opening.index)
     this.passing = new PassingOver(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
-    this.moves = movesOf(game?.context, this.send)
+    this.moves = movesOf(game?.context, (action) =>
+      this.send(action).catch((error: ClientError) => {
+        throw error.reason === "invalid"
+          ? new ClientError("invalid", moveProblem(game?.context, action, error.message))
+          : error
+      }))
     this.countdowns = new Countdowns(game, () => clock.nowMs())
     this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
     this.unwatchTab = tab === null
@@ -227,8 +233,7 @@ export class ConnectedRoom implements Room {
     return { privateView, ...drawn, ...own, players, seat, waiting, nowMs, passedMs }
   }
 
-  readonly timeLeft = (timer: string, key: unknown = null): number | null =>
-    this.countdowns.timeLeft(timer, key, this.connection.status === "suspended")
+  readonly timeLeft = (timer: string, key: unknown = null): number | null => this.countdowns.timeLeft(timer, key)
 
   readonly setInput = (input: unknown): void => this.client.setInput(input)
 
@@ -516,7 +521,7 @@ export class ConnectedRoom implements Room {
         link: withRoom(gameLinkOf(client, this.opening), this.shown.view.room),
         tab: tab?.node
       }
-      this.countdowns.see(this.shown)
+      this.countdowns.see(this.shown, client.session.fault?.kind === "suspended")
       const confirmed = stateOf(before, client, this.shown, around)
       const predicted = this.optimism?.views(
         this.shown,

@@ -1,4 +1,5 @@
 /** What a room has in addition if its game comes from `game()`: named moves, and the public part of the rules' context. */
+import { isTimer } from "../core/context/TimerKeys.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
 import type { ContextGame, MatchEnd, MoveCalls } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"
@@ -37,28 +38,33 @@ export type GameRoom<G extends AnyGame = AnyGame> = ContextOf<G> & Room<G>
 /** Counts the shown timers down from the last view. An idle room sends none for a long time. */
 export class Countdowns {
   private last: { readonly view: ReceivedView["view"]; readonly atMs: number } | null = null
+  /** No time passes in a suspended room. */
+  private stoppedAtMs: number | null = null
 
   constructor(private readonly game: AnyGame | undefined, private readonly nowMs: () => number) {}
 
-  see({ view }: ReceivedView): void {
-    const { last } = this
+  see({ view }: ReceivedView, isSuspended: boolean): void {
+    const { stoppedAtMs } = this
+    this.stoppedAtMs = isSuspended ? stoppedAtMs ?? this.nowMs() : null
+    const stoppedMs = stoppedAtMs === null || isSuspended ? 0 : this.nowMs() - stoppedAtMs
+    const last = this.last && { ...this.last, atMs: Math.min(this.nowMs(), this.last.atMs + stoppedMs) }
     this.last = {
       view,
       atMs: last?.view.clock === view.clock && last.view.room === view.room ? last.atMs : this.nowMs()
     }
   }
 
-  timeLeft(name: string, key: unknown, isSuspended: boolean): number | null {
+  timeLeft(name: string, key: unknown): number | null {
     const { game, last } = this
     if (game?.context?.shownTimers.includes(name) !== true) {
       throw new ClientError("invalid", `The game's shownTimers do not include ${JSON.stringify(name)}.`)
     }
-    const timer = last?.view.context?.timers.find((one) => one.name === name && one.key === key)
+    const timer = last?.view.context?.timers.find((one) => isTimer(one, name, key))
     if (last === null || timer === undefined) return null
     const { clock, match } = last.view
     const fromTick = match?.stage === "countdown" ? match.until ?? clock : clock
-    const isRunning = !isSuspended && (match === null || match.stage === "playing")
-    const passedMs = isRunning ? this.nowMs() - last.atMs : 0
+    const isRunning = match === null || match.stage === "playing"
+    const passedMs = isRunning ? Math.max(0, (this.stoppedAtMs ?? this.nowMs()) - last.atMs) : 0
     return Math.max(0, Math.round((timer.dueTick - fromTick) * 1_000 / game.tickRate - passedMs))
   }
 }

@@ -15,6 +15,7 @@ import { RoomOptions } from "../protocol/Match.ts"
 import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
 import { isFinished } from "./backend/Record.ts"
 import { check, fitsExactly } from "./ClientValues.ts"
+import { moveProblem } from "./context/RuleNames.ts"
 import * as Match from "./Match.ts"
 import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
 
@@ -66,16 +67,18 @@ export const refusing = ({ actions, number, since }: Batch, reason: string): Res
 export interface ActionRules {
   readonly Action?: AnyRules["Action"] | undefined
   readonly actionBytesMax?: number | undefined
+  /** @internal */
+  readonly context?: AnyRules["context"]
 }
 
 /** A copy of the action in normal form, with its size, or what is wrong with it. */
 export const sendable = (
   action: unknown,
-  { Action, actionBytesMax }: ActionRules
+  { Action, actionBytesMax, context }: ActionRules
 ): { readonly action: unknown; readonly bytes: number } | string => {
   const checked = check("action", action, Action, actionBytesMax)
   return typeof checked === "string"
-    ? checked
+    ? moveProblem(context, action, checked)
     : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
 }
 

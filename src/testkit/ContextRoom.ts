@@ -1,4 +1,5 @@
 /** The test room of a game from `game()`. Its rules need a whole room, so it applies the events that a host would log. */
+import { sendable } from "../core/Actions.ts"
 import { eventOf } from "../core/Announcing.ts"
 import * as CommandKeys from "../core/backend/CommandKeys.ts"
 import { summaryOf } from "../core/backend/Summaries.ts"
@@ -6,6 +7,7 @@ import { commandsOf, normalised } from "../core/Commands.ts"
 import { ownState, withOwnState } from "../core/context/OwnState.ts"
 import { playerOptionsProblem } from "../core/context/PlayerOptions.ts"
 import { contextView, timersIn } from "../core/context/RoomFacts.ts"
+import { isTimer } from "../core/context/TimerKeys.ts"
 import * as Match from "../core/Match.ts"
 import { pendingIn } from "../core/Outbox.ts"
 import { areCounted } from "../core/Pauses.ts"
@@ -142,7 +144,7 @@ export class ContextRoom {
   }
 
   timeLeft(name: string, key: unknown = null): number | null {
-    const timer = timersIn(this.room).find((one) => one.name === name && one.key === key)
+    const timer = timersIn(this.room).find((one) => isTimer(one, name, key))
     return timer === undefined ? null : Math.max(0, Math.round(timer.atMs - this.room.time!.elapsedMs))
   }
 
@@ -214,7 +216,9 @@ export class ContextRoom {
   }
 
   send(from: number | string, given: unknown): string | null {
-    const action = valid("action", given, this.game.Action, this.game.actionBytesMax)
+    const checked = this.game.Action === undefined ? "This game has no moves." : sendable(given, this.game)
+    if (typeof checked === "string") throw new TypeError(checked)
+    const { action } = checked
     if (this.isClosed) return "The room is closed."
     const by = typeof from === "string" ? from : this.taken(from).seat
     if (typeof by === "string" && this.game.onSpectatorAction === undefined) {

@@ -246,6 +246,31 @@ it.each(["servers", "runners"] as const)("a player's options are refused while 0
   })
 })
 
+it("a failure is logged with its move or timer, and a suspended room's timer does not jump back", () => {
+  const Broken = game({
+    State: z.object({ n: z.int() }),
+    setup: () => ({ n: 0 }),
+    moves: { halve: move(z.int(), (state) => state.n = 0.5), arm: (_, ctx) => ctx.after(8_000, "fuse") },
+    timers: { fuse: () => assert.fail("planted") },
+    shownTimers: ["fuse"]
+  })
+  return story("servers", Broken, null, async (running, world, logs) => {
+    const ada = await running.join("Ada") as GameRoom<typeof Broken>
+    assert.match(
+      await failureOf(ada.moves.halve("1" as never)),
+      /^invalid: The move "halve" does not match its schema: arg/
+    )
+    assert.match(await failureOf(ada.moves.halve(1)), /^refused/)
+    await ada.moves.arm()
+    const whileSuspended: Array<number | null> = []
+    ada.subscribe(() => ada.connection.status === "suspended" && whileSuspended.push(ada.timeLeft("fuse")))
+    await world.sleep(10_000)
+    near(whileSuspended[0] ?? null, 0)
+    near(ada.timeLeft("fuse"), 0)
+    assert.match(logs.join(), /move=halve[^]*timer=fuse/)
+  })
+})
+
 it("the inspector shows the game's own state, and rewinds its dice and timers", () =>
   devStory(Dice, null, async ({ control, inspect, running, world }) => {
     const [ada, bo] = await started(running, world)

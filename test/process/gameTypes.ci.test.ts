@@ -24,7 +24,8 @@ import { useLobby, useMoves, useSecondsLeft, useView } from "hostless/react"
 import { gameClient } from "hostless/services"
 import { testRoom } from "hostless/testkit"
 
-const countDown = (ctx: Context) => ctx.after(1, "sell")
+const countDown = (ctx: Context<{ timer: "sell"; options: { floor: number } }>) => ctx.after(1, "sell")
+const roll = (ctx: Context) => ctx.random.die()
 const bot = ({ view }: BotContext<{ high: number }>) => ({ move: "bid", arg: view.high + 1 }) as const
 
 export const auction = game({
@@ -40,6 +41,7 @@ export const auction = game({
       state.high = coins
       ctx.after(10_000, "sell")
       countDown(ctx)
+      roll(ctx)
     }),
     pass: (state, ctx) => state.log.push(ctx.name),
     double: move(int, withoutDraft((state, by, ctx) => ({ ...state, high: by * ctx.seat })))
@@ -95,6 +97,7 @@ const mistakes: ReadonlyArray<readonly [from: string, to: string, message: RegEx
   ["state.high = coins", "state.hihg = coins", /'hihg' does not exist/],
   ["state.high = coins", "state.phase = coins", /'number' is not assignable/],
   [`ctx.after(10_000, "sell")`, `ctx.after(10_000, "sel")`, /"sel"/],
+  [`ctx.after(1, "sell")`, `ctx.after(1, "sel")`, /"sel"/],
   ["{ sold: state.high }", "{ sodl: state.high }", /'sodl' does not exist/],
   ["ctx.options.floor", "ctx.options.flor", /'flor' does not exist/],
   ["room.view?.high", "room.view.high", /possibly 'null'/],

@@ -1,6 +1,7 @@
 /** One call of a rule: its context, and the changes that it has made to the envelope. */
 import { check } from "../../core/ClientValues.ts"
 import type { ContextCommand } from "../../core/Commands.ts"
+import { isTimer } from "../../core/context/TimerKeys.ts"
 import { isSame } from "../../core/prediction/Same.ts"
 import { spanMaxMs } from "../../core/RoomTime.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
@@ -162,7 +163,7 @@ export class Call {
 
   timeLeft(name: string, key: TimerKey = null): number | null {
     this.checkTimer("timeLeft", name, key)
-    const timer = this.timers.find((one) => one.name === name && one.key === key)
+    const timer = this.timers.find((one) => isTimer(one, name, key))
     return timer === undefined ? null : Math.max(0, Math.round(timer.atMs - this.timersNowMs))
   }
 
@@ -271,7 +272,7 @@ export class Call {
 
   private without(call: string, name: string, key: unknown): ReadonlyArray<Timer> {
     this.checkTimer(call, name, key)
-    return this.timers.filter((one) => one.name !== name || one.key !== key)
+    return this.timers.filter((one) => !isTimer(one, name, key))
   }
 
   private argOf(name: string, arg: unknown): Pick<Timer, "arg"> {

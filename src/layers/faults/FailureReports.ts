@@ -1,7 +1,7 @@
 /** Reports failed rules to the operator: in the log, in the metrics and to the server file's `onError`. */
 import { Effect, Metric, MetricLabel, Queue, Struct } from "effect"
 import { LogLimiter } from "../../core/admission/LogLimiter.ts"
-import { writtenName } from "../../core/context/RuleNames.ts"
+import { culpritsOf, writtenName } from "../../core/context/RuleNames.ts"
 import { developmentOf } from "../../core/faults/Development.ts"
 import type { Dependencies } from "../../core/faults/Supervisor.ts"
 import type { Failure } from "../../core/faults/Trial.ts"
@@ -102,7 +102,11 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
         lines[result],
         room,
         thrown,
-        () => ({ rule: writtenName(game, rule), ...(event && { event: hasSecrets(game) ? event._tag : quoted() }) })
+        () => ({
+          rule: writtenName(game, rule),
+          ...culpritsOf(game, rule, event, state),
+          ...(event && { event: hasSecrets(game) ? event._tag : quoted() })
+        })
       )
     },
     failedAlone: (room, thrown) => log("a rule failed only on this node, which takes a snapshot instead", room, thrown),

@@ -83,6 +83,23 @@ describe("timers", () => {
     assert.deepEqual(room.state.log, [0, 50, 100, 150])
   })
 
+  it("have the same key whether a seat is a number or a string", () => {
+    const room = testRoom(
+      game({
+        State: Log,
+        setup,
+        join: (_, ctx) => ctx.after(100, "ring", { key: String(ctx.seat) }),
+        leave: (_, ctx) => ctx.cancel("ring", ctx.seat),
+        timers: { ring: (state, ctx) => state.log.push(ctx.key) }
+      }),
+      { players }
+    )
+    room.leave(2)
+    assert.deepEqual([room.timeLeft("ring", 1), room.timeLeft("ring")], [100, null])
+    room.sleep(100)
+    assert.deepEqual(room.state.log, ["1", "3"])
+  })
+
   it("keep their argument as it was when they were set", () => {
     const room = testRoom(
       game({

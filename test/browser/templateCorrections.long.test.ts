@@ -24,7 +24,8 @@ describe.skipIf(findChromium() === null)("a faulty update of two servers (needs 
     const [seats, before] = [await seatsAt(nodes[0], 2), await kept()]
 
     const corrected = readFileSync(rules, "utf8").replace(...updated)
-    writeFileSync(rules, corrected.replace("1: (state) => state", "1: () => ({})"))
+    // A room that waits for its first match has only the lobby's state.
+    writeFileSync(rules, corrected.replace("1: (state) => state", "1: { state: () => ({}), lobby: () => ({}) }"))
     await buildApp(project)
     await two!()
     await one!()

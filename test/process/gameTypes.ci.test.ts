@@ -18,7 +18,7 @@ const [object, int, text, literals, list] = [v.object, v.number(), v.string(), v
 const source = `
 import { Effect, Stream } from "effect"
 import { connect, type GameRoom } from "hostless/client"
-import { type BotContext, type Context, define, game, move, moveForEveryone, timer, withoutDraft } from "hostless/games"
+import { type BotContext, type Context, define, game, move, moveForEveryone, type PlayerContext, timer, withoutDraft } from "hostless/games"
 import { mainRoom } from "hostless/protocol"
 import { useLobby, useMoves, useSecondsLeft, useView } from "hostless/react"
 import { gameClient } from "hostless/services"
@@ -27,6 +27,8 @@ import { testRoom } from "hostless/testkit"
 const countDown = (ctx: Context<{ timer: "sell"; options: { floor: number } }>) => ctx.after(1, "sell")
 const roll = (ctx: Context) => ctx.random.die()
 const bot = ({ view }: BotContext<{ high: number }>) => ({ move: "bid", arg: view.high + 1 }) as const
+
+const reset = (ctx: PlayerContext) => ctx.cancel("any", ctx.seat)
 
 export const auction = game({
   players: { min: 2, max: 4 },
@@ -42,6 +44,7 @@ export const auction = game({
       ctx.after(10_000, "sell")
       countDown(ctx)
       roll(ctx)
+      reset(ctx)
     }),
     pass: (state, ctx) => state.log.push(ctx.name),
     double: move(int, withoutDraft((state, by, ctx) => ({ ...state, high: by * ctx.seat })))
@@ -78,7 +81,7 @@ const walk = game({
   State: object({ x: int, phase: literals }),
   Input: object({ dx: int }),
   setup: () => ({ x: 0, phase: "bid" }),
-  step: (state, inputs) => inputs.forEach(({ input }) => state.x += input.dx)
+  step: (state, inputs, ctx) => inputs.forEach(({ input }) => state.x += input.dx + roll(ctx))
 })
 export const x: number = (await connect({ game: walk })).view.x
 
@@ -103,7 +106,7 @@ const mistakes: ReadonlyArray<readonly [from: string, to: string, message: RegEx
   ["room.view?.high", "room.view.high", /possibly 'null'/],
   ["room.view?.high", "room.view?.log", /'log' does not exist/],
   ["view.game?.high", "view.game?.hihg", /'hihg' does not exist/],
-  ["input.dx)", "input.dy)", /'dy' does not exist/],
+  ["input.dx +", "input.dy +", /'dy' does not exist/],
   ["  Input:", "  playerView: () => 1, Input:", /'playerView' does not exist/],
   ["send(1, 8)", `send(1, "8")`, /'string' is not assignable/]
 ]

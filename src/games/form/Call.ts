@@ -153,7 +153,8 @@ export class Call {
     }
     if (!this.isInMatch("after") || this.result !== null) return
     const timer = { name, key: key as TimerKey, ...this.argOf(name, arg), atMs: this.timersNowMs + ms }
-    this.timers = others.toSpliced(others.findLastIndex(({ atMs }) => atMs <= timer.atMs) + 1, 0, timer)
+    const at = others.findLastIndex(({ atMs }) => atMs <= timer.atMs) + 1
+    this.timers = [...others.slice(0, at), timer, ...others.slice(at)]
   }
 
   cancel(name: string, key: TimerKey = null): void {

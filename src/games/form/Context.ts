@@ -1,7 +1,7 @@
 /** What a rule of `game` knows about its room, and what it can ask of it. Everything here comes from the room's log. */
 import type { Stage } from "../../protocol/Match.ts"
 
-/** The types that a game's schemas give to its context. A helper names those that it wants checked: `Context<{ timer: "turn" }>`. */
+/** The types that a game's schemas give to its context. A helper may give only those that it wants checked. */
 export interface ContextTypes {
   readonly options: any
   readonly playerOptions: any
@@ -11,8 +11,6 @@ export interface ContextTypes {
   readonly accountData: any
   readonly lobby: any
 }
-
-type Of<Types, Name extends keyof ContextTypes> = Name extends keyof Types ? Types[Name] : any
 
 export interface Player<Options = any> {
   /** Seats count from 1 and are not reused, so they can have gaps. Key your records by seat. */
@@ -54,16 +52,16 @@ export interface Ending {
 
 export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   /** The players of the game, in the order of their seats. For a lobby's move, everybody who has a seat. */
-  readonly players: ReadonlyArray<Player<Of<Types, "playerOptions">>>
+  readonly players: ReadonlyArray<Player<Types["playerOptions"]>>
   /** @throws RangeError if the seat is empty. In `leave`, it still knows the player who leaves. */
-  player(seat: number): Player<Of<Types, "playerOptions">>
+  player(seat: number): Player<Types["playerOptions"]>
   /** The seat of the next player after `seat`, or of the first player after the last one. `seat` may have left. */
   next(seat: number): number
   /** What the server file's `onAuth` has returned for this seat, or null for a guest. */
-  account(seat: number): { readonly id: string; readonly data: Of<Types, "accountData"> } | null
-  readonly options: Of<Types, "options">
+  account(seat: number): { readonly id: string; readonly data: Types["accountData"] } | null
+  readonly options: Types["options"]
   /** The lobby's state, which outlasts matches and which everybody sees. Change it in place. */
-  readonly lobby: Of<Types, "lobby">
+  readonly lobby: Types["lobby"]
   /** A game without a lobby is `playing` until it ends. */
   readonly stage: Stage
   /** Ticks since the room opened. */
@@ -73,15 +71,15 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   readonly random: Dice
 
   /** Runs a timer after `ms`. Setting the same name and key again replaces it. Timers wait during pauses. */
-  after(ms: number, timer: Of<Types, "timer">, options?: { readonly key?: TimerKey; readonly arg?: unknown }): void
-  cancel(timer: Of<Types, "timer">, key?: TimerKey): void
+  after(ms: number, timer: Types["timer"], options?: { readonly key?: TimerKey; readonly arg?: unknown }): void
+  cancel(timer: Types["timer"], key?: TimerKey): void
   /** In milliseconds, or null if the timer is not running. */
-  timeLeft(timer: Of<Types, "timer">, key?: TimerKey): number | null
+  timeLeft(timer: Types["timer"], key?: TimerKey): number | null
 
   /** Sends an event to the clients' `room.onEvent`, or with `to` to one seat's. */
-  announce(event: Of<Types, "event">, options?: { readonly to: number }): void
+  announce(event: Types["event"], options?: { readonly to: number }): void
   /** Sends an effect to the server file's `onEffect`. */
-  emit(effect: Of<Types, "effect">): void
+  emit(effect: Types["effect"]): void
   /** Ends the match, and cancels its timers. The rest of this rule still runs. */
   end(ending?: Ending): void
   /** Removes a player, who cannot return to this room. The rule `leave` follows. */
@@ -107,7 +105,7 @@ export interface TimerContext<Types extends Partial<ContextTypes> = ContextTypes
 
 export interface LobbyContext<Types extends Partial<ContextTypes> = ContextTypes> extends PlayerContext<Types> {
   /** Changes some of the options of the next match. It refuses the move if they are invalid, or during a match. */
-  setOptions(options: Partial<Of<Types, "options">>): void
+  setOptions(options: Partial<Types["options"]>): void
   /**
    * Starts a match without waiting for the others. It refuses the move if too few of the seats are present.
    * @default the sender and the players who are ready

@@ -74,11 +74,11 @@ export interface ActionRules {
 /** A copy of the action in normal form, with its size, or what is wrong with it. */
 export const sendable = (
   action: unknown,
-  { Action, actionBytesMax, context }: ActionRules
+  rules: ActionRules
 ): { readonly action: unknown; readonly bytes: number } | string => {
-  const checked = check("action", action, Action, actionBytesMax)
+  const checked = check("action", action, rules.Action, rules.actionBytesMax)
   return typeof checked === "string"
-    ? moveProblem(context, action, checked)
+    ? moveProblem(rules.context, action, checked)
     : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
 }
 

@@ -75,7 +75,11 @@ describe.skipIf(findChromium() === null)("the next day (skipped without Chromium
 
     const back = await Promise.all(profiles.map(async (profile) => (await startBrowser(undefined, profile))(address)))
     for (const [at, { page }] of back.entries()) await offerTo(page, names[at]!).click()
-    assert.deepEqual(await Promise.all(back.map(({ page }) => handOf(page))), hands)
+    // Bo's turn has run out overnight, which costs one card.
+    await back[1]!.page.locator(".hand .card").nth(hands[1]!.length).waitFor()
+    const today = await Promise.all(back.map(({ page }) => handOf(page)))
+    const drawn = today[1]!.filter((card) => !hands[1]!.includes(card))
+    assert.deepEqual([drawn.length, today.map((hand) => hand.filter((card) => card !== drawn[0]))], [1, hands])
     await say(back[2]!.page, "Good morning")
     for (const { page } of back) await page.getByText("Cleo Good morning").waitFor()
 
@@ -83,7 +87,7 @@ describe.skipIf(findChromium() === null)("the next day (skipped without Chromium
     const { page } = back[1]!
     await page.goto(address)
     await offerTo(page, "Bo").click()
-    assert.deepEqual(await handOf(page), hands[1])
+    assert.deepEqual(await handOf(page), today[1])
 
     // A player who has passed the template's list does not get it again from the shell.
     await page.evaluate("sessionStorage.removeItem('name')")

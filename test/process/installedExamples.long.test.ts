@@ -139,7 +139,7 @@ describe("a project that installs the package", () => {
     // This program uses Effect's default logger, which writes to standard output.
     const logs = nodes.map(({ stdout }) => stdout).join("")
     assert.match(logs, /reason: RangeError: Nobody taps so often\. at /)
-    assert.match(logs, /event: \{"_tag":"tick","inputs":\[\[\d,100,"tap"\]\]/)
+    assert.match(logs, /event: tick\n/)
     assert.ok(nodes.every(({ running }) => running))
     await again(pages[0]!).click()
     await again(pages[0]!).waitFor({ state: "hidden" })

@@ -15,7 +15,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
 
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
               client may import protocol, core and games, react only games and client, and vite protocol, core and layers;
-              testkit may import protocol, core and games, and boardgame may also import client;
+              testkit may import protocol, core and games, and boardgame may also import client and webrtc;
               server may import protocol, core, games and services, and is open to layers and programs;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
               the built-in page (src/web/app) uses the client only through src/client/index.ts;
@@ -77,7 +77,7 @@ const mayImport = {
   client: ["protocol", "core", "games", "webrtc"],
   worker: ["protocol", "core", "games", "webrtc", "services", "layers", "client"],
   react: ["games", "client"],
-  boardgame: ["protocol", "core", "games", "client"],
+  boardgame: ["protocol", "core", "games", "webrtc", "client"],
   testkit: ["protocol", "core", "games"],
   vite: ["protocol", "core", "layers"],
   attach: ["protocol", "core", "games", "services", "server", "layers"],

@@ -1,5 +1,7 @@
 /** A Node resolve hook for the modules of a user's game (see src/programs/rules/Libraries.ts). */
 import { readFileSync } from "node:fs"
+import { createRequire } from "node:module"
+import { pathToFileURL } from "node:url"
 
 /** The names that the program exports for each library. @type {Readonly<Record<string, ReadonlyArray<string>>>} */
 let provided = {}
@@ -40,6 +42,16 @@ export const resolve = (specifier, context, next) => {
   const again = /[?&](again=\d+)/.exec(parentURL)?.[1]
   const bypass = (/** @type {import("node:module").ResolveFnOutput} */ found) =>
     again !== undefined && isOwn(found.url) ? { ...found, url: `${found.url}?${again}` } : found
-  const found = next(specifier, context)
-  return found instanceof Promise ? found.then(bypass) : bypass(found)
+  // Some packages are made for bundlers, and have directories such as `boardgame.io/core` as their entry points.
+  const asDirectory = (/** @type {unknown} */ error) => {
+    const isDirectory = /** @type {NodeJS.ErrnoException} */ (error).code === "ERR_UNSUPPORTED_DIR_IMPORT"
+    if (!isDirectory || !isOwn(parentURL) || !/^[\w@][^:]*$/.test(specifier)) throw error
+    return next(pathToFileURL(createRequire(parentURL).resolve(specifier)).href, context)
+  }
+  try {
+    const found = next(specifier, context)
+    return found instanceof Promise ? found.then(bypass, asDirectory) : bypass(found)
+  } catch (error) {
+    return asDirectory(error)
+  }
 }

@@ -44,6 +44,7 @@ const namedIn = (path: string): ReadonlyArray<string> =>
 test("the reference names every member of a game and of its context", () => {
   const members = read("src/games/form/Mistakes.ts").match(/\w+(?=: "(?:rule|schema|other)")/g)!
   const context = read("src/games/form/Context.ts").replace(/interface ContextTypes [^}]+/, "")
+    .replace(/@internal \*\/\n.*/g, "")
     .match(/(?<=^ {2}(?:readonly )?)\w+(?=\??[:(<])/gm)!
   assert.includeMembers([...members, ...context], ["shownTimers", "lateJoin", "shuffle", "setOptions"])
   assert.includeMembers([...namedIn("docs/reference.md")], [...members, ...context])

@@ -12,7 +12,15 @@ const sidebars = {
   "/tutorial/": { "Tutorial": ["tutorial/index.md", "tutorial/"] },
   "/api/": { "API": ["api/index.md"], "Advanced": ["api/"] },
   "/": {
-    "Start": guide("overview", "getting-started", "write-your-own-game", "coming-from", "features", "glossary"),
+    "Start": guide(
+      "overview",
+      "getting-started",
+      "write-your-own-game",
+      "coming-from",
+      "boardgame-io",
+      "features",
+      "glossary"
+    ),
     "Between tabs, for friends": guide("play-in-tabs", "inviting-players", "internet"),
     "On servers, for a product": guide("servers", "ship-a-game", "server-file", "backend", "attach"),
     "Write the rules": guide(

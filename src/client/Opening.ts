@@ -23,6 +23,7 @@ export interface Options extends WebOptions, Entry {
   readonly name?: string | undefined
   readonly token?: Token | undefined
   readonly storage?: StorageLike | undefined
+  readonly seatKey?: string | undefined
   readonly transport?: Transport | undefined
   /** Replaces the real browser in a simulation. */
   readonly browser?: BrowserProfile | undefined
@@ -93,7 +94,7 @@ const positionsOf = ({ storage, url }: Options, tab: Tab | null, prefix: string,
 }
 
 export const open = async (options: Options, tab: Tab | null, clock: Clock): Promise<Opening> => {
-  const { game, timeoutMs = usualTimeoutMs(), url } = options
+  const { game, seatKey, timeoutMs = usualTimeoutMs(), url } = options
   const href = globalThis.location?.href
   const prefix = game === undefined ? "hostless" : `hostless:app:${game.name}`
   const store = new TabStore(prefix, options.storage ?? tab?.node.storage)
@@ -110,11 +111,15 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
   if (key !== null) new TabStore("hostless", options.storage).write("key", key)
   const isOwnPage = href !== undefined && game !== undefined && meta("hostless-node") === null
   const linked = tab?.invitedRoom ?? roomIn(url) ?? roomIn(href)
+  const keyed = seatKey === undefined
+    ? null
+    : new TabStore(`${prefix}:${seatKey}`, options.storage ?? tab?.node.storage ?? localStorageOrNone())
   return {
     clock,
     tab,
-    seats: new Seats(store, lasting, tab === null ? index : null),
-    index,
+    seats: new Seats(keyed ?? store, lasting, tab === null && keyed === null ? index : null),
+    // The index would offer this client the seat of any closed tab.
+    index: tab === null && keyed !== null ? null : index,
     key: key ?? undefined,
     positions: positionsOf(options, tab, prefix, store),
     // Nodes that one cluster advertised must not be used for another.

@@ -47,6 +47,8 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
    * @default sessionStorage, or memory outside a browser
    */
   readonly storage?: StorageLike | undefined
+  /** Keeps the seat apart from those of clients with another key, and for the whole browser instead of one tab. @internal */
+  readonly seatKey?: string | undefined
   /**
    * How long to wait for a node to answer and send the room's first view, in milliseconds. A tab's own node has no limit.
    * @default 15000, or 120000 in a page that `reloadForUpdate` has just reloaded
@@ -100,6 +102,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   resume: true,
   room: true,
   roomList: true,
+  seatKey: true,
   signal: true,
   snapBeyond: true,
   spectate: true,

@@ -141,6 +141,11 @@ export class Call {
     return Math.round(this.timeAt(this.tick))
   }
 
+  get dateMs(): number {
+    const time = this.occasion.room?.time
+    return Math.round((time?.originMs ?? 0) + (time?.elapsedMs ?? 0))
+  }
+
   get random(): Dice {
     return (this.generator ??= diceOf(this.before.random)).dice
   }
@@ -288,7 +293,19 @@ export class Call {
   }
 }
 
-const values = ["seat", "name", "key", "players", "options", "lobby", "stage", "tick", "now", "random"] as const
+const values = [
+  "seat",
+  "name",
+  "key",
+  "players",
+  "options",
+  "lobby",
+  "stage",
+  "tick",
+  "now",
+  "dateMs",
+  "random"
+] as const
 const methods = [
   "player",
   "next",

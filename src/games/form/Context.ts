@@ -68,6 +68,8 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   readonly tick: number
   /** Whole milliseconds since the room opened. It also advances during pauses. */
   readonly now: number
+  /** Milliseconds since 1970, by the clocks of the room's hosts. It needs a `lifetime`, and no `prediction`. @internal */
+  readonly dateMs: number
   readonly random: Dice
 
   /** Runs a timer after `ms`. Setting the same name and key again replaces it. Timers wait during pauses. */

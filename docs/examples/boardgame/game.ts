@@ -1,0 +1,4 @@
+import { fromBoardgameIO } from "hostless/boardgame"
+import { HighCard } from "./HighCard.ts"
+
+export default fromBoardgameIO(HighCard)

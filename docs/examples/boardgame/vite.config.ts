@@ -1,0 +1,8 @@
+import { hostless } from "hostless/vite"
+import { defineConfig } from "vite"
+
+export default defineConfig({
+  plugins: [hostless({ game: "./game.ts" })],
+  esbuild: { jsx: "automatic" },
+  build: { chunkSizeWarningLimit: 1_000 }
+})

@@ -1,0 +1,187 @@
+/** Passes a room's views to one boardgame.io client, and that client's actions to the room. */
+import type { ChatMessage, CredentialedActionShape, FilteredMetadata, LogEntry, State } from "boardgame.io"
+import { ClientError } from "../client/ClientError.ts"
+import type { GameRoom } from "../client/Context.ts"
+import type { ClientOptions } from "./Engine.ts"
+import type { BoardgameRules } from "./Rules.ts"
+import { throughJson } from "./Text.ts"
+import type { PrivateView, View } from "./Views.ts"
+
+export interface Listener {
+  readonly matchID: string
+  /** Null for a spectator. */
+  readonly playerID: string | null
+  /** For a room that has no match yet. */
+  readonly creation: { readonly numPlayers?: number | undefined; readonly setupData?: unknown }
+  readonly receive: ClientOptions["transportDataCallback"]
+  readonly setConnected: (isConnected: boolean) => void
+  readonly onError: (error: ClientError) => void
+  /** The room will not let this client in. */
+  readonly onRefused: (error: ClientError) => void
+}
+
+/** What the client was last given. */
+interface Shown {
+  readonly room: string
+  readonly state: string
+  readonly stateID: number
+  readonly logEnd: number
+  readonly lastEntry: string | undefined
+}
+
+const metadataOf = ({ players }: View): FilteredMetadata =>
+  players.map((player, id) => player === null ? { id } : { id, name: player.name, isConnected: player.isConnected })
+
+const logFrom = (position: number, { log, logStart }: View, own: PrivateView): Array<LogEntry> => {
+  const start = Math.max(position, logStart)
+  return log.slice(start - logStart).map((text, at) => JSON.parse(own?.log[start + at] ?? text))
+}
+
+/** False if play has been undone since, so that the client's log has entries that the room's lacks. */
+const continues = ({ lastEntry, logEnd }: Shown, { log, logStart }: View): boolean =>
+  logEnd <= logStart || log[logEnd - logStart - 1] === lastEntry
+
+const noView = "The game's playerView has thrown for this player. The host's log has the error."
+const noSpectators = "This game cannot be watched, because its playerView throws when playerID is null."
+
+export class Relay {
+  private shown: Shown | null = null
+  private metadata = ""
+  /** The actions that have been sent and have no result yet. */
+  private pending = 0
+  /** Set if the client has predicted something that an update would not correct. */
+  private isAstray = false
+  /** The view at which the player's own was missing, so that this is reported once. */
+  private blindAt: View | null = null
+  private isEntering = false
+  private isStopped = false
+  private readonly unsubscribe: () => void
+
+  /** `heard` has the chat messages that the client was last offered. It outlasts a relay, as the client's list does. */
+  constructor(
+    private readonly room: GameRoom<BoardgameRules>,
+    private readonly listener: Listener,
+    private readonly heard: Set<string>
+  ) {
+    this.unsubscribe = room.subscribe(() => this.update())
+  }
+
+  stop(): void {
+    this.isStopped = true
+    this.unsubscribe()
+  }
+
+  /** Replaces the client's state and log, once it has no action under way. */
+  sync(): void {
+    this.isAstray = true
+    this.update()
+  }
+
+  async send({ _stateID: stateID }: State, { payload, type }: CredentialedActionShape.Any): Promise<void> {
+    // The client ignores an update that is behind its prediction, and with it the update's log entries.
+    if (++this.pending > 1) this.isAstray = true
+    try {
+      if (type === "UNDO" || type === "REDO") await this.room.moves.play({ type, stateID })
+      else if (type === "MAKE_MOVE" || type === "GAME_EVENT") {
+        await this.room.moves.play({ type, name: payload.type, args: throughJson(payload.args ?? []), stateID })
+      } else throw new ClientError("invalid", `A client can send only moves, events, undo and redo, not ${type}.`)
+    } catch (error) {
+      this.isAstray = true
+      this.report(error)
+    }
+    this.pending--
+    // The client is still in its `dispatch` if the action has failed at once.
+    await Promise.resolve()
+    this.update()
+  }
+
+  async chat({ id, payload }: ChatMessage): Promise<void> {
+    try {
+      await this.room.moves.chat(throughJson({ id, payload }))
+    } catch (error) {
+      this.report(error)
+    }
+  }
+
+  update(): void {
+    if (this.isStopped) return
+    const { listener, room: { connection, privateView, seat, view } } = this
+    const own = listener.playerID !== null && privateView?.playerID === listener.playerID ? privateView : null
+    const isAdmitted = view.creator === "person" && (listener.playerID === null || own !== null)
+    if (!isAdmitted) {
+      this.shown = null
+      listener.setConnected(false)
+      const isClaimed = listener.playerID !== null && view.players[Number(listener.playerID)]?.seat === seat
+      if (isClaimed && this.blindAt !== view) listener.onError(new ClientError("refused", noView))
+      this.blindAt = isClaimed ? view : null
+      const mayEnter = listener.playerID === null || (seat !== null && !isClaimed)
+      if (mayEnter && !this.isEntering && connection.status === "connected") void this.enter(view)
+      return
+    }
+    const { initial, state } = own ?? view
+    if (state === null) return listener.onRefused(new ClientError("refused", noSpectators))
+    listener.setConnected(connection.status === "connected")
+    this.showState(view, own, state, initial)
+    this.showPlayers(view)
+    this.showChat(view)
+  }
+
+  /** Creates the match or claims the `playerID`. This is needed again if the room restarts, or loses play. */
+  private async enter(view: View): Promise<void> {
+    const { listener: { creation, onRefused, playerID }, room } = this
+    this.isEntering = true
+    try {
+      if (view.creator !== "person") await room.moves.create(throughJson(creation))
+      else if (playerID !== null) await room.moves.claim({ playerID })
+    } catch (error) {
+      // Otherwise the room has changed meanwhile, and the next attempt is for the new one.
+      const isFinal = !(error instanceof ClientError) || (error.reason !== "unknown" && error.reason !== "cancelled")
+      if (isFinal && !this.isStopped) return onRefused(asClientError(error))
+    }
+    this.isEntering = false
+    this.update()
+  }
+
+  private showState(view: View, own: PrivateView, text: string, initial: string | null): void {
+    const { listener: { matchID, receive }, room: { id }, shown } = this
+    const mustSync = this.isAstray && this.pending === 0
+    if (shown?.state === text && shown.room === id && !mustSync) return
+    const state: State = JSON.parse(text)
+    const logEnd = view.logStart + view.log.length
+    this.shown = { room: id, state: text, stateID: state._stateID, logEnd, lastEntry: view.log.at(-1) }
+    if (shown?.room === id && state._stateID >= shown.stateID && continues(shown, view) && !mustSync) {
+      return receive({ type: "update", args: [matchID, state, logFrom(shown.logEnd, view, own)] })
+    }
+    this.isAstray = this.pending > 0
+    const filteredMetadata = metadataOf(view)
+    this.metadata = JSON.stringify(filteredMetadata)
+    const initialState: State = JSON.parse(initial ?? text)
+    receive({ type: "sync", args: [matchID, { state, initialState, log: logFrom(0, view, own), filteredMetadata }] })
+  }
+
+  private showPlayers(view: View): void {
+    const metadata = metadataOf(view)
+    const text = JSON.stringify(metadata)
+    if (text === this.metadata) return
+    this.metadata = text
+    this.listener.receive({ type: "matchData", args: [this.listener.matchID, metadata] })
+  }
+
+  private showChat({ chat }: View): void {
+    const fresh = chat.filter((text) => !this.heard.has(text))
+    if (fresh.length === 0) return
+    this.heard.clear()
+    for (const text of chat) this.heard.add(text)
+    for (const text of fresh) this.listener.receive({ type: "chat", args: [this.listener.matchID, JSON.parse(text)] })
+  }
+
+  private report(error: unknown): void {
+    if (!this.isStopped) this.listener.onError(asClientError(error))
+  }
+}
+
+/** Anything else comes from a value that JSON cannot hold, such as a click event that was passed to a move. */
+export const asClientError = (error: unknown): ClientError =>
+  error instanceof Error && error.name === "ClientError"
+    ? error as ClientError
+    : new ClientError("invalid", `The value cannot be sent: ${error instanceof Error ? error.message : String(error)}`)

@@ -1,0 +1,120 @@
+/** boardgame.io's own client, on every engine. */
+import { Client } from "boardgame.io/client"
+import { afterEach, assert, beforeEach, describe, test, vi } from "vitest"
+import { fromBoardgameIO, Hostless } from "../../src/boardgame/index.ts"
+import { type AnyGame, race, raid } from "../boardgame/games.ts"
+import type { World } from "../evenings/World.ts"
+import type { Running } from "./harness/Running.ts"
+import { story } from "./ways.ts"
+
+beforeEach(() => void vi.spyOn(console, "error").mockImplementation(() => {}))
+afterEach(() => void vi.restoreAllMocks())
+
+const clientsOf = (make: () => AnyGame, running: Running, world: World) => {
+  const until = async (what: string, holds: () => unknown): Promise<void> => {
+    for (let waitedMs = 0; !holds(); waitedMs += 100) {
+      assert.isBelow(waitedMs, 120_000, `waiting for ${what}`)
+      await world.sleep(100)
+    }
+  }
+  const enter = async (name: string, playerID?: string) => {
+    const room = await running.join(name, { spectate: playerID === undefined })
+    const errors: Array<string> = []
+    const multiplayer = Hostless({ room: room as never, onError: ({ message }) => errors.push(message) })
+    const client = Client({ game: make(), multiplayer, debug: false, ...playerID && { playerID } })
+    client.start()
+    await until(`${name}'s first state`, () => client.getState() ?? errors.length > 0)
+    return { client, errors, room, state: () => client.getState()! }
+  }
+  return { enter, until }
+}
+
+/** `peek` succeeds in a client, which cannot see the deck, and is invalid on the server. */
+const stamped = (): AnyGame => {
+  const { moves, ...game } = raid()
+  return {
+    ...game,
+    moves: {
+      ...moves,
+      stamp: ({ G }) => void (G.stamp = [Date.now(), Math.random()]),
+      count: ({ G }) => void (G.count = (G.count ?? 0) + 1),
+      peek: ({ G }) => G.secret ? "INVALID_MOVE" : void (G.peeked = true)
+    }
+  }
+}
+
+describe.each(["quorum", "runners", "tabs"] as const)("%s", (way) => {
+  test("clients keep their hands, log, chat and clock through the loss of the host", () =>
+    story(way, fromBoardgameIO(stamped()), null, async (running, world) => {
+      const { enter, until } = clientsOf(stamped, running, world)
+      const ada = await enter("Ada", "0")
+      ada.client.moves["draw"]!()
+      await until("the card", () => ada.state().G.players[0].hand.length === 2)
+      const second = await enter("Eve", "0")
+      assert.deepEqual([second.errors, second.client.getState()], [["Player 0 is already taken by Ada."], null])
+      const bo = await enter("Bo", "1")
+      const cy = await enter("Cy")
+      const all = [ada, bo, cy]
+      const reach = (id: number) =>
+        until(`state ${id}`, () => all.every(({ state }) => state()._stateID === id && state().log.length === id))
+      assert.deepEqual(all.map(({ state }) => Object.keys(state().G.players)), [["0"], ["1"], []])
+      assert.deepEqual(
+        all.map(({ client }) => Object.keys(client.getInitialState().G)),
+        all.map(() => ["players", "rolls"])
+      )
+
+      ada.client.moves["peek"]!()
+      assert.isTrue(ada.state().G.peeked)
+      await until("the refusal", () => ada.state().G.peeked === undefined)
+      assert.deepEqual(ada.errors, ["The move peek is invalid."])
+      ada.client.moves["stamp"]!()
+      await reach(2)
+      const { stamp } = cy.state().G
+      await world.sleep(30_000)
+      bo.client.sendChatMessage({ text: "Hello" })
+      await until("the chat", () => cy.client.chatMessages.length === 1)
+
+      await running.killHost()
+      for (let count = 0; count < 3; count++) ada.client.moves["count"]!()
+      bo.client.sendChatMessage("Still here")
+      await reach(5)
+      ada.client.undo()
+      await reach(6)
+      for (const { client, state } of all) {
+        assert.deepInclude(state().G, { stamp, count: 2 })
+        assert.deepEqual(state().log, cy.state().log)
+        await until("the chat", () => client.chatMessages.length === 2)
+        assert.deepEqual(client.chatMessages.map(({ payload, sender }) => [sender, payload]), [
+          ["1", { text: "Hello" }],
+          ["1", "Still here"]
+        ])
+      }
+      ada.client.moves["stamp"]!()
+      await reach(7)
+      const later = cy.state().G.stamp[0]
+      assert.isAbove(later - stamp[0], 30_000)
+      assert.closeTo(later, world.time.unsafeCurrentTimeMillis(), 2_000)
+
+      const { hand } = bo.state().G.players[1]
+      running.close("Bo")
+      await until("Bo's absence", () => ada.client.matchData![1]!.isConnected === false)
+      await world.sleep(20_000)
+      const back = await enter("Bo", "1")
+      assert.deepEqual(back.state().G.players[1].hand, hand)
+      await until("Bo's return", () => ada.client.matchData![1]!.isConnected)
+      assert.deepEqual(ada.client.matchData!.map(({ name }) => name), ["Ada", "Bo"])
+    }, { nodes: way === "runners" ? ["A", "B", "C", "gateway 1"] : undefined as never }))
+
+  test("a bot plays the free playerID, until a person claims it", () =>
+    story(way, fromBoardgameIO(race()), null, async (running, world) => {
+      const { enter, until } = clientsOf(race, running, world)
+      const ada = await enter("Ada", "0")
+      ada.room.addBot("hard")
+      ada.client.events.endTurn!()
+      await until("the bot's turn to end", () => ada.state().ctx.turn === 3)
+      const bo = await enter("Bo", "1")
+      ada.client.events.endTurn!()
+      await world.sleep(2_000)
+      assert.deepEqual([bo.state().isActive, bo.state().ctx.turn, bo.errors], [true, 4, []])
+    }))
+})

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { createReadStream } from "node:fs"
 import { stat } from "node:fs/promises"
+import { decodeText } from "../core/text/TextFile.ts"
 
 export interface Options {
   /** What the file should be, such as "a replay". */
@@ -41,3 +42,10 @@ export const read = (path: string, options: Options): Effect.Effect<Uint8Array, 
     (bytes) => bytes !== null,
     () => `${path} is larger than ${options.megabytesMax} MB, the limit for ${options.kind}.${options.advice ?? ""}`
   ))
+
+/** Like `read`, for a text file. */
+export const readText = (path: string, options: Options): Effect.Effect<string, string> =>
+  Effect.tryMap(read(path, options), {
+    try: (bytes) => decodeText(bytes, path),
+    catch: (error) => (error as Error).message
+  })

@@ -1,5 +1,6 @@
 /** Reads the settings of the site behind a game's link. */
 import { Effect } from "effect"
+import { constVoid } from "effect/Function"
 import { readSite } from "../client/tab/SiteSettings.ts"
 import { credentialsUrl, relayUrl, splitRelays } from "../webrtc/ServerUrls.ts"
 import { reasonAt } from "./Unreachable.ts"
@@ -14,7 +15,10 @@ const explain = (folder: string, { message }: Error): Effect.Effect<string> =>
 
 const readIn = (folder: string) =>
   Effect.map(
-    Effect.tryPromise({ try: (signal) => readSite(`${folder}node/`, signal), catch: (error) => error as Error }),
+    Effect.tryPromise({
+      try: (signal) => readSite(`${folder}node/`, signal, constVoid),
+      catch: (error) => error as Error
+    }),
     (site) => ({
       ...site,
       folder,
@@ -23,7 +27,7 @@ const readIn = (folder: string) =>
     })
   )
 
-/** The settings with absolute URLs, and the `folder` that has them. Fails with a message for the user. */
+/** The settings with absolute URLs, and the `folder` that has them. The caller reports `unknownKeys`. Fails with a message for the user. */
 export const read = (link: string, timeoutMs: number) => {
   const { href, pathname } = new URL(link)
   const parent = new URL(".", href).href

@@ -4,7 +4,6 @@ import { Console, Effect, Predicate } from "effect"
 import { WebSocket } from "ws"
 import { parseUrl, webSocketEndpoint } from "../client/WebSocketEndpoint.ts"
 import { optionRulesOf } from "../core/Rules.ts"
-import { decodeText } from "../core/text/Typed.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
@@ -58,8 +57,8 @@ const seatsOf = (game: AnyGame, chosen: unknown): Effect.Effect<AnyGame["seats"]
 }
 
 const tokensIn = (file: string, players: number): Effect.Effect<ReadonlyArray<string>, string> =>
-  InputFile.read(file, { kind: "a list of tokens", megabytesMax: 64 }).pipe(
-    Effect.map((bytes) => [...new Set(decodeText(bytes).split("\n").map((line) => line.trim()).filter(Boolean))]),
+  InputFile.readText(file, { kind: "a list of tokens", megabytesMax: 64 }).pipe(
+    Effect.map((text) => [...new Set(text.split(/[\r\n]/).map((line) => line.trim()).filter(Boolean))]),
     Effect.filterOrFail(
       ({ length }) => length >= players,
       ({ length }) =>

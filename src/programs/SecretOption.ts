@@ -1,7 +1,6 @@
 /** An option for a secret, which may also come from a file or the environment. Errors never echo the secret. */
 import { HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Config, Effect, type Either, Option } from "effect"
-import { decodeText } from "../core/text/Typed.ts"
 import * as InputFile from "./InputFile.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
@@ -37,9 +36,9 @@ const either = <A>(
   }
   if (Option.isSome(text.value)) return Effect.fail(`Both ${text.name} and ${file.name} are set. Remove one of them.`)
   const path = file.value.value
-  return InputFile.read(path, { kind: `${/^[aeiou]/.test(noun) ? "an" : "a"} ${noun}`, megabytesMax: 1 }).pipe(
+  return InputFile.readText(path, { kind: `${/^[aeiou]/.test(noun) ? "an" : "a"} ${noun}`, megabytesMax: 1 }).pipe(
     Effect.mapError((problem) => `${file.name}: ${problem}`),
-    Effect.flatMap((bytes) => parse(decodeText(bytes).trim(), path))
+    Effect.flatMap((contents) => parse(contents.trim(), path))
   )
 }
 

@@ -2,6 +2,7 @@
 import type { Command } from "@effect/cli"
 import { Effect } from "effect"
 import { listenMsAfter, tabSettings } from "../core/tab/Settings.ts"
+import { warningOf } from "../core/tab/SiteFile.ts"
 import { games } from "../games/index.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { ClusterConfig, type Timeouts } from "../services/ClusterConfig.ts"
@@ -36,6 +37,8 @@ const fetchSite = Effect.fnUntraced(function*(link: string) {
     LinkedSite.read(link, fetchTimeoutMs),
     (problem) => new StartError({ detail: `${problem} Check the link, or name the game's relay with --relay.` })
   )
+  const warning = warningOf(site)
+  if (warning !== null) yield* Effect.logWarning(warning)
   if (site.relays.length > 0) return site
   return yield* new StartError({
     detail: `${folder} names no relay, so only tabs of one browser can play. `

@@ -1,6 +1,7 @@
 /** Runs the file of a recording under the rules that are being tested. */
 import { Cursor } from "../core/recording/Cursor.ts"
 import type { RoomState } from "../core/Room.ts"
+import { decodeText, misreadingOf } from "../core/text/TextFile.ts"
 import { misfitsIn } from "../core/timeline/Misfits.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { migrate, migratesFrom } from "../games/Migrate.ts"
@@ -21,7 +22,9 @@ const fitted = (game: AnyGame, version: number, old: RoomState): RoomState => {
  * @throws the rule's own error if it still fails.
  */
 export const replayed = (game: AnyGame, file: string | Uint8Array): RoomState => {
-  const recording = readRecording(typeof file === "string" ? file : new TextDecoder().decode(file))
+  const recording = typeof file === "string"
+    ? misreadingOf(file) ?? readRecording(file)
+    : readRecording(decodeText(file, "The recording"))
   if (typeof recording === "string") {
     const isPath = typeof file === "string" && /^[^{\n]+$/.test(file)
     throw new TypeError(isPath ? "recording takes the contents of the file, not its path." : recording)

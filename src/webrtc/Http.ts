@@ -13,25 +13,31 @@ export const abortAfter = (ms: number): AbortSignal => {
   return controller.signal
 }
 
-/** Rejects with an error whose message is a predicate, such as "is not JSON". It never quotes the body. */
-export const readJson = async ({ body }: Response): Promise<unknown> => {
+/** Rejects with an error whose message is a predicate, such as "is empty". It never quotes the body. */
+export const readBody = async ({ body }: Response): Promise<Uint8Array> => {
   if (body === null) throw new Error("is empty")
   const reader = body.getReader()
-  const decoder = new TextDecoder()
-  let [text, bytes] = ["", 0]
+  const bytes = new Uint8Array(jsonBytesMax)
+  let length = 0
   for (;;) {
     const { done, value } = await reader.read().catch(() => {
       throw new Error("did not arrive completely")
     })
-    if (done) break
-    if ((bytes += value.length) > jsonBytesMax) {
+    if (done) return bytes.subarray(0, length)
+    if (length + value.length > jsonBytesMax) {
       void reader.cancel().catch(() => {})
       throw new Error(`is larger than ${jsonBytesMax / 1024} KB`)
     }
-    text += decoder.decode(value, { stream: true })
+    bytes.set(value, length)
+    length += value.length
   }
+}
+
+/** Rejects like `readBody`. */
+export const readJson = async (response: Response): Promise<unknown> => {
+  const bytes = await readBody(response)
   try {
-    return JSON.parse(text + decoder.decode())
+    return JSON.parse(new TextDecoder().decode(bytes))
   } catch {
     throw new Error("is not JSON")
   }

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { parseSite } from "../../src/client/tab/SiteSettings.ts"
+import { parseSite } from "../../src/core/tab/SiteFile.ts"
 import { checkIce } from "../../src/webrtc/IceCheck.ts"
 import { checkRelays } from "../../src/webrtc/ServerUrls.ts"
 

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "vitest"
 import { originOf } from "../../src/core/eventrelay/Origins.ts"
-import { decodeText, tidy } from "../../src/core/text/Typed.ts"
+import { decodeText } from "../../src/core/text/TextFile.ts"
+import { tidy } from "../../src/core/text/Typed.ts"
 import { lengthMax, parse, withLine } from "../../src/lab/Scenario.ts"
 
 describe("a typed value", () => {
@@ -23,6 +24,14 @@ describe("a text file", () => {
     ["UTF-16BE", utf16(`\ufeff${text}`).swap16()],
     ["UTF-16LE without a byte order mark", utf16(text)]
   ])("can be %s", (_, bytes) => assert.strictEqual(decodeText(bytes), text))
+
+  it.each([
+    ["Windows-1252", Buffer.from("Ada\r\nJosé\r\n", "latin1"), 2],
+    ["UTF-32", Buffer.from([0xff, 0xfe, 0, 0, 0x41, 0, 0, 0]), 1],
+    ["UTF-16 that is cut short", utf16("\ufeffa\nb").subarray(0, -1), 2]
+  ])("is refused in %s", (_, bytes, line) => {
+    assert.throws(() => decodeText(bytes, "seats.json"), new RegExp(`^seats.json .*encoding.* line ${line}\\. .*UTF-8`))
+  })
 })
 
 describe("a relay's origin", () => {

@@ -20,15 +20,3 @@ export const tidy = (text: string): string => {
 export const plainSpelling = (text: string): string =>
   text.normalize("NFKC").toLowerCase().trim().replace(/\s+/g, " ").replace(/ ?([,=]) ?/g, "$1")
     .replace(/(\d) (?=[a-z%])/g, "$1")
-
-/** Decodes a text file: UTF-8, or UTF-16 as Notepad and PowerShell's `>` write it. A byte order mark is dropped. */
-export const decodeText = (bytes: Uint8Array): string => {
-  const [first, second] = bytes
-  // Without a byte order mark, an ASCII first character still has a zero byte on one side.
-  const encoding = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0)
-    ? "utf-16le"
-    : (first === 0xfe && second === 0xff) || (first === 0 && second !== 0)
-    ? "utf-16be"
-    : "utf-8"
-  return new TextDecoder(encoding).decode(bytes)
-}

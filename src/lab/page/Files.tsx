@@ -1,6 +1,6 @@
 /** Opening, saving and sharing. */
 import { type JSX, useRef } from "react"
-import { decodeText } from "../../core/text/Typed.ts"
+import { decodeText } from "../../core/text/TextFile.ts"
 import { mermaidOf } from "../../core/trace/Recording.ts"
 import { isRoutine } from "../../core/trace/Words.ts"
 import { Diagram } from "../../web/diagram/Diagram.ts"
@@ -40,7 +40,12 @@ export const openFile = async (player: Player, file: File | undefined): Promise<
       notice: `${file.name} is too large. The limit is ${traceMegabytesMax} MB for a trace and 1 MB for a scenario.`
     })
   }
-  const text = decodeText(new Uint8Array(await file.arrayBuffer()))
+  let text: string
+  try {
+    text = decodeText(new Uint8Array(await file.arrayBuffer()), file.name)
+  } catch (error) {
+    return player.set({ notice: (error as Error).message })
+  }
   if (!text.trimStart().startsWith("{")) return player.open(text)
   const trace = (await import("../../protocol/Trace.ts")).readTrace(text)
   if (trace !== null) return player.openTrace(file.name, trace)

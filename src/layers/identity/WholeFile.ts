@@ -1,8 +1,9 @@
 /** Small files that are replaced atomically, even across a power cut. */
+import { Either } from "effect"
 import { randomBytes } from "node:crypto"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
-import { decodeText } from "../../core/text/Typed.ts"
+import { decodeText } from "../../core/text/TextFile.ts"
 
 /** Replaces the file atomically and durably. If it throws, no temporary file is left behind. */
 export const replace = async (directory: string, name: string, contents: string | Uint8Array): Promise<void> => {
@@ -74,12 +75,14 @@ export const sweep = async (directory: string, name: string): Promise<void> => {
   }
 }
 
-/** Returns null if the file does not exist, and an empty string if it is larger than `bytesMax`. */
+/** Returns null if the file does not exist, and an empty string if it is not text or is larger than `bytesMax`. */
 export const read = async (directory: string, name: string, bytesMax: number): Promise<string | null> => {
   const path = join(directory, name)
   try {
     const { size } = await Fs.stat(path)
-    return size > bytesMax ? "" : decodeText(await Fs.readFile(path))
+    if (size > bytesMax) return ""
+    const bytes = await Fs.readFile(path)
+    return Either.getOrElse(Either.try(() => decodeText(bytes)), () => "")
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return null
     throw error

@@ -2,6 +2,7 @@
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Either, Encoding, Option, Schema } from "effect"
 import type { RoomState } from "../../core/Room.ts"
+import { misreadingOf } from "../../core/text/TextFile.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
 import { againstLimit, snapshotBytesMax } from "../../games/StateProblems.ts"
@@ -60,7 +61,8 @@ export const inVersionOf = (game: AnyGame, version: number, state: RoomState): R
 export const savedIn = (game: AnyGame, text: string): Omit<FoundRoom, "isAwake"> | string => {
   const file = Option.getOrNull(parse(text))
   if (file === null) {
-    return tooNew("It", formatOfJson(text, "hostlessRoom"), format) ?? "It is not an exported room, or is incomplete."
+    return tooNew("It", formatOfJson(text, "hostlessRoom"), format) ?? misreadingOf(text) ??
+      "It is not an exported room, or is incomplete."
   }
   if (file.game !== game.name) return `It holds a room of ${file.game}, but this server runs ${game.name}.`
   const bytes = Either.getOrNull(Encoding.decodeBase64(file.snapshot))

@@ -6,6 +6,7 @@ import { Effect, Option, Schema, type Scope, Stream } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { type FileHandle, open, rename, rm } from "node:fs/promises"
 import { dirname } from "node:path"
+import { encodingOf } from "../../core/text/TextFile.ts"
 import { syncDirectory } from "../../layers/identity/WholeFile.ts"
 import { Count, Name } from "../../protocol/Ids.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
@@ -22,7 +23,8 @@ const Trailer = Schema.Struct({ rooms: Count, sha256: Schema.String })
 const parseHeader = Schema.decodeOption(Schema.parseJson(Header))
 const parseTrailer = Schema.decodeOption(Schema.parseJson(Trailer))
 
-export const startsLikeBackup = (start: Buffer): boolean => start.toString().startsWith("{\"hostlessBackup\"")
+export const startsLikeBackup = (start: Buffer): boolean =>
+  new TextDecoder(encodingOf(start)).decode(start).startsWith("{\"hostlessBackup\"")
 
 const isRoom = (line: string): boolean => line.startsWith("{\"hostlessRoom\"")
 
@@ -73,7 +75,8 @@ export interface Backup extends Header {
 
 /** Reads no further than it is asked to. */
 async function* linesOf(file: FileHandle): AsyncGenerator<string> {
-  const decoder = new TextDecoder()
+  // The checksum finds bytes that do not fit the encoding.
+  const decoder = new TextDecoder(encodingOf((await file.read(Buffer.alloc(2), 0, 2, 0)).buffer))
   const chunk = Buffer.alloc(2 ** 20)
   let rest = ""
   for (let at = 0;;) {

@@ -1,7 +1,6 @@
 /** What the subcommands of `hostless rooms` share: their options, their client and their output. */
 import { type Command, HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
-import { decodeText } from "../../core/text/Typed.ts"
 import type { Answers, CallName, RequestOf } from "../../protocol/BackupCalls.ts"
 import { readable } from "../../protocol/Ids.ts"
 import { plainUrl } from "../../protocol/Pasted.ts"
@@ -45,7 +44,7 @@ export const oneOf = <A>(
   })
 
 export const textOf = (path: string): Effect.Effect<string, string> =>
-  Effect.map(InputFile.read(path, { kind: "a request", megabytesMax: 16 }), decodeText)
+  InputFile.readText(path, { kind: "a request", megabytesMax: 16 })
 
 const parse = (source: string, text: string): Effect.Effect<unknown, string> =>
   Effect.try({

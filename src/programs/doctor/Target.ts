@@ -2,8 +2,7 @@
 import { Effect, Either, Option } from "effect"
 import { statSync } from "node:fs"
 import { join as joinPath } from "node:path"
-import { parseSite } from "../../client/tab/SiteSettings.ts"
-import { decodeText } from "../../core/text/Typed.ts"
+import { jsonIn, parseSite } from "../../core/tab/SiteFile.ts"
 import { problemOf } from "../../layers/webrtc/WebRtcNode.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import { plainText } from "../../protocol/Pasted.ts"
@@ -45,9 +44,6 @@ const unreadable = (problem: string): StartError =>
       : problem
   )
 
-/** The parser's own message may quote a password, so only its position is kept. */
-const notJson = ({ message }: SyntaxError): string => `It is not JSON${/ at position \d+/.exec(message)?.[0] ?? ""}.`
-
 const fromDisk = Effect.fnUntraced(function*(path: string) {
   const found = Option.liftThrowable(() => statSync(path))()
   if (Option.isNone(found)) {
@@ -60,9 +56,8 @@ const fromDisk = Effect.fnUntraced(function*(path: string) {
     return yield* fail(`Cannot read ${file}. It is larger than ${jsonBytesMax / 1024} KB.`)
   }
   return yield* Effect.try({
-    try: (): Site => parseSite(JSON.parse(decodeText(bytes))),
-    catch: (error) =>
-      fail(`Cannot read ${file}. ${error instanceof SyntaxError ? notJson(error) : (error as Error).message}`)
+    try: (): Site => parseSite(jsonIn(bytes)),
+    catch: (error) => fail(`Cannot read ${file}. ${(error as Error).message}`)
   })
 })
 

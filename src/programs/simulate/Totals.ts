@@ -1,7 +1,6 @@
 /** The combined results of many runs, in seed order. They can be saved to a file, so that a long job can be resumed. */
 import { Effect, Schema } from "effect"
 import { existsSync, renameSync, writeFileSync } from "node:fs"
-import { decodeText } from "../../core/text/Typed.ts"
 import { Told } from "../../services/Told.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as InputFile from "../InputFile.ts"
@@ -72,10 +71,10 @@ export const clusterRuns = ({ findings, runs }: Totals): number => runs - findin
 export const load = (path: string, fresh: Totals): Effect.Effect<Totals, TotalsError> =>
   Effect.gen(function*() {
     if (!existsSync(path)) return fresh
-    const bytes = yield* InputFile.read(path, { kind: "a --resume file", megabytesMax: 64 }).pipe(
+    const text = yield* InputFile.readText(path, { kind: "a --resume file", megabytesMax: 64 }).pipe(
       Effect.mapError((detail) => new TotalsError({ detail }))
     )
-    const kept = yield* Schema.decodeUnknown(Schema.parseJson(Kept))(decodeText(bytes)).pipe(
+    const kept = yield* Schema.decodeUnknown(Schema.parseJson(Kept))(text).pipe(
       Effect.mapError(() =>
         new TotalsError({ detail: `${path} is not a file of saved runs. Pass another file to --resume.` })
       )

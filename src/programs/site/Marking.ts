@@ -3,6 +3,7 @@ import * as Fs from "node:fs"
 import { join, posix, sep } from "node:path"
 import * as Html from "../../layers/assets/Html.ts"
 import type { NodeFolder } from "./NodeFolder.ts"
+import { readPage } from "./PageText.ts"
 
 /** These modules and all that they import statically. The Worker's entry also needs its dynamic import, the rules. */
 const closureOf = async (site: string, entries: ReadonlyArray<string>): Promise<ReadonlySet<string>> => {
@@ -33,7 +34,7 @@ export const markPages = async (
   const forFounders = JSON.stringify(ofEngine.filter((one) => !needed.includes(one)).map((one) => `./${one}`))
   return Fs.readdirSync(site, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html")).flatMap(
     (path) => {
-      const html = Fs.readFileSync(join(site, path), "utf8")
+      const html = readPage(join(site, path))
       const top = "../".repeat(path.split(sep).length - 1) || "./"
       const resources = resourcesOf(html)
       // Any other page may never start a node.

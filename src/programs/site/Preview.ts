@@ -1,8 +1,10 @@
 /** What a site says about its game before any script runs: the title, the icon, and the preview that chat apps show. */
 import * as Fs from "node:fs"
 import { extname, join } from "node:path"
+import { decodeText } from "../../core/text/TextFile.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as Html from "../../layers/assets/Html.ts"
+import { readPage } from "./PageText.ts"
 
 /** The options of `hostless build`. */
 export interface Given {
@@ -35,7 +37,7 @@ const imageTypes: Readonly<Record<string, string>> = {
 
 const descriptionIn = (directory: string): string | undefined => {
   try {
-    const { description } = JSON.parse(Fs.readFileSync(join(directory, "package.json"), "utf8"))
+    const { description } = JSON.parse(decodeText(Fs.readFileSync(join(directory, "package.json"))))
     return typeof description === "string" && description !== "" ? description : undefined
   } catch {
     return undefined
@@ -102,7 +104,7 @@ const replacedBy = ({ description, icon, isPictureGiven, title }: Preview): Read
 /** Describes the game in `index.html`, and adds the files that this names. An app keeps its own tags, unless an option is given. */
 export const write = (site: string, preview: Preview): void => {
   const page = join(site, "index.html")
-  const original = Fs.readFileSync(page, "utf8")
+  const original = readPage(page)
   const html = Html.without(original, ...replacedBy(preview))
   const kept = Html.elementsOf(html)
   const [ownTitle, ownDescription] = [

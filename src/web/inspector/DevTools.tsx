@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from "react"
 import type { About } from "../../protocol/InspectorServer.ts"
 import { crashHost } from "./Calls.ts"
+import { textIn } from "./ChosenFile.ts"
 import { useAttempt } from "./Notices.tsx"
 import { Dialog } from "./Widgets.tsx"
 
@@ -29,7 +30,7 @@ export const DevTools = (
         <input
           type="file"
           onChange={({ target }) => {
-            if (target.files?.[0]) onLoad(target.files[0].text())
+            if (target.files?.[0]) onLoad(textIn(target.files[0]))
             // Otherwise choosing the same file again is not a change.
             target.value = ""
           }}

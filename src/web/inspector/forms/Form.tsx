@@ -1,5 +1,6 @@
 /** The controls for a value of a schema. A value that they cannot show is edited as JSON. */
 import { type ReactNode, useState } from "react"
+import { textIn } from "../ChosenFile.ts"
 import { IconButton } from "../Widgets.tsx"
 import { type InputProps, JsonInput, NumberInput } from "./Inputs.tsx"
 import {
@@ -133,7 +134,17 @@ const Field = (props: Props): ReactNode => {
         type="file"
         aria-label={label}
         required={value === ""}
-        onChange={async ({ target }) => onChange(await target.files?.[0]?.text() ?? "")}
+        onChange={async ({ target }) => {
+          const file = target.files?.[0]
+          target.setCustomValidity("")
+          try {
+            onChange(file === undefined ? "" : await textIn(file))
+          } catch (error) {
+            onChange("")
+            target.setCustomValidity((error as Error).message)
+            target.reportValidity()
+          }
+        }}
       />
     )
   }

@@ -1,6 +1,7 @@
-/** The plugin's `rulesOutput` and `serverOutput`. */
+/** What the plugin adds to a build: `rulesOutput`, `serverOutput` and the list of hashed names. */
 import { resolve } from "node:path"
 import * as Vite from "vite"
+import type * as HashedOutput from "./HashedOutput.ts"
 import * as Rules from "./Rules.ts"
 
 type Paths = Readonly<Partial<Record<"game" | "server" | "rulesOutput" | "serverOutput", string | undefined>>>
@@ -8,7 +9,8 @@ type Paths = Readonly<Partial<Record<"game" | "server" | "rulesOutput" | "server
 /** They are compiled before the app, because another plugin's `buildStart` may delete the app's output. */
 export const hooks = (
   paths: Paths,
-  configOf: () => Vite.ResolvedConfig
+  configOf: () => Vite.ResolvedConfig,
+  hashed: HashedOutput.Recorder
 ): Pick<Vite.Plugin, "buildStart" | "writeBundle"> => {
   const modules = new Map<string, Rules.NodeModule>()
   return {
@@ -26,7 +28,8 @@ export const hooks = (
         }
       }
     },
-    writeBundle: () => {
+    writeBundle: (options, bundle) => {
+      hashed.write(options, bundle)
       for (const [output, module] of modules) Rules.write(output, module)
     }
   }

@@ -6,8 +6,10 @@ import { resolve } from "node:path"
 import { loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
+import * as HashedOutput from "./HashedOutput.ts"
 import * as Inspector from "./Inspector.ts"
 import * as Outputs from "./Outputs.ts"
+import * as PrivatePaths from "./PrivatePaths.ts"
 import * as ProjectEffect from "./ProjectEffect.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
 import * as Routes from "./Routes.ts"
@@ -75,6 +77,7 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
   let game = ""
   let hooks: string | null = null
   let session: DevSession | null = null
+  const hashed = HashedOutput.recorder()
   const running = (): DevSession => {
     if (session === null) throw new Error("hostless: the dev server is not listening.")
     return session
@@ -96,6 +99,7 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
     api,
     config: ({ root = "." }, { command }) => ({
       resolve: { dedupe: ProjectEffect.dedupeIn(resolve(root)) },
+      ...command === "build" && { worker: { plugins: hashed.ofWorkers } },
       // Vite's client makes this a global, also in a page whose HTML a framework has written.
       define: command === "serve" ? { hostlessNodeList: JSON.stringify(Routes.listPath) } : {}
     }),
@@ -142,7 +146,16 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         if (session === null) begin(originsAt("encrypted" in request.socket, request.socket.address()))
         return running()
       }
+      server.middlewares.use(PrivatePaths.middleware(config))
       Routes.add(server, sessionFor, backendToken !== undefined)
+    },
+    load: {
+      order: "pre",
+      // Tests and code for servers may read any file.
+      handler: (id, loading) =>
+        session === null || loading?.ssr === true || config.mode === "test"
+          ? null
+          : PrivatePaths.checkModule(config, id)
     },
     transform: Inspector.withFrameModule,
     handleHotUpdate: async ({ file }) => {
@@ -150,6 +163,6 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       await session.update()
       return []
     },
-    ...Outputs.hooks(options, () => config)
+    ...Outputs.hooks(options, () => config, hashed)
   }
 }

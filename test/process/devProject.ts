@@ -59,6 +59,7 @@ export const devProject = async (files: Record<string, string>, options: Partial
   let savedAtMs = 0
   return {
     api: plugin.api,
+    project,
     url,
     said,
     errors,

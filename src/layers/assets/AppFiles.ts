@@ -1,8 +1,10 @@
 /** Serves a developer's built app in place of the built-in page. */
+import type { Headers } from "@effect/platform/Headers"
 import { Effect } from "effect"
 import { extname, join } from "node:path"
 import * as FileContents from "./FileContents.ts"
 import * as FileResponses from "./FileResponses.ts"
+import * as HashedNames from "./HashedNames.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PublicFiles from "./PublicFiles.ts"
 
@@ -27,26 +29,33 @@ const headFinder = (): (file: PublicFiles.File) => Promise<number> => {
 /** Tells `hostless/client` where the node's routes are. The URL is relative, since a proxy may add a prefix. */
 const nodeTag = (depth: number): string => `<meta name="hostless-node" content="${"../".repeat(depth) || "./"}">`
 
-/** A path without an extension gets the app's `index.html`, so that client-side routes survive a reload. */
+/** A path that has no extension and names no file gets the app's `index.html`, so that client-side routes survive a reload. */
 export const make = (directory: string): PageFiles.PageFiles["client"] => {
-  const files = PageFiles.make(directory, null, PageFiles.isImmutableInApp)
+  const files = PageFiles.make(directory, null, HashedNames.watch(directory))
   const [send, findHead] = [FileResponses.make(), headFinder()]
-  return (path, request) => {
-    const extension = extname(path)
-    if (extension !== "" && extension !== ".html") return files.client(path, request)
-    return Effect.promise(async () => {
-      const candidates = [extension === "" ? join(path, "index.html") : path, ...(extension ? [] : ["index.html"])]
-      for (const candidate of candidates) {
+  const page = (path: string, request: Headers) =>
+    Effect.promise(async () => {
+      for (const candidate of extname(path) === "" ? [join(path, "index.html"), "index.html"] : [path]) {
         const file = await PublicFiles.find(directory, candidate)
         if (file === null) continue
         const depth = path.split("/").length - 2
-        return send({ ...file, insertion: { at: await findHead(file), text: nodeTag(depth) } }, request, {
-          contentType: "text/html; charset=utf-8",
-          isCompressible: depth <= compressedDepthMax,
-          isImmutable: false
-        })
+        const response = await send(
+          { ...file, insertion: { at: await findHead(file), text: nodeTag(depth) } },
+          request,
+          {
+            contentType: "text/html; charset=utf-8",
+            mayCompress: depth <= compressedDepthMax,
+            isImmutable: false
+          }
+        )
+        return response ?? PageFiles.notFound
       }
       return PageFiles.notFound
     })
-  }
+  return (path, request) =>
+    /\.html?$/i.test(path) ? page(path, request) : Effect.filterOrElse(
+      files.client(path, request),
+      ({ status }) => status !== 404 || extname(path) !== "",
+      () => page(path, request)
+    )
 }

@@ -5,12 +5,12 @@
 import { existsSync } from "node:fs"
 import { readFile } from "node:fs/promises"
 import type { IncomingMessage, ServerResponse } from "node:http"
-import { extname } from "node:path"
 import { fileURLToPath } from "node:url"
 import { describe } from "../../core/text/Thrown.ts"
 import type { LocalCalls } from "../../protocol/InspectorServer.ts"
 import { refuse } from "../http/LimitedServer.ts"
 import { isLocalUser } from "../http/RequestChecks.ts"
+import { contentTypeOf } from "./MediaTypes.ts"
 import * as PublicFiles from "./PublicFiles.ts"
 
 /** A response whose body is JSON. */
@@ -38,13 +38,6 @@ const headers = {
   "cross-origin-resource-policy": "same-origin",
   "referrer-policy": "same-origin",
   "x-content-type-options": "nosniff"
-}
-
-const types: Readonly<Record<string, string>> = {
-  ".css": "text/css; charset=utf-8",
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".svg": "image/svg+xml"
 }
 
 /** Where the page is, relative to the bundled program, and to the compiled layers or the sources. */
@@ -99,7 +92,7 @@ const sendFile = async (path: string, response: ServerResponse): Promise<void> =
   const file = await PublicFiles.find(directory, path)
   if (file === null) return refuse(response, 404, "Not found.")
   const body = await readFile(file.path)
-  response.writeHead(200, { ...headers, "content-type": types[extname(path)] ?? "application/octet-stream" }).end(body)
+  response.writeHead(200, { ...headers, "content-type": contentTypeOf(path) }).end(body)
 }
 
 /** Answers a request for `path`, which is relative to the page. */

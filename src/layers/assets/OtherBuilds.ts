@@ -1,11 +1,15 @@
 /** Answers a request for a file that this server's build lacks, because the page came from an older or a newer one. */
+import type { Headers } from "@effect/platform/Headers"
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Either } from "effect"
 import type { ArchivedFile, PageArchiveError, PageArchiveService } from "../../services/PageArchive.ts"
 import { isForwarded, urlOf } from "../http/RequestChecks.ts"
-import { isBuildFile, nameOf } from "./OwnBuild.ts"
+import { isCurrent } from "./FileResponses.ts"
+import { contentTypeOf } from "./MediaTypes.ts"
+import { mayBeBuildFile, nameOf } from "./OwnBuild.ts"
 import * as PageFiles from "./PageFiles.ts"
+import * as Ranges from "./Ranges.ts"
 
 type Response = HttpServerResponse.HttpServerResponse
 
@@ -68,6 +72,20 @@ const unreadable = HttpServerResponse.text("This build has no such file, and tho
   headers: { "cache-control": "no-store", "retry-after": "1" }
 })
 
+const responseOf = (path: string, { digest }: ArchivedFile, bytes: Uint8Array, request: Headers): Response => {
+  const headers = { "accept-ranges": "bytes", "cache-control": "no-cache", etag: `"${digest}"` }
+  if (isCurrent(request, headers.etag)) return HttpServerResponse.empty({ status: 304, headers })
+  const range = Ranges.requested(request, bytes.length, headers.etag)
+  if (range === "unsatisfiable") return Ranges.unsatisfiable(bytes.length)
+  const contentType = contentTypeOf(path)
+  if (range === null) return HttpServerResponse.uint8Array(bytes, { contentType, headers })
+  return HttpServerResponse.uint8Array(bytes.subarray(range.start, range.end + 1), {
+    status: 206,
+    contentType,
+    headers: { ...headers, ...Ranges.headersOf(range, bytes.length) }
+  })
+}
+
 export const make = (
   archive: PageArchiveService | null
 ): Effect.Effect<Response, never, HttpServerRequest.HttpServerRequest> => {
@@ -77,18 +95,19 @@ export const make = (
     const request = yield* HttpServerRequest.HttpServerRequest
     const url = urlOf(request)
     const path = PageFiles.decodedPath(url.pathname.slice(1))
-    if (path === null || !isBuildFile(path)) return PageFiles.notFound
-    const bytes = yield* find(nameOf(path)).pipe(
-      Effect.flatMap((file) => file === null ? Effect.succeed(null) : read(file)),
+    if (path === null || !mayBeBuildFile(path)) return PageFiles.notFound
+    const found = yield* find(nameOf(path)).pipe(
+      Effect.flatMap((file) =>
+        file === null
+          ? Effect.succeed(null)
+          : Effect.map(read(file), (bytes) => bytes && responseOf(path, file, bytes, request.headers))
+      ),
       Effect.interruptible,
       Effect.timeout(answerWithinMs),
       Effect.either
     )
-    if (Either.isRight(bytes) && bytes.right !== null) {
-      const headers = { "cache-control": "no-cache" }
-      return HttpServerResponse.uint8Array(bytes.right, { contentType: PageFiles.contentTypeOf(path), headers })
-    }
+    if (Either.isRight(found) && found.right !== null) return found.right
     const retry = isForwarded(request.headers) ? retryOf(url) : null
-    return retry ?? (Either.isLeft(bytes) ? unreadable : PageFiles.notFound)
+    return retry ?? (Either.isLeft(found) ? unreadable : PageFiles.notFound)
   })
 }

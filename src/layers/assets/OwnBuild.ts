@@ -2,10 +2,12 @@
 import { Deferred, Effect, Either, type Scope } from "effect"
 import { createHash, webcrypto } from "node:crypto"
 import { readdir, readFile } from "node:fs/promises"
-import { basename, extname, sep } from "node:path"
+import { basename, sep } from "node:path"
 import { errand } from "../../services/Organs.ts"
 import { type ArchivedFile, attempt, type PageArchiveService } from "../../services/PageArchive.ts"
-import * as PageFiles from "./PageFiles.ts"
+import * as FileContents from "./FileContents.ts"
+import * as HashedNames from "./HashedNames.ts"
+import * as PrivateFiles from "./PrivateFiles.ts"
 import * as PublicFiles from "./PublicFiles.ts"
 
 const bytesMax = { file: 16 * 2 ** 20, build: 256 * 2 ** 20 } as const
@@ -19,12 +21,19 @@ const waitMs = 15_000
 const isCode = (path: string): boolean => /\.(?:m?js|css|wasm)$/.test(path)
 
 /**
- * Whether a file belongs to one build: code, or an asset that a bundler has named by its hash. Any other file is gone as
- * soon as its author removes it. Paths have no leading slash.
+ * Whether a file may belong to one build: code, or an asset that a bundler seems to have named by its hash. Any other file
+ * is gone as soon as its author removes it. Paths have no leading slash.
  */
-export const isBuildFile = (path: string): boolean =>
-  PageFiles.contentTypeOf(path) !== undefined && extname(path) !== ".html" &&
-  (isCode(path) || PageFiles.isImmutableInApp(path) || /(?:^|[.-])(?:[\da-f]{8,}|[\dA-Z]{8})\./.test(basename(path)))
+export const mayBeBuildFile = (path: string): boolean =>
+  !/\.html?$/i.test(path) && (
+    isCode(path) || HashedNames.isInNodeFolder(path) || /^assets\/.*-[\w-]{8}\.\w+$/.test(path) ||
+    /(?:^|[.-])(?:[\da-f]{8,}|[\dA-Z]{8})\./.test(basename(path))
+  )
+
+const isPublic = async (file: PublicFiles.File): Promise<boolean> => {
+  const start = await FileContents.firstChunk(file)
+  return !PrivateFiles.isSecret(file.path, start) && !PrivateFiles.isSourceMap(file.path, start)
+}
 
 export const nameOf = (path: string): string => createHash("sha256").update(path).digest("hex")
 
@@ -37,13 +46,16 @@ interface Build {
 }
 
 const buildIn = async (directory: string): Promise<Build> => {
+  const listed = HashedNames.read(directory)
+  const isBuildFile = (path: string): boolean =>
+    mayBeBuildFile(path) && (listed === null || listed.has(path) || isCode(path) || HashedNames.isInNodeFolder(path))
   const paths = (await readdir(directory, { recursive: true })).map((path) => path.replaceAll(sep, "/"))
     .filter(isBuildFile).sort((a, b) => Number(isCode(b)) - Number(isCode(a)))
   const found = await Promise.all(paths.map((path) => PublicFiles.find(directory, path)))
   const build: Build = { sources: [], tooLarge: [] }
   let bytes = 0
   for (const [at, file] of found.entries()) {
-    if (file === null) continue
+    if (file === null || !await isPublic(file)) continue
     if (file.size > bytesMax.file || bytes + file.size > bytesMax.build) {
       build.tooLarge.push(file.path)
     } else {

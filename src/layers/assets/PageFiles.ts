@@ -7,73 +7,20 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import { realpath } from "node:fs/promises"
-import { basename, extname, join, parse, posix, sep } from "node:path"
+import { basename, join, parse, posix, sep } from "node:path"
 import { fileURLToPath } from "node:url"
 import * as FileResponses from "./FileResponses.ts"
+import { contentTypeOf } from "./MediaTypes.ts"
 import * as PublicFiles from "./PublicFiles.ts"
 
-const types: { readonly [extension: string]: string } = {
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".mjs": "text/javascript; charset=utf-8",
-  ".css": "text/css; charset=utf-8",
-  ".svg": "image/svg+xml",
-  ".png": "image/png",
-  ".jpg": "image/jpeg",
-  ".webp": "image/webp",
-  ".ico": "image/x-icon",
-  ".json": "application/json",
-  ".webmanifest": "application/manifest+json",
-  ".woff2": "font/woff2",
-  ".mp3": "audio/mpeg",
-  ".ogg": "audio/ogg",
-  ".wav": "audio/wav",
-  ".avif": "image/avif",
-  ".gif": "image/gif",
-  ".jpeg": "image/jpeg",
-  ".woff": "font/woff",
-  ".ttf": "font/ttf",
-  ".otf": "font/otf",
-  ".m4a": "audio/mp4",
-  ".mp4": "video/mp4",
-  ".webm": "video/webm",
-  ".wasm": "application/wasm",
-  ".gltf": "model/gltf+json",
-  ".glb": "model/gltf-binary",
-  ".ktx2": "image/ktx2",
-  ".bin": "application/octet-stream",
-  ".hdr": "application/octet-stream",
-  ".txt": "text/plain; charset=utf-8",
-  ".xml": "application/xml"
-}
-
-/** Undefined for a type of file that is never served. */
-export const contentTypeOf = (path: string): string | undefined => types[extname(path)]
-
-/** The only file types served from a scene's asset directory. */
-export const sceneExtensions: ReadonlySet<string> = new Set([
-  ".js",
-  ".mjs",
-  ".svg",
-  ".png",
-  ".jpg",
-  ".webp",
-  ".mp3",
-  ".ogg",
-  ".wav"
-])
+/** A scene's asset directory lies among the game's sources, so only modules, images and sounds are served from it. */
+export const isSceneAsset = (path: string): boolean => /\.(?:m?js|svg|png|jpe?g|webp|mp3|ogg|wav)$/i.test(path)
 
 /** The text of `/scene.js`, for the scene module of this name. */
 export const sceneStub = (name: string): string => `export { default } from ${JSON.stringify(`./scene/${name}`)}\n`
 
-const compressible = new Set([".html", ".js", ".mjs", ".css", ".svg", ".json", ".webmanifest", ".wasm"])
-
-/** Vite puts a content hash in the names of immutable files. */
+/** In hostless's own pages, every name of this form has a hash. For an app, see `HashedNames`. */
 const isHashed = (path: string): boolean => /-[\w-]{8}\.\w+$/.test(path)
-
-/** Whether a file of a built app or site never changes. Elsewhere, a name such as hero-portrait.png only looks hashed. */
-export const isImmutableInApp = (path: string): boolean =>
-  /^hostless-[0-9a-f]{12}\//.test(path) || (path.startsWith("assets/") && isHashed(path))
 
 /** Finds the scene module or a file in its asset directory. */
 const ofScene = async (scene: string, path: string): Promise<PublicFiles.File | null> => {
@@ -82,7 +29,7 @@ const ofScene = async (scene: string, path: string): Promise<PublicFiles.File | 
   const { dir, name } = parse(own)
   const file = await PublicFiles.find(dir, path)
   if (file === null || file.path === own) return file
-  return file.path.startsWith(join(dir, name, sep)) && sceneExtensions.has(extname(file.path)) ? file : null
+  return file.path.startsWith(join(dir, name, sep)) && isSceneAsset(file.path) ? file : null
 }
 
 /** The limit on the size of a scene module. */
@@ -129,31 +76,33 @@ export const built = (page: string): string | null =>
 export const make = (webRoot: string | null, scene: string | null, isImmutable = isHashed): PageFiles => {
   const send = FileResponses.make()
 
-  const respond = (path: string, find: () => Promise<PublicFiles.File | null>, request: Headers) =>
+  const respond = (path: string, find: () => Promise<PublicFiles.File | null>, request: Headers, mayKeep: boolean) =>
     Effect.promise(async () => {
-      const contentType = contentTypeOf(path)
-      const file = contentType === undefined ? null : await find()
-      return contentType === undefined || file === null ? notFound : send(file, request, {
-        contentType,
-        isCompressible: compressible.has(extname(path)),
-        isImmutable: isImmutable(posix.join(".", path))
+      const file = await find()
+      const response = file && await send(file, request, {
+        contentType: contentTypeOf(path),
+        mayCompress: true,
+        isImmutable: mayKeep && isImmutable(posix.join(".", path))
       })
+      return response ?? notFound
     })
 
   return {
     client: (path, request) =>
-      webRoot === null ? Effect.succeed(missingClient) : respond(path, () => PublicFiles.find(webRoot, path), request),
+      webRoot === null
+        ? Effect.succeed(missingClient)
+        : respond(path, () => PublicFiles.find(webRoot, path), request, true),
     scene: Effect.promise(async () => {
       const file = scene === null ? null : await realpath(scene).catch(() => null)
       if (file === null) return notFound
       return HttpServerResponse.text(sceneStub(basename(file)), {
-        contentType: types[".js"],
+        contentType: contentTypeOf("scene.js"),
         headers: { "cache-control": "no-cache" }
       })
     }),
     besideScene: (path, request) =>
-      scene === null || !sceneExtensions.has(extname(path))
+      scene === null || !isSceneAsset(path)
         ? Effect.succeed(notFound)
-        : respond(path, () => ofScene(scene, path), request)
+        : respond(path, () => ofScene(scene, path), request, false)
   }
 }

@@ -4,7 +4,10 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Predicate } from "effect"
 import { readFile } from "node:fs/promises"
 import { filtersMax, topicsMax } from "../../core/MeetRelay.ts"
+import { jsonIn, parseSite, warningOf } from "../../core/tab/SiteFile.ts"
 import { messageBytesMax, subscriptionIdMax } from "../../protocol/Nostr.ts"
+import { jsonBytesMax } from "../../webrtc/Http.ts"
+import * as HashedNames from "../assets/HashedNames.ts"
 import * as PageFiles from "../assets/PageFiles.ts"
 import * as PublicFiles from "../assets/PublicFiles.ts"
 import * as Embedding from "../http/Embedding.ts"
@@ -57,14 +60,25 @@ const information = HttpServerResponse.unsafeJson({
   }
 })
 
-/** A larger `hostless.json` is served as it is. */
-const settingsBytesMax = 64 * 1024
-
-/** The folder's `hostless.json`, with this relay and its STUN and TURN servers added. Null if it is missing or invalid. */
-const siteOf = async (directory: string, { stun = [], turn }: Options): Promise<object | null> => {
+/** The folder's `hostless.json` as JSON, or undefined if there is none. Rejects with an error for the user. */
+const settingsIn = async (directory: string): Promise<unknown> => {
   const file = await PublicFiles.find(directory, "hostless.json")
-  if (file === null || file.size > settingsBytesMax) return null
-  const site: unknown = await readFile(file.path, "utf8").then(JSON.parse).catch(() => null)
+  if (file === null) return undefined
+  if (file.size > jsonBytesMax) throw new Error(`It is larger than ${jsonBytesMax / 1024} KB.`)
+  return jsonIn(await readFile(file.path))
+}
+
+/** What is wrong with the folder's `hostless.json`, or null. */
+export const settingsProblemOf = (directory: string): Promise<string | null> =>
+  settingsIn(directory).then((json) => json === undefined ? null : warningOf(parseSite(json)))
+    .catch(({ message }: Error) => `Cannot use hostless.json in ${directory}. ${message}`)
+
+/**
+ * The folder's `hostless.json`, with this relay and its STUN and TURN servers added. Null if it is missing or unreadable.
+ * The page then gets the file as it is, and reports the same problem.
+ */
+const siteOf = async (directory: string, { stun = [], turn }: Options): Promise<object | null> => {
+  const site = await settingsIn(directory).catch(() => null)
   if (!Predicate.isRecord(site)) return null
   const relays: ReadonlyArray<unknown> = Array.isArray(site["relays"]) ? site["relays"] : []
   return {
@@ -79,7 +93,11 @@ export const answer = (
   options: Options
 ): Effect.Effect<HttpServerResponse.HttpServerResponse, never, HttpServerRequest.HttpServerRequest> => {
   const { allowEmbed = [], directory, turn } = options
-  const files = PageFiles.make(directory ?? null, null, PageFiles.isImmutableInApp)
+  const files = PageFiles.make(
+    directory ?? null,
+    null,
+    directory === undefined ? undefined : HashedNames.watch(directory)
+  )
   const policy = allowEmbed.length === 0 ? {} : { "content-security-policy": Embedding.directiveOf(allowEmbed) }
   return Effect.gen(function*() {
     const { headers, url } = yield* HttpServerRequest.HttpServerRequest

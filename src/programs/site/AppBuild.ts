@@ -7,6 +7,7 @@ import { createRequire } from "node:module"
 import { join, resolve } from "node:path"
 import type * as Vite from "vite"
 import type { AnyGame } from "../../games/Game.ts"
+import * as HashedOutput from "../../vite/HashedOutput.ts"
 import * as ProjectEffect from "../../vite/ProjectEffect.ts"
 import { browsers } from "../../vite/Rules.ts"
 import { withLoopGuards } from "./LoopGuards.ts"
@@ -118,6 +119,15 @@ export const write = async (
   const plugins = canShare(config)
     ? [adding(game, file, prebuilt, (found) => entries = found), warningOfSize(config.build.chunkSizeWarningLimit)]
     : []
+  // The project may not use the plugin, which does the same.
+  if (!config.plugins.some(({ name }) => name === "hostless")) {
+    const { ofWorkers, write } = HashedOutput.recorder()
+    plugins.push({
+      name: "hostless:hashed-names",
+      config: () => ({ worker: { plugins: ofWorkers } }),
+      writeBundle: write
+    })
+  }
   await vite.build({ mode: config.mode, base: "./", logLevel: "warn", plugins, build: { outDir, emptyOutDir: false } })
   return entries
 }

@@ -2,9 +2,10 @@
 import { JSONSchema, Option } from "effect"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
-import { basename, dirname, extname, join, parse, relative, resolve, sep } from "node:path"
+import { basename, dirname, join, parse, relative, resolve, sep } from "node:path"
 import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import * as HashedNames from "../../layers/assets/HashedNames.ts"
 import * as PageFiles from "../../layers/assets/PageFiles.ts"
 import * as PublicFiles from "../../layers/assets/PublicFiles.ts"
 import { shapesViews } from "../../layers/assets/RulesFiles.ts"
@@ -57,7 +58,7 @@ const copyScene = (scene: string, site: string): void => {
   const { base, dir, name } = parse(Fs.realpathSync(scene))
   const isServed = (path: string): boolean => {
     const info = Fs.lstatSync(path)
-    const isAsset = info.isFile() && PageFiles.sceneExtensions.has(extname(path))
+    const isAsset = info.isFile() && PageFiles.isSceneAsset(path)
     return !basename(path).startsWith(".") && (isAsset || info.isDirectory())
   }
   Fs.cpSync(join(dir, base), join(site, "scene", base))
@@ -73,6 +74,7 @@ const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.Nod
     Fs.cpSync(join(web, name), join(site, name), { recursive: true })
   }
   Fs.writeFileSync(join(site, "index.html"), Preview.blank(Fs.readFileSync(join(web, "index.html"), "utf8")))
+  HashedNames.write(site, Fs.readdirSync(join(site, "assets")).map((name) => `assets/${name}`))
   if (scene !== undefined) copyScene(scene, site)
   const about = {
     scene: scene !== undefined,
@@ -84,7 +86,9 @@ const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.Nod
 
 /** Copies what a node would serve of an app. Returns warnings. */
 const copyApp = (app: string, site: string, out: string): ReadonlyArray<string> => {
-  const { hidden, links } = PublicFiles.copy(app, site)
+  const { hidden: leftOut, links } = PublicFiles.copy(app, site)
+  const hidden = leftOut.filter((path) => path !== HashedNames.fileName)
+  HashedNames.write(site, HashedNames.read(app) ?? [])
   if (links.includes("index.html")) {
     throw new Error(`index.html is a symbolic link that leads out of ${app}. Replace it with a copy.`)
   }

@@ -10,6 +10,7 @@ import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { buffer } from "node:stream/consumers"
 import { brotliDecompressSync, gunzipSync } from "node:zlib"
+import * as HashedNames from "../../../src/layers/assets/HashedNames.ts"
 import * as PublicFiles from "../../../src/layers/assets/PublicFiles.ts"
 import * as StaticPage from "../../../src/layers/assets/StaticPage.ts"
 import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
@@ -17,7 +18,7 @@ import { house } from "../page/gatewayHouse.ts"
 
 const address = "127.0.0.1"
 const hashed = ["assets/a-12345678.js", "hostless-0123456789ab/node.js"]
-const own = ["index.html", "deep/a.js", "hero-portrait.png", ...hashed]
+const own = ["index.html", "deep/a.js", "hero-portrait.png", "assets/level-tutorial.json", ...hashed]
 const hidden = [".env.txt", "deep/.git/a.txt"]
 const links = {
   "same.js": "deep/a.js",
@@ -160,10 +161,97 @@ describe.each(Object.entries(servers))("%s", (name, serve) => {
     })
   )
 
+  it.scopedLive(
+    "serves a game's files of any type, and compresses those that are text",
+    serving(async (url, directory) => {
+      const files = [
+        ["Photo.JPG", "photo", "image/jpeg", undefined],
+        ["jump.opus", "sound", "audio/ogg", undefined],
+        ["words.csv", "a,b", "text/csv; charset=utf-8", "br"],
+        ["level.tmj", "{}", "application/octet-stream", "br"],
+        ["cave.map", "{\"version\":3,\"tiles\":[]}", "application/json", "br"],
+        ["hero.skel", "\0\u0001", "application/octet-stream", undefined],
+        ["CREDITS", "Ada", "application/octet-stream", "br"]
+      ] as const
+      for (const [path, contents, type, encoding] of files) {
+        Fs.writeFileSync(join(directory, path), contents)
+        const { headers } = await request(new URL(path, url), { "accept-encoding": "br" })
+        assert.deepEqual([headers["content-type"], headers["content-encoding"]], [type, encoding], path)
+        assert.strictEqual(await text(path, url), contents)
+      }
+    })
+  )
+
+  it.scopedLive(
+    "keeps back source maps, recordings and keys, whatever they are called",
+    serving(async (url, directory) => {
+      const files = {
+        "a.js.map": "",
+        "A.CSS.MAP": "",
+        "bundle.map": "{\"version\":3,\"sources\":[]}",
+        "bug.hostless-recording": "",
+        "bug.json": "{\n  \"hostlessRecording\": 1 }",
+        "match.json": Buffer.from("\ufeff{\"hostlessRoom\":1}", "utf16le"),
+        "rooms.backup": "{\"hostlessBackup\":1}",
+        "server.pem": ""
+      }
+      for (const [path, contents] of Object.entries(files)) {
+        Fs.writeFileSync(join(directory, path), contents)
+        assert.strictEqual(await text(path, url), 404, path)
+      }
+      Fs.symlinkSync("a.js.map", join(directory, "linked.txt"))
+      assert.strictEqual(await text("linked.txt", url), 404)
+    })
+  )
+
+  it.scopedLive(
+    "sends the range that is asked for",
+    serving(async (url, directory) => {
+      const bytes = randomBytes(100_000)
+      for (const path of ["music.ogg", "code.wasm"]) {
+        Fs.writeFileSync(join(directory, path), bytes)
+        const ask = (range: string, more = {}) => request(new URL(path, url), { range, ...more })
+        const parts = [["0-1", 0, 1], ["30000-", 30_000, 99_999], ["-5", 99_995, 99_999], ["-200000", 0, 99_999], [
+          "7-200000",
+          7,
+          99_999
+        ]] as const
+        for (const [range, start, end] of parts) {
+          const { body, headers, status } = await ask(`bytes=${range}`, { "accept-encoding": "br" })
+          assert.deepEqual([status, headers["content-range"]], [206, `bytes ${start}-${end}/100000`])
+          assert.isTrue(body.equals(bytes.subarray(start, end + 1)), range)
+        }
+        const beyond = await ask("bytes=100000-")
+        assert.deepEqual([beyond.status, beyond.headers["content-range"]], [416, "bytes */100000"])
+        for (const range of ["bytes=a-b", "lines=1-2", "bytes=0-1,5-6"]) {
+          const { body, headers, status } = await ask(range)
+          assert.deepEqual([status, body.length, headers["accept-ranges"]], [200, bytes.length, "bytes"], range)
+        }
+        const { etag } = (await ask("bytes=0-1")).headers
+        assert.strictEqual((await ask("bytes=0-1", { "if-range": etag })).status, 206)
+        Fs.writeFileSync(join(directory, path), "changed")
+        assert.strictEqual(String((await ask("bytes=0-1", { "if-range": etag })).body), "changed")
+      }
+    })
+  )
+
+  it.scopedLive("gives equal files on two servers the same ETag", () =>
+    Effect.gen(function*() {
+      const ports = [yield* serve(site()), yield* serve(site())]
+      for (const path of ["index.html", "deep/a.js"]) {
+        const [first, second] = yield* Effect.forEach(ports, (port) =>
+          Effect.promise(() => request(new URL(`http://${address}:${port}/${path}`))))
+        assert.isString(first!.headers.etag)
+        assert.strictEqual(first!.headers.etag, second!.headers.etag)
+      }
+    }))
+
   if (name.includes("page")) return
   it.scopedLive(
-    "lets browsers keep the files with a hash in their path",
-    serving(async (url) => {
+    "lets browsers keep only the files that the build has hashed",
+    serving(async (url, directory) => {
+      assert.strictEqual((await request(new URL(hashed[0]!, url))).headers["cache-control"], "no-cache")
+      HashedNames.write(directory, [hashed[0]!])
       for (const path of own) {
         const { headers } = await fetch(new URL(path, url), { method: "HEAD" })
         assert.strictEqual(headers.get("cache-control")!.includes("immutable"), hashed.includes(path), path)
@@ -196,3 +284,13 @@ it("a copy holds the public files, and no link", () => {
     .filter((path) => Fs.lstatSync(join(to, path)).isFile())
   assert.sameMembers(files, [...own, "same.js", "alias/a.js"])
 })
+
+it.scopedLive("a scene's assets are revalidated, even if their names look hashed", () =>
+  Effect.gen(function*() {
+    const directory = site()
+    for (const path of ["deep.js", "deep/hero-portrait.PNG"]) Fs.writeFileSync(join(directory, path), "")
+    const { port } = yield* house({}, { scene: join(directory, "deep.js") })
+    const url = new URL(`http://${address}:${port}/scene/deep/hero-portrait.PNG`)
+    const { headers, status } = yield* Effect.promise(() => request(url))
+    assert.deepEqual([status, headers["cache-control"]], [200, "no-cache"])
+  }))

@@ -37,6 +37,7 @@ export const startOptions = [
   "--max-screens",
   "--max-rooms",
   "--private",
+  "--proxy-header",
   "--proxy-hops",
   "--proxy-ip",
   "--quiet",

@@ -28,23 +28,34 @@ export interface Attached<G extends AnyGame = AnyGame> {
   readonly closed: Promise<void>
 }
 
+/** The part of a Fastify instance that `attach` uses. */
+export interface FastifyApp {
+  readonly server: Http.Server | Https.Server
+  readonly routing: (request: never, response: never) => void
+}
+
 /**
- * Runs the game on `server`, as `hostless serve --storage` would on a port of its own. The server may listen before or after
- * this call. It installs no signal or error handlers, so call `close` before the process exits.
+ * Runs the game on a server or a Fastify instance, as `hostless serve --storage` would on a port of its own. The server may
+ * listen before or after this call. It installs no signal or error handlers, so call `close` before the process exits.
  *
  * It rejects if an option is wrong or the storage refuses, and waits for a database that is merely down.
  */
 export const attach = <G extends AnyGame>(
-  server: Http.Server | Https.Server,
+  server: Http.Server | Https.Server | FastifyApp,
   options: AttachOptions<G>
 ): Promise<Attached<G>> =>
   new Promise((resolve, reject) => {
-    if (schemeOf(server) === null) {
-      throw new TypeError("attach takes a server of node:http or node:https, such as the result of app.listen().")
+    const { routing, server: main } = typeof Object(server).routing === "function"
+      ? server as FastifyApp
+      : { server: server as FastifyApp["server"], routing: undefined }
+    if (schemeOf(main) === null) {
+      throw new TypeError(
+        "attach takes a server of node:http or node:https, such as the result of app.listen(), or a Fastify instance without HTTP/2."
+      )
     }
     const settings = settingsOf(options)
     for (const warning of misspellings(options.game)) console.warn(`hostless: in the game, ${warning}`)
-    const mount = Mount.take(server, settings.path)
+    const mount = Mount.take(main, settings.path, routing)
     if (mount === null) throw new TypeError(`The path ${settings.path} overlaps that of another game on this server.`)
 
     const calls = new CallTracker<G>()
@@ -59,7 +70,7 @@ export const attach = <G extends AnyGame>(
     const closed: Promise<void> = Effect.runPromise(Fiber.await(fiber)).then((exit) => {
       void calls.close()
       mount.release()
-      server.off("close", stop)
+      main.off("close", stop)
       const error = Exit.isSuccess(exit) || Cause.isInterruptedOnly(exit.cause) ? null : errorOf(exit.cause)
       if (calls.target === null) reject(error ?? new Error("The server was closed while the game was starting."))
       else if (error !== null) throw error
@@ -69,5 +80,5 @@ export const attach = <G extends AnyGame>(
       stop()
       return closed
     }
-    server.once("close", stop)
+    main.once("close", stop)
   })

@@ -56,6 +56,11 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
    */
   readonly proxyHops?: number | undefined
   /**
+   * The header in which your proxy names the client, such as `X-Real-IP`. It takes precedence over `proxyHops`.
+   * @default GAME_PROXY_HEADER
+   */
+  readonly proxyHeader?: string | undefined
+  /**
    * Opens the status, the metrics and administration to its holder.
    * @default GAME_OPERATOR_TOKEN
    */

@@ -2,7 +2,8 @@
 import { Either, Predicate, Schema } from "effect"
 import { readFileSync } from "node:fs"
 import { further } from "../core/admission/Allowances.ts"
-import { decodeText, tidy } from "../core/text/Typed.ts"
+import { decodeText } from "../core/text/TextFile.ts"
+import { tidy } from "../core/text/Typed.ts"
 import { type AnyGame, define } from "../games/Game.ts"
 import * as Proxies from "../layers/http/Proxies.ts"
 import { outsideOf } from "../layers/http/RequestChecks.ts"
@@ -55,6 +56,7 @@ const checks: Readonly<Record<keyof AttachOptions, Check>> = {
   allowOrigins: ["an array of origins", listOf(Predicate.isString)],
   proxies: ["an array of addresses or ranges, such as 10.0.0.0/8", listOf(textThat(Proxies.rangeOf))],
   proxyHops: integer(1, Proxies.hopsMax),
+  proxyHeader: ["the name of a header with one address, such as X-Real-IP", textThat(Proxies.isHeaderName)],
   operatorToken: anyText,
   backendToken: anyText,
   ip: anyText,
@@ -82,7 +84,7 @@ const numberIn = (variable: string): unknown => textIn(variable) && Number(textI
 const secretIn = (variable: string): string | undefined => {
   const file = textIn(`${variable}_FILE`)
   if (file === undefined) return textIn(variable)
-  if (textIn(variable) === undefined) return decodeText(readFileSync(file)).trim()
+  if (textIn(variable) === undefined) return decodeText(readFileSync(file), file).trim()
   throw new TypeError(`Both ${variable} and ${variable}_FILE are set. Remove one of them.`)
 }
 
@@ -92,6 +94,7 @@ const variables: { readonly [name in keyof AttachOptions]?: readonly [string, (v
   origin: ["GAME_ORIGIN", listIn],
   proxies: ["GAME_PROXY_IP", listIn],
   proxyHops: ["GAME_PROXY_HOPS", numberIn],
+  proxyHeader: ["GAME_PROXY_HEADER", textIn],
   operatorToken: ["GAME_OPERATOR_TOKEN", secretIn],
   backendToken: ["GAME_BACKEND_TOKEN", secretIn],
   ip: ["GAME_IP", textIn],

@@ -10,5 +10,5 @@
  * const { rooms, url } = await attach(server, { game, path: "/game", dataDir: "./data" })
  * ```
  */
-export { attach, type Attached } from "./Attach.ts"
+export { attach, type Attached, type FastifyApp } from "./Attach.ts"
 export type { AttachOptions, LogEntry } from "./AttachOptions.ts"

@@ -135,6 +135,7 @@ const gatewayOptions = {
     "trustProxy",
     "proxyIp",
     "proxyHops",
+    "proxyHeader",
     "screensMax",
     "scene",
     "app",

@@ -3,6 +3,7 @@ import { Config, Effect, Layer, Option } from "effect"
 import { createHash } from "node:crypto"
 import { join } from "node:path"
 import * as PageArchiveFiles from "../layers/assets/PageArchiveFiles.ts"
+import * as Proxies from "../layers/http/Proxies.ts"
 import { expandHome } from "../layers/identity/UserPath.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { stateDirectory } from "../layers/node/StateDirectory.ts"
@@ -57,8 +58,8 @@ export const pageOptions = Effect.fnUntraced(function*(given: Pick<Given, "httpP
   }
 })
 
-export const isProxied = ({ origin, proxies, proxyHops }: LanNode.Options): boolean =>
-  (origin ?? proxies ?? proxyHops) !== undefined
+export const isProxied = (options: LanNode.Options): boolean =>
+  options.origin !== undefined || Proxies.isConfigured(options)
 
 /** Provides a `PageArchive` to a server that is behind a proxy, or that has both an app and a storage. */
 export const archiveOf = Effect.fnUntraced(

@@ -219,7 +219,16 @@ export type Given = Command.Command.ParseConfig<typeof all>
 export const pageOptions = (
   given: Pick<
     Given,
-    "allowEmbed" | "allowOrigin" | "app" | "origin" | "proxyHops" | "proxyIp" | "scene" | "screensMax" | "trustProxy"
+    | "allowEmbed"
+    | "allowOrigin"
+    | "app"
+    | "origin"
+    | "proxyHeader"
+    | "proxyHops"
+    | "proxyIp"
+    | "scene"
+    | "screensMax"
+    | "trustProxy"
   >
 ) => ({
   origin: given.origin[0],

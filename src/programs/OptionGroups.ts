@@ -7,7 +7,7 @@ const ofNodes: Readonly<Record<string, string>> = {
   "Saved matches": "storage data-dir journal-sync journal-keep undo-version recover",
   "Network": "ip advertise peer transport http-port discovery-port link-port beat-port control-port client-port",
   "Over the internet (WebRTC)": "relay stun turn turn-user turn-password turn-credentials relay-only",
-  "Behind a proxy": "origin trust-proxy proxy-ip proxy-hops",
+  "Behind a proxy": "origin trust-proxy proxy-ip proxy-hops proxy-header",
   "Access and limits":
     "operator-token operator-token-file backend-token backend-token-file per-address max-screens max-rooms",
   "Choosing the host": "election quorum no-preempt textbook",

@@ -71,12 +71,28 @@ export const trust = {
     ),
     "N",
     "like --trust-proxy, for N proxies in a row at any address; nobody else may reach the port (or GAME_PROXY_HOPS)"
+  ),
+  proxyHeader: OptionChecks.optional(
+    OptionChecks.parsedOption(
+      Options.withFallbackConfig(Options.text("proxy-header"), Config.string("GAME_PROXY_HEADER")),
+      (text) => Proxies.isHeaderName(text) ? text : null,
+      (text) =>
+        problemOf(
+          "proxy-header",
+          "GAME_PROXY_HEADER",
+          "the name of a header with one address, such as X-Real-IP (for X-Forwarded-For, use --proxy-hops)",
+          text
+        )
+    ),
+    "NAME",
+    "like --proxy-hops, but reads the client's address from this header, such as X-Real-IP (or GAME_PROXY_HEADER)"
   )
 }
 
 export const trusted = (
-  { proxyHops, proxyIp, trustProxy }: Command.Command.ParseConfig<typeof trust>
+  { proxyHeader, proxyHops, proxyIp, trustProxy }: Command.Command.ParseConfig<typeof trust>
 ): Proxies.Options => ({
   proxies: trustProxy || proxyIp.length > 0 ? proxyIp : undefined,
-  proxyHops: Option.getOrUndefined(proxyHops)
+  proxyHops: Option.getOrUndefined(proxyHops),
+  proxyHeader: Option.getOrUndefined(proxyHeader)
 })

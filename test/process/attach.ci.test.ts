@@ -194,3 +194,30 @@ test.each([
   await expect(start(options as never)).rejects.toThrow(message)
   expect(await ask("/game/alive")).toBe("200 app ")
 })
+
+test("serves every listener of a Fastify instance, and no other server", async () => {
+  const routing: Http.RequestListener = (_, response) => void response.end("app")
+  const lan = new Lan()
+  const listening = async (server: Http.Server): Promise<string> => {
+    const ip = lan.nextAddress()
+    await once(server.listen(0, ip), "listening")
+    onTestFinished(() => server.close().closeAllConnections())
+    return `http://${ip}:${(server.address() as AddressInfo).port}`
+  }
+  const server = Http.createServer(routing)
+  const options = { game, path: "/game", dataDir: temporaryDirectory(), ip: lan.nextAddress(), key, log: () => {} }
+  const { close } = await attach({ server, routing }, options)
+  onTestFinished(close)
+  const origins = [await listening(server), await listening(Http.createServer(routing))]
+  const other = await listening(Http.createServer((_, response) => response.end("other")))
+
+  for (const origin of origins) {
+    const room = await connect({ game, url: `${origin}/game/#key=${key}`, name: "Ada", WebSocket })
+    await room.send(origin)
+    room.close()
+    expect(await (await fetch(`${origin}/games`)).text()).toBe("app")
+  }
+  expect(await (await fetch(`${other}/game/alive`)).text()).toBe("other")
+  await close()
+  for (const origin of origins) expect(await (await fetch(`${origin}/game/alive`)).text()).toBe("app")
+})

@@ -74,11 +74,14 @@ test.each([["is taken", "18434"], ["is not a port", "tcp://10.0.0.1:80"]])(
   }
 )
 
-test.each(["GAME_HTTP_PORT", "GAME_ORIGIN", "GAME_PROXY_HOPS"])("an invalid %s is named", async (variable) => {
-  const { code, stderr } = await run(serve(), { [variable]: "none" })
-  assert.equal(code, 1)
-  assert.match(stderr, new RegExp(`${variable}\\)? takes`))
-})
+test.each(["GAME_HTTP_PORT", "GAME_ORIGIN", "GAME_PROXY_HOPS", "GAME_PROXY_HEADER"])(
+  "an invalid %s is named",
+  async (variable) => {
+    const { code, stderr } = await run(serve(), { [variable]: "none" })
+    assert.equal(code, 1)
+    assert.match(stderr, new RegExp(`${variable}\\)? takes`))
+  }
+)
 
 /** Some kernels allow no user namespaces. */
 const nameless = spawnSync("unshare", ["--map-user=54321", "true"]).status === 0 ? "unshare --map-user=54321" : ""

@@ -1,5 +1,6 @@
 /** A path on an app's own HTTP server. The app's listeners get every other request, and none for this path. */
 import { Context } from "effect"
+import { subscribe, unsubscribe } from "node:diagnostics_channel"
 import type { EventEmitter } from "node:events"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Server, Socket } from "node:net"
@@ -12,7 +13,7 @@ export interface MountPoint {
   /** It has no trailing slash. */
   readonly path: string
   readonly scheme: "http" | "https"
-  readonly address: Server["address"]
+  readonly addresses: () => ReadonlyArray<ReturnType<Server["address"]>>
   /** Gets the events `request` and `upgrade`, without `path` in their URLs. While it is null, they are answered with 503. */
   target: EventEmitter | null
 }
@@ -23,18 +24,15 @@ export class Mount
 {}
 
 /** For a node that needs no page. */
-export const nowhere = (): MountPoint => ({ path: "", scheme: "http", address: () => null, target: null })
+export const nowhere = (): MountPoint => ({ path: "", scheme: "http", addresses: () => [], target: null })
 
 /** The app's server may begin to listen at any time, so the result must not be kept. */
-export const allowListsAt = ({ address, scheme }: MountPoint, outside: ReadonlyArray<URL>): AllowLists => {
-  const bound = address()
-  if (bound === null || typeof bound === "string") return allowListsOf([], outside)
-  const addresses = [everywhere, "::"].includes(bound.address)
-    ? ["127.0.0.1", "::1", ...ownAddresses()]
-    : [bound.address]
-  const own = ["localhost", ...addresses.map(inUrl)].flatMap((host) =>
-    outsideOf(`${scheme}://${host}:${bound.port}`) ?? []
-  )
+export const allowListsAt = ({ addresses, scheme }: MountPoint, outside: ReadonlyArray<URL>): AllowLists => {
+  const own = addresses().flatMap((bound) => {
+    if (bound === null || typeof bound === "string") return []
+    const hosts = [everywhere, "::"].includes(bound.address) ? ["127.0.0.1", "::1", ...ownAddresses()] : [bound.address]
+    return ["localhost", ...hosts.map(inUrl)].flatMap((host) => outsideOf(`${scheme}://${host}:${bound.port}`) ?? [])
+  })
   return allowListsOf([], [...own, ...outside])
 }
 
@@ -124,22 +122,53 @@ const intercept = (
   return points
 }
 
-/** Takes the path until `release` is called. Returns null if it overlaps another mount of this server. */
-export const take = (server: Server, path: string): (MountPoint & { readonly release: () => void }) | null => {
+/** Returns a function that undoes it. */
+const addTo = (server: Server, point: MountPoint): () => void => {
   const points = pointsByServer.get(server) ?? intercept(server)
-  if ([...points].some((other) => isBelow(path, other.path) || isBelow(other.path, path))) return null
   const events: EventEmitter = server
+  if (points.size === 0) events.on("upgrade", wantsUpgrades)
+  points.add(point)
+  return () => {
+    points.delete(point)
+    if (points.size === 0) events.off("upgrade", wantsUpgrades)
+  }
+}
+
+/** Node publishes each accepted connection here, before any of its data is read. */
+const connections = "net.server.socket"
+
+/**
+ * Takes the path until `release` is called. Returns null if it overlaps another mount of this server.
+ *
+ * For `localhost`, Fastify listens on a second server that it does not reveal. With `handler`, the path is also taken on
+ * every other server whose requests go to that function, as soon as it accepts a connection.
+ */
+export const take = (
+  server: Server,
+  path: string,
+  handler?: unknown
+): (MountPoint & { readonly release: () => void }) | null => {
+  const taken = [...pointsByServer.get(server) ?? []]
+  if (taken.some((other) => isBelow(path, other.path) || isBelow(other.path, path))) return null
+  const releases = new Map<Server, () => void>()
+  const onConnection = (message: unknown): void => {
+    const other = (message as { readonly socket: { readonly server?: Server } }).socket.server
+    if (other === undefined || releases.has(other)) return
+    if ((other as EventEmitter).listeners("request").some((one) => one === handler)) {
+      releases.set(other, addTo(other, point))
+    }
+  }
   const point = {
     path,
     scheme: Guarded.schemeOf(server)!,
-    address: () => server.address(),
+    addresses: () => Array.from(releases.keys(), (one) => one.address()),
     target: null,
     release: (): void => {
-      points.delete(point)
-      if (points.size === 0) events.off("upgrade", wantsUpgrades)
+      unsubscribe(connections, onConnection)
+      for (const release of releases.values()) release()
     }
   }
-  if (points.size === 0) events.on("upgrade", wantsUpgrades)
-  points.add(point)
+  releases.set(server, addTo(server, point))
+  if (handler !== undefined) subscribe(connections, onConnection)
   return point
 }

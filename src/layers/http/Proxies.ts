@@ -12,7 +12,16 @@ export interface Options {
   readonly proxies?: ReadonlyArray<string> | undefined
   /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
   readonly proxyHops?: number | undefined
+  /** The header in which the proxy names the client, such as `X-Real-IP`. It takes precedence over `proxyHops`. */
+  readonly proxyHeader?: string | undefined
 }
+
+export const isConfigured = ({ proxies, proxyHeader, proxyHops }: Options): boolean =>
+  (proxies ?? proxyHops ?? proxyHeader) !== undefined
+
+/** Whether this can name a header with one address. The standard headers hold lists, which `proxyHops` reads. */
+export const isHeaderName = (text: string): boolean =>
+  /^[a-z][\w-]{0,63}$/i.test(text) && !/^(?:x-forwarded-for|forwarded)$/i.test(text)
 
 export interface Proxies {
   /** Whether a connection from this address comes from a trusted proxy. */
@@ -64,20 +73,26 @@ const chainsOf = ({ forwarded, "x-forwarded-for": list }: IncomingHttpHeaders): 
  * from the end, or the last that is not a proxy, and earlier ones may be forged. A client can also forge whichever header
  * the proxy does not set, so if the two disagree, the request counts against the proxy.
  */
-export const make = ({ proxies, proxyHops }: Options): Proxies | null => {
-  if (proxies === undefined && proxyHops === undefined) return null
+export const make = (options: Options): Proxies | null => {
+  if (!isConfigured(options)) return null
+  const { proxies, proxyHeader, proxyHops } = options
   const ranges = (proxies ?? []).flatMap((text) => rangeOf(text) ?? [])
   const isListed = (text: string): boolean => {
     const address = parse(text)
     return address !== null && ranges.some(({ bits, network }) => address.match(network, bits))
   }
-  const trustsAny = proxyHops !== undefined && (proxies ?? []).length === 0
+  const trustsAny = (proxyHops ?? proxyHeader) !== undefined && (proxies ?? []).length === 0
   const has = (remote: string): boolean => trustsAny || isLoopback(plain(remote)) || isListed(plain(remote))
   return {
     has,
     visitorOf: (remote, headers) => {
       const proxy = plain(remote)
       if (!has(proxy)) return strangerOf(proxy)
+      if (proxyHeader !== undefined) {
+        // Node joins repeated headers with commas, and the proxy's own comes last.
+        const named = plain(bare(String(headers[proxyHeader.toLowerCase()] ?? "").replace(/.*,/s, "").trim()))
+        return strangerOf(isIP(named) === 0 ? proxy : named)
+      }
       const clients = chainsOf(headers).flatMap((chain) =>
         proxyHops === undefined
           ? chain.findLast((address) => address !== proxy && !isListed(address)) ?? ""

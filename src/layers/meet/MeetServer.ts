@@ -5,6 +5,7 @@ import { siteOf } from "../../core/admission/Source.ts"
 import { signalBytesUsual } from "../../core/MeetRelay.ts"
 import type { LinkError } from "../../services/PeerLinks.ts"
 import * as LimitedServer from "../http/LimitedServer.ts"
+import * as Proxies from "../http/Proxies.ts"
 import { closedWithScope, refuseUpgrade } from "../http/RequestChecks.ts"
 import { linkError, listen } from "../links/LinkPlace.ts"
 import * as Warnings from "../sockets/Warnings.ts"
@@ -63,6 +64,8 @@ export interface Options extends MeetFiles.Options {
   readonly proxies?: ReadonlyArray<string> | undefined
   /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
   readonly proxyHops?: number | undefined
+  /** The header in which the proxy names the client, such as `X-Real-IP`. It takes precedence over `proxyHops`. */
+  readonly proxyHeader?: string | undefined
 }
 
 /** Connections and requests per second. A class of thirty loads about a thousand files at once. */
@@ -72,9 +75,13 @@ const idlePerClient = 3
 
 /** Serves until the scope closes, and returns the port. */
 export const serve = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<number, LinkError, Scope.Scope> {
-  const { address, perAddressMax = defaults.perAddressMax, port = defaults.port, proxies, proxyHops } = options
+  const { address, perAddressMax = defaults.perAddressMax, port = defaults.port, proxies, proxyHeader, proxyHops } =
+    options
   const bytes = (name: "roomMegabytes" | "totalMegabytes" | "signalMegabytes"): number =>
     Math.round((options[name] ?? defaults[name]) * 1e6)
+  const { directory } = options
+  const problem = directory === undefined ? null : yield* Effect.promise(() => MeetFiles.settingsProblemOf(directory))
+  if (problem !== null) yield* Effect.logWarning(problem)
   const warn = yield* Warnings.make
   const { isAllowed, makeGate, server, visitorOf } = LimitedServer.make(
     yield* NodeHttpServer.makeHandler(MeetFiles.answer(options)),
@@ -82,10 +89,11 @@ export const serve = Effect.fnUntraced(function*(options: Options): Effect.fn.Re
       name: "the meeting server",
       idle: idlePerClient * Math.max(perAddressMax, defaults.perAddressMax),
       // All visitors' connections come from the proxy's address.
-      arrivals: (proxies ?? proxyHops) === undefined ? rates : { ...rates, each: rates.all },
+      arrivals: Proxies.isConfigured(options) ? { ...rates, each: rates.all } : rates,
       requests: rates,
       proxies,
       proxyHops,
+      proxyHeader,
       widen: siteOf,
       warn
     }

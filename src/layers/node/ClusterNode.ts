@@ -106,7 +106,7 @@ export interface GatewayOptions
   extends
     Options,
     Pick<LanNode.Options, "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "allowEmbed" | "screensMax">,
-    Pick<LanNode.Options, "originAliases" | "proxyHops" | "stopDelayMs">
+    Pick<LanNode.Options, "originAliases" | "proxyHeader" | "proxyHops" | "stopDelayMs">
 {
   /** The link addresses of runners, each as `HOST:PORT` or `HOST`. One live runner is enough to discover the others. */
   readonly peers: ReadonlyArray<string>

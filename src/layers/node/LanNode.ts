@@ -84,6 +84,8 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
   readonly proxies?: ReadonlyArray<string> | undefined
   /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
   readonly proxyHops?: number | undefined
+  /** The header in which the proxy names the client, such as `X-Real-IP`. It takes precedence over `proxyHops`. */
+  readonly proxyHeader?: string | undefined
   /**
    * How long a stopping node keeps serving while `/serving` fails, so that a load balancer can notice.
    * @default 2000 if `/serving` was requested in the last minute, otherwise 0
@@ -344,6 +346,7 @@ export type HeadlessOptions = Omit<
   | "originAliases"
   | "proxies"
   | "proxyHops"
+  | "proxyHeader"
   | "stopDelayMs"
   | "scene"
   | "app"

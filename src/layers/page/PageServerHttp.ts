@@ -10,6 +10,7 @@ import * as PageFiles from "../assets/PageFiles.ts"
 import * as Embedding from "../http/Embedding.ts"
 import * as LimitedServer from "../http/LimitedServer.ts"
 import { allowListsAt, Mount, type MountPoint } from "../http/Mount.ts"
+import * as Proxies from "../http/Proxies.ts"
 import {
   type AllowLists,
   allowListsOf,
@@ -68,6 +69,8 @@ export interface PageServerOptions {
   readonly proxies?: ReadonlyArray<string> | undefined
   /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
   readonly proxyHops?: number | undefined
+  /** The header in which the proxy names the client, such as `X-Real-IP`. It takes precedence over `proxyHops`. */
+  readonly proxyHeader?: string | undefined
   /**
    * How long a stopping node keeps serving while `/serving` fails, so that a load balancer can notice.
    * @default 2000 if `/serving` was requested in the last minute, otherwise 0
@@ -231,7 +234,7 @@ const tokensOf = Effect.fnUntraced(function*(options: PageServerOptions, keys: A
   return { backendToken: options.backendToken, operatorToken }
 })
 
-interface Access extends Pick<PageServerOptions, "backendToken" | "proxies" | "proxyHops"> {
+interface Access extends Pick<PageServerOptions, "backendToken" | "proxies" | "proxyHeader" | "proxyHops"> {
   readonly keys: Parameters<typeof keysOf>[0]
   readonly operatorToken: string | undefined
   readonly outside: ReadonlyArray<URL>
@@ -241,7 +244,9 @@ interface Access extends Pick<PageServerOptions, "backendToken" | "proxies" | "p
 
 /** Checks each request and WebSocket upgrade, and passes it to the handlers once they are attached. */
 const serverOf = Effect.fnUntraced(
-  function*({ allowed, backendToken, keys, operatorToken, outside, proxies, proxyHops, shutdown }: Access) {
+  function*(
+    { allowed, backendToken, keys, operatorToken, outside, proxies, proxyHeader, proxyHops, shutdown }: Access
+  ) {
     const metrics = yield* GatewayMetrics.make
     let handlers: PageHandlers | null = null
     let refused = 0
@@ -263,6 +268,7 @@ const serverOf = Effect.fnUntraced(
       idle,
       proxies,
       proxyHops,
+      proxyHeader,
       isMounted,
       isTrusted: ({ headers }) => hasBearerToken(headers, backendToken),
       admitted: Turns.keep,
@@ -314,13 +320,14 @@ const make = (options: PageServerOptions) =>
     let addresses: ReadonlyArray<string> = []
     const { allowsOther, isPublic, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], [])
-    const isProxied = isPublic || (options.proxies ?? options.proxyHops) !== undefined
+    const isProxied = isPublic || Proxies.isConfigured(options)
     const { attach, makeGate, refused, server, visitorOf } = yield* serverOf({
       keys,
       ...tokens,
       outside,
       proxies: options.proxies,
       proxyHops: options.proxyHops,
+      proxyHeader: options.proxyHeader,
       shutdown: PageShutdown.make(isProxied, options.stopDelayMs),
       allowed: () => allowed
     })

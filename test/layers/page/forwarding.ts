@@ -15,6 +15,7 @@ const cases: ReadonlyArray<readonly [Proxies.Options, string, string | undefined
   [{ proxyHops: 2 }, router, `${forged}, ${client}, 203.0.113.1`, "for=203.0.113.1", client],
   [{ proxyHops: 2 }, router, forged, undefined, router],
   [{ proxyHops: 2 }, router, undefined, `for=${forged}, for="x, for=${client}, for="[fd00::2]"`, client],
+  [{ proxyHeader: "X-Real-IP" }, router, forged, undefined, router],
   [{ ...ranges, proxyHops: 1 }, client, forged, undefined, client]
 ]
 

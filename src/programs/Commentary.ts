@@ -10,6 +10,8 @@ import { NodeStatus } from "../services/NodeStatus.ts"
 import { WebGateway } from "../services/WebGateway.ts"
 import * as ClusterEvents from "./ClusterEvents.ts"
 import * as Introduction from "./Introduction.ts"
+import * as Logging from "./Logging.ts"
+import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
 export interface Setup extends Introduction.Setup {
@@ -71,6 +73,11 @@ const follow = Effect.gen(function*() {
   yield* Effect.all([failovers, Effect.repeat(poll, Schedule.spaced(pollEveryMs))], { concurrency: 2 })
 })
 
+/** Whether the output is brief, and starts with labelled links. Scripts read the address from the first line instead. */
+export const showsLinks = ({ command, quiet }: Setup): boolean => command === "serve" && !quiet && Logging.isTerminal()
+
+export const showPage = (setup: Setup) => showsLinks(setup) ? NodeProgram.showLinks : NodeProgram.showPage
+
 /** Prints the introduction, then reports changes in the cluster until the scope closes. */
 export const start = Effect.fnUntraced(function*(setup: Setup) {
   if (setup.quiet) return
@@ -78,6 +85,6 @@ export const start = Effect.fnUntraced(function*(setup: Setup) {
   const { name } = yield* NodeIdentity
   const { name: game } = yield* CurrentGame
   const running = { game, name, page, isShared: sharedPages.length > 0, hasAccounts: (yield* Accounts) !== null }
-  yield* Console.error(Introduction.lines(setup, running).join("\n"))
+  yield* Console.error((showsLinks(setup) ? Introduction.brief : Introduction.lines)(setup, running).join("\n"))
   yield* Effect.forkScoped(follow)
 })

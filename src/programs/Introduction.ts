@@ -138,3 +138,12 @@ export const lines = (
     ...rows.map(([who, what]) => `  ${`${who}:`.padEnd(15)}${what}`)
   ]
 }
+
+/** What follows a server's two links in a terminal. */
+export const brief = (setup: Setup, { game, hasAccounts = false, isShared }: Running): ReadonlyArray<string> => [
+  `Serving ${game}. ${isShared ? "" : "To let other machines connect, use --share. "}Press Ctrl-C to stop.`,
+  // A server with a storage logs a warning about this.
+  ...isPrivate(setup) || setup.isSharded === true || Networks.isLoopback(setup.address)
+    ? []
+    : [`${hasAccounts ? "onAuth admits players. For nodes, the" : "The"} cluster is ${accessOf(setup)}`]
+]

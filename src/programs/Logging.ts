@@ -33,6 +33,9 @@ class IsChosen
   extends Context.Reference<IsChosen>()("hostless/Logging/IsChosen", { defaultValue: (): boolean => false })
 {}
 
+/** Whether a person is reading the output, rather than a script or a log collector. */
+export const isTerminal = (): boolean => process.stdout.isTTY === true && process.stderr.isTTY === true
+
 /** Logs at `info` unless the user chose a level. */
 export const withInfoByDefault = <A, E, R>(command: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.flatMap(IsChosen, (isChosen) => isChosen ? command : Logger.withMinimumLogLevel(command, LogLevel.Info))

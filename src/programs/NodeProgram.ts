@@ -101,22 +101,44 @@ export const ownAddress = ({ ip }: Pick<Given, "ip">) =>
       : Effect.void
   })
 
+const printQrCode = Effect.fnUntraced(function*(page: string) {
+  const { default: qrcode } = yield* Effect.promise(() => import("qrcode"))
+  yield* Console.log(yield* Effect.promise(() => qrcode.toString(page, { type: "terminal", small: true })))
+})
+
 /** Prints a QR code for phones, and the page's address on each of this machine's other networks. */
 const printCode = ([page, ...others]: readonly [string, ...ReadonlyArray<string>]) =>
   Effect.gen(function*() {
-    const { default: qrcode } = yield* Effect.promise(() => import("qrcode"))
-    yield* Console.log(yield* Effect.promise(() => qrcode.toString(page, { type: "terminal", small: true })))
+    yield* printQrCode(page)
     yield* Console.log(`Phones and other machines: ${page}`)
     for (const other of others) yield* Console.log(`On another network of this machine: ${other}`)
   })
 
+/** Lets other commands find this node. Returns the link for players on this machine. */
+const register = Effect.gen(function*() {
+  const { page } = yield* WebGateway
+  const [{ peerId }, { key }] = [yield* NodeIdentity, yield* PageServer]
+  const playersPage = new URL(`#key=${key}`, page).href
+  yield* RunningNodes.register({ page, peerId, playersPage })
+  return playersPage
+})
+
 /** Prints the page's address as the first line of output, then a QR code if the page is shared. */
 export const showPage = Effect.gen(function*() {
   const { page, sharedPages: [first, ...others] } = yield* WebGateway
-  const [{ peerId }, { key }] = [yield* NodeIdentity, yield* PageServer]
-  yield* RunningNodes.register({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
+  yield* register
   yield* Console.log(page)
   if (first !== undefined) yield* printCode([first, ...others])
+})
+
+/** Prints the owner's link and the players' for a person at a terminal, then a QR code if the page is shared. */
+export const showLinks = Effect.gen(function*() {
+  const { page, sharedPages: [shared, ...others] } = yield* WebGateway
+  const local = yield* register
+  yield* Console.log(`For you:      ${page}  (keep it private)`)
+  yield* Console.log(`For players:  ${shared ?? `${local}  (on this machine only)`}`)
+  for (const other of others) yield* Console.log(`              ${other}  (on another network)`)
+  if (shared !== undefined) yield* printQrCode(shared)
 })
 
 /**

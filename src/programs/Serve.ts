@@ -117,7 +117,7 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
   ).pipe(
     Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
     Effect.provide(yield* LogFile.layerOf(given.logFile)),
-    (serving) => given.quiet ? serving : Logging.withInfoByDefault(serving)
+    (serving) => given.quiet || Logging.isTerminal() ? serving : Logging.withInfoByDefault(serving)
   )
 })
 
@@ -166,7 +166,7 @@ const serve = (asked: Asked) =>
         clientPort: Option.getOrUndefined(given.clientPort)
       })
     )
-    yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(privacy), Commentary.start(setup))).pipe(
+    yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(setup), Commentary.start(setup))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
       Effect.provide([hooks, archive]),
       Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
@@ -186,8 +186,9 @@ export const commandOf = (game: Options.Options<Chosen | null>) =>
 
 export const command = commandOf(options.game)
 
-const announce = Effect.fnUntraced(function*(privacy: Invitations.Chosen) {
-  yield* NodeProgram.showPage
+const announce = Effect.fnUntraced(function*(setup: Commentary.Setup) {
+  yield* Commentary.showPage(setup)
+  if (Commentary.showsLinks(setup)) return yield* Invitations.show(setup.privacy, true)
   const { place: control } = yield* PeerLinks
   const { place: clients } = yield* ClientGateway
   const [address, ...others] = Networks.addressesOf(control.address)
@@ -195,5 +196,5 @@ const announce = Effect.fnUntraced(function*(privacy: Invitations.Chosen) {
     `servers: ${Networks.withPort(address, control.port)}  players: ${Networks.withPort(address, clients.port)}`
   )
   if (others.length > 0) yield* Console.log(`on other networks of this machine: ${others.join(", ")}`)
-  yield* Invitations.show(privacy, true)
+  yield* Invitations.show(setup.privacy, true)
 })

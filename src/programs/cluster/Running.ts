@@ -68,7 +68,7 @@ export const server = (
     (peers) => ClusterNode.serverGatewayLayer({ ...ofGateway, peers }),
     (runnerFailure) =>
       NodeProgram.untilInterrupted(
-        NodeProgram.showPage.pipe(
+        Commentary.showPage(setup).pipe(
           Effect.zipRight(Invitations.show(setup.privacy, true)),
           Effect.zipRight(warnIfOpen(ofRunner)),
           Effect.zipRight(Commentary.start(setup)),

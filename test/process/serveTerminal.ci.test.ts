@@ -1,0 +1,31 @@
+/** What `serve` prints for a person, and for a script. */
+import { describe, expect, test } from "vitest"
+import { has } from "./commands.ts"
+import { eventually, Lan, node, program, Run, temporaryDirectory } from "./nodes.ts"
+
+const key = "0123456789abcdef".repeat(2)
+const env = { GAME_QUIET: "0", GAME_KEY: key }
+
+describe.each([[[]], [["--storage", "raft"]]])("serve %j", (storage) => {
+  const command = () => ["serve", "--game", "gather", "--data-dir", temporaryDirectory(), ...storage]
+
+  test.skipIf(!has("script"))("prints two links and no log in a terminal", async () => {
+    const line = [node, program, ...command(), "--ip", new Lan().nextAddress(), "--http-port", "0"].join("' '")
+    const terminal = new Run([], env, ["script", "-qec", `exec '${line}'`, "/dev/null"], "pipe")
+    await eventually("the introduction", async () => terminal.stdout.includes("Ctrl-C") || null)
+    const [own, players] = terminal.stdout.match(/http\S+/g)!
+    await eventually("readiness", async () => (await fetch(new URL("/ready", own))).ok || null)
+    expect(terminal.stdout).toMatch(/^For you: .*\r\nFor players: /)
+    expect(own).not.toContain(key)
+    expect(players).toBe(new URL(`#key=${key}`, own).href)
+    expect(terminal.stdout).not.toContain("level=")
+    terminal.child.stdin!.write("\x03")
+    await terminal.end()
+  })
+
+  test("starts with the bare address anywhere else", async () => {
+    const server = await new Lan().start({ command: command(), env })
+    expect(server.page).toMatch(/^http:\S+#key=[\da-f]{32}$/)
+    if (storage.length > 0) await eventually("its log", async () => server.stderr.includes("level=INFO") || null)
+  })
+})

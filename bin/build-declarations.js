@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { createRequire } from "node:module"
 import { dirname, join, resolve } from "node:path"
+import { moduleOf } from "./entryPoints.js"
 
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
@@ -21,9 +22,11 @@ if (status !== 0) process.exit(status ?? 1)
 /** @param {string} module */
 const declarationOf = (module) => module.replace(/\.[jt]sx?$/, ".d.ts")
 
-/** @type {{ exports: Record<string, string> }} */
+/** @type {{ exports: Record<string, import("./entryPoints.js").Target> }} */
 const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
-const needed = new Set(Object.values(exports).map((path) => declarationOf(join(outdir, path.replace("./dist", "")))))
+const needed = new Set(
+  Object.values(exports).map(moduleOf).map((path) => declarationOf(join(outdir, path.replace("./dist", ""))))
+)
 // A set's iterator also visits the elements that are added on the way.
 for (const file of needed) {
   for (const [, path] of readFileSync(file, "utf8").matchAll(/["'](\.\.?\/[^"'\n]+\.[jt]sx?)["']/g)) {

@@ -69,6 +69,7 @@ const dist = {
     await together([
       script("declarations", "build-declarations.js", next),
       script("library", "build-library.js", next),
+      script("CommonJS copy", "build-commonjs.js", join(next, "commonjs")),
       ...toPlay(next)
     ])
   }

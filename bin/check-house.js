@@ -59,6 +59,7 @@ const mayImport = {
   server: ["protocol", "core", "games", "services"],
   layers: ["protocol", "core", "games", "webrtc", "services", "server"],
   simulation: ["protocol", "core", "games", "webrtc", "services", "layers"],
+  postgres: ["layers"],
   testing: ["protocol", "core", "games", "webrtc", "services", "layers"],
   programs: [
     "protocol",

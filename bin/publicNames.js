@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs"
 import { join, posix } from "node:path"
+import { moduleOf } from "./entryPoints.js"
 import { importsOf, lineAt } from "./sources.js"
 
 /**
@@ -50,7 +51,7 @@ export const checkPublicNames = (root, sources) => {
   const manifest = read(root, "package.json")
   if (manifest === null) return []
   /** @type {Array<string>} */
-  const targets = Object.values(JSON.parse(manifest).exports ?? {})
+  const targets = Object.values(JSON.parse(manifest).exports ?? {}).map(moduleOf)
   const indexes = sources.filter(({ path }) => isIndex(path))
   const whole = new Set([
     ...targets.map((target) => target.replace(/^\.\/dist\/(.*)\.js$/, "src/$1.ts")),

@@ -61,12 +61,15 @@ describe("the packages", () => {
       "fflate",
       "ipaddr.js",
       "jose",
+      "mime",
       "msgpackr",
       "mutative",
       "negotiator",
       "node-sqlite3-wasm",
       "nostr-tools",
       "parse5",
+      "range-parser",
+      "rfc6902",
       "ws"
     ])
     for (const [name, range] of Object.entries(library.peerDependencies)) {

@@ -1,4 +1,5 @@
 /** Finds problems that block a release. Each is reported in a sentence that says what to do. */
+import { moduleOf } from "../entryPoints.js"
 
 /** @param {string} changelog @param {string} heading a version, or `Unreleased` */
 export const sectionOf = (changelog, heading) =>
@@ -20,13 +21,14 @@ const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.
 const inspector = /^dist\/inspector\/(?:index\.html|main-\w{8}\.(?:js|css)|icon\.svg|licences\.md)$/
 const tab =
   /^dist\/tab\/(?:(?:ex|im)ports\.json|licences\.md|loading\.js|shell\.css|(?:node|qr|script)\/[\w-]+\.js|pictures\/[\w-]+\.(?:jpg|png))$/
+const commonjs = /^dist\/commonjs\/(?:[\w.-]+\.cjs|licences\.md)$/
 const program =
   /^dist\/program\/(?:storageThreadMain\.js|(?:compiler|main|own|play|simulation)\.cjs|[\w.-]+-[\w-]{8}\.c?js|licences\.md)$/
 
 /**
  * A file belongs in a package if git tracks it or its source, or if it is part of a bundle.
  * @param {string} directory the package's directory with a trailing slash, or "" for the root
- * @param {{ name: string, exports?: Record<string, string>, bin?: Record<string, string> }} manifest
+ * @param {{ name: string, exports?: Record<string, import("../entryPoints.js").Target>, bin?: Record<string, string> }} manifest
  * @param {ReadonlyArray<string>} packed
  * @param {ReadonlySet<string>} tracked
  */
@@ -36,11 +38,11 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
     path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts"))
   /** @param {string} path */
   const belongs = (path) =>
-    path === "LICENSE" || [page, lab, inspector, tab].some((bundle) => bundle.test(path)) || (directory === ""
+    path === "LICENSE" || [page, lab, inspector, tab, commonjs].some((bundle) => bundle.test(path)) || (directory === ""
       ? tracked.has(path) || program.test(path) || isCompiled(path)
       : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz"
         || (path.startsWith("dist/web/shell/") && isCompiled(path)))
-  const modules = Object.values(exports).flatMap((path) =>
+  const modules = Object.values(exports).map(moduleOf).flatMap((path) =>
     path.includes("*") ? [] : [path, path.replace(/js$/, "d.ts")]
   )
   const needed = ["LICENSE", "README.md", ...modules, ...Object.values(bin)].map((path) => path.replace("./", ""))

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs"
 import { basename, join, relative } from "node:path"
 import ts from "typescript"
+import { moduleOf } from "../../bin/entryPoints.js"
 import { filesBelow } from "../../bin/sources.js"
 import { root } from "../documents.js"
 import { described, proseOf } from "./declaration.js"
@@ -79,7 +80,7 @@ export const apiPages = () => {
   const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
   const pages = Object.keys(exports).filter((path) => /^\.\/[\w-]+$/.test(path)).map((path) => {
     const name = basename(path)
-    const entry = program.getSourceFile(join(root, exports[path].replace(/\.js$/, ".d.ts")))
+    const entry = program.getSourceFile(join(root, moduleOf(exports[path]).replace(/\.js$/, ".d.ts")))
     if (entry === undefined) throw new Error(`hostless/${name} has no declarations: run "npm run build" first.`)
     const head = headOf(entry)
     return {

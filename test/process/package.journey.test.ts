@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
+import { moduleOf, type Target } from "../../bin/entryPoints.js"
 import { sessionOf } from "../layers/screens/screenClient.ts"
 import { complete, quietly, root, sharedDirectory, succeed } from "./commands.ts"
 import { LightScreen } from "./lightScreen.ts"
@@ -194,12 +195,14 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     for (const needed of ["package.json", "README.md", "LICENSE", "llms.txt", "docs/reference.md"]) {
       expect(names).toContain(needed)
     }
-    for (const path of Object.values<string>(manifest.exports)) {
+    for (const target of Object.values<Target>(manifest.exports)) {
+      const path = moduleOf(target)
+      if (typeof target !== "string") expect(names).toContain(target.require!.slice(2))
       expect(names).toContain(path.slice(2))
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!images).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/program\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|program\/.*)$/
+      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!images).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/(?:program|commonjs)\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])

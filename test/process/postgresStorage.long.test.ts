@@ -1,6 +1,8 @@
 /** The PostgreSQL storage against real servers: fencing, faults, failover, TLS and PgBouncer. */
 import { Context, Effect, Exit, Layer, Logger, Scope } from "effect"
+import { once } from "node:events"
 import { writeFileSync } from "node:fs"
+import { type AddressInfo, createServer } from "node:net"
 import { join } from "node:path"
 import { assert, describe, onTestFinished, test } from "vitest"
 import { apply } from "../../src/core/standby/Registry.ts"
@@ -8,6 +10,7 @@ import type { AnyGame } from "../../src/games/Game.ts"
 import * as ClusterStoragePostgres from "../../src/layers/postgres/ClusterStoragePostgres.ts"
 import { listingAt } from "../../src/layers/runner/RoomJournal.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { createPool } from "../../src/postgres/index.ts"
 import { copiesListedFromMs } from "../../src/protocol/ExpiredCopy.ts"
 import { type Epoch, mainRoom, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import type { Applicant } from "../../src/protocol/Registry.ts"
@@ -164,6 +167,44 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     assert.isTrue(await works(storage.append(group, [row(epoch, 1)])))
   })
 
+  test("an app's pool skips a standby, outlives its connections, and keeps to its own timeouts", async () => {
+    const primary = await postgres()
+    const standby = await postgres(undefined, [], primary.url)
+    const pool = createPool(`postgres://ada:secret@${standby.address},${primary.address}/postgres`, { max: 2 })
+    onTestFinished(() => pool.end())
+    await pool.query("CREATE TABLE wins AS SELECT 1 AS n FROM pg_sleep(2.1)")
+    const lost = new Promise((resolve) => pool.once("error", resolve))
+    await (await session(primary.url))(
+      "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'hostless'"
+    )
+    await lost
+    const client = await pool.connect()
+    for (const statement of ["BEGIN", "DELETE FROM wins", "ROLLBACK"]) await client.query(statement)
+    client.release()
+    const answers = await Promise.all(Array.from({ length: 5 }, () => pool.query("SELECT n FROM wins")))
+    assert.deepEqual([answers.flatMap(({ rows }) => rows).length, pool.totalCount], [5, 2])
+
+    const silent = createServer((socket) => socket.resume()).listen(0, "127.0.0.1")
+    await once(silent, "listening")
+    onTestFinished(() => void silent.close())
+    for (
+      const [address, options, cause] of [
+        [primary.url, { query_timeout: 50 }, /timeout/],
+        [primary.url.replace("secret", "wrong"), {}, /authentication failed/],
+        [
+          `postgres://ada@127.0.0.1:${(silent.address() as AddressInfo).port}`,
+          { connectionTimeoutMillis: 50 },
+          /connection timeout/
+        ]
+      ] as const
+    ) {
+      const failing = createPool(address, options)
+      assert.match(await failing.query("SELECT pg_sleep(1)").then(() => "", String), cause)
+      await failing.end()
+    }
+    assert.throws(() => createPool(`${primary.url}?sslmode=maybe`), "sslmode must be")
+  })
+
   test("connects as psql does, or stops with the cause", async () => {
     const { address, directory, url } = await postgres()
     const sql = await session(url)
@@ -183,7 +224,13 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
         `${url}?sslmode=verify-full&sslrootcert=${root}&host=server&hostaddr=${address}`,
         `host=${directory} user=ada dbname=postgres passfile=${passfile} sslmode=require`
       ]
-    ) await works(starting(good))
+    ) {
+      await works(starting(good))
+      const pool = createPool(good)
+      const { rows } = await pool.query("SELECT ssl, $1::int AS n FROM pg_stat_ssl WHERE pid = pg_backend_pid()", [7])
+      assert.deepEqual(rows, [{ ssl: !good.startsWith("host="), n: 7 }])
+      await pool.end()
+    }
     for (
       const [query, warning] of [
         ["sslmode=require", /not verified.*SELF_SIGNED.*verify-full/],

@@ -1,8 +1,8 @@
 /** The site's own tables. Replace the accounts with your sign-in. */
+import { createPool } from "hostless/postgres"
 import type { MatchResult } from "hostless/server"
-import pg from "pg"
 
-export const database = new pg.Pool({ connectionString: process.env["DATABASE_URL"] }).on("error", console.error)
+export const database = createPool(process.env["DATABASE_URL"]!).on("error", console.error)
 
 // The lock lets several processes start at once.
 await database.query(`

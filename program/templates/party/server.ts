@@ -1,6 +1,6 @@
 /** Optional: admits only players with a valid JWT, and keeps a leaderboard in PostgreSQL. It never runs in a browser. */
+import { createPool } from "hostless/postgres"
 import { defineServer, jwtAuth } from "hostless/server"
-import pg from "pg"
 import type game from "./game.ts"
 
 const setting = (name: string): string => {
@@ -12,9 +12,8 @@ const setting = (name: string): string => {
 // Some providers' tokens have no `aud`, and name your app in `client_id` instead.
 const clientId = process.env["AUTH_CLIENT_ID"]
 
-const timeouts = { connectionTimeoutMillis: 2000, query_timeout: 2000 }
-const database = new pg.Pool({ connectionString: setting("DATABASE_URL"), ...timeouts })
-// Without a listener, losing an idle connection would end the process.
+// This is a pool of the pg package that reads the address as psql and GAME_STORAGE do.
+const database = createPool(setting("DATABASE_URL"), { connectionTimeoutMillis: 2000, query_timeout: 2000 })
 database.on("error", ({ message }) => console.error(`Lost a database connection: ${message}`))
 
 /** Players can still get in while the database is down. */

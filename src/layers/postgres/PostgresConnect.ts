@@ -5,6 +5,7 @@
 import { readFile, stat } from "node:fs/promises"
 import type { ConnectionOptions, SecureVersion } from "node:tls"
 import type Pg from "pg"
+import { decodeText } from "../../core/text/TextFile.ts"
 import { nameMismatch, whyUnverified } from "../sockets/Certificates.ts"
 import { withPort } from "../sockets/Networks.ts"
 import { codeOf, dependsOnTls, lacksTls, Problem, problemOf, standby } from "./PostgresErrors.ts"
@@ -54,10 +55,20 @@ const tlsOf = async ({ keywords }: Settings, { name }: Server): Promise<Connecti
   }
 }
 
+/** Like libpq, this takes a password file that cannot be opened for an empty one. */
+const linesIn = async (passfile: string): Promise<ReadonlyArray<string>> => {
+  const bytes = await readFile(passfile).catch(() => new Uint8Array())
+  try {
+    return decodeText(bytes, `The PostgreSQL password file ${passfile}`).split(/\r?\n/)
+  } catch (error) {
+    throw new Problem((error as Error).message.replace(/\.$/, ""), true)
+  }
+}
+
 /** The password in the address, or in the first matching line of the password file. */
 const passwordOf = async ({ keywords: { dbname, passfile, password, user } }: Settings, { name, port }: Server) => {
   if (password !== undefined) return password
-  const lines = (await readFile(passfile, "utf8").catch(() => "")).split(/\r?\n/)
+  const lines = await linesIn(passfile)
   if (lines.join("") !== "" && process.platform !== "win32" && ((await stat(passfile)).mode & 0o077) !== 0) {
     throw new Problem(`Other users can access the PostgreSQL password file ${passfile}. Run chmod 600 on it`, true)
   }
@@ -84,7 +95,7 @@ const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: 
     options: keywords.options,
     application_name: keywords.application_name ?? keywords.fallback_application_name ?? "hostless",
     connectionTimeoutMillis: Math.max(answerWithinMs, 1_000 * Math.min(3_600, Number(keywords.connect_timeout ?? 0))),
-    query_timeout: answerWithinMs,
+    query_timeout: settings.queryTimeoutMs ?? answerWithinMs,
     ssl: withTls && await tlsOf(settings, server),
     sslnegotiation: withTls && keywords.sslnegotiation === "direct" ? "direct" : "postgres",
     enableChannelBinding: mustBind

@@ -3,6 +3,7 @@ import { Config, Effect, Either } from "effect"
 import { existsSync, readFileSync } from "node:fs"
 import { homedir, userInfo } from "node:os"
 import { join } from "node:path"
+import { decodeText } from "../../core/text/TextFile.ts"
 import { addressOf, type Keyword, type Keywords, type Pair, parse, variables } from "./PostgresAddress.ts"
 import { refused } from "./PostgresErrors.ts"
 
@@ -18,6 +19,8 @@ export interface Settings {
   readonly servers: ReadonlyArray<Server>
   /** Whether the address asks for TLS without waiving verification. node-postgres verifies every such address in full. */
   readonly asksForTls: boolean
+  /** Replaces the runners' limit on a query. Zero means none. */
+  readonly queryTimeoutMs?: number
 }
 
 const tlsVersions = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"]
@@ -41,7 +44,7 @@ const variable = (name: string): Effect.Effect<string> => Effect.orDie(Config.wi
 
 /** The settings in one section of a `pg_service.conf`, or null if it has no such section. */
 const serviceIn = (file: string, service: string): Keywords | null => {
-  const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n").map((line) => line.trim()) : []
+  const lines = existsSync(file) ? decodeText(readFileSync(file), file).split("\n").map((line) => line.trim()) : []
   const start = lines.indexOf(`[${service}]`)
   if (start < 0) return null
   const end = lines.findIndex((line, at) => at > start && line.startsWith("["))

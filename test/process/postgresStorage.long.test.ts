@@ -1,7 +1,7 @@
 /** The PostgreSQL storage against real servers: fencing, faults, failover, TLS and PgBouncer. */
 import { Context, Effect, Exit, Layer, Logger, Scope } from "effect"
 import { once } from "node:events"
-import { writeFileSync } from "node:fs"
+import { readFileSync, writeFileSync } from "node:fs"
 import { type AddressInfo, createServer } from "node:net"
 import { join } from "node:path"
 import { assert, describe, onTestFinished, test } from "vitest"
@@ -12,7 +12,7 @@ import { listingAt } from "../../src/layers/runner/RoomJournal.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { createPool } from "../../src/postgres/index.ts"
 import { copiesListedFromMs } from "../../src/protocol/ExpiredCopy.ts"
-import { type Epoch, mainRoom, RoomId, Seq } from "../../src/protocol/Ids.ts"
+import { type Epoch, mainRoom, RoomId, SeatId, Seq } from "../../src/protocol/Ids.ts"
 import type { Applicant } from "../../src/protocol/Registry.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { ClusterStorage, type ClusterStorageError } from "../../src/services/ClusterStorage.ts"
@@ -299,6 +299,36 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     assert.deepEqual(await sql("SELECT room FROM hostless_journal ORDER BY 1"), [{ room: "copy" }, {
       room: "suspended"
     }])
+  })
+
+  test("keeps rooms and accounts out of the server's log when a statement fails", async () => {
+    const { directory, url } = await postgres()
+    const storage = await open(url, [], { ...game, lifetime: { roomMs: 60_000 } })
+    const players = [{ seat: SeatId.make(1), name: "Ada Example", id: "account-ada" }]
+    const listing = { wakeAtMs: 1, deadlineAtMs: null, stage: null, players }
+    const stored = {
+      ...row(await takeOver(storage), 1),
+      isSnapshot: true,
+      bytes: Buffer.from("the hidden word"),
+      listing
+    }
+    const sql = await session(url)
+    await sql("BEGIN; LOCK hostless_journal, hostless_rooms")
+    const search = { groups: [group], after: null, limit: 1, containing: Buffer.from("account-ada") }
+    const requests = [
+      storage.append(group, [stored]),
+      storage.rooms!.listed("account-ada"),
+      storage.rooms!.search!(search)
+    ]
+    await Promise.all(requests.map((request) => fails(request, /lock/)))
+    await sql("ROLLBACK")
+    assert.isTrue(await works(storage.append(group, [stored])))
+    assert.deepEqual(await works(storage.rooms!.listed("account-ada")), [{ room: mainRoom, listing }])
+
+    const log = readFileSync(join(directory, "log"), "latin1")
+    assert.include(log, "INSERT INTO hostless_journal")
+    const decoded = Array.from(log.matchAll(/[\w+/]{12,}/g), ([text]) => Buffer.from(text, "base64").toString("latin1"))
+    assert.notMatch([log, ...decoded].join(), /hidden word|account-ada|Ada Example/)
   })
 
   test.skipIf(!hasPgBouncer)("works behind PgBouncer in transaction mode (skipped without it)", async () => {

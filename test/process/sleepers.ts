@@ -4,6 +4,7 @@ import type { RoomState } from "../../src/core/Room.ts"
 import { locksOf } from "../../src/core/standby/Registry.ts"
 import { groupOf, shardOf } from "../../src/layers/cluster/Ring.ts"
 import { statementsOf } from "../../src/layers/postgres/PostgresStatements.ts"
+import { settingsOf } from "../../src/layers/postgres/PostgresValues.ts"
 import { snapshotRow } from "../../src/layers/runner/RoomJournal.ts"
 import { decodeBody } from "../../src/protocol/Frame.ts"
 import { RoomId } from "../../src/protocol/Ids.ts"
@@ -41,7 +42,7 @@ export const withOneRoom = async (url: string, size: number) => {
     const [{ registry }] = await sql(`SELECT registry FROM hostless_registry WHERE cluster = '${cluster}'`)
     const [group, { append }] = [groupOf(game), statementsOf(pg.escapeLiteral, cluster, "test", game.lifetime.roomMs)]
     for (let from = 0; from < count; from += 1_000) {
-      await sql(append(
+      const statements = append(
         group,
         Array.from({ length: 1_000 }, (_, at) => {
           const room = RoomId.make(`room-${from + at}`)
@@ -57,7 +58,10 @@ export const withOneRoom = async (url: string, size: number) => {
             time
           })
         })
-      ))
+      )
+      const settings = settingsOf(statements)
+      const given = settings.text.replace(/\$(\d+)/g, (_, number) => pg.escapeLiteral(settings.values[number - 1]!))
+      await sql(`${given};${statements.text}`)
     }
   }
   return { ...own, ...pool, copy, name: cluster }

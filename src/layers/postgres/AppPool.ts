@@ -54,7 +54,7 @@ export const createPool = (address: string, options: PoolOptions = {}): pg.Pool 
     Effect.runSync(Effect.either(Logger.withMinimumLogLevel(resolve(address), LogLevel.Error))),
     ({ detail }) => new TypeError(detail)
   )
-  const open = connector(pg, { ...settings, queryTimeoutMs: options.query_timeout ?? 0 })
+  const open = connector(pg, { ...settings, queryTimeoutMs: options.query_timeout ?? 0, isPipelined: false })
   // The pool calls this with `new`.
   function Client(): object {
     return standIn(open)

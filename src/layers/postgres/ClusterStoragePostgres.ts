@@ -1,5 +1,5 @@
 /**
- * `ClusterStorage` in PostgreSQL. The registry is one row, updated by compare-and-set. Every transaction is a single
+ * `ClusterStorage` in PostgreSQL. The registry is one row, updated by compare-and-set. A transaction takes its locks within one
  * message and nothing is tied to a connection, so a paused runner blocks nobody, a database restart loses nothing, and
  * a pooler may sit in between.
  */

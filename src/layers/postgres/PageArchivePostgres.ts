@@ -6,9 +6,9 @@ import { retry } from "../queues/Retry.ts"
 import { answerWithinMs, connector } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, problemOf } from "./PostgresErrors.ts"
 import { grantDefaultReads, revokeDefaultGrants } from "./PostgresGrants.ts"
-import { bytea } from "./PostgresListings.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve } from "./PostgresSettings.ts"
+import { base64, type Statements, withValues } from "./PostgresValues.ts"
 
 const transferWithinMs = 30_000
 const [undefinedTable, insufficientPrivilege] = ["42P01", "42501"]
@@ -24,7 +24,7 @@ const createTable = "CREATE TABLE IF NOT EXISTS hostless_files (cluster text, na
 /** Servers write in turn, so they cannot deadlock. None waits for a replica, because a lost file is stored again. */
 const beforeWrite = "SET LOCAL synchronous_commit = local; SELECT pg_advisory_xact_lock(hashtext('hostless_files'));"
 
-const text = (value: string): string => `convert_from(${bytea(Buffer.from(value))}, 'UTF8')`
+const text = (value: string): string => `convert_from(decode('${base64(value)}', 'base64'), 'UTF8')`
 const hashes = (all: ReadonlyArray<string>): string => `'{${all.join()}}'::text[]`
 
 const errorOf = (error: unknown): PageArchiveError => {
@@ -49,7 +49,7 @@ export const layer = (url: string, clusterName: string): Layer.Layer<PageArchive
         Effect.sync(() => new Pool(connect, () => clock.unsafeCurrentTimeMillis())),
         (opened) => Effect.sync(() => opened.close())
       )
-      const run = (statements: string, withinMs = answerWithinMs): Effect.Effect<Rows, unknown> =>
+      const run = (statements: Statements, withinMs = answerWithinMs): Effect.Effect<Rows, unknown> =>
         Effect.tryPromise({ try: () => pool.run("write", statements, withinMs), catch: (error) => error }).pipe(
           Effect.uninterruptible,
           // The connection is idle for long, and a firewall may have dropped it.
@@ -77,9 +77,13 @@ export const layer = (url: string, clusterName: string): Layer.Layer<PageArchive
           }).pipe(Effect.mapError(errorOf)),
         store: ({ digest, name }, bytes) =>
           run(
-            `${beforeWrite}
-            INSERT INTO hostless_files VALUES (${cluster}, '${name}', '${digest}', ${bytea(bytes)}, now())
-            ON CONFLICT (cluster, name) DO UPDATE SET (digest, bytes, renewed) = (excluded.digest, excluded.bytes, now())`,
+            withValues((bind) =>
+              `${beforeWrite}
+            INSERT INTO hostless_files VALUES (${cluster}, '${name}', '${digest}', decode(${
+                bind(base64(bytes))
+              }, 'base64'), now())
+            ON CONFLICT (cluster, name) DO UPDATE SET (digest, bytes, renewed) = (excluded.digest, excluded.bytes, now())`
+            ),
             transferWithinMs
           ).pipe(Effect.mapError(errorOf)),
         find: (names) =>

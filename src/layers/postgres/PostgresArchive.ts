@@ -1,6 +1,7 @@
 /** The SQL that searches and deletes stored rooms. It needs `hostless_rooms` only where the game has listings. */
 import { duePerPage, movedEpoch, type NamesQuery, type Purge, type Search } from "../../protocol/Registry.ts"
-import { bytea, keyOf } from "./PostgresListings.ts"
+import { hasAccount } from "./PostgresListings.ts"
+import { base64, type Bind } from "./PostgresValues.ts"
 
 /** The verdict of a transaction's first statement, which the later ones could no longer reach. */
 export const isAllowed = "current_setting('hostless.allowed') = 'true'"
@@ -28,7 +29,7 @@ export const archiveStatementsOf = (quote: (text: string) => string, cluster: st
     ORDER BY room LIMIT ${duePerPage}`,
 
   /** Returns every name that it has examined, with a null `group` if none of its rows match. */
-  search: ({ account, after, before, containing, groups, limit }: Search): string => {
+  search: (bind: Bind, { account, after, before, containing, groups, limit }: Search): string => {
     const isInRange = `room > ${quote(after ?? "")}${before === undefined ? "" : ` AND room < ${quote(before)}`}`
     const isOwn = `(cluster, shard_group, room) = (${cluster}, groups.name, names.room)`
     const names = account === undefined
@@ -37,11 +38,12 @@ export const archiveStatementsOf = (quote: (text: string) => string, cluster: st
           ORDER BY room LIMIT ${limit}
         ) AS page`
       : `WITH own AS MATERIALIZED (
-          SELECT cluster, shard_group, room COLLATE "default" FROM hostless_rooms WHERE accounts @> ARRAY[${
-        keyOf(account)
-      }]
+          SELECT cluster, shard_group, room COLLATE "default" FROM hostless_rooms WHERE ${hasAccount(bind, account)}
         )
         SELECT room FROM own WHERE cluster = ${cluster} AND shard_group IN (TABLE groups) AND ${isInRange}`
+    const hasBytes = containing === undefined
+      ? ""
+      : ` AND position((SELECT decode(${bind(base64(containing))}, 'base64')) IN bytes) > 0`
     return `
       WITH groups (name) AS (SELECT unnest(ARRAY[${groups.map((group) => quote(group))}]::text[])),
       names AS MATERIALIZED (SELECT DISTINCT room FROM (${names}) AS found ORDER BY room LIMIT ${limit})
@@ -49,7 +51,7 @@ export const archiveStatementsOf = (quote: (text: string) => string, cluster: st
         ${hasListings ? `(SELECT listing FROM hostless_rooms WHERE ${isOwn})` : "NULL"} AS listing
       FROM names LEFT JOIN groups ON (
         SELECT true FROM hostless_journal
-        WHERE ${isOwn}${containing === undefined ? "" : ` AND position(${bytea(containing)} IN bytes) > 0`} LIMIT 1
+        WHERE ${isOwn}${hasBytes} LIMIT 1
       )
       ORDER BY room`
   },

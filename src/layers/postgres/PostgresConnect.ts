@@ -96,6 +96,7 @@ const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: 
     application_name: keywords.application_name ?? keywords.fallback_application_name ?? "hostless",
     connectionTimeoutMillis: Math.max(answerWithinMs, 1_000 * Math.min(3_600, Number(keywords.connect_timeout ?? 0))),
     query_timeout: settings.queryTimeoutMs ?? answerWithinMs,
+    pipeline: settings.isPipelined ?? true,
     ssl: withTls && await tlsOf(settings, server),
     sslnegotiation: withTls && keywords.sslnegotiation === "direct" ? "direct" : "postgres",
     enableChannelBinding: mustBind

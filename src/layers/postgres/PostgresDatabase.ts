@@ -11,9 +11,10 @@ import { createListings, findListings, missingListingPrivileges } from "./Postgr
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve, type Settings } from "./PostgresSettings.ts"
 import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
+import type { Statements } from "./PostgresValues.ts"
 import { checkGrants, checkServer, type Warn } from "./PostgresWarnings.ts"
 
-export type Run = (statements: string) => Effect.Effect<Rows, ClusterStorageError>
+export type Run = (statements: Statements) => Effect.Effect<Rows, ClusterStorageError>
 
 const undefinedTable = "42P01"
 
@@ -86,7 +87,7 @@ export const make = Effect.fnUntraced(function*(address: string, use: Use = "jou
   let prepared: Promise<void> | null = null
   let hasWorked = false
 
-  const run = async (access: Access, statements: string, withinMs: number): Promise<Rows> => {
+  const run = async (access: Access, statements: Statements, withinMs: number): Promise<Rows> => {
     await (prepared ??= prepare(pool, use, warn).catch((error: unknown) => {
       prepared = null
       throw error

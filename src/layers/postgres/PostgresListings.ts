@@ -5,6 +5,7 @@
 import { encodeBody } from "../../protocol/Frame.ts"
 import { ownRoomsMax } from "../../protocol/Listing.ts"
 import { duePerPage, type DueQuery, type JournalRow } from "../../protocol/Registry.ts"
+import { base64, type Bind, withValues } from "./PostgresValues.ts"
 
 export const findListings = `SELECT to_regclass('hostless_rooms') IS NOT NULL AS "hasListings"`
 
@@ -22,26 +23,24 @@ export const missingListingPrivileges = `
   SELECT privilege || ' on hostless_rooms' AS missing FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS privilege
   WHERE NOT has_table_privilege('hostless_rooms', privilege)`
 
-export const bytea = (bytes: Uint8Array): string => `decode('${Buffer.from(bytes).toString("base64")}', 'base64')`
-
 /** PostgreSQL's text cannot hold every character of an account's id. */
-export const keyOf = (accountId: string): string => `'${Buffer.from(accountId).toString("base64")}'`
+export const hasAccount = (bind: Bind, accountId: string): string => `accounts @> ARRAY[${bind(base64(accountId))}]`
 
 /** `cluster` is a string literal. */
 export const listingStatementsOf = (quote: (text: string) => string, cluster: string) => ({
   /** Further queries for a `WITH` whose `timely` has the rows to be stored. Empty if no row has a listing. */
-  written: (group: string, rows: ReadonlyArray<JournalRow>): string => {
+  written: (bind: Bind, group: string, rows: ReadonlyArray<JournalRow>): string => {
     const values = rows.flatMap(({ epoch, listing, room, seq }) => {
       if (listing === undefined) return []
-      const accounts = `ARRAY[${listing.players.flatMap(({ id }) => id === null ? [] : keyOf(id))}]::text[]`
-      return `(${quote(room)}, ${epoch}, ${seq}, ${listing.wakeAtMs}::bigint, ${accounts}, ${
-        bytea(encodeBody(listing, "msgpack"))
-      })`
+      const accounts = listing.players.flatMap(({ id }) => id === null ? [] : base64(id))
+      return { room, epoch, seq, wake_at: listing.wakeAtMs, accounts, listing: base64(encodeBody(listing, "msgpack")) }
     })
     // An abandoned write can arrive after a later one, hence the comparisons.
     return values.length === 0 ? "" : `,
       listed AS (
-        SELECT given.* FROM (VALUES ${values}) AS given (room, epoch, seq, wake_at, accounts, listing)
+        SELECT room, epoch, seq, wake_at, accounts, decode(listing, 'base64') AS listing
+        FROM json_to_recordset(${bind(JSON.stringify(values))}::json)
+          AS given (room text, epoch bigint, seq bigint, wake_at bigint, accounts text[], listing text)
         WHERE (room, epoch, seq) IN (SELECT room, epoch, seq FROM timely)
       ),
       relisted AS (
@@ -72,9 +71,8 @@ export const listingStatementsOf = (quote: (text: string) => string, cluster: st
     ORDER BY wake_at, room LIMIT ${duePerPage}`,
 
   // Materialized, or the planner would walk all rooms in order of name.
-  listed: (accountId: string): string => `
-    WITH own AS MATERIALIZED (SELECT cluster, room, listing FROM hostless_rooms WHERE accounts @> ARRAY[${
-    keyOf(accountId)
-  }])
-    SELECT room, listing FROM own WHERE cluster = ${cluster} ORDER BY room LIMIT ${ownRoomsMax}`
+  listed: (accountId: string) =>
+    withValues((bind) => `
+    WITH own AS MATERIALIZED (SELECT cluster, room, listing FROM hostless_rooms WHERE ${hasAccount(bind, accountId)})
+    SELECT room, listing FROM own WHERE cluster = ${cluster} ORDER BY room LIMIT ${ownRoomsMax}`)
 })

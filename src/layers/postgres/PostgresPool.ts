@@ -6,6 +6,7 @@ import type Pg from "pg"
 import type { Access } from "../../core/standby/StorageHealth.ts"
 import { close, type Connection } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, standby } from "./PostgresErrors.ts"
+import { type BoundStatements, settingsOf, type Statements } from "./PostgresValues.ts"
 
 export type Rows = ReadonlyArray<Record<string, unknown>>
 
@@ -28,6 +29,24 @@ const prelude = (withinMs: number): string => `
   SET LOCAL statement_timeout = ${withinMs - 250};
   SELECT pg_is_in_recovery() AS "isStandby";`
 
+type Results = ReadonlyArray<{ readonly rows: Rows }>
+
+const send = (client: Pg.Client, text: string, withinMs: number): Promise<Results> =>
+  client.query({ text: prelude(withinMs) + text, query_timeout: withinMs } as Pg.QueryConfig) as unknown as Promise<
+    Results
+  >
+
+/** The three queries are pipelined, so they take one round trip. Only the last takes locks. */
+const sendBound = async (client: Pg.Client, statements: BoundStatements, withinMs: number): Promise<Results> => {
+  const begin = `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ${withinMs}`
+  const [, , results] = await Promise.all([
+    client.query(begin),
+    client.query(settingsOf(statements)),
+    send(client, `${statements.text};COMMIT`, withinMs)
+  ])
+  return results.slice(0, -1)
+}
+
 /** It opens a connection for each concurrent request, so its callers limit how many they make. */
 export class Pool {
   private readonly idle: Record<Access, Array<Idle>> = { read: [], write: [] }
@@ -42,11 +61,12 @@ export class Pool {
    * Runs the statements as one transaction, and returns the rows of the last. They travel in one message, so the server
    * never holds a lock while it waits for this process.
    */
-  async run(access: Access, statements: string, withinMs: number): Promise<Rows> {
+  async run(access: Access, statements: Statements, withinMs: number): Promise<Rows> {
+    const { text, values } = typeof statements === "string" ? { text: statements, values: [] } : statements
     const client = this.idle[access].pop()?.client ?? await this.add()
     try {
-      const query = { text: prelude(withinMs) + statements, query_timeout: withinMs }
-      const results = await client.query(query) as unknown as ReadonlyArray<{ readonly rows: Rows }>
+      const results =
+        await (values.length === 0 ? send(client, text, withinMs) : sendBound(client, { text, values }, withinMs))
       // A pooler can switch to a standby without closing this connection.
       if (results[3]!.rows[0]!["isStandby"] === true) throw standby()
       return results.at(-1)!.rows
@@ -54,6 +74,7 @@ export class Pool {
       // If one connection is dead, the others probably are too. A read-only one may have a writable successor.
       if (!isFromServer(error)) this.retireAll()
       else if (/^(?:25006|08|57P)/.test(codeOf(error))) this.drop(client)
+      else if (values.length > 0) await this.rollBack(client, withinMs)
       throw error
     } finally {
       this.release(access, client)
@@ -63,6 +84,10 @@ export class Pool {
   close(): void {
     this.isClosed = true
     for (const client of this.open.keys()) this.drop(client)
+  }
+
+  private rollBack(client: Pg.Client, withinMs: number): Promise<unknown> {
+    return client.query({ text: "ROLLBACK", query_timeout: withinMs } as Pg.QueryConfig).catch(() => this.drop(client))
   }
 
   private async add(): Promise<Pg.Client> {

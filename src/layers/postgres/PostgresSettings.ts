@@ -21,6 +21,8 @@ export interface Settings {
   readonly asksForTls: boolean
   /** Replaces the runners' limit on a query. Zero means none. */
   readonly queryTimeoutMs?: number
+  /** Runners send queries without waiting for the previous one, which rules out cursors. @default true */
+  readonly isPipelined?: boolean
 }
 
 const tlsVersions = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"]

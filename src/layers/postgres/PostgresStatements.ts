@@ -11,10 +11,18 @@
  * behind their row. Only the first is stuck, and the rest time out.
  */
 import { copiesListedFromMs } from "../../protocol/ExpiredCopy.ts"
-import { type JournalRow, movedEpoch, type Purge, type Registry, type Transfer } from "../../protocol/Registry.ts"
+import {
+  type JournalRow,
+  movedEpoch,
+  type Purge,
+  type Registry,
+  type Search,
+  type Transfer
+} from "../../protocol/Registry.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
 import { archiveStatementsOf, isAllowed } from "./PostgresArchive.ts"
-import { bytea, listingStatementsOf } from "./PostgresListings.ts"
+import { listingStatementsOf } from "./PostgresListings.ts"
+import { base64, type Bind, withValues } from "./PostgresValues.ts"
 
 export const roomsPerCleanup = 200
 export const keptDays = 30
@@ -50,7 +58,7 @@ const appendingOf = (
   quote: (text: string) => string,
   cluster: string,
   lifetimeMs: number | null,
-  listed: (group: string, rows: ReadonlyArray<JournalRow>) => string
+  listed: (bind: Bind, group: string, rows: ReadonlyArray<JournalRow>) => string
 ) => {
   // A room counts as written at the end of its lifetime, so that no runner of any release deletes it in its sleep.
   // PostgreSQL 14 cannot parse an interval literal of more than 2^31 milliseconds.
@@ -61,16 +69,17 @@ const appendingOf = (
         (listing?.wakeAtMs ?? 0) / 1_000
       }))`
 
-  return (group: string, rows: ReadonlyArray<JournalRow>, condition = "true"): string => {
+  return (bind: Bind, group: string, rows: ReadonlyArray<JournalRow>, condition = "true"): string => {
     const column = (type: string, of: (row: JournalRow) => string | number | boolean): string =>
       `ARRAY[${rows.map(of).join()}]::${type}[]`
+    // The space before each room's bytes, which `decode` skips, keeps a single empty row from becoming an empty array.
     const columns = [
       column("text", ({ room }) => quote(room)),
       column("bigint", ({ epoch }) => epoch),
       column("bigint", ({ seq }) => seq),
       column("boolean", ({ isSnapshot }) => isSnapshot),
       column("integer", ({ shard }) => shard),
-      column("bytea", ({ bytes }) => bytea(bytes)),
+      `string_to_array(${bind(rows.map(({ bytes }) => ` ${base64(bytes)}`).join())}, ',')`,
       column("timestamptz", writtenOf)
     ]
     return `
@@ -78,7 +87,8 @@ const appendingOf = (
         SELECT registry -> 'locks' -> ${quote(group)}::text AS locks FROM hostless_registry WHERE cluster = ${cluster}
       ),
       fresh AS (
-        SELECT given.* FROM held, unnest(${columns.join()}) AS given (room, epoch, seq, is_snapshot, shard, bytes, written)
+        SELECT room, epoch, seq, is_snapshot, shard, decode(bytes, 'base64') AS bytes, written
+        FROM held, unnest(${columns.join()}) AS given (room, epoch, seq, is_snapshot, shard, bytes, written)
         WHERE (locks -> shard ->> 'epoch')::bigint = epoch AND ${condition}
       ),
       timely AS (
@@ -95,7 +105,7 @@ const appendingOf = (
         WHERE (cluster, shard_group) = (${cluster}, ${quote(group)})
           AND kept.room = ANY (ARRAY(SELECT room FROM fresh WHERE is_snapshot))
           AND kept.room = fresh.room AND fresh.is_snapshot AND (kept.epoch, kept.seq) < (fresh.epoch, fresh.seq)
-      )${listed(group, rows)}
+      )${listed(bind, group, rows)}
       SELECT count(*)::integer FROM fresh`
   }
 }
@@ -177,44 +187,48 @@ export const statementsOf = (
       WHERE kept.version = excluded.version - 1 RETURNING version`,
 
     /** Returns the `count` of rows that were not fenced off. */
-    append: (group: string, rows: ReadonlyArray<JournalRow>): string => `${beforeWrite}${appending(group, rows)}`,
+    append: (group: string, rows: ReadonlyArray<JournalRow>) =>
+      withValues((bind) => `${beforeWrite}${appending(bind, group, rows)}`),
 
     /**
      * Returns a `count` of 1 if the room was moved. The first statements leave their verdict in a setting, because the
      * later ones change what it was based on. The room's lock decides between two groups that want it.
      */
-    transfer: ({ from, isSealed, last, row, to }: Transfer): string => {
+    transfer: ({ from, isSealed, last, row, to }: Transfer) => {
       const own = (group: string): string =>
         `(cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(row.room)})`
-      return `${lockRoom(row.room)}${beforeWrite}
+      return withValues((bind) =>
+        `${lockRoom(row.room)}${beforeWrite}
         SELECT set_config('hostless.allowed', coalesce((
           SELECT (registry #>> ARRAY['locks', ${quote(to)}, '${row.shard}', 'epoch'])::bigint = ${row.epoch}
             AND (${isSealed} OR registry #>> ARRAY['locks', ${quote(from)}, '${last.shard}', 'epoch'] IS NULL)
             AND (SELECT ARRAY[epoch, seq] FROM hostless_journal WHERE ${
-        own(from)
-      } ORDER BY epoch DESC, seq DESC LIMIT 1)
+          own(from)
+        } ORDER BY epoch DESC, seq DESC LIMIT 1)
               = ARRAY[${last.epoch}, ${last.seq}]::bigint[]
           FROM hostless_registry WHERE cluster = ${cluster}
         ), false)::text, true);
         INSERT INTO hostless_journal
         SELECT ${cluster}, ${quote(from)}, ${
-        quote(row.room)
-      }, ${movedEpoch}, 0, false, ${last.shard}, '' WHERE ${isAllowed} AND ${from !== to};
+          quote(row.room)
+        }, ${movedEpoch}, 0, false, ${last.shard}, '' WHERE ${isAllowed} AND ${from !== to};
         DELETE FROM hostless_journal WHERE ${own(to)} AND ${isAllowed};
         ${hasListings ? `DELETE FROM hostless_rooms WHERE (${own(from)} OR ${own(to)}) AND ${isAllowed};` : ""}
-        ${appending(to, [row], isAllowed)}`
+        ${appending(bind, to, [row], isAllowed)}`
+      )
     },
 
     /** Returns whether it `isDone`. It takes the same locks as a transfer, so only one of them gets the room. */
-    purge: (purge: Purge): string => `
+    purge: (purge: Purge) =>
+      withValues((bind) => `
       ${purge.targets.map(({ room }) => room).sort().map(lockRoom).join("")}${beforeWrite}
       ${archive.deleteTargets(purge)}
-      ${appending(purge.group, purge.rows, isAllowed)};
-      SELECT ${isAllowed} AS "isDone"`,
+      ${appending(bind, purge.group, purge.rows, isAllowed)};
+      SELECT ${isAllowed} AS "isDone"`),
 
     groups: archive.groups,
     names: archive.names,
-    search: archive.search,
+    search: (search: Search) => withValues((bind) => archive.search(bind, search)),
     due: listings.due,
     listed: listings.listed,
 

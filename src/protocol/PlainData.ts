@@ -77,7 +77,7 @@ const onlyKeyOf = (value: object): string | null => {
 function written(this: unknown, name: string, given: unknown): unknown {
   if (typeof given !== "object" || given === null) return given
   const value = (this as { readonly [name: string]: object })[name]!
-  if (value instanceof Uint8Array) return { [bytesKey]: Array.from(value, hexOf).join("") }
+  if (value instanceof Uint8Array) return { [bytesKey]: toHex(value) }
   if (Array.isArray(value)) return value
   const key = onlyKeyOf(value)
   return key === null ? given : { [`$${key}`]: (value as { readonly [key: string]: unknown })[key] }
@@ -97,11 +97,27 @@ const read = (value: unknown): unknown => {
   return key === bytesKey ? fromHex(entries[key]) : { [key.slice(1)]: entries[key] }
 }
 
-const hexOf = (byte: number): string => byte.toString(16).padStart(2, "0")
+const digits = "0123456789abcdef"
+
+/** A state may hold megabytes, so neither direction makes a string for each byte. */
+const toHex = (bytes: Uint8Array): string => {
+  const codes = new Uint8Array(2 * bytes.length)
+  for (let at = 0; at < bytes.length; at++) {
+    codes[2 * at] = digits.charCodeAt(bytes[at]! >> 4)
+    codes[2 * at + 1] = digits.charCodeAt(bytes[at]! & 15)
+  }
+  return new TextDecoder().decode(codes)
+}
+
+const digitOf = (code: number): number => code - (code < 0x61 ? 0x30 : 0x57)
 
 const fromHex = (text: unknown): Uint8Array => {
   if (typeof text !== "string" || text.length % 2 !== 0 || /[^0-9a-f]/.test(text)) {
     throw new FrameError("$bytes is not valid hex")
   }
-  return Uint8Array.from({ length: text.length / 2 }, (_, i) => Number.parseInt(text.slice(2 * i, 2 * i + 2), 16))
+  const bytes = new Uint8Array(text.length / 2)
+  for (let at = 0; at < bytes.length; at++) {
+    bytes[at] = digitOf(text.charCodeAt(2 * at)) << 4 | digitOf(text.charCodeAt(2 * at + 1))
+  }
+  return bytes
 }

@@ -14,6 +14,7 @@ import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
 import * as Actions from "./Actions.ts"
 import * as Announcing from "./Announcing.ts"
 import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
+import { erased } from "./backend/Erasure.ts"
 import * as Backend from "./backend/Events.ts"
 import { idsOf, isFinished, withFormer } from "./backend/Record.ts"
 import { stateOf } from "./Commands.ts"
@@ -179,8 +180,11 @@ const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, Even
       return Actions.apply(rules, next, event)
     case "commanded":
       return Backend.commanded(rules, next, event)
-    case "removed":
-      return Backend.removed(rules, next, event)
+    case "removed": {
+      const state = Backend.removed(rules, next, event)
+      // The commands of `leave` come first, because they may quote the player too.
+      return event.erases ? erased(rules, completed(rules, state), event) : state
+    }
     case "finished":
       return Backend.finished(next, event)
     case "substituted":

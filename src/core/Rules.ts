@@ -51,6 +51,13 @@ export interface CommandContext {
   readonly stage: Stage
 }
 
+/** The account that `onErase` removes. */
+export interface ErasedAccount {
+  readonly id: string
+  /** The seat that it has just lost. Null if it had left the room before. */
+  readonly seat: number | null
+}
+
 /** How long rooms and seats last in real time, up to a year. */
 export interface Lifetime {
   /** A room ends when no player has been in it for this long. */
@@ -130,6 +137,8 @@ export interface Rules<State, Input, Action = any> {
   /** Applies a command, once for each key. Returns the next state or `refuse(reason)`. */
   // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own commands
   readonly onCommand?: (state: State, command: any, room: CommandContext) => NoInfer<State> | Refusal
+  /** Removes an erased account's data, after `leave`. With this rule, `erase` keeps the rooms that others have used. */
+  readonly onErase?: (state: State, account: ErasedAccount) => NoInfer<State>
   /** The schema of what `summary` returns. */
   readonly Summary?: Schema.Schema.AnyNoContext
   /** What `listOwnRooms` tells this seat's player, such as whose turn it is. At most 256 bytes. Requires `Summary`. */

@@ -1,6 +1,6 @@
 /** `define`, which infers the types of a game from its schemas. `Contract.ts` says what a game must keep to. */
 import type { WithCommands } from "../core/Commands.ts"
-import type { Answer, CommandContext, Lobby, Refusal, SeatInput } from "../core/Rules.ts"
+import type { Answer, CommandContext, ErasedAccount, Lobby, Refusal, SeatInput } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
@@ -119,6 +119,8 @@ export interface Definition<
     command: NoInfer<Command>,
     room: CommandContext
   ) => Next<State, Hint, Commanded> | Refusal
+  /** Removes an erased account's data, after `leave`. With this rule, `erase` keeps the rooms that others have used. */
+  readonly onErase?: (state: NoInfer<State>, account: ErasedAccount) => Next<State, Hint, Commanded>
   /** What `listOwnRooms` tells this seat's player, such as whose turn it is. At most 256 bytes. Requires `Summary`. */
   readonly summary?: (state: NoInfer<State>, seat: SeatId) => Result<Summary, Hint>
   /** Applies the end of an effect, unless another match has begun since it was emitted. */
@@ -158,6 +160,7 @@ type Optional =
   | "onSpectatorAction"
   | "onLobbyAction"
   | "onCommand"
+  | "onErase"
   | "summary"
   | "onAnswer"
   | "onDeadline"

@@ -25,6 +25,7 @@ const optional: ReadonlyArray<keyof AnyGame> = [
   "onAnswer",
   "onCommand",
   "onDeadline",
+  "onErase",
   "onLobbyAction",
   "onSpectatorAction",
   "onSignIn",

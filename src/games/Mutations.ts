@@ -24,6 +24,7 @@ export const transitions: ReadonlyArray<string> = Object.keys(
     onSpectatorAction: true,
     onLobbyAction: true,
     onCommand: true,
+    onErase: true,
     onAnswer: true,
     onDeadline: true,
     onWake: true,

@@ -20,7 +20,14 @@ export {
   type WithCommands
 } from "../core/Commands.ts"
 export * as Maths from "../core/Maths.ts"
-export { type Answer, type CommandContext, type Lifetime, type Lobby, reasonOf } from "../core/Rules.ts"
+export {
+  type Answer,
+  type CommandContext,
+  type ErasedAccount,
+  type Lifetime,
+  type Lobby,
+  reasonOf
+} from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
 export type { Context, Dice, LobbyContext, Player, PlayerContext, TimerContext } from "./form/Context.ts"
 export type { Draft } from "./form/Drafts.ts"

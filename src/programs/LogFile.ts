@@ -1,7 +1,7 @@
 /**
  * Writes a node's log to a file as well as to standard error: level `info` and above, one JSON object per line. At
- * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on). Accounts appear under pseudonyms, so that
- * erasing one need not rewrite these files on every machine.
+ * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on). Accounts appear under pseudonyms, and effects
+ * without their contents, so that erasing an account need not rewrite these files on every machine.
  */
 import { Effect, FiberRef, HashMap, Layer, Logger, LogLevel, Option } from "effect"
 import { appendFileSync, renameSync, statSync } from "node:fs"
@@ -48,13 +48,15 @@ const open = (file: string): (lines: ReadonlyArray<string>) => void => {
 }
 
 /** The annotations that can quote an account, or text of the developer's own. */
-const quoting: ReadonlySet<string> = new Set(["account", "detail", "effect", "event", "reason", "result"])
+const quoting: ReadonlySet<string> = new Set(["account", "detail", "reason"])
+/** The annotations that hold players' names and data. */
+const contents: ReadonlyArray<string> = ["effect", "result"]
 
 const jsonWith = (pseudonyms: Pseudonyms): Logger.Logger<unknown, string> =>
   Logger.mapInputOptions(Logger.jsonLogger, (options) => ({
     ...options,
     annotations: HashMap.map(
-      options.annotations,
+      HashMap.removeMany(options.annotations, contents),
       (value, name) => quoting.has(name) && typeof value === "string" ? pseudonyms.replaceIn(value) : value
     )
   }))

@@ -12,8 +12,14 @@ export const noNode = "00000000-0000-0000-0000-000000000000" as PeerId
 export const accountsMax = 1_024
 export const AccountIds = Schema.Array(Account.fields.id).pipe(Schema.maxItems(accountsMax))
 
-/** The accounts that have lost or given up a seat, oldest first. `isPartial` is set once the list has overflowed. */
-export const FormerAccounts = Schema.Struct({ ids: AccountIds, isPartial: optional(Schema.Literal(true)) })
+/** The accounts that have lost or given up a seat, oldest first. */
+export const FormerAccounts = Schema.Struct({
+  ids: AccountIds,
+  /** Set once the list has overflowed. */
+  isPartial: optional(Schema.Literal(true)),
+  /** How often an account has left that was in the list already. */
+  repeats: optional(Count)
+})
 
 export const keyBytes = 16
 export const keysPerPage = 100

@@ -199,7 +199,9 @@ const Commanded = Schema.TaggedStruct("commanded", {
 const Removed = Schema.TaggedStruct("removed", {
   ...numbered,
   seat: Schema.NullOr(SeatId),
-  account: Schema.NullOr(Account.fields.id)
+  account: Schema.NullOr(Account.fields.id),
+  /** Set if the room also forgets the account. Only a game with `onErase` has such events. */
+  erases: optional(Schema.Literal(true))
 })
 
 /** The backend has ended the match. */

@@ -31,6 +31,8 @@ const Request = Schema.Union(
   Schema.TaggedStruct("confirm", {}),
   Schema.TaggedStruct("own-stop", { stop: Stop }),
   Schema.TaggedStruct("search", { search: Search }),
+  /** These matches go on without the account. The peer removes their history. Since 0.6.0. */
+  Schema.TaggedStruct("forget", { account: Account.fields.id, matches: Schema.Array(MatchRef) }),
   Schema.TaggedStruct("own-failures", { query: FailureQuery }),
   /** The peer stores these, and returns its own of `bucket`. */
   Schema.TaggedStruct("deletions", {
@@ -61,6 +63,7 @@ const Reply = Schema.Union(
   Schema.TaggedStruct("operate", { result: Outcome }),
   Schema.TaggedStruct("own-stop", { result: Schema.Boolean }),
   Schema.TaggedStruct("confirm", { result: Schema.Null }),
+  Schema.TaggedStruct("forget", { result: Schema.Null }),
   Schema.TaggedStruct("search", { result: Schema.Array(MatchRef) }),
   Schema.TaggedStruct("deletions", {
     result: Schema.Struct({

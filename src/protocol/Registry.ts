@@ -127,7 +127,9 @@ export const JournalRow = Schema.Struct({
   isSnapshot: Schema.Boolean,
   bytes: bytesUpTo(bodyBytesMax),
   /** Replaces the room's listing, or removes it if it has no `wakeAtMs`. It is not returned with the journal. */
-  listing: optional(Listing)
+  listing: optional(Listing),
+  /** Set if the rows that this one replaces hold an erased account, so that a storage must drop their bytes soon. */
+  erases: optional(Schema.Literal(true))
 })
 export type JournalRow = typeof JournalRow.Type
 export const JournalRows = Schema.Array(JournalRow)

@@ -36,6 +36,9 @@ export const Command = Schema.TaggedStruct("command", { key: ChangeKey, command:
 
 export const Remove = Schema.TaggedStruct("remove", { player: PlayerRef })
 
+/** Like `Remove`, but the game's `onErase` and the room itself then forget the account. */
+export const Erase = Schema.TaggedStruct("erase", { account: Account.fields.id })
+
 /** The game's `outcome` supplies whatever is missing. `key` is random, and the same in each retry of one call. */
 export const End = Schema.TaggedStruct("end", {
   key: ChangeKey,
@@ -49,7 +52,7 @@ export const Resume = Schema.TaggedStruct("resume", { key: ChangeKey, state: opt
 /** The snapshot must be of the game's present version. */
 export const Import = Schema.TaggedStruct("import", { snapshot: RoomSnapshot })
 
-export const RoomChange = Schema.Union(Create, Command, Remove, End, Resume, Import)
+export const RoomChange = Schema.Union(Create, Command, Remove, Erase, End, Resume, Import)
 export type RoomChange = typeof RoomChange.Type
 export type ChangeOf<T extends RoomChange["_tag"]> = Extract<RoomChange, { readonly _tag: T }>
 

@@ -37,7 +37,7 @@ export interface RoomsClient<G extends AnyGame = AnyGame> {
   export(id: string): Promise<string>
   /** Creates a room from an exported file. */
   import(file: string, options?: Calls.ImportOptions): Promise<Calls.RoomChanged>
-  /** Deletes the rooms in which the account has had a seat. If one of them needs `force` and lacks it, none is deleted. */
+  /** Deletes the account's rooms, or removes it from them with `onErase`. If one needs `force` and lacks it, none changes. */
   erase(account: string, options?: Calls.EraseOptions): Promise<Calls.Erasure>
   /** The failures of rules that have a recording, newest first. */
   recordings(request?: Calls.RecordingsRequest): Promise<Calls.RecordingList>

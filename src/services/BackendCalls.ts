@@ -139,7 +139,7 @@ export interface RecordingList {
 export interface EraseOptions {
   /** Lists the rooms, and deletes nothing. */
   readonly dryRun?: boolean | undefined
-  /** Also deletes unfinished rooms with other players, and rooms with waiting effects. */
+  /** Also deletes unfinished rooms that others have used and that `onErase` cannot keep, and does not wait for effects. */
   readonly force?: boolean | undefined
 }
 
@@ -148,7 +148,9 @@ export interface Erasure {
     readonly id: string
     /** `ended`: only a replay, a recording or a copy is left. */
     readonly status: RoomStatus | "ended"
-    /** Why the room is deleted only with `force`. */
+    /** Set if the room stays, and the game's `onErase` removes the account from it. */
+    readonly isKept?: true
+    /** Why the call needs `force` for this room. */
     readonly needsForce: ReadonlyArray<"other-players" | "waiting-effects" | "unreadable">
   }>
   /** When the bytes will have left every running node, in milliseconds since 1970. Null after a dry run. */

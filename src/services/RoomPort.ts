@@ -55,7 +55,7 @@ export interface RoomPortService {
   readonly purge: (room: RoomId) => Effect.Effect<Purged, RoomsError>
   /**
    * Deletes the replays, expired copies and copies set aside in which the account has had a seat, and returns the names of
-   * their rooms. It never touches a live room, which may have the same name by now.
+   * their rooms. A live match loses its history only if it has forgotten the account, and never loses its state.
    */
   readonly purgeHistory: (account: string, isDryRun: boolean) => Effect.Effect<ReadonlyArray<RoomId>, RoomsError>
   /** The recording of the room's recent play, as its host has encoded it. Null if the host has none. */

@@ -33,7 +33,7 @@ export interface RoomsService {
   readonly export: (id: string) => Call<string>
   /** Creates a room from an exported file. */
   readonly import: (file: string, options?: Calls.ImportOptions) => Call<Calls.RoomChanged>
-  /** Deletes the rooms in which the account has had a seat. If one of them needs `force` and lacks it, none is deleted. */
+  /** Deletes the account's rooms, or removes it from them with `onErase`. If one needs `force` and lacks it, none changes. */
   readonly erase: (account: string, options?: Calls.EraseOptions) => Call<Calls.Erasure>
   /** The failures of rules that have a recording, newest first. */
   readonly recordings: (request?: Calls.RecordingsRequest) => Call<Calls.RecordingList>

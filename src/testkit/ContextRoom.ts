@@ -245,6 +245,12 @@ export class ContextRoom {
     return (CommandKeys.find(this.room.backend!.keys!, mark) as { readonly refusal: string | null }).refusal
   }
 
+  erase(account: string): void {
+    if (this.game.onErase === undefined) throw new TypeError("This game defines no onErase.")
+    const seat = this.room.seats.find((record) => record.account?.id === account)?.seat ?? null
+    this.apply("onErase", { _tag: "removed", seat, account, erases: true })
+  }
+
   answer(answer: Answer<unknown>): void {
     const pending = pendingIn(this.room).find(({ _tag }) => _tag === "effect")
     if (pending === undefined) throw new RangeError("No effect is waiting for an answer.")

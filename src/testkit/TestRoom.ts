@@ -175,6 +175,13 @@ class Room implements TestRoom<AnyGame> {
     })
   }
 
+  erase(id: string): void {
+    if (this.game.onErase === undefined) throw new TypeError("This game defines no onErase.")
+    const seat = this.seats.find((one) => this.accountIds.get(one) === id) ?? null
+    if (seat !== null) this.leave(seat)
+    this.apply("onErase", { id, seat })
+  }
+
   summary(seat: number): unknown {
     if (this.game.Summary === undefined) throw new TypeError("This game defines no Summary.")
     return summaryOf(this.game, this.now, this.taken(seat))

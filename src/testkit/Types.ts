@@ -67,6 +67,8 @@ export interface TestRoom<G extends AnyGame> {
   send(from: number | string, action: ActionOf<G>): string | null
   /** Applies a command, as the backend would send it. Returns the reason for a refusal, or null. */
   command(command: NonNullable<G["Command"]>["Type"]): string | null
+  /** Erases an account, as the backend would: it loses its seat, and then `onErase` runs. */
+  erase(account: string): void
   /** What `listOwnRooms` would tell this seat's player. */
   summary(seat: number): NonNullable<G["Summary"]>["Type"]
   /** Lets the game's bot play this seat during `tick`. */

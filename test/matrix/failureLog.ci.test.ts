@@ -3,7 +3,7 @@ import { it } from "vitest"
 import { define, Schema } from "../../src/games/index.ts"
 import { story } from "./ways.ts"
 
-it.each([false, true])("the log quotes a failed tick's inputs unless the game has secrets: %s", (hasSecrets) => {
+it.each([false, true])("the log names a failure's recording, and quotes no input (secrets: %s)", (hasSecrets) => {
   const game = define({
     State: Schema.Int,
     View: Schema.Int,
@@ -18,6 +18,8 @@ it.each([false, true])("the log quotes a failed tick's inputs unless the game ha
     ada.setInput("sideways")
     await world.sleep(1_000)
     assert.match(logs.join(), /a rule failed.*planted/s)
-    assert.equal(logs.join().includes("sideways"), !hasSecrets)
+    assert.doesNotMatch(logs.join(), /sideways/)
+    const { recordings: [failure] } = await running.backend(running.nodes[0]!).recordings()
+    assert.ok(logs.join().includes(failure!.key))
   })
 })

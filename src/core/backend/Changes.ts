@@ -73,6 +73,13 @@ const remove = (state: RoomState, { player }: ChangeOf<"remove">): Decided => {
   return hasLeft ? repeated : rejected("not-found", "This player has never had a seat in the room.", "player")
 }
 
+const erase = (rules: BackendRules, state: RoomState, { account }: ChangeOf<"erase">): Decided => {
+  if (!accountsIn(state).includes(account)) return repeated
+  if (rules.onErase === undefined) return rejected("unsupported", "This game defines no onErase.")
+  const seat = state.seats.find((record) => record.account?.id === account)?.seat ?? null
+  return obstacleOf(state) ?? [{ _tag: "removed", seat, account, erases: true }]
+}
+
 const endAgain = ({ backend, match, seats }: RoomState, { winner }: ChangeOf<"end">): ChangeAnswer => {
   const seat = seats.find(({ account }) => account?.id === winner)?.seat ?? winner
   const isSame = backend?.finished?.round === (match?.round ?? 1) && backend.finished.winner === seat
@@ -163,6 +170,7 @@ const decided = (rules: BackendRules, target: RoomState | Vacancy, change: RoomC
   if ("seeds" in target) return change._tag === "resume" ? resume(rules, target, change, atMs) : noRoom
   if (change._tag === "command") return command(rules, target, change, atMs)
   if (change._tag === "remove") return remove(target, change)
+  if (change._tag === "erase") return erase(rules, target, change)
   // A late retry must not end the rematch, or put the repaired state back.
   if (target.backend?.calls?.includes(hash(change.key))) return repeated
   return change._tag === "end" ? end(rules, target, change) : resume(rules, target, change, atMs)

@@ -1,6 +1,6 @@
 /** Reads and updates what a room records for its backend. None of it needs the rules. */
 import { accountsMax, type BackendRecord, callsMax, noNode } from "../../protocol/BackendRecord.ts"
-import type { RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
+import type { Event, RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 
 export const withRecord = <State extends RoomState>(state: State, change: BackendRecord): State => (
@@ -32,10 +32,25 @@ export const accountsIn = ({ former, seats }: RoomState): ReadonlyArray<string> 
   ...new Set([...former?.ids ?? [], ...idsOf(seats)])
 ]
 
+/** Whether anybody but this account has had a seat: another account, a guest, or a bot that has left. */
+export const isShared = (state: RoomState, account: string): boolean => {
+  const { former, nextSeat, seats } = state
+  const leftByAccounts = (former?.ids.length ?? 0) + (former?.repeats ?? 0)
+  return accountsIn(state).some((id) => id !== account) ||
+    seats.some((record) => record.account === undefined && record.profile.bot !== true) ||
+    nextSeat - 1 > seats.length + leftByAccounts
+}
+
 /** Remembers accounts that lose their seats, so that erasing one of them still finds the room. */
 export const withFormer = <State extends RoomState>(state: State, added: ReadonlyArray<string>): State => {
   if (added.length === 0) return state
   const ids = [...new Set([...state.former?.ids ?? [], ...added])]
   const overflow = ids.length > accountsMax && { isPartial: true }
-  return { ...state, former: { ...state.former, ids: ids.slice(-accountsMax), ...overflow } }
+  const repeats = (state.former?.repeats ?? 0) + added.filter((id) => state.former?.ids.includes(id)).length
+  return {
+    ...state,
+    former: { ...state.former, ids: ids.slice(-accountsMax), ...overflow, ...repeats > 0 && { repeats } }
+  }
 }
+
+export const isErasure = (event: Event): boolean => event._tag === "removed" && event.erases === true

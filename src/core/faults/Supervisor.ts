@@ -316,7 +316,7 @@ export class Supervisor {
   private report(state: RoomState | null, failure: Failure): PackedRecording {
     const { recording = this.recorder.ofFailure(failure, state), room, rule, thrown } = failure
     this.recorder.save(recording, state)
-    this.deps.failed(failure, state)
+    this.deps.failed({ ...failure, recording }, state)
     if (!(thrown instanceof RuleTimeout)) return recording
     const loop = {
       room,

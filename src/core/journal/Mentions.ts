@@ -4,7 +4,8 @@ import type { Event, RoomSnapshot } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Search } from "../../protocol/PortMessage.ts"
-import { BitWriter } from "../codec/Bits.ts"
+import { accountsIn } from "../backend/Record.ts"
+import { arrivalsIn } from "../recording/Failures.ts"
 import { type Log, recordsIn } from "./LogReader.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Records from "./Records.ts"
@@ -23,18 +24,6 @@ const fieldBytes = (name: string, value: string): Uint8Array => encodeBody({ [na
 
 /** For bytes that cannot be decoded. */
 export const namesRoom = (bytes: Uint8Array, room: RoomId): boolean => includes(bytes, fieldBytes("room", room))
-
-/** A quick test that rules out most files of the archive. Events are packed, so the id may start at any bit. */
-export const mayName = (account: string): (bytes: Uint8Array) => boolean => {
-  const id = encodeBody(account, "msgpack").subarray(1)
-  const shifted = Array.from({ length: 7 }, (_, at) => {
-    const out = new BitWriter()
-    out.bits(0, at + 1)
-    for (const byte of id) out.bits(byte, 8)
-    return out.taken().slice(1, id.length)
-  })
-  return (bytes) => [id, ...shifted].some((part) => includes(bytes, part))
-}
 
 export const isFound = (search: Search, { former, room, seats }: RoomSnapshot): boolean =>
   "room" in search
@@ -56,6 +45,19 @@ export const statesOf = (records: ReadonlyArray<Records.Record>): ReadonlyArray<
   records.flatMap((record) =>
     record._tag === "snapshot" ? [record.state] : record._tag === "desync" ? [record.ours] : []
   )
+
+export const accountsNamed = (
+  states: ReadonlyArray<RoomSnapshot>,
+  events: ReadonlyArray<Event>
+): ReadonlyArray<string> => [
+  ...states.flatMap(accountsIn),
+  ...events.flatMap(arrivalsIn)
+]
+
+export const accountsInRecording = (game: RecordedGame, bytes: Uint8Array): ReadonlyArray<string> => {
+  const { records } = Records.read(null, bytes)
+  return accountsNamed(statesOf(records), Records.segmentsIn(records).flatMap((segment) => eventsOf(game, segment)))
+}
 
 export const inRecording = (game: RecordedGame, bytes: Uint8Array, search: Search): ReadonlyArray<MatchRef> => {
   const { records } = Records.read(null, bytes)

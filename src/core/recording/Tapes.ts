@@ -4,6 +4,7 @@
  */
 import type { Event, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import { appendEvent, type PackedRecording } from "../../protocol/Recording.ts"
+import { isErasure } from "../backend/Record.ts"
 import { Stretch } from "./Stretch.ts"
 
 export type History = Pick<PackedRecording, "events" | "from">
@@ -39,9 +40,11 @@ export class Tapes {
     const { newer } = tape
     const tickWeight = after.game === before?.game ? idleTickWeight : busyTickWeight
     for (const event of events) newer.add(event, tickWeight)
-    if (newer.weight < weightMax && after.suspended === undefined) return
-    // A suspended room has saved its history. One large event, such as an import, must not stay in memory.
-    tape.older = after.suspended === undefined && newer.weight < 2 * weightMax ? newer : null
+    // A suspended room has saved its history, and that of an erased account has to go.
+    const keepsHistory = after.suspended === undefined && !events.some(isErasure)
+    if (newer.weight < weightMax && keepsHistory) return
+    // One large event, such as an import, must not stay in memory.
+    tape.older = keepsHistory && newer.weight < 2 * weightMax ? newer : null
     tape.newer = new Stretch(after)
   }
 

@@ -83,7 +83,7 @@ const transitionsOf = (plan: Plan, factRules: FactRules): Partial<AnyGame> => {
     showing(runs, rule)
   const presence = (name: "away" | "back" | "onSignIn"): Run | undefined =>
     form[name] && showing([form[name]], (envelope, seat, ...rest) => rules.presence(name, envelope, seat, roomIn(rest)))
-  const outside = (name: "onAnswer" | "onCommand" | "onWake", count: number): Run | undefined =>
+  const outside = (name: "onAnswer" | "onCommand" | "onErase" | "onWake", count: number): Run | undefined =>
     form[name] &&
     showing([form[name]], (envelope, ...rest) => rules.outside(name, envelope, rest.slice(0, count), roomIn(rest)))
   return given({
@@ -95,6 +95,7 @@ const transitionsOf = (plan: Plan, factRules: FactRules): Partial<AnyGame> => {
     onSignIn: presence("onSignIn"),
     onAnswer: outside("onAnswer", 2),
     onCommand: outside("onCommand", 1),
+    onErase: outside("onErase", 1),
     onWake: outside("onWake", 1),
     ...(form.step !== undefined || predicts) &&
       { step: showing([form.step], (envelope, inputs, room) => rules.step(envelope, inputs, room)) },

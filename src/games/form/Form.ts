@@ -1,5 +1,5 @@
 /** The argument and the result of `game`, whose types follow from its schemas. */
-import type { Answer, Lifetime, SeatInput } from "../../core/Rules.ts"
+import type { Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Backend, Game, PredictionOptions } from "../Contract.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
@@ -112,6 +112,8 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   ) => void
   /** Applies a command from the backend, once for each key. It may refuse. */
   readonly onCommand?: (state: Draft<State>, command: Draft<Command>, ctx: Context<Types>) => void
+  /** Removes an erased account's data, after `leave`. With this rule, `erase` keeps the rooms that others have used. */
+  readonly onErase?: (state: Draft<State>, account: ErasedAccount, ctx: Context<Types>) => void
   /** What `listOwnRooms` tells this seat's player. At most 256 bytes. Before the first match, the summary is null. */
   readonly summary?: (state: State, seat: number) => Result<Summary, Hint>
   /** The players' scores by seat, for results and room lists. */

@@ -44,6 +44,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   name: "other",
   onAnswer: "rule",
   onCommand: "rule",
+  onErase: "rule",
   onSignIn: "rule",
   onWake: "rule",
   ordering: "other",

@@ -229,12 +229,16 @@ export class Transitions {
 
   /** Runs a rule that the backend or the passage of time has caused. */
   outside(
-    name: "onAnswer" | "onCommand" | "onWake",
+    name: "onAnswer" | "onCommand" | "onErase" | "onWake",
     before: Envelope,
     given: ReadonlyArray<unknown>,
     room: Room
   ): unknown {
-    if (before[stateKey] === null) return name === "onCommand" ? refuse(notPlaying.lobby) : before
+    if (before[stateKey] === null) {
+      // The rule has no state to run on yet, but the lobby's data may name the account.
+      if (name === "onErase") return { ...before, lobby: this.plan.form.lobby?.setup?.() ?? null }
+      return name === "onCommand" ? refuse(notPlaying.lobby) : before
+    }
     const transition = this.begin(before, room)
     if (name === "onWake" && transition.isOver) return before
     transition.run(marksOf(this.plan.form[name] as Run), given, {

@@ -97,6 +97,9 @@ export class StorageMachine implements StateMachineService {
     if (request?._tag === "commit") this.store.commit(request.command)
     if (request?._tag === "transfer") return Uint8Array.of(Number(this.store.transfer(request.transfer)))
     if (request?._tag === "purge") return Uint8Array.of(Number(this.purge(request.purge)))
+    if (request?._tag === "append" && request.rows.some(({ erases }) => erases)) {
+      this.purgedAtMs = Math.min(this.purgedAtMs, this.nowMs())
+    }
     return Uint8Array.of(
       Number(request?._tag === "append" ? this.store.append(request.group, request.rows) : request !== null)
     )

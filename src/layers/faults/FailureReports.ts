@@ -6,9 +6,9 @@ import { developmentOf } from "../../core/faults/Development.ts"
 import type { Dependencies } from "../../core/faults/Supervisor.ts"
 import type { Failure } from "../../core/faults/Trial.ts"
 import { arrivalsIn } from "../../core/recording/Failures.ts"
+import { summaryOf } from "../../core/recording/SavedFailures.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { describe, loggable } from "../../core/text/Thrown.ts"
-import { hasSecrets } from "../../protocol/View.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { accountsIn, LoggedAccounts } from "../../services/LoggedAccounts.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
@@ -16,7 +16,6 @@ import { organ } from "../../services/Organs.ts"
 import { ErrorHandler, type RuleFailure } from "../../services/RuleErrors.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
 
-const eventLengthMax = 500
 /** The rule's own line may be below several frames of a library. */
 const framesMax = 10
 const callsAtOnce = 4
@@ -90,14 +89,13 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
 
   return {
     failed: (failure: Failure, state: RoomState | null = null) => {
-      const { event, result, room, rule, thrown } = failure
+      const { event, recording, result, room, rule, thrown } = failure
       if (state !== null) accountsIn(state).forEach(noteAccount)
       arrivalsIn(event).forEach(noteAccount)
       count(result, 1)
       handle(failure)
       const development = developmentOf(game)
       if (development !== undefined) return development.failed(failure, state)
-      const quoted = (): string => loggable(JSON.stringify(eventOf(failure)).slice(0, eventLengthMax))
       log(
         lines[result],
         room,
@@ -105,7 +103,9 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
         () => ({
           rule: writtenName(game, rule),
           ...culpritsOf(game, rule, event, state),
-          ...(event && { event: hasSecrets(game) ? event._tag : quoted() })
+          // The contents stay in the recording, which `erase` can reach.
+          ...(event && { event: event._tag }),
+          ...(recording && { recording: summaryOf(recording).key })
         })
       )
     },

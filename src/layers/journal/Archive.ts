@@ -4,9 +4,11 @@
 import { Clock, Effect, Option } from "effect"
 import type { EventBatch } from "../../core/journal/EventBatch.ts"
 import { type Frame, FrameWriter } from "../../core/journal/Frames.ts"
+import * as Mentions from "../../core/journal/Mentions.ts"
 import { type RecordedGame, withoutSecrets } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
 import * as Segment from "../../core/journal/Segment.ts"
+import { ArchiveIndex } from "./ArchiveIndex.ts"
 import { appendSynced, archiveName, type Disk, type FileInfo, idOf, type Numbered, undoneIdOf } from "./Disk.ts"
 
 /** How much of the archive to keep. The oldest files are removed first. The write-ahead log does not count. */
@@ -53,6 +55,7 @@ export const make = (
     [...found].sort((a, b) => a.atMs - b.atMs).map((file) => [file.name, file])
   )
   const open = new Map<string, OpenFile>()
+  const index = new ArchiveIndex(disk, files)
 
   /** Subjects a file that was just written to retention. */
   const track = (name: string, bytes: number) =>
@@ -80,7 +83,9 @@ export const make = (
     const header = writer.size === 0 ? [Records.frameOf(game, Records.headerOf(game))] : []
     // An interrupted write may or may not reach the disk, so the file is only reused after success.
     open.delete(id)
-    yield* appendSynced(disk, name, writer.write([...header, ...frames]))
+    const bytes = writer.write([...header, ...frames])
+    index.add(name, writer.size, Mentions.accountsNamed([stretch.from, stretch.to], stretch.events))
+    yield* appendSynced(disk, name, bytes)
     open.set(id, { ...file, last: stretch.to.seq })
     yield* track(name, writer.size)
   })
@@ -95,6 +100,7 @@ export const make = (
         yield* Effect.logWarning(`Retention has removed ${name}, a match that was set aside, from ${disk.place}.`)
       }
       files.delete(name)
+      index.delete(name)
       total -= bytes
     }
   })
@@ -105,9 +111,16 @@ export const make = (
     for (const id of open.keys()) if (!going.has(id)) open.delete(id)
     for (const stretch of stretches) if (stretch.length > 0 || stretch.isUndone) yield* add(stretch)
     yield* trim
+    yield* index.save()
   })
 
-  const remove = (name: string) => Effect.map(disk.remove(name), () => void files.delete(name))
+  const remove = (name: string) =>
+    Effect.map(disk.remove(name), () => {
+      files.delete(name)
+      index.delete(name)
+    })
 
-  return { remove, store, track }
+  const mayName = (account: string) => index.search(account, (file) => Mentions.accountsInRecording(game, file))
+
+  return { mayName, remove, store, track }
 }

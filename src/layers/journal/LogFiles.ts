@@ -69,6 +69,7 @@ export const make = (
 
   return {
     checkpoints,
+    mayName: archive.mayName,
     remove: archive.remove,
     write: (records: ReadonlyArray<Record>) => disk.append(names.at(-1)!, writer!.write(records)),
     sync: Effect.suspend(() => disk.sync(names.at(-1)!)),

@@ -1,6 +1,6 @@
 /** Access to a journal's files, for deleting matches. It is not part of the public service. */
 import { Effect } from "effect"
-import type { JournalService } from "../../services/Journal.ts"
+import type { JournalError, JournalService } from "../../services/Journal.ts"
 import type { Disk } from "./Disk.ts"
 import type * as LogFiles from "./LogFiles.ts"
 
@@ -12,6 +12,8 @@ export interface Storage {
   readonly disk: Disk
   /** Completes once all events so far have left the write-ahead log. */
   readonly checkpoint: Effect.Effect<void>
+  /** The files of the archive that may name the account. */
+  readonly mayName: (account: string) => Effect.Effect<ReadonlyArray<string>, JournalError>
   /** Removes a file of the archive. */
   readonly remove: Disk["remove"]
 }
@@ -21,10 +23,11 @@ export const storageOf = (journal: WithStorage): Storage | null => journal.stora
 
 export const storageIn = (
   disk: Disk,
-  { checkpoints, remove }: ReturnType<typeof LogFiles.make>,
+  { checkpoints, mayName, remove }: ReturnType<typeof LogFiles.make>,
   request: Effect.Effect<void>
 ): Storage => ({
   disk,
+  mayName,
   remove,
   checkpoint: Effect.gen(function*() {
     for (const { begun } = checkpoints; checkpoints.completed <= begun; yield* Effect.sleep(lookEveryMs)) {

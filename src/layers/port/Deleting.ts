@@ -1,10 +1,13 @@
 /** A node's own part in a deletion: it drops the match at once, stores the record, and then sweeps up the bytes. */
 import { Effect } from "effect"
+import { accountsIn } from "../../core/backend/Record.ts"
 import { distinct } from "../../core/journal/Mentions.ts"
 import { compareHeads } from "../../core/Room.ts"
 import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import { accountsOf } from "../../protocol/Listing.ts"
 import { failed, type Search } from "../../protocol/PortMessage.ts"
+import * as SleeperFile from "../sleeping/SleeperFile.ts"
 import { blockedHead, diskFailure, type Parts } from "./Parts.ts"
 import type { Remains } from "./Remains.ts"
 
@@ -15,6 +18,29 @@ const sweepAfterMs = 2_000
 export const knownAs = (parts: Parts, room: RoomId) => {
   const { context: { store }, stored } = parts
   return [store.head(room), stored?.index.get(room), blockedHead(parts, room)].flatMap((one) => one ?? [])
+}
+
+/** The accounts of a match that this node has awake or asleep, in its latest safe state. Otherwise undefined. */
+export const accountsNow = (
+  { context, stored }: Parts,
+  { room, seed }: MatchRef
+): ReadonlyArray<string> | undefined => {
+  const awake = context.store.get(room)
+  if (awake !== undefined) {
+    return awake.shown !== null && awake.shown.seed === seed
+      ? accountsIn(awake.shown)
+      : undefined
+  }
+  const sleeper = stored?.index.get(room)
+  return sleeper?.listing != null && sleeper.seed === seed ? accountsOf(sleeper.listing) : undefined
+}
+
+/** A room that has woken keeps its old file until it sleeps again, which may be never. */
+const renewSleeping = ({ context, stored }: Parts, { room }: MatchRef) => {
+  const state = context.store.get(room)?.shown
+  const hasFile = state != null && stored?.index.get(room)?.seed === state.seed
+  const file = hasFile ? SleeperFile.ofState(context.game, state, context.wallMs()) : null
+  return file === null ? Effect.void : stored!.keep(file)
 }
 
 const drop = (parts: Parts, { end, room, seed }: Deletion): void => {
@@ -95,6 +121,18 @@ export const make = (parts: Parts, places: ReadonlyArray<Remains>) => {
     apply: (all: ReadonlyArray<Deletion>): ReadonlyArray<Deletion> => begin(all.filter(deletions.add)),
     /** Makes the deletions so far durable. */
     save: Effect.mapError(save, diskFailure),
+    /** Removes the history of matches that have erased the account, and go on. */
+    forget: Effect.fnUntraced(function*(account: string, matches: ReadonlyArray<MatchRef>) {
+      if (matches.some((match) => accountsNow(parts, match)?.includes(account))) {
+        return yield* Effect.fail(failed("unavailable", "A server has not caught up with the erasure yet."))
+      }
+      const rooms = new Set(matches.map(({ room }) => room))
+      const isMeant = ({ room, seed }: MatchRef): boolean =>
+        matches.some((one) => one.room === room && one.seed === seed)
+      for (const match of matches) yield* Effect.mapError(renewSleeping(parts, match), diskFailure)
+      for (const place of places) yield* Effect.mapError(place.remove(rooms, isMeant), diskFailure)
+      return null
+    }),
     /** The matches of which this node has anything, and which are not deleted yet. */
     find: Effect.fnUntraced(function*(search: Search) {
       const trouble = journal.trouble()
@@ -107,6 +145,9 @@ export const make = (parts: Parts, places: ReadonlyArray<Remains>) => {
         found.push(...knownAs(parts, room).filter(({ ended, seed }) => !ended || seed !== undefined))
         if (before !== undefined) found.push({ room, seed: before.seed })
         if (stored?.gapIn(room) != null) found.push({ room })
+      } else {
+        const asleep = stored?.index.list({ pastAccount: search.account, after: null, limit: Infinity }) ?? []
+        found.push(...asleep.flatMap(({ room }) => stored?.index.get(room) ?? []))
       }
       return distinct(found).filter((match) => !deletions.set.has(match))
     })

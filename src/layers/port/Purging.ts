@@ -5,7 +5,7 @@ import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { Search } from "../../protocol/PortMessage.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import { type Deleting, knownAs } from "./Deleting.ts"
+import { accountsNow, type Deleting, knownAs } from "./Deleting.ts"
 import { hostChanged, isReady, type Parts } from "./Parts.ts"
 import type { Spreading } from "./Spreading.ts"
 
@@ -56,6 +56,12 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
     }
   )
 
+  const forget = (mine: Hosting, account: string, matches: ReadonlyArray<MatchRef>) => {
+    const request = { _tag: "forget", account, matches } as const
+    const theirs = spreading.peers(mine).map((peer) => calls.call(peer, mine.reign, request))
+    return Effect.all([deleting.forget(account, matches), ...theirs], { concurrency: "unbounded" })
+  }
+
   return {
     /** The existing rooms whose history shows the account. The state of a blocked room, or one from 0.4.0, may not. */
     roomsOf: (mine: Hosting, account: string) =>
@@ -76,7 +82,9 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
       const found = yield* find(mine, { account })
       const choose = Effect.sync(() => found.filter((match) => !isLive(match)))
       const past: ReadonlyArray<MatchRef> = dryRun ? yield* choose : yield* record(mine, choose)
-      return [...new Set(past.map(({ room }) => room))].sort()
+      const kept = found.filter((match) => isLive(match) && accountsNow(parts, match)?.includes(account) === false)
+      if (kept.length > 0 && !dryRun) yield* forget(mine, account, kept)
+      return [...new Set([...past, ...kept].map(({ room }) => room))].sort()
     })
   }
 }

@@ -29,10 +29,11 @@ const collect = <A>(
 const recorded = (id: string): MatchRef => ({ room: roomOf(id), seed: parseInt(matchOf(id).slice(-8), 16) })
 
 /** Replays, undone histories, and the logs that were set aside. A checkpoint empties the write-ahead log into these. */
-export const inJournal = (game: AnyGame, { checkpoint, disk, remove }: Storage): Remains => {
+export const inJournal = (game: AnyGame, { checkpoint, disk, mayName, remove }: Storage): Remains => {
   /** The logs that were set aside, and these rooms' files in the archive, which may be far too large to list. */
   const filesOf = Effect.fnUntraced(function*(rooms: ReadonlySet<RoomId>) {
-    const wanted = numbered((yield* namesIn(disk)).map((name) => ({ name, bytes: 0, atMs: 0 })))
+    const names = (yield* namesIn(disk)).filter((name) => rooms.size > 0 || !name.endsWith(".room"))
+    const wanted = numbered(names.map((name) => ({ name, bytes: 0, atMs: 0 })))
       .filter(({ id, kind }) => kind === "room" ? rooms.has(roomOf(id)) : kind !== "log")
     return numbered(yield* narrowed(disk, wanted.map(({ name }) => name)).list)
   })
@@ -43,16 +44,17 @@ export const inJournal = (game: AnyGame, { checkpoint, disk, remove }: Storage):
   let last = { account: "", byFile: new Map<string, ReadonlyArray<MatchRef>>() }
   const findAccount = Effect.fnUntraced(function*(account: string) {
     const { byFile } = last = last.account === account ? last : { account, byFile: new Map() }
-    const mayName = Mentions.mayName(account)
     yield* checkpoint
-    return yield* collect(numbered(yield* disk.list), ({ bytes, kind, name }) => {
-      const known = kind === "log" ? [] : byFile.get(`${name} ${bytes}`)
+    const inArchive = yield* collect(
+      yield* mayName(account),
+      (name) => Effect.map(disk.read(name), (file) => Mentions.inRecording(game, file, { account }))
+    )
+    const inLogs = yield* collect(yield* filesOf(new Set()), ({ bytes, name }) => {
+      const known = byFile.get(`${name} ${bytes}`)
       if (known !== undefined) return Effect.succeed(known)
-      const found = kind === "room"
-        ? Effect.map(disk.read(name), (file) => mayName(file) ? Mentions.inRecording(game, file, { account }) : [])
-        : inLog(name, { account })
-      return Effect.tap(found, (matches) => byFile.set(`${name} ${bytes}`, matches))
+      return Effect.tap(inLog(name, { account }), (matches) => byFile.set(`${name} ${bytes}`, matches))
     })
+    return [...inArchive, ...inLogs]
   })
 
   const redact = Effect.fnUntraced(function*(name: string, ...[rooms, isDeleted]: Parameters<Remains["remove"]>) {

@@ -106,6 +106,8 @@ const handlersOf = (
       Effect.map(fence(reign, from), () => context.supervisor.recorder.failures.find(query)),
     "confirm": (_, reign, from) => fence(reign, from),
     "search": ({ search }, reign, from) => Effect.zipRight(fence(reign, from), deleting.find(search)),
+    "forget": ({ account, matches }, reign, from) =>
+      Effect.zipRight(fence(reign, from), deleting.forget(account, matches)),
     "deletions": Effect.fnUntraced(function*({ bucket, deletions }, reign, from) {
       // A newer host has compared this node's deletions with its own already, and would not learn of these.
       yield* Effect.flatten(alone(Effect.either(Effect.map(fence(reign, from), () => deleting.apply(deletions)))))

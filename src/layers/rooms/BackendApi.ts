@@ -61,6 +61,7 @@ const Erasure: Schema.Schema<Calls.Erasure> = named(
     rooms: List(Struct({
       id: Text,
       status: Schema.Literal(...RoomStatus.literals, "ended"),
+      isKept: Schema.optionalWith(Schema.Literal(true), { exact: true }),
       needsForce: List(Schema.Literal("other-players", "waiting-effects", "unreadable"))
     })),
     goneAtMs: NullOr(Int),
@@ -104,7 +105,7 @@ export const calls = HttpApiGroup.make("rooms", { topLevel: true })
   .add(endpoint("resume", Changed, "Retries a suspended room or restores an expired one, optionally with a new state."))
   .add(endpoint("export", Struct({ file: Text }), "Returns a room as the text of a file."))
   .add(endpoint("import", Changed, "Creates a room from an exported file."))
-  .add(endpoint("erase", Erasure, "Deletes the rooms in which an account has had a seat."))
+  .add(endpoint("erase", Erasure, "Deletes an account's rooms, or removes it from them with onErase."))
   .add(endpoint("recordings", Recordings, "Lists the failures of rules that have a recording, newest first."))
   .add(
     endpoint("recording", Struct({ file: Text }), "Returns a failure, or a room's recent play, as the text of a file.")

@@ -75,6 +75,10 @@ export const send = (backend: Backend, { command: given, id, key }: RequestOf<"s
 export const remove = (backend: Backend, { id, player }: RequestOf<"remove">): Call<RoomChanged> =>
   Effect.flatMap(roomOf(id), (room) => submit(backend, room, { _tag: "remove", player }, { player }))
 
+/** Removes an account from a room that stays. */
+export const eraseIn = (backend: Backend, room: RoomId, account: string): Call<RoomChanged> =>
+  submit(backend, room, { _tag: "erase", account }, { account })
+
 export const end = (backend: Backend, { id, key, scores, winner }: RequestOf<"end">): Call<RoomChanged> =>
   Effect.flatMap(roomOf(id), (room) =>
     submit(backend, room, {

@@ -1,6 +1,8 @@
-/** Erases an account: finds the rooms in which it has had a seat, and deletes them. */
+/** Erases an account: finds the rooms in which it has had a seat, and deletes them or has them forget it. */
 import { Clock, Effect, identity } from "effect"
+import { isShared } from "../../core/backend/Record.ts"
 import { pendingIn } from "../../core/Outbox.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import { listingOf } from "../../core/sequencer/Sleep.ts"
 import { accountsMax } from "../../protocol/BackendRecord.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -10,7 +12,7 @@ import type { Erasure } from "../../services/BackendCalls.ts"
 import type { PortEntry } from "../../services/RoomPort.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
 import { audited } from "./Audit.ts"
-import { purge } from "./Changes.ts"
+import { eraseIn, purge } from "./Changes.ts"
 import { type Backend, type Call, collect, stored } from "./Queries.ts"
 import type { RequestOf } from "./Requests.ts"
 import { inVersionOf } from "./RoomFile.ts"
@@ -23,10 +25,14 @@ const namedMax = 10
 const alwaysOutOfReach: ReadonlyArray<string> = [
   "Backups, and the files of rooms, replays and recordings that you have saved.",
   "Whatever your hooks have stored, and whatever players' devices hold.",
-  "Logs that were collected from standard error, and log files of hostless 0.4.0 or earlier.",
+  "Logs that were collected from standard error, and log files of hostless 0.5.0 or earlier.",
+  "Whatever the messages of your own errors have quoted in a log.",
   "Rooms in which the account never had a seat, even if your rules or commands have put its id there.",
   `Rooms that the account left under hostless 0.4.0 or earlier, or that over ${accountsMax} accounts have left.`
 ]
+
+const inKeptRooms = "In the rooms that were kept: whatever onErase has left, effects until they have been handled, " +
+  "and recent log entries in a server's memory."
 
 const unreadable = ({ isAwake, listing, room }: PortEntry): Candidate => (
   { room, status: statusOf(listing, isAwake), needsForce: ["unreadable"] }
@@ -43,12 +49,15 @@ const examine = (backend: Backend, account: string, { room, ...listed }: PortEnt
       const listing = listingOf(game, state)
       if (!accountsOf(listing).includes(account)) return Effect.succeed(null)
       const status = statusOf(listing, isAwake)
-      const hasOthers = state.seats.some((one) => one.account?.id !== account && (one.account ?? !one.profile.bot))
+      const hasOthers = isShared(state, account)
+      const mayRunRules = version <= game.version && phaseOf(state).isOpen &&
+        (state.suspended ?? state.stranded) === undefined
+      const isKept = hasOthers && mayRunRules && game.onErase !== undefined
       const needsForce = [
-        ...status !== "over" && hasOthers ? ["other-players" as const] : [],
+        ...status !== "over" && hasOthers && !isKept ? ["other-players" as const] : [],
         ...pendingIn(state).length > 0 ? ["waiting-effects" as const] : []
       ]
-      return Effect.succeed({ room, status, needsForce })
+      return Effect.succeed({ room, status, needsForce, ...isKept && { isKept } })
     },
     onFailure: (error): Call<Candidate> =>
       error.reason === "not-found"
@@ -65,6 +74,13 @@ const refusalOf = (blocked: ReadonlyArray<Candidate>): RoomsError => {
   return new RoomsError({ reason: "conflict", field: "force", detail })
 }
 
+const forget = (backend: Backend, account: string, room: RoomId): Call<unknown> =>
+  Effect.catchAll(eraseIn(backend, room, account), ({ detail, reason }): Call<void> =>
+    // A room that has ended meanwhile is history, which goes next.
+    reason === "not-found"
+      ? Effect.void
+      : new RoomsError({ reason, detail: `Room "${idOfRoom(room)}" still has the account. ${detail}` }))
+
 export const erase = (
   backend: Backend,
   { account, dryRun = false, force = false }: RequestOf<"erase">
@@ -74,10 +90,13 @@ export const erase = (
     const listed = yield* collect(port, { pastAccount: account, after: null, limit: Infinity })
     const examined = yield* Effect.forEach(listed.rooms, (entry) => examine(backend, account, entry), { concurrency })
     const found = examined.filter((one) => one !== null)
+    const kept = found.filter(({ isKept }) => isKept)
     if (!dryRun) {
       const blocked = found.filter(({ needsForce }) => needsForce.length > 0)
       if (blocked.length > 0 && !force) return yield* refusalOf(blocked)
-      yield* Effect.forEach(found, ({ room }) => purge(backend, room), { concurrency, discard: true })
+      yield* Effect.forEach(kept, ({ room }) => forget(backend, account, room), { concurrency, discard: true })
+      const deleted = found.filter(({ isKept }) => !isKept)
+      yield* Effect.forEach(deleted, ({ room }) => purge(backend, room), { concurrency, discard: true })
     }
     const past = new Set(yield* port.purgeHistory(account, dryRun))
     for (const { room } of yield* port.failures({ account, deletes: !dryRun })) past.add(room)
@@ -86,6 +105,6 @@ export const erase = (
     return {
       rooms: [...found, ...ended].map(({ room, ...rest }) => ({ id: idOfRoom(room), ...rest })),
       goneAtMs: dryRun ? null : Math.ceil((yield* Clock.currentTimeMillis) + port.erasure.goneWithinMs),
-      outOfReach: [...port.erasure.outOfReach, ...alwaysOutOfReach]
+      outOfReach: [...port.erasure.outOfReach, ...alwaysOutOfReach, ...kept.length > 0 ? [inKeptRooms] : []]
     }
   }).pipe(dryRun ? identity : audited("erase", null, { account, force }))

@@ -2,6 +2,7 @@
  * A room's rows in the cluster journal: a snapshot, which is its state record, and the plain ticks after it. A write that
  * has any other event is a snapshot. That needs no new format, so earlier releases read the same rows.
  */
+import { isErasure } from "../../core/backend/Record.ts"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvent } from "../../core/codec/Weight.ts"
@@ -119,6 +120,8 @@ export class RoomJournal {
   private wholeAt = 0
   private wantedAt = 0
   private listing: string | undefined
+  /** The last event that has erased an account. */
+  private erasedAt = 0
 
   constructor(private readonly game: AnyGame, private readonly shard: number, private readonly epoch: Epoch) {}
 
@@ -131,6 +134,7 @@ export class RoomJournal {
     if (ordering === "committed" || needsRecord(before, event, state) || isLagging) this.unwritten = null
     // Offset by shard, so that rooms opened together do not all snapshot at once.
     const isDue = (event.seq + 10 * this.shard) % snapshotEvery === 0
+    if (isErasure(event)) this.erasedAt = event.seq
     this.weight += weightOfEvent(event)
     if (isDue || this.weight > eventsWeightMax) this.unwritten = null
     this.unwritten?.push(event)
@@ -159,7 +163,7 @@ export class RoomJournal {
       const row = snapshotRow(game, shard, epoch, state)
       this.lag = 0
       this.recordBytes = row.bytes.length
-      return row
+      return this.erasedAt > this.wholeAt ? { ...row, erases: true } : row
     }
     const bytes = logsCodec(game.Input).pack({ epoch, logs: [{ room, events, after: null, shown: seq, digest: null }] })
     return { room, shard, epoch, seq, isSnapshot: false, bytes, ...(this.listing !== before && now) }

@@ -10,6 +10,7 @@ import type { Outranks } from "../../core/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import { accountsOf } from "../../protocol/Listing.ts"
 import type { Mark, Sleeper } from "../../protocol/Sleeper.ts"
 import type { JournalError, JournalService } from "../../services/Journal.ts"
 import type { Keep } from "../journal/Archive.ts"
@@ -40,6 +41,13 @@ const copyFor = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, end: File
 /** Whether the file shows that its room has outlived the copy. */
 const supersedes = (game: AnyGame, { sleeper, state }: File, copy: ExpiredFiles.Entry): boolean =>
   sleeper.seq > copy.seq && sleeper.why !== "expired" && (state === null || !Expiry.isExpiring(game, state))
+
+/** Whether the stored index may name an account that the room no longer has. */
+const dropsAccounts = (before: Sleeper | null, next: Sleeper): boolean => {
+  if (next.ended === true || before?.seed !== next.seed) return true
+  const kept = new Set(next.listing === null ? [] : accountsOf(next.listing))
+  return before.listing !== null && accountsOf(before.listing).some((id) => !kept.has(id))
+}
 
 export const open = Effect.fnUntraced(
   function*(disk: Disk, game: AnyGame, outranks: Outranks, journal: JournalService["found"], keep: Keep = usualKeep) {
@@ -79,7 +87,7 @@ export const open = Effect.fnUntraced(
       files.set(key, { sleeper, name, others })
       const latest = index.get(sleeper.room)
       if (latest === undefined || !outranks(latest, sleeper)) index.set(sleeper, name)
-      segments.changed(sleeper.room, before !== undefined && (sleeper.ended ?? before.sleeper?.seed !== sleeper.seed))
+      segments.changed(sleeper.room, before !== undefined && dropsAccounts(before.sleeper, sleeper))
       if (before !== undefined) yield* disk.remove(before.name)
       const kept = expired.find(sleeper)
       if (kept !== undefined && supersedes(game, file, kept)) yield* expired.remove(kept)

@@ -63,12 +63,15 @@ const erasedColumns: ReadonlyArray<Table.Column<Erasure["rooms"][number]>> = [
 ]
 
 export const erasure = ({ goneAtMs, outOfReach, rooms }: Erasure): string => {
-  const count = `${rooms.length} ${rooms.length === 1 ? "room" : "rooms"}`
+  const kept = rooms.filter(({ isKept }) => isKept).map(({ id }) => id)
+  const deleted = rooms.length - kept.length
+  const count = `${deleted} ${deleted === 1 ? "room" : "rooms"}`
   return [
     ...Table.format(erasedColumns, rooms, Ink.ofOutput()),
     goneAtMs === null
       ? `Dry run: ${count} would be deleted.`
       : `Deleted ${count}. The data will be gone from all running servers by ${dateOf(goneAtMs)}.`,
+    ...kept.length > 0 ? [`Kept, without the account: ${kept.join(", ")}.`] : [],
     "Out of reach:",
     ...outOfReach.map((place) => `- ${readable(place)}`)
   ].join("\n")

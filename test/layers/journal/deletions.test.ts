@@ -3,22 +3,20 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, it, onTestFinished } from "vitest"
-import { BitWriter } from "../../../src/core/codec/Bits.ts"
 import * as LogReader from "../../../src/core/journal/LogReader.ts"
 import { LogWriter } from "../../../src/core/journal/LogWriter.ts"
-import { mayName } from "../../../src/core/journal/Mentions.ts"
 import { headerOf } from "../../../src/core/journal/Records.ts"
 import { without } from "../../../src/core/journal/Redaction.ts"
 import * as Replay from "../../../src/core/replay/Replay.ts"
 import { DeletionSet } from "../../../src/core/replica/DeletionSet.ts"
 import { apply, numbered, type RoomState } from "../../../src/core/Room.ts"
+import { ArchiveIndex } from "../../../src/layers/journal/ArchiveIndex.ts"
 import * as DesyncReportsFiles from "../../../src/layers/journal/DesyncReportsFiles.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import * as DeletionFile from "../../../src/layers/port/DeletionFile.ts"
 import * as Remains from "../../../src/layers/port/Remains.ts"
 import { noNode } from "../../../src/protocol/BackendRecord.ts"
 import { bucketCount, perBucketMax } from "../../../src/protocol/Deletion.ts"
-import { encodeBody } from "../../../src/protocol/Frame.ts"
 import type { Epoch, RoomId } from "../../../src/protocol/Ids.ts"
 import { DesyncReports } from "../../../src/services/DesyncReports.ts"
 import { gameWith } from "../../matrix/game.ts"
@@ -67,15 +65,28 @@ it("keeps the next match of a deleted room's name in a log", () => {
   )
 })
 
-it("notices an account's id at every bit", () => {
-  for (let shift = 1; shift <= 8; shift++) {
-    const out = new BitWriter()
-    out.bits(1, shift)
-    for (const byte of encodeBody(["account-ada", "7", true], "msgpack")) out.bits(byte, 8)
-    const bytes = out.taken()
-    assert.deepEqual(["account-ada", "7", "account-bo"].map((id) => mayName(id)(bytes)), [true, true, false])
-  }
-})
+it("reads a replay only once to find its accounts, even across a restart", () =>
+  Effect.runSync(Effect.gen(function*() {
+    const disk = new MemoryDisk()
+    const write = (name: string, text: string) => disk.append(name, Buffer.from(text))
+    const read: Array<string> = []
+    const accountsIn = (file: Uint8Array) => {
+      read.push(Buffer.from(file).toString())
+      return read.at(-1)!.split(" ")
+    }
+    const restarted = Effect.map(disk.list, (all) => new ArchiveIndex(disk, new Map(all.map((one) => [one.name, one]))))
+    yield* Effect.all([write("1.a.room", "account-ada account-bo"), write("2.b.room", "account-cy")])
+    assert.deepEqual(yield* (yield* restarted).search("account-ada", accountsIn), ["1.a.room"])
+    assert.lengthOf(read.splice(0), 2)
+    assert.notInclude(Buffer.from(yield* disk.read("accounts.index")).toString(), "account")
+
+    // A crash has torn the index, and has left a replay ahead of it.
+    yield* Effect.all([write("accounts.index", "\n[17,"), write("2.b.room", " account-ada")])
+    assert.deepEqual(yield* (yield* restarted).search("account-ada", accountsIn), ["1.a.room", "2.b.room"])
+    assert.deepEqual(read.splice(0), ["account-cy account-ada"])
+    assert.deepEqual(yield* (yield* restarted).search("account-cy", accountsIn), ["2.b.room"])
+    assert.isEmpty(read)
+  })))
 
 it("finds and removes a desync report", () => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-desyncs-"))

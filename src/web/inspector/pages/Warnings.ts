@@ -15,7 +15,9 @@ export const warningOf = (call: string, request: Readonly<Record<string, unknown
     case "erase":
       return request["dryRun"] === true
         ? null
-        : `This deletes every room in which ${preview(request["account"])} has had a seat, for the other players too.`
+        : `This deletes every room in which ${
+          preview(request["account"])
+        } has had a seat, for the other players too, unless onErase keeps it.`
     default:
       return null
   }

@@ -102,7 +102,8 @@ const readEveryMs = 250
 export const showNetworkSliders = (room: Pick<Room | RoomSession, "close">): () => void => {
   const { conditions } = simulateNetwork(room)
   const panel = document.createElement("details")
-  panel.style.cssText = "position:fixed;left:8px;bottom:8px;z-index:9999;padding:4px 10px;border:1px solid #8888;"
+  panel.style.cssText =
+    "position:fixed;left:8px;bottom:max(8px,var(--hostless-corner-height,0px));z-index:9999;padding:4px 10px;border:1px solid #8888;"
     + "border-radius:8px;background:Canvas;color:CanvasText;font:12px/2 system-ui"
   panel.append(Object.assign(document.createElement("summary"), { textContent: "Network" }))
   for (const [name, max, unit] of sliders) {

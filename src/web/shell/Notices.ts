@@ -1,4 +1,4 @@
-/** Short notices that float over the game: undone play, a new host, failed rules, a tab that is reconnecting or cannot save. */
+/** Short notices in the shell's corner: undone play, a new host, failed rules, a tab that is reconnecting or cannot save. */
 import type { Rollback } from "../../client/Room.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
 import type { FaultSource } from "../../client/tab/SiteFolder.ts"
@@ -75,7 +75,6 @@ export class Notices {
 
   /** On a site that is not shareable, a second tab is the only way to a second player, and needs no notice. */
   follow(node: NodeInTab, isApp: boolean, isShareable: boolean): void {
-    this.list.classList.toggle("low", !isApp)
     node.onStatus((status) => {
       // The built-in page has its own banner for reconnecting.
       this.showWhile("reconnecting", isApp && status.isReconnecting === true, words.reconnecting, false)

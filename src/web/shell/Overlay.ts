@@ -16,6 +16,7 @@ export interface Card {
 export class Overlay {
   private readonly root = element("div", { id: "hostless-shell", lang: words.locale }).attachShadow({ mode: "open" })
   private readonly dialog = element("dialog", { tabIndex: -1 })
+  private readonly corner = element("div", { className: "corner" })
   private usual: Card | null = null
   private first: Card | null = null
 
@@ -23,9 +24,13 @@ export class Overlay {
   static async create(styles: string): Promise<Overlay> {
     const overlay = new Overlay()
     const sheet = element("link", { rel: "stylesheet", href: styles })
-    overlay.root.append(sheet, overlay.dialog)
+    overlay.root.append(sheet, overlay.dialog, overlay.corner)
     document.body.append(overlay.root.host)
     await new Promise((resolve) => ["load", "error"].forEach((type) => sheet.addEventListener(type, resolve)))
+    // A page keeps clear of the corner with this property.
+    new ResizeObserver(() =>
+      document.documentElement.style.setProperty("--hostless-corner-height", `${overlay.corner.offsetHeight}px`)
+    ).observe(overlay.corner)
     return overlay
   }
 
@@ -72,8 +77,8 @@ export class Overlay {
     first.focus({ preventScroll: true, focusVisible: false } as FocusOptions)
   }
 
-  /** Adds a control that stays on the page. */
+  /** Adds a control that stays on the page, in the bottom left corner. */
   pin(control: HTMLElement): void {
-    this.root.append(control)
+    this.corner.append(control)
   }
 }

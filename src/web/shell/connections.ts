@@ -39,7 +39,7 @@ export class Connections {
   readonly problems = element("div", { className: "stack" })
   private readonly peers = element("ul", { className: "peers", ariaLabel: words.connections, ariaLive: "off" })
   readonly details = element("details", { hidden: true }, element("summary", {}, words.details), this.peers)
-  /** Floats over an app, which has no other place for problems. */
+  /** For the corner of an app, which has no other place for problems. */
   readonly notice = element("aside", { className: "notice", role: "status" })
   private shown = ""
 

@@ -147,7 +147,8 @@ export const painter = (canvas: HTMLCanvasElement) => {
     })
 
     const map = Math.min(130, width / 4, height / 4)
-    place({ x: width - map - 12, y: height - map - 12 }, 0, map / 100, () => {
+    const corner = parseFloat(document.documentElement.style.getPropertyValue("--hostless-corner-height")) || 0
+    place({ x: width - map - 12, y: height - map - Math.max(12, corner + 4) }, 0, map / 100, () => {
       pen.lineWidth = 1
       polygon([[0, 0], [100, 0], [100, 100], [0, 100]], `${theme.field}dd`, theme.edge)
       for (const { color, seat: key, self } of shown) {

@@ -1,6 +1,9 @@
 import { useState } from "react"
+import { rules } from "../settings.ts"
 import type { Entry } from "./entry.ts"
 import { SavedMatches } from "./SavedMatches.tsx"
+
+const { max, min } = rules.players
 
 export const Logo = () => (
   <h1 className="logo">
@@ -26,7 +29,7 @@ export const Welcome = ({ isInvited, last, onEnter, problem }: WelcomeProps) => 
   return (
     <main className="welcome">
       <Logo />
-      <p>Draw on your phone, and guess what your friends are drawing. For 2 to 8 players and one TV.</p>
+      <p>Draw on your phone, and guess what your friends are drawing. For {min} to {max} players and one TV.</p>
       <SavedMatches onResume={(match) => onEnter({ name: match.name, resume: match.id, invited: false })} />
       <form className="card" action={() => onEnter({ ...place, name: name.trim() })}>
         {!isInvited && (

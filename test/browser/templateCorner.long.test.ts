@@ -1,0 +1,162 @@
+/** On a phone, the Invite button and a notice cover nothing of any template. `TEST_PICTURES=DIR` saves screenshots. */
+import { strict as assert } from "node:assert"
+import { join as path } from "node:path"
+import type { Page } from "playwright-core"
+import { describe, test } from "vitest"
+import { complete } from "../process/commands.ts"
+import { node, program } from "../process/nodes.ts"
+import { join } from "./browsing.ts"
+import { findChromium } from "./chromium.ts"
+import { configure, entered, press, serveStatic, startBrowser, startGame, timeouts } from "./tabs.ts"
+import { copyTemplate, handOf, sitDown } from "./templatePages.ts"
+import { installTemplate } from "./templateProject.ts"
+
+const phone = { width: 390, height: 664 }
+const pictures = process.env["TEST_PICTURES"]
+
+/** Runs in the page. Returns the texts and controls that the shell's corner overlaps. */
+const covered = (): ReadonlyArray<string> => {
+  const corner = document.getElementById("hostless-shell")!.shadowRoot!.querySelectorAll(".toast, .pinned, .notice")
+  const covers = Array.from(corner, (part) => part.getBoundingClientRect())
+  const isCovered = (element: Element, box: DOMRect): boolean => {
+    // Whatever is below the end of a scrolling box is out of sight anyway.
+    let { bottom } = box
+    for (let outer: Element | null = element; outer !== null; outer = outer.parentElement) {
+      const { borderBottomWidth, overflowY, position } = getComputedStyle(outer)
+      if (/auto|scroll/.test(overflowY)) {
+        bottom = Math.min(bottom, outer.getBoundingClientRect().bottom - parseFloat(borderBottomWidth))
+      }
+      if (position === "fixed") break
+    }
+    return box.width > 2 && element.checkVisibility({ visibilityProperty: true }) &&
+      covers.some((cover) =>
+        Math.min(box.right, cover.right) > Math.max(box.left, cover.left) &&
+        Math.min(bottom, cover.bottom) > Math.max(box.top, cover.top)
+      )
+  }
+  const found: Array<string> = []
+  for (const element of document.querySelectorAll("button, input, select, a, .panel, canvas")) {
+    const box = element.getBoundingClientRect()
+    const isBackdrop = element.tagName === "CANVAS" && box.height >= innerHeight
+    if (!isBackdrop && isCovered(element, box)) found.push(element.outerHTML.slice(0, 80))
+  }
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+  for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
+    const range = document.createRange()
+    range.selectNodeContents(text)
+    if (isCovered(text.parentElement!, range.getBoundingClientRect())) found.push(text.textContent!)
+  }
+  return found
+}
+
+const check = async (page: Page, name: string): Promise<void> => {
+  // A notice of three lines, which needs no real fault.
+  await page.evaluate(() =>
+    dispatchEvent(
+      new SecurityPolicyViolationEvent("securitypolicyviolation", {
+        disposition: "enforce",
+        effectiveDirective: "connect-src"
+      })
+    )
+  )
+  await page.locator(".toast").first().waitFor()
+  await page.waitForFunction(() =>
+    parseFloat(document.documentElement.style.getPropertyValue("--hostless-corner-height")) > 50
+  )
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme })
+    if (pictures !== undefined) {
+      await page.waitForTimeout(1_000).then(() =>
+        page.screenshot({ path: path(pictures, `${name}-${colorScheme}.png`) })
+      )
+    }
+    assert.deepEqual(await page.evaluate(covered), [], name)
+  }
+}
+
+/** Builds the site, and returns a function that opens it, or a link, on a phone. */
+const siteOf = async (project: string, game: string) => {
+  await complete(project, node, program, "build", game)
+  const site = path(project, "dist-web")
+  configure(site, { timeouts })
+  const [url, open] = await Promise.all([serveStatic(site), startBrowser()])
+  return async (link = url): Promise<Page> =>
+    (await open(link, { isPhone: true, prepare: (page) => page.setViewportSize(phone) })).page
+}
+
+const apps: Readonly<Record<string, (open: (link?: string) => Promise<Page>) => Promise<void>>> = {
+  blank: async (open) => {
+    const page = await open()
+    await startGame(page)
+    await page.getByText("0 of 21").waitFor()
+    await check(page, "blank")
+  },
+  ...Object.fromEntries(["arena", "swarm"].map((name) => [name, async (open: () => Promise<Page>) => {
+    const page = await open()
+    await startGame(page)
+    await page.locator("#join").waitFor()
+    await check(page, `${name}-join`)
+    await sitDown(page, "Ada")
+    await page.locator("#scores .self").waitFor()
+    await check(page, name)
+  }])),
+  duel: async (open) => {
+    const page = await open()
+    await startGame(page)
+    await sitDown(page, "Ada")
+    await page.locator("#bots").waitFor()
+    await check(page, "duel-lobby")
+    await press(page, "Easy bot")
+    await page.locator("#pad").waitFor()
+    await check(page, "duel")
+  },
+  cards: async (open) => {
+    const ada = await open()
+    await sitDown(ada, "Ada")
+    const bo = await open(await startGame(ada))
+    await sitDown(bo, "Bo")
+    await entered(bo)
+    await check(ada, "cards-lobby")
+    for (const page of [ada, bo]) await press(page, "Ready")
+    await handOf(ada)
+    await check(ada, "cards")
+  },
+  party: async (open) => {
+    const tv = await open()
+    await tv.getByText("For 2 to 30 players").waitFor()
+    await tv.setViewportSize({ width: 1280, height: 720 })
+    await press(tv, "Start a game on this TV")
+    await tv.locator(".tv").waitFor()
+    const phones = [await open(tv.url()), await open(tv.url())]
+    for (const [at, page] of phones.entries()) {
+      await page.getByRole("textbox", { name: "Your name" }).fill(["Ada", "Bo"][at]!)
+      await press(page, "Join")
+      await page.getByRole("button", { name: "Ready", exact: true }).waitFor()
+    }
+    await check(phones[0]!, "party-lobby")
+    for (const page of phones) await press(page, "Ready")
+    const drawer = await Promise.any(
+      phones.map((page) => page.locator(".choosing button").first().click().then(() => page))
+    )
+    await drawer.getByRole("button", { name: "Red" }).waitFor()
+    for (const page of phones) await check(page, page === drawer ? "party-drawer" : "party-guesser")
+    await check(tv, "party-tv")
+  }
+}
+
+describe.skipIf(findChromium() === null)("the shell's corner (skipped without Chromium)", () => {
+  test.each(Object.keys(apps))(
+    "covers nothing of %s",
+    async (name) => apps[name]!(await siteOf(copyTemplate(name), "./game.ts"))
+  )
+
+  test.each(["tick", "match", "committed"])("covers nothing of %s", async (name) => {
+    const project = await installTemplate(name)
+    const page = await (await siteOf(project, "./game.js"))()
+    await startGame(page)
+    await page.locator(".lobby").waitFor()
+    await check(page, `${name}-join`)
+    await join(page, "Ada")
+    await check(page, name)
+  })
+})

@@ -41,8 +41,10 @@ export const destinationOf = <C extends Outline>(fragment: string, chapters: Rea
   const [name, given, at] = [fields.get("chapter"), fields.get("scenario")?.trim(), Number(fields.get("at") ?? NaN)]
   const atMs = at >= 0 && at <= timeMaxMs ? at : undefined
   const isGiven = ({ scenario }: Pick<Step, "scenario">): boolean => given === undefined || scenario === given
+  // A visitor without a link starts at the first lesson.
+  const isOfLesson = given !== undefined || fields.toString() === ""
   const chapter = chapters.find((one) =>
-    name === null ? given !== undefined && one.steps.some(isGiven) : topicOf(one.name) === topicOf(name)
+    name === null ? isOfLesson && one.steps.some(isGiven) : topicOf(one.name) === topicOf(name)
   )
   const steps = chapter?.steps ?? []
   const step = fields.has("step") ? Number(fields.get("step")) - 1 : atMs === undefined ? steps.findIndex(isGiven) : -1

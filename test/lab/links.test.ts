@@ -37,7 +37,12 @@ test.each(["step=0", "step=99", "step=1.5", "step=x", "step=2&scenario=nodes+2"]
 )
 
 test("free play has no scripted faults", () =>
-  assert.isEmpty((parse(destinationOf("", chapters).scenario) as Scenario).actions))
+  assert.isEmpty((parse(destinationOf("#chapter=", chapters).scenario) as Scenario).actions))
+
+test("opens on the first lesson", () => {
+  const { chapter, step } = destinationOf("", chapters)
+  assert.deepEqual([chapter?.name, step], [chapters.find(({ steps }) => steps.length > 0)!.name, 0])
+})
 
 test("every lesson has one text for each step of its scenario", () => {
   for (const { name, steps } of chapters) {

@@ -50,7 +50,7 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
         <select
           aria-label="Chapter"
           value={chapter?.name ?? ""}
-          onChange={({ target }) => location.hash = target.value && `chapter=${target.value}`}
+          onChange={({ target }) => location.hash = `chapter=${target.value}`}
         >
           <option value="">Free play</option>
           {Address.chapters.map(({ name, title }) => <option key={name} value={name}>{title}</option>)}

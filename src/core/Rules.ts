@@ -165,6 +165,8 @@ export interface Rules<State, Input, Action = any> {
   /** If set, clients receive the state too. */
   readonly prediction?: boolean | { readonly inputDelayTicks?: number; readonly publicActions?: boolean }
   readonly seats?: { readonly max: number }
+  /** What must hold after every event. Only `simulate` checks it. Return false or a sentence if it does not hold. */
+  readonly invariant?: (state: NoInfer<State>, seats: ReadonlyArray<number>) => boolean | string | void
   readonly view: (state: State) => unknown
   readonly View?: Schema.Schema.AnyNoContext
   /** Set it if the game hides something from all players, such as a deck. `privateView` implies it. */

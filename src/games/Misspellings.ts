@@ -18,6 +18,7 @@ const optional: ReadonlyArray<keyof AnyGame> = [
   "Command",
   "Effect",
   "Event",
+  "invariant",
   "lifetime",
   "match",
   "migrations",

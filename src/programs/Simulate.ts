@@ -69,7 +69,7 @@ const options = {
   moves: OptionChecks.optional(
     OptionChecks.integer("moves", 0, 1_000_000_000),
     "N",
-    "the number of generated moves to try on your own rules before each run (default: a few seconds' worth, or 0 if the game has a bot)"
+    "the number of generated moves to try on your own rules before each run (default: a few seconds' worth)"
   ),
   recordings: Options.text("recordings").pipe(
     Options.withPseudoName("DIR"),
@@ -257,10 +257,13 @@ const run = (
     // Rules may throw at an illegal move, and released games that do so pass with their bots.
     const isLeftToBot = given.game.game.bot !== undefined && Option.isNone(given.moves)
     if (setup.file !== undefined && isLeftToBot) {
-      yield* Console.error("The game's bot plays. To try generated moves too, add --moves 50000.")
+      yield* Console.error(
+        "The game's bot plays. To count a generated move that throws as a failure, add --moves 50000."
+      )
     }
-    const search = setup.file !== undefined && !isLeftToBot && !Option.contains(given.moves, 0) &&
-      { search: { movesMax: Option.getOrNull(given.moves), directory: given.recordings } }
+    const search = setup.file !== undefined && !Option.contains(given.moves, 0) &&
+      (!isLeftToBot || (given.game.game.Action ?? given.game.game.invariant) !== undefined) &&
+      { search: { movesMax: Option.getOrNull(given.moves), directory: given.recordings, isLenient: isLeftToBot } }
     let totals = before
     const ahead = { next: before.runs, stop: false }
     /** Runs that finished before one with a lower seed. */

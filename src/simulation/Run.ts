@@ -8,6 +8,7 @@ import type { PlannedFault } from "./faults/Fault.ts"
 import { FaultInjector } from "./faults/FaultInjector.ts"
 import { Liveness } from "./Liveness.ts"
 import { observerOf } from "./Observer.ts"
+import { invariantCheck } from "./oracles/Invariant.ts"
 import { Oracles } from "./oracles/Oracles.ts"
 import * as RulesOracle from "./oracles/Rules.ts"
 import type { World } from "./oracles/World.ts"
@@ -58,11 +59,15 @@ export class Run {
     const disturbances = this.disturbances = new Disturbances(nowMs)
     const options = clusterOptionsOf(this.withCheckedRules(settings), plan, chance, verbose)
     const world = { ...rulesOf(settings), cables: () => this.cluster.cables, disturbances, fail, nowMs }
-    this.oracles = new Oracles({
-      ...world,
-      isKept: options.kept,
-      isSilenced: () => this.isSilenced
-    }, () => this.twins.isImpersonating)
+    this.oracles = new Oracles(
+      {
+        ...world,
+        isKept: options.kept,
+        isSilenced: () => this.isSilenced
+      },
+      () => this.twins.isImpersonating,
+      invariantCheck(settings.game, (detail) => world.fail("rules", detail))
+    )
     const { named, observer } = this.observed = observerOf(settings, world, this.oracles, {
       note: (who, words) => trace.note(nowMs(), who, words),
       verbose,

@@ -9,7 +9,7 @@ import { eventually, Lan, Run, run, untilAll } from "./nodes.ts"
 /** Writes a project whose game counts clicks in a state that is just a number. `changes` replaces some of its members. */
 const gameWith = (changes = ""): string =>
   gameFile(`import { Schema } from "effect"
-    import { define } from "hostless/games"
+    import { define, refuse } from "hostless/games"
     export default define({ ${changes && `...{`}
       name: "clicks", version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 },
       State: Schema.Int, Input: Schema.Literal("click"),
@@ -65,7 +65,7 @@ test("serve prepares the game and runs it on two servers", async () => {
 test("simulate passes correct rules, even if they print", async () => {
   const { code, stderr, stdout } = await run([...simulate, gameWith(`join: (n) => (console.log("joined"), n)`)])
   assert.equal(code, 0, stdout + stderr)
-  assert.match(stdout, /3 nodes playing clicks[^]*No promise was broken/)
+  assert.match(stdout, /3 nodes playing clicks[^]*No bug was found/)
 })
 
 test("simulate reports rules that are not deterministic, with a command that reproduces it", async () => {
@@ -74,7 +74,15 @@ test("simulate reports rules that are not deterministic, with a command that rep
   assert.match(stdout, /step gave two different values of state [^]*To reproduce: .*--game ["'].*my game\.mjs["']/)
 })
 
-test("simulate generates moves for a game with a bot only on request", async () => {
+test("simulate warns of a move that is never accepted, in a game with a bot too", async () => {
+  const file = gameWith(`Action: Schema.Literal("buy"), onAction: () => refuse("Sold out.")`)
+  const { code, stdout } = await run([...simulate, file])
+  assert.equal(code, 0)
+  assert.match(stdout, /Warning: the move "buy" was never accepted in \d+ tries. The usual reason: Sold out\./)
+  assert.notMatch(stdout, /promise|organ/)
+})
+
+test("a generated move that throws fails a game with a bot only on request", async () => {
   const file = gameWith(`Action: Schema.Null, onAction: () => { throw new Error("illegal") }`)
   const args = [
     "simulate",

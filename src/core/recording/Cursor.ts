@@ -8,6 +8,7 @@ import { summariesOf } from "../backend/Summaries.ts"
 import { type CheckedRules, stateBytesMax } from "../faults/StateCheck.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
 import { Trial, Verdict } from "../faults/Trial.ts"
+import { checkInvariant } from "../Invariant.ts"
 import * as Random from "../Random.ts"
 import type { RoomState } from "../Room.ts"
 import { privateView, sharedView } from "../Secrets.ts"
@@ -87,6 +88,7 @@ export class Cursor {
   /** Calls a rule that applies no event. A bot's memory is not recorded, so it starts afresh. */
   private call(rule: string, state: RoomState): void {
     const { rules } = this
+    if (rule === "invariant") return checkInvariant(rules, state)
     if (rule === "outcome") return void rules.outcome(state.game)
     if (rule === "summary") return void (rules.Summary && summariesOf(rules, state))
     const view = sharedView(rules, state.game)

@@ -116,6 +116,8 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   readonly onErase?: (state: Draft<State>, account: ErasedAccount, ctx: Context<Types>) => void
   /** What `listOwnRooms` tells this seat's player. At most 256 bytes. Before the first match, the summary is null. */
   readonly summary?: (state: State, seat: number) => Result<Summary, Hint>
+  /** What must hold after every event. Only `simulate` checks it. Return false or a sentence if it does not hold. */
+  readonly invariant?: (state: State, seats: ReadonlyArray<number>) => boolean | string | void
   /** The players' scores by seat, for results and room lists. */
   readonly scores?: (state: State) => Readonly<Record<string, number>>
   /** What happens when a player stays away from a match. @default "bot" if the game has one, and otherwise "forfeit" */

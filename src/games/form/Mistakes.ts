@@ -34,6 +34,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   bot: "rule",
   defaults: "other",
   internetDefaults: "other",
+  invariant: "rule",
   join: "rule",
   lateJoin: "other",
   leave: "rule",

@@ -45,7 +45,7 @@ const predictionOf =
 
 /** A game has no state before `setup`, and its view is then null. */
 export const viewRules = (form: Form): Partial<AnyGame> => {
-  const { ahead, bot, predict, predictMoves, predictPrivate, privateView, summary, view } = form
+  const { ahead, bot, invariant, predict, predictMoves, predictPrivate, privateView, summary, view } = form
   const ofState =
     <Rest extends ReadonlyArray<unknown>>(rule: (state: unknown, ...rest: Rest) => unknown) =>
     (envelope: Envelope, ...rest: Rest): unknown =>
@@ -55,6 +55,8 @@ export const viewRules = (form: Form): Partial<AnyGame> => {
     outcome: (envelope) => outcomeOf(form, envelope),
     ...privateView && { privateView: ofState(privateView) },
     ...summary && { summary: ofState(summary) },
+    ...invariant &&
+      { invariant: ({ [stateKey]: state }: Envelope, seats) => state === null || invariant(state, seats) },
     ...ahead && { ahead: (seen) => seen === null ? null : ahead(seen) },
     ...predict && { predict: (seen, seat, inputs) => seen === null ? null : predict(seen, seat, inputs) },
     ...predictPrivate && { predictPrivate },

@@ -1,5 +1,6 @@
 /** Messages between the `simulate` command and its workers, one JSON line each. */
 import type { FaultKind } from "../../simulation/faults/Fault.ts"
+import type { MoveCount } from "../../simulation/moves/Survey.ts"
 import type * as Simulation from "../../simulation/Simulation.ts"
 import type { Violation } from "../../simulation/Violation.ts"
 
@@ -19,6 +20,15 @@ export interface SearchOptions {
   readonly movesMax: number | null
   /** Where recordings are saved. */
   readonly directory: string
+  /** For a game that is left to its bot: only its invariant fails the search. */
+  readonly isLenient: boolean
+}
+
+/** What the rules have made of the generated moves. */
+export interface Surveyed {
+  readonly moves: Readonly<Record<string, MoveCount>>
+  /** As sentences. The first opens the room. */
+  readonly deadEnd: ReadonlyArray<string> | null
 }
 
 /** The moves that make a rule fail, as sentences. */
@@ -44,6 +54,7 @@ export interface Ran {
   readonly simulatedMs: number
   readonly fingerprint: string
   readonly hasMigrated?: boolean | undefined
+  readonly survey?: Surveyed | undefined
 }
 
 export interface Explained {

@@ -1,10 +1,11 @@
 /** Formats the results of a simulation for the terminal. */
+import { readable } from "../../protocol/Ids.ts"
 import { promises } from "../../simulation/Violation.ts"
 import { counted } from "../Figures.ts"
 import type { Ink } from "../Ink.ts"
 import { quoted } from "../List.ts"
 import * as Table from "../Table.ts"
-import type { Explained, Setup, Shrunk } from "./Protocol.ts"
+import type { Explained, Setup, Shrunk, Surveyed } from "./Protocol.ts"
 import { clusterRuns, type Totals } from "./Totals.ts"
 
 export interface Report {
@@ -55,11 +56,51 @@ const clusterOf = ({ nodes, players, transport }: Setup): string =>
 
 const movesShownMax = 30
 
+const numbered = (moves: ReadonlyArray<string>): ReadonlyArray<string> => [
+  ...moves.length > movesShownMax ? ["  …"] : [],
+  ...moves.map((move, at) => `  ${at + 1}. ${move}`).slice(-movesShownMax)
+]
+
+const acceptanceOf = ({ moves }: Surveyed, ink: Ink): ReadonlyArray<string> =>
+  Object.keys(moves).length === 0 ? [] : [
+    ...Table.format(
+      [
+        { title: "move", cell: ([name]) => readable(name) },
+        { title: "tried", cell: ([, { tried }]) => String(tried), align: "right" },
+        { title: "accepted", cell: ([, { accepted }]) => String(accepted), align: "right" }
+      ],
+      Object.entries(moves).sort(),
+      ink
+    ),
+    ""
+  ]
+
+/** Chance may miss a legal move, so none of these fails the run. */
+const warningsOf = ({ deadEnd, moves }: Surveyed): ReadonlyArray<string> => {
+  const refused = Object.entries(moves).filter(([, { accepted }]) => accepted === 0).map(([name, { reason, tried }]) =>
+    readable(`Warning: the move "${name}" was never accepted in ${tried} tries. The usual reason: ${reason}`)
+  )
+  if (deadEnd === null) return refused
+  const [opening, ...rest] = deadEnd
+  return [
+    ...refused,
+    [
+      `Warning: the game can get stuck. It is not over, but no player's move changes anything after ${opening}${
+        rest.length === 0 ? "." : ", and:"
+      }`,
+      ...numbered(rest),
+      "If the game has ended there, call ctx.end, or report it in outcome."
+    ].join("\n")
+  ]
+}
+
+/** The author of a game does not know the simulator's name for a node's tasks. */
+const forAuthor = (fault: string): string => fault.replace(/\borgan\b/, "failed task")
+
 const movesOf = (report: Report, seed: string, { moves, opening, recording, tried }: Shrunk): ReadonlyArray<string> => [
   "",
   moves.length === 0 ? `It fails as ${opening}.` : `After ${opening}, it takes ${counted(moves.length, "move")}:`,
-  ...moves.length > movesShownMax ? ["  …"] : [],
-  ...moves.map((move, at) => `  ${at + 1}. ${move}`).slice(-movesShownMax),
+  ...numbered(moves),
   "",
   ...recording === null ? [] : [
     `Saved as ${recording}`,
@@ -70,6 +111,8 @@ const movesOf = (report: Report, seed: string, { moves, opening, recording, trie
 
 export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
+  const isOwnGame = setup.file !== undefined
+  const named = (fault: string): string => isOwnGame ? forAuthor(fault) : fault
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
   const lines = totals.runs > 0 && clusterRuns(totals) === 0 ? [] : [
     `${counted(totals.runs, "run")} of ${clusterOf(setup)}${setup.private === true ? " in a private cluster" : ""}${
@@ -87,7 +130,7 @@ export const describe = (report: Report, ink: Ink): string => {
     "",
     ...Table.format(
       [
-        { title: "fault", cell: ([kind]) => kind },
+        { title: "fault", cell: ([kind]) => named(kind) },
         { title: "count", cell: ([, times]) => String(times), align: "right" }
       ],
       faults,
@@ -95,10 +138,18 @@ export const describe = (report: Report, ink: Ink): string => {
     ),
     ...(faults.length > 0 ? [""] : [])
   ]
+  const warnings = totals.survey === undefined ? [] : warningsOf(totals.survey)
+  if (totals.survey !== undefined) lines.push(...acceptanceOf(totals.survey, ink))
+  for (const warning of warnings) lines.push(warning, "")
   for (const { atMs, detail, promise, seed, shrunk } of totals.findings) {
     const said = promises[promise as keyof typeof promises]
+    const verdict = !isOwnGame
+      ? `promise ${promise} is broken (${said})`
+      : promise === "rules"
+      ? "your rules have a bug"
+      : `hostless has failed to ensure that ${said}. Unless your rules cause this, please report it`
     lines.push(
-      ink.bad(`seed ${seed}, after ${atMs.toFixed(1)} ms: promise ${promise} is broken (${said})`),
+      ink.bad(`seed ${seed}, after ${atMs.toFixed(1)} ms: ${verdict}`),
       `  ${detail}`,
       ...shrunk ? movesOf(report, seed, shrunk) : []
     )
@@ -113,13 +164,18 @@ export const describe = (report: Report, ink: Ink): string => {
       `${explained.needed.length} of ${explained.plan.length} faults are needed (found in ${
         counted(explained.runs, "run")
       }):`,
-      ...explained.needed.map((fault) => `  ${fault}`),
+      ...explained.needed.map((fault) => `  ${named(fault)}`),
       "",
       `To reproduce: ${commandOf(report, explained.seed, null)}`,
       `With only the needed faults: ${commandOf(report, explained.seed, explained.only)}`
     )
   }
   if (neverFired.length > 0) lines.push(ink.bad(`requested faults that never occurred: ${neverFired.join(", ")}`))
-  if (totals.findings.length === 0 && neverFired.length === 0) lines.push(ink.good("No promise was broken."))
+  if (totals.findings.length === 0 && neverFired.length === 0) {
+    const passed = warnings.length === 0
+      ? "No bug was found."
+      : `No rule failed, but see the ${counted(warnings.length, "warning")} above.`
+    lines.push(ink.good(isOwnGame ? passed : "No promise was broken."))
+  }
   return lines.join("\n")
 }

@@ -11,6 +11,7 @@ import * as RuleTimeouts from "../../layers/node/RuleTimeouts.ts"
 import { mainRoom } from "../../protocol/Ids.ts"
 import type { RecordedFailure } from "../../protocol/Recording.ts"
 import { recordingExtension, writeRecording } from "../../protocol/RecordingFile.ts"
+import { findDeadEnd } from "../../simulation/moves/DeadEnds.ts"
 import { isIdle, type Move } from "../../simulation/moves/Move.ts"
 import { type Finding, Referee } from "../../simulation/moves/Referee.ts"
 import { search } from "../../simulation/moves/Search.ts"
@@ -21,6 +22,8 @@ import type { Ran, SearchOptions } from "./Protocol.ts"
 
 const usualMovesMax = 200_000
 const shrinkMsMax = 15_000
+const deadEndMsMax = 3_000
+const lenientMsMax = 1_500
 const loopLimitMs = 40
 
 /** Counts CPU time, so that a busy machine finds as much as an idle one. */
@@ -85,22 +88,16 @@ const shrunk = (referee: Referee, first: Finding): Finding | null => {
   return contained(() => referee.replay(moves)) ?? first
 }
 
-export const run = (
-  { durationMs, game, room, seed }: Settings,
-  { directory, movesMax }: SearchOptions,
-  note: (text: string) => void
+/** Shrinks a failure, and saves its recording. */
+const reported = (
+  referee: Referee,
+  first: Finding,
+  { directory, note, seed, tried }: { directory: string; note: (text: string) => void; seed: bigint; tried: number }
 ): Ran["finding"] => {
-  const referee = new Referee(game, Date.now())
-  const hasTime = within(movesMax === null ? Math.max(2_000, durationMs / 10) : Infinity)
-  const options = { seed: Number(BigInt.asUintN(32, seed)), movesMax: movesMax ?? usualMovesMax, room, hasTime }
-  const { finding: first, tried } = contained(() => search(referee, options))
-  if (first === null) {
-    note(`seed ${seed}: no rule failed in ${counted(tried, "generated move")}`)
-    return null
-  }
+  const { game } = referee
   const finding = shrunk(referee, first)
   const failure = recordedFailure({ ...finding ?? first, result: resultOf(finding ?? first) })
-  const detail = [
+  const detail = failure.rule === "invariant" ? `invariant failed: ${failure.message.replace(/^Error: /, "")}` : [
     `${writtenName(game, failure.rule)} threw ${failure.message}`,
     .../at .*:\d+:\d+.*/.exec(failure.stack) ?? []
   ].join(", ")
@@ -127,4 +124,25 @@ export const run = (
   } catch (error) {
     return { ...found, detail: `${detail}\n  Cannot save the recording: ${(error as Error).message}` }
   }
+}
+
+export const run = (
+  { durationMs, game, room, seed }: Settings,
+  { directory, isLenient, movesMax }: SearchOptions,
+  note: (text: string) => void
+): Pick<Ran, "finding" | "survey"> => {
+  const referee = new Referee(game, Date.now())
+  const hasTime = within(isLenient ? lenientMsMax : movesMax === null ? Math.max(2_000, durationMs / 10) : Infinity)
+  const options = {
+    seed: Number(BigInt.asUintN(32, seed)),
+    movesMax: movesMax ?? usualMovesMax,
+    room,
+    hasTime,
+    isLenient
+  }
+  const { finding, survey, tried } = contained(() => search(referee, options))
+  if (finding !== null) return { finding: reported(referee, finding, { directory, note, seed, tried }) }
+  if (!isLenient) note(`seed ${seed}: no rule failed in ${counted(tried, "generated move")}`)
+  const deadEnd = contained(() => findDeadEnd(referee, survey, within(isLenient ? lenientMsMax : deadEndMsMax)))
+  return { finding: null, survey: { moves: survey.counts, deadEnd: deadEnd && sentencesOf(deadEnd) } }
 }

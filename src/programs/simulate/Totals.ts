@@ -4,7 +4,7 @@ import { existsSync, renameSync, writeFileSync } from "node:fs"
 import { Told } from "../../services/Told.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as InputFile from "../InputFile.ts"
-import type { Ran, Setup } from "./Protocol.ts"
+import type { Ran, Setup, Surveyed } from "./Protocol.ts"
 
 export class TotalsError extends Told<TotalsError>()("TotalsError", {}) {}
 
@@ -34,6 +34,16 @@ const Kept = Schema.Struct({
   wallMs: Schema.Number,
   fired: Schema.Record({ key: Schema.String, value: Schema.Number }),
   findings: Schema.Array(Finding),
+  survey: Schema.optionalWith(
+    Schema.Struct({
+      moves: Schema.Record({
+        key: Schema.String,
+        value: Schema.Struct({ tried: Schema.Number, accepted: Schema.Number, reason: Schema.NullOr(Schema.String) })
+      }),
+      deadEnd: Schema.NullOr(Schema.Array(Schema.String))
+    }),
+    { exact: true }
+  ),
   /** With an upgrade: the runs in which the new version continued the old one's match. */
   migrated: Schema.optionalWith(Schema.NonNegativeInt, { exact: true })
 })
@@ -51,6 +61,15 @@ export const none = (setup: Setup, firstSeed: bigint): Totals => ({
   findings: []
 })
 
+const combined = (before: Surveyed | undefined, added: Surveyed): Surveyed => {
+  const moves = new Map(Object.entries(before?.moves ?? {}))
+  for (const [name, { accepted, reason, tried }] of Object.entries(added.moves)) {
+    const sum = moves.get(name) ?? { tried: 0, accepted: 0, reason }
+    moves.set(name, { tried: sum.tried + tried, accepted: sum.accepted + accepted, reason: sum.reason ?? reason })
+  }
+  return { moves: Object.fromEntries(moves), deadEnd: before?.deadEnd ?? added.deadEnd }
+}
+
 export const add = (totals: Totals, ran: Ran): Totals => {
   const fired = { ...totals.fired }
   for (const [kind, times] of Object.entries(ran.fired)) fired[kind] = (fired[kind] ?? 0) + times
@@ -59,6 +78,7 @@ export const add = (totals: Totals, ran: Ran): Totals => {
     runs: totals.runs + 1,
     simulatedMs: totals.simulatedMs + ran.simulatedMs,
     fired,
+    ...(ran.survey !== undefined && { survey: combined(totals.survey, ran.survey) }),
     ...(ran.hasMigrated !== undefined && { migrated: (totals.migrated ?? 0) + Number(ran.hasMigrated) }),
     findings: ran.finding === null ? totals.findings : [...totals.findings, { seed: ran.seed, ...ran.finding }]
   }

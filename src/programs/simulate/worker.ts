@@ -60,8 +60,10 @@ const writer = (path: string | null) => {
 }
 
 const run = ({ search, seed, trace }: Extract<Task, { _tag: "run" }>, settings: Simulation.Settings): Ran => {
-  const failure = search && RuleSearch.run(settings, search, (note) => send({ _tag: "progress", note }))
-  if (failure) return { _tag: "ran", seed, finding: failure, fired: {}, simulatedMs: 0, fingerprint: "" }
+  const searched = search && RuleSearch.run(settings, search, (note) => send({ _tag: "progress", note }))
+  if (searched?.finding) {
+    return { _tag: "ran", seed, finding: searched.finding, fired: {}, simulatedMs: 0, fingerprint: "" }
+  }
   const { close, write } = writer(trace)
   let dueMs = firstProgressMs
   const progress = (nowMs: number): void => {
@@ -79,7 +81,16 @@ const run = ({ search, seed, trace }: Extract<Task, { _tag: "run" }>, settings: 
     const finding = violation === null
       ? null
       : { promise: violation.promise, detail: violation.detail, atMs: violation.atMs }
-    return { _tag: "ran", seed, finding, fired: Object.fromEntries(fired), simulatedMs, fingerprint, hasMigrated }
+    return {
+      _tag: "ran",
+      seed,
+      finding,
+      fired: Object.fromEntries(fired),
+      simulatedMs,
+      fingerprint,
+      hasMigrated,
+      survey: searched?.survey
+    }
   } finally {
     close()
   }

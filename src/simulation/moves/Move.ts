@@ -29,6 +29,9 @@ export const isIdle = (move: Move | undefined): boolean => move?._tag === "tick"
 
 export const host = PeerId.make("00000000-0000-4000-8000-000000000000")
 
+/** Actions need a sender to get a receipt, which has the reason for a refusal. */
+const sender = "e".repeat(64) as TokenHash
+
 export const presentIn = ({ seats }: RoomState): ReadonlyArray<SeatId> =>
   seats.filter(({ awaySince }) => awaySince === null).map(({ seat }) => seat)
 
@@ -80,7 +83,12 @@ export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, opene
       return yield* ticking(game, state, move.inputs)
     case "action":
       if (isPresent || move.seat === null) {
-        yield { _tag: "actions", by: move.seat ?? "Spectator", actions: [move.action] }
+        yield {
+          _tag: "actions",
+          by: move.seat ?? "Spectator",
+          actions: [move.action],
+          batch: { sender, number: state.seq }
+        }
       }
       return
     case "left":

@@ -3,9 +3,11 @@ import { summariesOf } from "../../core/backend/Summaries.ts"
 import { stateBytesMax } from "../../core/faults/StateCheck.ts"
 import { attemptEach, Failed } from "../../core/faults/TimeLimit.ts"
 import { type Failure, Trial, Verdict } from "../../core/faults/Trial.ts"
+import { checkInvariant } from "../../core/Invariant.ts"
 import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { privateView, sharedView } from "../../core/Secrets.ts"
+import { refusalsOf } from "../../core/timeline/Timeline.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Event } from "../../protocol/Event.ts"
 import { Epoch, mainRoom, type SeatId } from "../../protocol/Ids.ts"
@@ -38,6 +40,14 @@ const reign = { epoch: Epoch.make(1), host }
 
 export const isOver = (state: RoomState): boolean => !phaseOf(state).isOpen
 
+const stepsOf = (trail: Trail): ReadonlyArray<Trail> => {
+  const steps: Array<Trail> = []
+  for (let one: Trail | null = trail; one !== null; one = one.before) steps.push(one)
+  return steps.reverse()
+}
+
+export const movesOf = (trail: Trail): ReadonlyArray<Move> => stepsOf(trail).map(({ move }) => move)
+
 /** Whether an action was refused or ignored. */
 const isUnchanged = (before: RoomState, after: RoomState): boolean =>
   before.time?.deadlineMs === after.time?.deadlineMs &&
@@ -53,6 +63,8 @@ interface Progress {
 }
 
 export class Referee {
+  /** Set after an action: the reason why it was refused, or null if it was accepted. */
+  refusal: string | null | undefined
   private readonly trial: Trial
   private progress: Progress | null = null
 
@@ -72,6 +84,8 @@ export class Referee {
       events.push(...verdict.events)
       progress.state = verdict.state
     }
+    const [first] = events
+    this.refusal = first?._tag === "actions" ? refusalsOf(progress.state!, first)[0]?.[1] ?? null : undefined
     const isVoid = events.length === 0 || (move._tag === "action" && isUnchanged(from!.state, progress.state!))
     const next = isVoid ? from! : this.shown(progress)
     this.progress = null
@@ -90,16 +104,13 @@ export class Referee {
     if (failed === undefined) return null
     if (this.progress === null) throw failed.thrown
     const { running, state, trail } = this.progress
-    const steps: Array<Trail> = []
-    for (let one: Trail | null = trail; one !== null; one = one.before) steps.push(one)
-    steps.reverse()
     return {
       ...typeof running === "string"
         ? { rule: running, event: null }
         : { rule: running.rule, event: running.numbered(running.proposal.drafts[0]!) },
       thrown: failed.thrown,
-      moves: steps.map(({ move }) => move),
-      events: steps.flatMap(({ events }) => events),
+      moves: movesOf(trail),
+      events: stepsOf(trail).flatMap(({ events }) => events),
       state
     }
   }
@@ -119,6 +130,8 @@ export class Referee {
 
   private shown(progress: Progress): Position {
     const [{ game }, state] = [this, progress.state!]
+    progress.running = "invariant"
+    checkInvariant(game, state)
     progress.running = "view"
     const view = sharedView(game, state.game)
     progress.running = "privateView"

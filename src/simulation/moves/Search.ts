@@ -8,6 +8,7 @@ import { Corpus } from "./Corpus.ts"
 import { idle, type Move } from "./Move.ts"
 import { below, pick, type Source } from "./Primitives.ts"
 import { type Finding, isOver, type Position, type Referee } from "./Referee.ts"
+import { Survey } from "./Survey.ts"
 import { Values } from "./Values.ts"
 
 export interface Options {
@@ -16,6 +17,8 @@ export interface Options {
   /** Null for the game's defaults. */
   readonly room: RoomOptions | null
   readonly hasTime: () => boolean
+  /** Passes over a move that throws, as a room does, instead of stopping there. */
+  readonly isLenient?: boolean
 }
 
 /** Consecutive moves in one style. `moves` are those that the bots have chosen but not made yet. */
@@ -32,11 +35,13 @@ const walkMovesMax = 4_000
 const walksBeforeBots = 100
 
 class Walker {
+  readonly survey: Survey
   private readonly corpus = new Corpus()
   private readonly values: Values
   private walk: Walk | null = null
 
   constructor(private readonly referee: Referee, private readonly room: RoomOptions | null) {
+    this.survey = new Survey(referee.game)
     this.values = new Values(referee.game)
   }
 
@@ -47,8 +52,14 @@ class Walker {
     this.walk = { ...walk, memories, moves, movesLeft: walk.movesLeft - 1, position: this.after(walk.position, move!) }
   }
 
+  /** Gives up the walk, whose next move has failed. */
+  abandon(): void {
+    this.walk &&= { ...this.walk, movesLeft: 0 }
+  }
+
   private after(from: Position | null, move: Move): Position {
     const position = this.referee.after(from, move)
+    if (from !== null) this.survey.note(from, move, position, this.referee.refusal)
     if (position !== from && position.trail.length < walkMovesMax) this.corpus.add(position, from)
     return position
   }
@@ -82,8 +93,8 @@ class Walker {
 /** Returns the first failure, and the number of moves up to it. The same seed tries the same moves. */
 export const search = (
   referee: Referee,
-  { hasTime, movesMax, room, seed }: Options
-): { readonly finding: Finding | null; readonly tried: number } => {
+  { hasTime, isLenient = false, movesMax, room, seed }: Options
+): { readonly finding: Finding | null; readonly tried: number; readonly survey: Survey } => {
   const [walker, seeds] = [new Walker(referee, room), source(seed)]
   let [finding, tried] = [null as Finding | null, 0]
   while (finding === null && tried < movesMax && hasTime()) {
@@ -91,6 +102,10 @@ export const search = (
     const batch = Array.from({ length: Math.min(batchSize, movesMax - tried) }, () => below(seeds, 2 ** 32))
     finding = referee.watch(batch.length, (at) => walker.step(source(batch[at]!)))
     tried += batch.length
+    if (isLenient && finding !== null && finding.rule !== "invariant") {
+      finding = null
+      walker.abandon()
+    }
   }
-  return { finding, tried }
+  return { finding, tried, survey: walker.survey }
 }

@@ -3,6 +3,7 @@
  * notices.
  */
 import { isMissed } from "../../core/replica/Missed.ts"
+import type { RoomState } from "../../core/Room.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign } from "../../protocol/Reign.ts"
@@ -55,7 +56,9 @@ export class Oracles {
 
   constructor(
     private readonly world: Omit<World, "known" | "alive" | "memory" | "reignsOf" | "endedRooms" | "splits">,
-    private readonly isImpersonating: () => boolean = () => false
+    private readonly isImpersonating: () => boolean = () => false,
+    /** Sees the states that the nodes reach. */
+    private readonly onState: (state: RoomState) => void = () => {}
   ) {
     this.memory = new Memory(this.known, this.syncs, world)
     this.splits = new Splits({ ...world, alive: () => this.alive() })
@@ -211,6 +214,7 @@ export class Oracles {
       if (state.seats !== known.state?.seats && known.node.disputed > 0) {
         this.world.fail("3", `${known.node.name} found applied inputs that differ from those sent`)
       }
+      this.onState(state)
       this.logs.folded(known, state)
       this.screens.folded(known, state)
       this.inputs.folded(known, state)

@@ -24,6 +24,29 @@ describe("a dev server", () => {
       assert.doesNotMatch(logs.join(), /backend call/)
     }))
 
+  it("sees a fix in an earlier rule than the one that fails", async () => {
+    const onAction: typeof notes.onAction = (state, action, seat) =>
+      action === "b" && state.log.includes("trap") ? assert.fail("planted") : noted(state, `${seat}${action}`)
+    const broken: typeof notes = { ...notes, onAction, leave: (state) => noted(state, "trap") }
+    let file = ""
+    await devStory(broken, null, async ({ running }) => {
+      const ada = await running.join("Ada")
+      await (await running.join("Bo")).leave()
+      await ada.send("a")
+      await assert.rejects(ada.send("b"))
+      const { key } = (await running.backend().recordings()).recordings[0]!
+      file = await running.backend().recording("table", { key })
+    })
+    await devStory(broken, null, async ({ control, inspect }, edit) => {
+      await control("load", { file })
+      assert.match((await inspect()).failure!.local!.message, /planted/)
+      await edit({ ...broken, leave: (state) => state })
+      assert.equal((await inspect()).failure!.local, null)
+      await control("step")
+      assert.deepEqual((await inspect()).position.view, { log: ["1a", "1b"], seats: [1, 2] })
+    })
+  })
+
   it("warns of a file's actions that no longer fit", async () => {
     let file = ""
     await devStory(notes, null, async ({ running }) => {

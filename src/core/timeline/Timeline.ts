@@ -104,6 +104,11 @@ export class Timeline {
     for (const [at, reasons] of refusals) this.refusals.set(at, reasons)
   }
 
+  /** A copy that computes every state with the present rules. */
+  withoutStates(): Timeline {
+    return new Timeline(this.rules, this.recording())
+  }
+
   /** Discards the events after `at`. */
   cut(at: number): void {
     if (at >= this.last) return

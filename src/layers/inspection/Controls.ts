@@ -5,18 +5,18 @@ import { holdsDeadline } from "../../core/Pauses.ts"
 import { type Draft, numbered, type RoomState } from "../../core/Room.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { stepped } from "../../core/timeline/Entries.ts"
-import { refusalsOf } from "../../core/timeline/Timeline.ts"
+import { refusalsOf, type Timeline } from "../../core/timeline/Timeline.ts"
 import { currentOf } from "../../core/timeline/Timelines.ts"
 import { pausing, placing } from "../../core/timeline/Travel.ts"
 import { isVacant } from "../../core/timeline/Vacancies.ts"
-import { bySubstitute, type SeatRecord } from "../../protocol/Event.ts"
+import { bySubstitute, type Event, type SeatRecord } from "../../protocol/Event.ts"
 import type { RoomId, Seq, TokenHash } from "../../protocol/Ids.ts"
 import type { ControlRequest } from "../../protocol/Inspection.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
 import type { Call } from "../rooms/Queries.ts"
 import { invalid } from "../rooms/Requests.ts"
 import type { DevHost } from "./DevHost.ts"
-import { failureOf, stateAt } from "./Replaying.ts"
+import { failureOf, replayAfresh, stateAt } from "./Replaying.ts"
 
 /** The inspector's actions need a sender to get a receipt. */
 const sender = "f".repeat(64) as TokenHash
@@ -63,6 +63,15 @@ const add = (host: DevHost, room: RoomId, plan: (state: RoomState) => Call<Addit
     })
   )
 
+/** The past stays as it was unless the event fails there. The fix may then be in an earlier rule. */
+const stepAfresh = Effect.fnUntraced(function*(host: DevHost, room: RoomId, old: Timeline, event: Event) {
+  const { timeline, ...reached } = yield* replayAfresh(host.quietly, old)
+  const { failure, state } = reached.failure === null ? timeline.cursor(reached.state, [event]).at(1) : reached
+  if (failure !== null) return yield* failureOf(failure)
+  timeline.append(event, state!)
+  return yield* host.replace(room, timeline, state!)
+})
+
 export const step = Effect.fnUntraced(function*(host: DevHost, room: RoomId, request: ControlRequest<"step">) {
   const { by = 1, unit = "event" } = request
   const [at, [, timeline]] = [currentOf(yield* pause(host, room)), yield* host.find(room)]
@@ -75,7 +84,7 @@ export const step = Effect.fnUntraced(function*(host: DevHost, room: RoomId, req
   // The event belongs to another room's log, whose inputs, receipts and effects must not enter this one.
   const before = yield* stateAt(host.quietly, timeline, at)
   const { failure, state } = timeline.cursor(before, [event]).at(1)
-  if (failure !== null) return yield* failureOf(failure)
+  if (failure !== null) return yield* stepAfresh(host, room, timeline, event)
   timeline.append(event, state!)
   return yield* host.replace(room, timeline, state!)
 })

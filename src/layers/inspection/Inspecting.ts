@@ -22,7 +22,7 @@ import { RoomsError } from "../../services/RoomsError.ts"
 import type { Call } from "../rooms/Queries.ts"
 import { roomOf } from "../rooms/Requests.ts"
 import type { DevHost } from "./DevHost.ts"
-import { failureOf, type Quietly, replay } from "./Replaying.ts"
+import { failureOf, type Quietly, replay, replayAfresh } from "./Replaying.ts"
 
 type Local = NonNullable<Inspection["failure"]>["local"]
 
@@ -98,7 +98,7 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
 
   const localOf = Effect.fnUntraced(function*(timeline: Timeline, recorded: RecordedFailure) {
     if (retried.get(recorded)?.[0] !== revisionOf(game)) {
-      const end = yield* replay(quietly, timeline, timeline.last)
+      const end = yield* replayAfresh(quietly, timeline)
       const failure = end.failure ?? quietly(() => timeline.cursor(end.state, [], recorded).retry()).failure
       const found = failure && recordedFailure({ ...failure, result: recorded.result })
       retried.set(recorded, [revisionOf(game), found && { message: found.message, stack: found.stack }])

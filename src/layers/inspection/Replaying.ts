@@ -47,3 +47,12 @@ export const stateAt = (quietly: Quietly, timeline: Timeline, at: number): Effec
     replay(quietly, timeline, at),
     ({ failure, state }) => failure === null ? Effect.succeed(state!) : failureOf(failure)
   )
+
+/**
+ * Runs all of a timeline's events again. The timeline itself keeps the states that really occurred, in which a fix of an earlier
+ * rule does not show.
+ */
+export const replayAfresh = (quietly: Quietly, timeline: Timeline): Effect.Effect<Reached & { timeline: Timeline }> => {
+  const fresh = timeline.withoutStates()
+  return Effect.map(replay(quietly, fresh, fresh.last), (reached) => ({ ...reached, timeline: fresh }))
+}

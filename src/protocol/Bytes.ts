@@ -8,3 +8,15 @@ export const joined = (parts: ReadonlyArray<Uint8Array>): Uint8Array => {
   }
   return whole
 }
+
+/** A multiple of 3, so that only the last piece is padded. */
+const base64PieceBytes = 3 * 4_096
+
+/** Effect's encoder joins the text character by character, which stalls a node for half a second on a large room. */
+export const toBase64 = (bytes: Uint8Array): string => {
+  const pieces: Array<string> = []
+  for (let at = 0; at < bytes.length; at += base64PieceBytes) {
+    pieces.push(btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + base64PieceBytes))))
+  }
+  return pieces.join("")
+}

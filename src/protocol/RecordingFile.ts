@@ -1,6 +1,7 @@
 /** The file of a recording. It is JSON, with the recording itself as MessagePack, which carries every number exactly. */
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Either, Encoding, Option, Schema } from "effect"
+import { toBase64 } from "./Bytes.ts"
 import { decodeRecording, encodeRecording, type Recording } from "./Recording.ts"
 import { formatOfJson, tooNew } from "./StoredFormat.ts"
 import { idOfRoom } from "./Unlisted.ts"
@@ -27,7 +28,7 @@ export const writeRecording = (recording: Recording): string => {
     atMs,
     failure: failure && { rule: failure.rule, message: failure.message, stack: failure.stack.match(/\S.*/g) ?? [] },
     sha256: checksumOf(bytes),
-    recording: Encoding.encodeBase64(bytes)
+    recording: toBase64(bytes)
   }
   return `${JSON.stringify(file, null, 2)}\n`
 }

@@ -6,6 +6,7 @@ import { misreadingOf } from "../../core/text/TextFile.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
 import { againstLimit, snapshotBytesMax } from "../../games/StateProblems.ts"
+import { toBase64 } from "../../protocol/Bytes.ts"
 import { RoomSnapshot } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { Count, Name } from "../../protocol/Ids.ts"
@@ -40,7 +41,7 @@ const fileOf = (game: AnyGame, { state, version }: FoundRoom): typeof RoomFile.T
     version,
     id: idOfRoom(state.room),
     sha256: checksumOf(bytes),
-    snapshot: Encoding.encodeBase64(bytes)
+    snapshot: toBase64(bytes)
   }
 }
 

@@ -1,17 +1,25 @@
 /** Lists a signed-in player's rooms without entering one. */
 import type { AnyGame } from "../games/Game.ts"
 import type { Stage } from "../protocol/Match.ts"
-import { codeOfRoom, idOfRoom } from "../protocol/Unlisted.ts"
+import { compareOwnRooms, cursorOf, ownRoomsMax, pageOfOwnRooms } from "../protocol/OwnRoomOrder.ts"
+import { codeOfRoom } from "../protocol/Unlisted.ts"
 import { type Clock, systemClock } from "../webrtc/Clock.ts"
 import { type ConnectOptions, reach } from "./connect.ts"
 import { invalid } from "./Seating.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
 
-/** The options of `listOwnRooms`, which mean the same as for `connect`. */
-export type ListOptions = Pick<
-  ConnectOptions,
-  "game" | "token" | "url" | "key" | "WebSocket" | "transport" | "storage" | "timeoutMs" | "signal"
->
+/** The options of `listOwnRooms`. Most mean the same as for `connect`. */
+export type ListOptions =
+  & Pick<
+    ConnectOptions,
+    "game" | "token" | "url" | "key" | "WebSocket" | "transport" | "storage" | "timeoutMs" | "signal"
+  >
+  & {
+    /** The most rooms to return. @default all of them */
+    readonly limit?: number | undefined
+    /** The last room of the previous page. */
+    readonly after?: Pick<OwnRoom, "id" | "isOver"> | undefined
+  }
 
 /** A room in which the player's account has a seat. */
 export interface OwnRoom<Summary = unknown> {
@@ -23,6 +31,8 @@ export interface OwnRoom<Summary = unknown> {
   readonly players: ReadonlyArray<{ readonly seat: number; readonly name: string }>
   /** Null for games without matches. */
   readonly stage: Stage | null
+  /** Whether the match, or a game without matches, has finished. */
+  readonly isOver: boolean
   /** When the rules' deadline is due, in milliseconds since 1970. Null if there is none. */
   readonly deadlineAtMs: number | null
   /** What the game's `summary` returns for this seat. Missing until the seat has joined the game. */
@@ -30,7 +40,7 @@ export interface OwnRoom<Summary = unknown> {
 }
 
 /**
- * The rooms in which the account behind `token` has a seat, asleep or not: up to 200, ordered by `id`. It wakes none of
+ * The rooms in which the account behind `token` has a seat, asleep or not: unfinished ones first, and then by `id`. It wakes none of
  * them. It needs a server with `onAuth`, and rejects with a `ClientError` as `connect` does.
  * @example
  * ```ts
@@ -51,10 +61,26 @@ export const listIn = async (options: ListOptions, clock: Clock): Promise<Readon
   if (options.url === undefined && options.transport === undefined && siteFolder() !== null) {
     invalid("Listing a player's rooms needs a server with accounts, but this game runs between tabs.")
   }
+  const { after: start, limit = Infinity } = options
+  if (!(limit >= 1)) invalid("limit must be at least 1.")
+  if (start !== undefined && (typeof start?.id !== "string" || typeof start.isOver !== "boolean")) {
+    invalid("after must be the last room of the previous page.")
+  }
   return reach(options, null, clock, async ({ close, finder }) => {
-    const rooms = await finder.find({ _tag: "own" })
+    // A match that ends meanwhile is on two pages.
+    const found = new Map<string, OwnRoom>()
+    let after = start && { id: start.id, isOver: start.isOver }
+    for (let isFull = true; isFull && found.size < limit;) {
+      // A server of 0.5.0 repeats its only page.
+      const page = pageOfOwnRooms(await finder.find({ _tag: "own", ...after && { after } }), after)
+      for (const listed of page) {
+        const { room, ...rest } = listed
+        after = cursorOf(listed)
+        found.set(after.id, { ...rest, ...after, code: codeOfRoom(room) })
+      }
+      isFull = page.length === ownRoomsMax
+    }
     close()
-    return rooms.map(({ room, ...rest }) => ({ id: idOfRoom(room), code: codeOfRoom(room), ...rest }))
-      .sort((a, b) => a.id < b.id ? -1 : 1)
+    return [...found.values()].sort(compareOwnRooms).slice(0, limit)
   }, "list")
 }

@@ -39,8 +39,7 @@ export const accountsOf = ({ former, players }: Listing): ReadonlyArray<string> 
   ...new Set([...players.flatMap(({ id }) => id ?? []), ...former?.ids ?? []])
 ]
 
-/** The most rooms that are listed for one account. */
-export const ownRoomsMax = 200
+export { ownRoomsMax } from "./OwnRoomOrder.ts"
 
 /** A room in which an account has a seat. It names no other player's account. */
 export const OwnRoom = Schema.Struct({
@@ -48,6 +47,8 @@ export const OwnRoom = Schema.Struct({
   seat: SeatId,
   ...Listing.pick("deadlineAtMs", "stage").fields,
   summary,
+  /** Set if a game without matches is over. Otherwise `stage` shows it. */
+  isOver: optional(Schema.Literal(true)),
   players: seats(Schema.Struct(player))
 })
 export type OwnRoom = typeof OwnRoom.Type

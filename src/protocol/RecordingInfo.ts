@@ -16,6 +16,8 @@ export interface RecordingInfo {
   readonly atMs: number
   /** The error has occurred at least this often, in any room. */
   readonly count: number
+  /** The ids of the latest other rooms in which it has occurred, if any. They have no recording of it. */
+  readonly alsoIn?: ReadonlyArray<string>
 }
 
 export interface RecordingOptions {

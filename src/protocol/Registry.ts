@@ -225,7 +225,7 @@ export const StorageRequest = Schema.Union(
   Schema.TaggedStruct("groups", {}),
   Schema.TaggedStruct("due", { query: DueQuery }),
   Schema.TaggedStruct("names", { query: NamesQuery }),
-  Schema.TaggedStruct("listed", { accountId: Account.fields.id }),
+  Schema.TaggedStruct("listed", { accountId: Account.fields.id, after: optional(RoomId) }),
   Schema.TaggedStruct("full", {}),
   Schema.TaggedStruct("search", { search: Search }),
   Schema.TaggedStruct("purge", { purge: Purge })

@@ -14,6 +14,7 @@ import { optional } from "./Optional.ts"
 import { ListedRoom, ShardGroup } from "./Registry.ts"
 import { ChangeAnswer, RoomChange } from "./RoomChange.ts"
 import { FailureQuery, SavedFailure } from "./SavedFailure.ts"
+import { OwnRoomsAfter } from "./SessionRequests.ts"
 
 /** The calls behind `RoomPort`, since 0.5.0. Those that name a room go to its owner, and the others to any runner. */
 export const PortCall = Schema.Union(
@@ -44,7 +45,7 @@ export const RoomCall = Schema.Union(
   /** From a gateway or a deposed owner: keep this state aside, unless the room continues it. */
   Schema.TaggedStruct("undone", { state: RoomSnapshot }),
   /** From a gateway: which rooms does this account have? */
-  Schema.TaggedStruct("own", { accountId: Account.fields.id }),
+  Schema.TaggedStruct("own", { accountId: Account.fields.id, after: optional(OwnRoomsAfter) }),
   Schema.TaggedStruct("port", { call: PortCall })
 )
 export type RoomCall = typeof RoomCall.Type

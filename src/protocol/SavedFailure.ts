@@ -24,6 +24,8 @@ export const SavedFailure = Schema.Struct({
   atMs: Count,
   /** How often this node has met the error itself, in any room. */
   count: Count,
+  /** The latest other rooms in which this node has met it. */
+  alsoIn: optional(Schema.Array(RoomId)),
   /** Missing if it was not asked for, or cannot be sent. */
   recording: optional(Schema.Uint8ArrayFromSelf)
 })

@@ -232,7 +232,8 @@ const Listed = Schema.Struct({
   deadlineAtMs: Schema.NullOr(Count),
   stage: Schema.NullOr(Stage),
   players: Schema.Array(Schema.Struct({ seat: SeatId, name: Profile.fields.name })),
-  summary: optional(Schema.Unknown)
+  summary: optional(Schema.Unknown),
+  isOver: optional(Schema.Literal(true))
 })
 
 /** The answer to `find`. */

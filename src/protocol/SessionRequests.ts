@@ -120,9 +120,12 @@ const SignIn = Schema.TaggedStruct("sign-in", {
   room: Schema.NullOr(RoomId)
 })
 
+/** See `OwnRoomOrder.ts`. Release 0.5.0 ignores it. */
+export const OwnRoomsAfter = Schema.Struct({ id: Schema.String.pipe(Schema.maxLength(256)), isOver: Schema.Boolean })
+
 /**
  * Asks for a room to join: an existing one by its name, a new one with a code, or one that quick match chooses. `own` asks
- * for all rooms in which the client's account has a seat.
+ * for a page of the rooms in which the client's account has a seat.
  */
 const Find = Schema.TaggedStruct("find", {
   id: Count,
@@ -137,7 +140,7 @@ const Find = Schema.TaggedStruct("find", {
     }),
     Schema.TaggedStruct("unlisted", { options: RoomOptions }),
     Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) }),
-    Schema.TaggedStruct("own", {})
+    Schema.TaggedStruct("own", { after: optional(OwnRoomsAfter) })
   )
 })
 

@@ -61,7 +61,10 @@ export interface Showing {
 
 /** The recordings that a page can offer. `featured` is the replay that the node was started to show. */
 export interface Programme {
+  /** Newest first. */
   readonly recordings: ReadonlyArray<Recording>
+  /** Set if there are older ones. Pass it as the parameter `after`. */
+  readonly next?: string
   readonly featured: RoomId | null
 }
 

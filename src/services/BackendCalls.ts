@@ -130,10 +130,14 @@ export interface ImportOptions {
 export interface RecordingsRequest {
   /** Only the recordings of this room. */
   readonly id?: string | undefined
+  /** The `next` of the previous page. */
+  readonly after?: string | undefined
 }
 
 export interface RecordingList {
   readonly recordings: ReadonlyArray<RecordingInfo>
+  /** Set if there may be more suspended rooms. Pass it as `after`. */
+  readonly next?: string
 }
 
 export interface EraseOptions {

@@ -37,8 +37,8 @@ export interface StoredRooms {
   readonly due: (query: DueQuery) => Effect.Effect<ReadonlyArray<DueRoom>, ClusterStorageError>
   /** In any order that stays the same. */
   readonly names: (query: NamesQuery) => Effect.Effect<ReadonlyArray<RoomId>, ClusterStorageError>
-  /** The listed rooms of all groups in which the account has a seat: the first `ownRoomsMax`, by name. */
-  readonly listed: (accountId: string) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
+  /** The listed rooms of all groups in which the account has a seat: the first `ownRoomsMax` after `after`, by name. */
+  readonly listed: (accountId: string, after?: RoomId) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
   /** Whether it has no space for another listed room. */
   readonly isFull: Effect.Effect<boolean, ClusterStorageError>
   /** A backend needs it to list and delete rooms. */

@@ -5,7 +5,7 @@ import { writeRecording } from "../../protocol/RecordingFile.ts"
 import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
 import type { SavedFailure } from "../../protocol/SavedFailure.ts"
 import { idOfRoom } from "../../protocol/Unlisted.ts"
-import { summaryOf } from "./SavedFailures.ts"
+import { otherRoomsMax, summaryOf } from "./SavedFailures.ts"
 import { readFrom } from "./Stored.ts"
 
 /** The recording that is saved with a suspended room, or the reason why it cannot be read. Null if there is none. */
@@ -42,7 +42,11 @@ export const listOf = (
   }
   return listed.sort((a, b) => b.atMs - a.atMs).map(({ atMs, key, message, result, room, rule, stack }) => {
     const count = kept.reduce((sum, one) => one.key === key ? sum + one.count : sum, 0)
-    return { key, id: idOfRoom(room), rule, message, stack, result, atMs, count: Math.max(1, count) }
+    // A suspended room has an entry of its own.
+    const met = kept.flatMap((one) => one.key === key && result !== "suspended" ? [one.room, ...one.alsoIn ?? []] : [])
+    const alsoIn = [...new Set(met)].filter((other) => other !== room).slice(-otherRoomsMax).map(idOfRoom)
+    const others = alsoIn.length > 0 && { alsoIn }
+    return { key, id: idOfRoom(room), rule, message, stack, result, atMs, count: Math.max(1, count), ...others }
   })
 }
 

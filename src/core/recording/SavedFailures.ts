@@ -1,6 +1,7 @@
 /** A node's recordings of failures: the first of each distinct error, within a total limit. They are kept in memory. */
 import type { MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 import type { PackedRecording, RecordedFailure } from "../../protocol/Recording.ts"
 import type { FailureQuery, SavedFailure } from "../../protocol/SavedFailure.ts"
 import { accountsIn } from "../backend/Record.ts"
@@ -13,6 +14,7 @@ export const failuresMax = 64
 const weightMax = 32 * 1024 * 1024
 /** A message may quote the player's move, so one line of the rules must not displace all other errors. */
 const perSiteMax = 8
+export const otherRoomsMax = 100
 
 interface Entry {
   readonly summary: SavedFailure
@@ -22,6 +24,8 @@ interface Entry {
   readonly accounts: ReadonlySet<string>
   readonly weight: number
   count: number
+  /** The latest comes last. */
+  alsoIn: ReadonlyArray<RoomId>
 }
 
 /** Deeper frames are those of the engine, which differ from one trial to the next. */
@@ -45,6 +49,10 @@ export class SavedFailures {
     const entry = entries.get(summary.key) ?? this.entryOf(summary, recording, state)
     if (entry.weight > weightMax) return
     entry.count += count
+    const { room } = summary
+    if (room !== entry.summary.room) {
+      entry.alsoIn = [...entry.alsoIn.filter((other) => other !== room), room].slice(-otherRoomsMax)
+    }
     entries.delete(summary.key)
     entries.set(summary.key, entry)
     const alike = [...entries.values()].filter(({ site }) => site === entry.site)
@@ -63,16 +71,22 @@ export class SavedFailures {
       (account === undefined || accounts.has(account))
     )
     for (const { summary } of deletes ? found : []) this.entries.delete(summary.key)
-    return found.map(({ count, recording, summary }) => {
+    if (deletes && room !== undefined) this.unlist(room)
+    return found.map(({ alsoIn, count, recording, summary }) => {
       const bytes = key === undefined ? null : bytesOf(recording)
-      return { ...summary, count, ...(bytes && { recording: bytes }) }
+      return { ...summary, count, ...(alsoIn.length > 0 && { alsoIn }), ...(bytes && { recording: bytes }) }
     })
   }
 
   deleteMatch({ room, seed }: MatchRef): void {
+    this.unlist(room)
     for (const [key, one] of this.entries) {
       if (one.summary.room === room && (one.seed ?? seed) === (seed ?? one.seed)) this.entries.delete(key)
     }
+  }
+
+  private unlist(room: RoomId): void {
+    for (const entry of this.entries.values()) entry.alsoIn = entry.alsoIn.filter((other) => other !== room)
   }
 
   private entryOf(summary: SavedFailure, recording: PackedRecording, state: RoomState | null): Entry {
@@ -88,7 +102,8 @@ export class SavedFailures {
       seed: state?.seed,
       accounts,
       weight: this.weigh(recording),
-      count: 0
+      count: 0,
+      alsoIn: []
     }
   }
 

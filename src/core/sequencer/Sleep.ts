@@ -75,7 +75,7 @@ export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
 /** The room as it is listed for an account, or null if the account has no seat in it. */
 export const ownRoom = (
   room: RoomId,
-  { deadlineAtMs, players, stage }: Listing,
+  { deadlineAtMs, players, stage, status }: Listing,
   accountId: string
 ): OwnRoom | null => {
   const own = players.find(({ id }) => id === accountId)
@@ -87,7 +87,7 @@ export const ownRoom = (
       deadlineAtMs,
       stage,
       players: players.map(({ name, seat }) => ({ seat, name })),
-
+      ...(stage === null && status === "over" && { isOver: true }),
       ...(own.summary !== undefined && { summary: own.summary })
     }
 }

@@ -160,8 +160,8 @@ export class Store {
     return found.filter((room) => room > (after ?? "")).sort().slice(0, duePerPage)
   }
 
-  listed(accountId: string): ReadonlyArray<ListedRoom> {
-    return this.keysOf(accountId)
+  listed(accountId: string, after?: RoomId): ReadonlyArray<ListedRoom> {
+    return this.keysOf(accountId).filter((key) => roomIn(key) > (after ?? ""))
       .map((key) => ({ room: roomIn(key), listing: this.listings.get(key)! })).sort(byName).slice(0, ownRoomsMax)
   }
 

@@ -1,7 +1,7 @@
 /** `OwnRooms` on a node, which holds every room of its cluster. */
 import { Effect, Layer } from "effect"
 import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
-import { ownRoomsMax } from "../../protocol/Listing.ts"
+import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
@@ -23,10 +23,9 @@ export const layer = Layer.effect(
       }
     })
     return {
-      of: Effect.fnUntraced(function*(accountId) {
+      of: Effect.fnUntraced(function*(accountId, after) {
         const awake = yield* held
-        // The account may have left any room that is awake.
-        const query = { account: accountId, after: null, limit: ownRoomsMax + awake.length }
+        const query = { account: accountId, after: null, limit: Infinity }
         const stored = sleeping === null ? [] : (yield* Effect.orDie(sleeping.archive.list(query))).rooms
         const listings = new Map(stored.map(({ listing, room }) => [room, listing]))
         for (const state of awake) {
@@ -34,8 +33,10 @@ export const layer = Layer.effect(
           if (isOwn) listings.set(state.room, listingOf(game, state))
           else listings.delete(state.room)
         }
-        const rooms = [...listings.keys()].sort()
-        return rooms.flatMap((room) => ownRoom(room, listings.get(room)!, accountId) ?? []).slice(0, ownRoomsMax)
+        return pageOfOwnRooms(
+          [...listings].flatMap(([room, listing]) => ownRoom(room, listing, accountId) ?? []),
+          after
+        )
       })
     }
   })

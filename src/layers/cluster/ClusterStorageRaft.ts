@@ -66,7 +66,7 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
       transfer: (transfer) => ask({ _tag: "transfer", transfer }, readBoolean),
       due: (query) => ask({ _tag: "due", query }, readDue),
       names: (query) => ask({ _tag: "names", query }, readNames),
-      listed: (accountId) => ask({ _tag: "listed", accountId }, readListed),
+      listed: (accountId, after) => ask({ _tag: "listed", accountId, ...after && { after } }, readListed),
       search: (search) => ask({ _tag: "search", search }, readPage),
       purge: (purge) => ask({ _tag: "purge", purge }, readBoolean),
       bytesMax: listedBytesMax,
@@ -89,7 +89,7 @@ const readingOf = (request: StorageRequest): ((store: Store) => unknown) | null 
     case "names":
       return (store) => store.names(request.query)
     case "listed":
-      return (store) => store.listed(request.accountId)
+      return (store) => store.listed(request.accountId, request.after)
     case "search":
       return (store) => store.search(request.search)
     case "full":

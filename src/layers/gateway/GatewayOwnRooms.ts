@@ -1,6 +1,6 @@
 /** `OwnRooms` on a gateway. Any runner can read the storage's listings, but only its owner knows a room without one. */
 import { Effect, Random, Schedule } from "effect"
-import { ownRoomsMax } from "../../protocol/Listing.ts"
+import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { OwnRoomsService } from "../../services/OwnRooms.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
@@ -21,7 +21,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, await
   const [game, known, call] = yield* Effect.all([CurrentGame, KnownRegistry, RoomCalling.make])
   const handover = Effect.repeat(Effect.void, { while: awaitsHandover, schedule: Schedule.spaced(retryEveryMs) })
   return {
-    of: Effect.fnUntraced(function*(accountId) {
+    of: Effect.fnUntraced(function*(accountId, after) {
       const all = membersOf(known.now, group).map(({ peerId }) => peerId)
       const asked = game.lifetime === undefined
         ? all
@@ -30,14 +30,17 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, await
       const answers = yield* Effect.forEach(
         asked,
         (runner) =>
-          Effect.flatMap(call(runner, { _tag: "own", accountId }), (answer) =>
-            answer._tag === "own"
-              ? Effect.succeed(answer.rooms)
-              : unanswered(answer._tag === "refused" ? answer.detail : undefined)),
+          Effect.flatMap(
+            call(runner, { _tag: "own", accountId, ...after && { after } }),
+            (answer) =>
+              answer._tag === "own"
+                ? Effect.succeed(answer.rooms)
+                : unanswered(answer._tag === "refused" ? answer.detail : undefined)
+          ),
         { concurrency: "unbounded" }
       )
       const byName = new Map(answers.flat().map((one) => [one.room, one]))
-      return [...byName.values()].sort((a, b) => a.room < b.room ? -1 : 1).slice(0, ownRoomsMax)
+      return pageOfOwnRooms(byName.values(), after)
     }, (asking) => Effect.zipRight(handover, retry(asking, retries)))
   } satisfies OwnRoomsService
 })

@@ -14,6 +14,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal } from "../../services/Journal.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import { Replays } from "../../services/Replays.ts"
+import { urlOf } from "../http/RequestChecks.ts"
 import * as PageAccess from "./PageAccess.ts"
 
 const fileBytesMax = 16 * 1024 * 1024
@@ -27,6 +28,15 @@ const restMs = 10
 
 const Chosen = Recording.pick("id")
 const Steered = Schema.Struct({ room: RoomId, steering: Steering })
+
+/** The cursor has the time too, because its own replay may have grown or gone since. */
+export const pageOfReplays = (all: ReadonlyArray<Recording>, after: string | null): Omit<Programme, "featured"> => {
+  const cursorOf = ({ atMs, id }: Recording): string => `${String(Math.round(atMs)).padStart(16, "0")}.${id}`
+  const older = all.filter((one) => after === null || cursorOf(one) < after)
+    .sort((a, b) => cursorOf(a) < cursorOf(b) ? 1 : -1)
+  const recordings = older.slice(0, recordingsMax)
+  return { recordings, ...older.length > recordingsMax && { next: cursorOf(recordings.at(-1)!) } }
+}
 
 const requestBody = <A, I>(schema: Schema.Schema<A, I>) =>
   HttpServerRequest.schemaBodyJson(schema).pipe(
@@ -50,8 +60,9 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const isOwner = Effect.map(HttpServerRequest.HttpServerRequest, (request) => PageAccess.mayDecide(socket, request))
 
   const programme = Effect.gen(function*() {
-    const recordings = (yield* isOwner) ? (yield* journal.recordings).slice(0, recordingsMax) : []
-    return { recordings, featured: Option.isSome(given) ? yield* given.value.featured : null } satisfies Programme
+    const after = urlOf(yield* HttpServerRequest.HttpServerRequest).searchParams.get("after")
+    const page = pageOfReplays((yield* isOwner) ? yield* journal.recordings : [], after)
+    return { ...page, featured: Option.isSome(given) ? yield* given.value.featured : null } satisfies Programme
   })
 
   const recorded = Effect.gen(function*() {

@@ -163,9 +163,9 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
             lifetimeMs === null ? Effect.succeed([]) : Effect.flatMap(run.listings(sql.due(query)), asDue),
           names: (query) =>
             Effect.flatMap(run.listings(sql.names(query)), (rows) => asNames(rows.map(({ room }) => room))),
-          listed: (accountId) =>
+          listed: (accountId, after) =>
             Effect.flatMap(
-              run.listings(sql.listed(accountId)),
+              run.listings(sql.listed(accountId, after)),
               (rows) =>
                 asListed(rows.map(({ listing, room }) => ({ room, listing: readListing(listing as Uint8Array) })))
             ),

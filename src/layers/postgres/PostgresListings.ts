@@ -71,8 +71,10 @@ export const listingStatementsOf = (quote: (text: string) => string, cluster: st
     ORDER BY wake_at, room LIMIT ${duePerPage}`,
 
   // Materialized, or the planner would walk all rooms in order of name.
-  listed: (accountId: string) =>
+  listed: (accountId: string, after = "") =>
     withValues((bind) => `
     WITH own AS MATERIALIZED (SELECT cluster, room, listing FROM hostless_rooms WHERE ${hasAccount(bind, accountId)})
-    SELECT room, listing FROM own WHERE cluster = ${cluster} ORDER BY room LIMIT ${ownRoomsMax}`)
+    SELECT room, listing FROM own WHERE cluster = ${cluster} AND room > ${
+      quote(after)
+    } ORDER BY room LIMIT ${ownRoomsMax}`)
 })

@@ -72,7 +72,17 @@ const Erasure: Schema.Schema<Calls.Erasure> = named(
 const Recordings: Schema.Schema<Calls.RecordingList> = named(
   "RecordingList",
   Struct({
-    recordings: List(Struct({ key: Text, id: Text, ...RecordedFailure.omit("event").fields, atMs: Int, count: Int }))
+    recordings: List(
+      Struct({
+        key: Text,
+        id: Text,
+        ...RecordedFailure.omit("event").fields,
+        atMs: Int,
+        count: Int,
+        alsoIn: Schema.optionalWith(List(Text), { exact: true })
+      })
+    ),
+    next: Schema.optionalWith(Text, { exact: true })
   })
 )
 

@@ -21,16 +21,19 @@ const unlessBlocked = ({ port }: Backend, room: RoomId): Call<RoomState | undefi
     Effect.map((found) => found?.state)
   )
 
-export const recordings = (backend: Backend, { id }: RequestOf<"recordings">): Call<RecordingList> =>
+export const recordings = (backend: Backend, { after, id }: RequestOf<"recordings">): Call<RecordingList> =>
   Effect.gen(function*() {
     const [{ port }, only] = [backend, id === undefined ? null : { room: yield* roomOf(id) }]
-    const rooms: ReadonlyArray<{ readonly room: RoomId }> = only !== null
-      ? [only]
-      : (yield* collect(port, { status: "suspended", after: null, limit: failuresMax })).rooms
+    const start = after === undefined ? null : yield* roomOf(after, "after")
+    const { next, rooms } = only !== null
+      ? { rooms: [only], next: null }
+      : yield* collect(port, { status: "suspended", after: start, limit: failuresMax })
     const suspensions = rooms.map(({ room }) => Effect.map(unlessBlocked(backend, room), suspensionOf))
-    return {
-      recordings: listOf((yield* Effect.all(suspensions, { concurrency })).flat(), yield* port.failures(only ?? {}))
-    }
+    const suspended = (yield* Effect.all(suspensions, { concurrency })).flat()
+    // The first page has all other errors.
+    const kept = (yield* port.failures(only ?? {}))
+      .filter(({ key }) => start === null || suspended.some((one) => one.key === key))
+    return { recordings: listOf(suspended, kept), ...next !== null && { next } }
   })
 
 const latest = Effect.fnUntraced(function*({ game, port }: Backend, room: RoomId) {

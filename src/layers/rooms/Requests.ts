@@ -58,7 +58,7 @@ export const requests = {
   resume: Schema.Struct({ id, state: optional(GameValue), key: optional(key) }),
   export: Schema.Struct({ id }),
   import: Schema.Struct({ file: Schema.String, id: optional(id) }),
-  recordings: Schema.Struct({ id: optional(id) }),
+  recordings: Schema.Struct({ id: optional(id), after: optional(id) }),
   recording: Schema.Struct({ id, key: optional(key) }),
   erase: Schema.Struct({ account, dryRun: flag, force: flag })
 }

@@ -4,7 +4,8 @@ import { keepsTime } from "../../core/RoomTime.ts"
 import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
 import { isRetiring } from "../../core/standby/Registry.ts"
 import { withRules } from "../../core/updates/RulesId.ts"
-import { ownRoomsMax } from "../../protocol/Listing.ts"
+import { ownRoomsMax, pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
+import type { ListedRoom } from "../../protocol/Registry.ts"
 import type { PortCall, RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
@@ -63,13 +64,26 @@ const answering = (
     return change?._tag === "stranded" ? { _tag: "refused", detail: change.problem } : { _tag: "done" }
   }
 
+  /** The storage orders them by name. One that ignores the cursor repeats its first page. */
+  const allListed = Effect.fnUntraced(function*(accountId: string) {
+    const all: Array<ListedRoom> = []
+    for (;;) {
+      const after = all.at(-1)?.room
+      const page = yield* storing.rooms("journal", (rooms) => rooms.listed(accountId, after))
+      if (page === null) return null
+      if (page.at(-1)?.room === after) return all
+      all.push(...page)
+      if (page.length < ownRoomsMax) return all
+    }
+  })
+
   /** Without a lifetime, only rooms in memory have seats. */
-  const own = Effect.fnUntraced(function*({ accountId }: RoomCallOf<"own">) {
+  const own = Effect.fnUntraced(function*({ accountId, after }: RoomCallOf<"own">) {
     const listed = game.lifetime === undefined
       ? Array.from(shards.rooms, ([room, { state }]) => ({ room, listing: listingOf(game, state) }))
-      : yield* storing.rooms("journal", (all) => all.listed(accountId))
+      : yield* allListed(accountId)
     const rooms = listed?.flatMap(({ listing, room }) => ownRoom(room, listing, accountId) ?? [])
-    return rooms === undefined ? later : { _tag: "own", rooms: rooms.slice(0, ownRoomsMax) } as RoomAnswer
+    return rooms === undefined ? later : { _tag: "own", rooms: pageOfOwnRooms(rooms, after) } as RoomAnswer
   })
 
   return (call, from) =>

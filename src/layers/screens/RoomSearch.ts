@@ -7,6 +7,7 @@ import { withoutCause } from "../../core/text/Disclosure.ts"
 import { isCorrespondence, isLive } from "../../core/WaitingRooms.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
+import type { OwnRoomCursor } from "../../protocol/OwnRoomOrder.ts"
 import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
 import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -76,12 +77,12 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   const unlessBarred = <A>(finding: Effect.Effect<A, Problem>): Effect.Effect<A, Problem> =>
     Effect.raceFirst(finding, Effect.flip(Effect.map(client.barred?.(mainRoom) ?? Effect.never, problemOf)))
 
-  const own = ({ access }: Screen): Effect.Effect<Result, Problem> =>
+  const own = ({ access }: Screen, after: OwnRoomCursor | undefined): Effect.Effect<Result, Problem> =>
     access === null
       ? Effect.fail(noAccounts)
       : ownRooms === null
       ? Effect.fail(noList)
-      : Effect.mapError(ownRooms.of(access.account.id), problemOf)
+      : Effect.mapError(ownRooms.of(access.account.id, after), problemOf)
 
   const liveMatch = ({ access }: Screen, except: RoomId | null): Effect.Effect<RoomId | null, Problem> =>
     access === null || ownRooms === null || isCorrespondence(game)
@@ -97,7 +98,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   }
 
   const roomFor = (screen: Screen, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
-    if (wanted._tag === "own") return own(screen)
+    if (wanted._tag === "own") return own(screen, wanted.after)
     if (wanted._tag === "existing") {
       const { room, waits } = wanted
       return waits !== undefined && isQuickRoom(room) ? better(screen, room, waits.avoided) : existing(screen, room)

@@ -53,6 +53,7 @@ const recordingColumns: ReadonlyArray<Table.Column<RecordingList["recordings"][n
 export const recordings = (list: RecordingList): string =>
   list.recordings.length === 0 ? "No recordings found." : [
     ...Table.format(recordingColumns, list.recordings, Ink.ofOutput()),
+    ...list.next === undefined ? [] : [`For the next page, add --after ${list.next}`],
     "To save one, run: hostless rooms recording ID --key KEY --out bug.hostless-recording"
   ].join("\n")
 

@@ -166,8 +166,12 @@ const exportRoom = Command.make(
 
 const recordings = Command.make(
   "recordings",
-  { id: text("id", "ID", "only the recordings of this room"), target },
-  ({ id, target }) => run(target, (rooms) => rooms.recordings({ id }), Reports.recordings)
+  {
+    id: text("id", "ID", "only the recordings of this room"),
+    after: text("after", "NAME", "continues after the previous page"),
+    target
+  },
+  ({ target, ...request }) => run(target, (rooms) => rooms.recordings(request), Reports.recordings)
 ).pipe(Command.withDescription("Lists the failures of rules that have a recording."))
 
 const recording = Command.make(

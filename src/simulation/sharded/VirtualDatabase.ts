@@ -49,7 +49,7 @@ export class VirtualDatabase {
           transfer: (transfer) => ask(() => store.transfer(transfer)),
           due: (query) => ask(() => store.due(query)),
           names: (query) => ask(() => store.names(query)),
-          listed: (accountId) => ask(() => store.listed(accountId)),
+          listed: (accountId, after) => ask(() => store.listed(accountId, after)),
           search: (search) => ask(() => store.search(search)),
           purge: (purge) => ask(() => store.purge(purge)),
           isFull: ask(() => store.isFull())

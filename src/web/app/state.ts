@@ -95,3 +95,5 @@ export const lastFrame = kept<string | null>(null)
 export const demoUrl = kept<string | null>(null)
 /** Whether the debug panel is open. */
 export const isDebugging = kept(new URLSearchParams(globalThis.location?.search).has("debug"))
+/** The cursor of the older recordings, if there are any. */
+export const olderRecordings = kept<string | null>(null)

@@ -38,8 +38,17 @@ export class Replaying {
   async look(goes: boolean): Promise<void> {
     const programme = await this.ask<Programme>("").catch(() => null)
     this.registry.set(state.recordings, programme?.recordings ?? [])
+    this.registry.set(state.olderRecordings, programme?.next ?? null)
     if (!goes || programme?.featured == null || this.showing !== null) return
     await this.show("/steer", JSON.stringify({ room: programme.featured, steering: {} }))
+  }
+
+  /** Adds the next page to the list of recordings. */
+  async listOlder(after: string): Promise<void> {
+    const programme = await this.ask<Programme>(`?after=${encodeURIComponent(after)}`).catch(() => null)
+    if (programme === null || this.registry.get(state.olderRecordings) !== after) return
+    this.registry.set(state.recordings, [...this.registry.get(state.recordings), ...programme.recordings])
+    this.registry.set(state.olderRecordings, programme.next ?? null)
   }
 
   /** Opens a replay file, or a recording by its id. */

@@ -10,6 +10,7 @@ const moment = new Intl.DateTimeFormat(words.locale, { dateStyle: "medium", time
 export const ReplayList = (): JSX.Element | null => {
   const { replaying } = useController()
   const recordings = useAtomValue(state.recordings)
+  const older = useAtomValue(state.olderRecordings)
   const isOpen = useAtomValue(state.link)._tag === "open"
   useEffect(() => void (isOpen && replaying.look(false)), [isOpen, replaying])
   if (recordings.length === 0) return null
@@ -18,12 +19,14 @@ export const ReplayList = (): JSX.Element | null => {
       className="replay-list"
       aria-label={words.replay.watch}
       value=""
-      onChange={({ currentTarget }) => void replaying.open(currentTarget.value)}
+      onChange={({ currentTarget: { value } }) =>
+        void (value === older ? replaying.listOlder(value) : replaying.open(value))}
     >
       <option value="" hidden>{words.replay.watch}</option>
       {recordings.map(({ atMs, id }) => (
         <option key={id} value={id}>{id.replace(/-\w+$/, "")} · {moment.format(atMs)}</option>
       ))}
+      {older !== null && <option value={older}>{words.replay.older}</option>}
       <option disabled>{words.replay.drop}</option>
     </select>
   )

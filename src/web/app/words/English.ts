@@ -27,6 +27,7 @@ export const english = {
 
   replay: {
     watch: "Watch a replay",
+    older: "Load older replays",
     drop: "…or drop a replay file on this page",
     close: "Close",
     timeLine: "Timeline",

@@ -24,6 +24,7 @@ export const german: Words = {
 
   replay: {
     watch: "Aufzeichnung ansehen",
+    older: "Ältere Aufzeichnungen laden",
     drop: "… oder eine Datei auf diese Seite ziehen",
     close: "Schließen",
     timeLine: "Zeitleiste",

@@ -24,6 +24,7 @@ export const spanish: Words = {
 
   replay: {
     watch: "Ver una repetición",
+    older: "Cargar repeticiones anteriores",
     drop: "…o suelta un archivo en esta página",
     close: "Cerrar",
     timeLine: "Línea de tiempo",

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react"
-import type { RoomInfo, RoomPage, RoomStatus } from "../../../services/BackendCalls.ts"
+import type { RecordingList, RoomInfo, RoomPage, RoomStatus } from "../../../services/BackendCalls.ts"
 import { linkTo } from "../Route.ts"
 import { useAnswer } from "../useAnswer.ts"
 import { date } from "../values/Text.ts"
@@ -8,7 +8,13 @@ import { Badge, Problem, Table } from "../Widgets.tsx"
 const statuses: ReadonlyArray<RoomStatus> = ["playing", "asleep", "suspended", "over"]
 const playersMax = 8
 
-const Row = ({ room: { deadlineAtMs, id, players, stage, status } }: { room: RoomInfo }): ReactNode => (
+const failuresEveryMs = 15_000
+
+type Failures = RecordingList["recordings"]
+
+const Row = (
+  { failures, room: { deadlineAtMs, id, players, stage, status } }: { failures: Failures; room: RoomInfo }
+): ReactNode => (
   <tr>
     <td>
       <a href={linkTo({ room: id })}>
@@ -17,6 +23,11 @@ const Row = ({ room: { deadlineAtMs, id, players, stage, status } }: { room: Roo
     </td>
     <td>
       <Badge text={status} />
+      {failures.filter((one) => one.id === id || one.alsoIn?.includes(id)).map(({ id: room, key, message, rule }) => (
+        <p key={key}>
+          <a className="problem" href={linkTo({ room, recording: key })} title={message}>{rule} has failed</a>
+        </p>
+      ))}
     </td>
     <td>{stage}</td>
     <td>
@@ -36,6 +47,7 @@ export const RoomsPage = (): ReactNode => {
     id === undefined ? "backend/list" : "backend/read",
     id === undefined ? { ...filter, after: cursors.at(-1) } : { id }
   )
+  const failures = useAnswer<RecordingList>("backend/recordings", {}, failuresEveryMs).answer?.recordings ?? []
   const page = error ? undefined : answer && ("rooms" in answer ? answer : { rooms: [answer], next: null })
   const find = (form: HTMLFormElement): void => {
     setQuery(
@@ -75,7 +87,7 @@ export const RoomsPage = (): ReactNode => {
       {page && (
         <div className="card">
           <Table columns={["Room", "Status", "Stage", "Players", "Deadline"]}>
-            {page.rooms.map((room) => <Row key={room.id} room={room} />)}
+            {page.rooms.map((room) => <Row key={room.id} room={room} failures={failures} />)}
           </Table>
           {page.rooms.length === 0 && <p className="empty">No rooms match{page.next !== null && " on this page"}.</p>}
         </div>

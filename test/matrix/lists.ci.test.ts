@@ -1,0 +1,63 @@
+/** No list is cut in silence. */
+import assert from "node:assert/strict"
+import { it } from "vitest"
+import { pageOfReplays } from "../../src/layers/page/PageReplays.ts"
+import type { Recording } from "../../src/protocol/Journal.ts"
+import { roomOf } from "../backend/api/ids.ts"
+import { ada, run, shopFor } from "./backendGame.ts"
+import { withGuests } from "./guests.ts"
+
+const numbers = (count: number): ReadonlyArray<number> => Array.from({ length: count }, (_, at) => at)
+
+it.each(["servers", "runners"] as const)(
+  "%s: a player's list has every room, the unfinished ones first",
+  (way) =>
+    withGuests(
+      way,
+      shopFor(way),
+      { onAuth: ({ token }) => ({ id: token! }), onEffect: () => {} },
+      async (guests, world) => {
+        const rooms = guests.running.backend()
+        const ids = await Promise.all(
+          numbers(205).map(async (at) => (await rooms.create({ id: roomOf(`${at}`), seats: [{ account: ada }] })).id)
+        )
+        ids.sort()
+        await Promise.all(ids.slice(0, 3).map((id) => rooms.end(id)))
+        await world.sleep(1_000)
+        const all = await guests.list({ token: ada })
+        assert.deepEqual(all.map(({ id }) => id), [...ids.slice(3), ...ids.slice(0, 3)])
+        assert.deepEqual(all.slice(-4).map(({ isOver }) => isOver), [false, true, true, true])
+        assert.deepEqual(await guests.list({ token: ada, limit: 3, after: all[200] }), all.slice(201, 204))
+      }
+    )
+)
+
+it("the failures have pages, and name every room that has met an error", () =>
+  run("LAN", {
+    nodes: ["A"],
+    rules: { onAction: () => assert.fail("planted") },
+    tell: async ({ create, rooms, running, world }) => {
+      for (const room of ["one", "two"]) await assert.rejects((await running.join(room, { room })).send(1))
+      const [{ alsoIn, id } = assert.fail()] = (await rooms().recordings()).recordings
+      assert.deepEqual([id, alsoIn], ["one", ["two"]])
+
+      for (const room of numbers(70).map((at) => roomOf(`${at}`))) {
+        await create(room)
+        await rooms().send(room, "break", { key: "break" })
+      }
+      await world.sleep(1_000)
+      const first = await rooms().recordings()
+      const second = await rooms().recordings({ after: first.next })
+      const listed = [...first.recordings, ...second.recordings].map((one) => one.id)
+      assert.deepEqual([listed.length, new Set(listed).size, second.next], [71, 71, undefined])
+    }
+  }))
+
+it("the replays have pages, newest first", () => {
+  const all = numbers(70).map((at) => ({ id: `room-${at}`, atMs: 1_000 - (at >> 2) }) as Recording)
+  const first = pageOfReplays(all, null)
+  const second = pageOfReplays(all.filter((one) => one !== first.recordings.at(-1)), first.next!)
+  const listed = [...first.recordings, ...second.recordings]
+  assert.deepEqual([new Set(listed), second.next], [new Set(all), undefined])
+  assert.deepEqual(listed.map(({ atMs }) => atMs), all.map(({ atMs }) => atMs))
+})

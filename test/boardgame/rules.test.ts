@@ -1,7 +1,9 @@
-import { runInNewContext, runInThisContext } from "node:vm"
-import { afterEach, assert, beforeEach, describe, expect, it, vi } from "vitest"
+import { runInThisContext } from "node:vm"
+import { afterEach, assert, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest"
 import { withGlobals } from "../../src/boardgame/Globals.ts"
 import { type BoardgameOptions, fromBoardgameIO } from "../../src/boardgame/index.ts"
+import { attempt, Failed, install, type Interrupter, observed } from "../../src/core/faults/TimeLimit.ts"
+import { runInVm } from "../../src/layers/node/RuleTimeouts.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { testRoom } from "../../src/testkit/index.ts"
 import { type AnyGame, market, race, raid, tower } from "./games.ts"
@@ -153,16 +155,37 @@ describe("the clock and Math.random", () => {
     expect(warn).not.toHaveBeenCalled()
   })
 
-  it("are the process's own again after a move, even one that was interrupted", async () => {
+  it("are the process's own again after a move, even one that was interrupted", () => {
     const originals = [Date, Date.now, Math.random]
     const { move } = seated(stamps())
     expect(() => move("keep")).toThrow(/JSON/)
     assert.deepEqual([Date, Date.now, Math.random], originals)
 
-    const hang = () => withGlobals({ dateMs: 0, random: () => 0 }, () => runInThisContext("for (;;);"))
-    expect(() => runInNewContext("hang()", { hang }, { timeout: 50 })).toThrow(/timed out/)
-    await Promise.resolve()
+    onTestFinished(install({ limitMs: 300, run: runInVm }))
+    const hung = attempt(() => withGlobals({ dateMs: 0, random: () => 0 }, () => runInThisContext("for (;;);")))
+    assert.instanceOf(hung, Failed)
     assert.deepEqual([Date, Date.now, Math.random], originals)
+  })
+
+  it("are the process's own for the node, when it reports a slow move", () => {
+    let report = (): void => {}
+    const run: Interrupter["run"] = (task, _count, _withinMs, onSlow) => {
+      report = onSlow
+      task(0)
+      return null
+    }
+    onTestFinished(install({ limitMs: 300, run }))
+    const seen: Array<number> = []
+    const slow = (): void => void seen.push(Date.now())
+    observed({ slow, interrupted: () => {} }, () =>
+      attempt(() =>
+        withGlobals({ dateMs: 5, random: () => 0 }, () => {
+          report()
+          slow()
+        })
+      ))
+    assert.isAbove(seen[0]!, 5)
+    assert.equal(seen[1], 5)
   })
 })
 

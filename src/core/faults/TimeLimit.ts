@@ -3,6 +3,7 @@
  * which an interruption would leave half-built, so a task is interrupted only when it has failed. The interrupter belongs to
  * the thread, whose nodes all stand still in a loop.
  */
+import * as Replacements from "./Replacements.ts"
 
 /** The result of a task that threw or was interrupted. */
 export class Failed {
@@ -89,7 +90,7 @@ export const observed = <A>(by: Observer, run: () => A): A => {
   }
 }
 
-const onSlow = (): void => observer?.slow()
+const onSlow = (): void => Replacements.withOriginals(() => observer?.slow())
 
 /** Runs the tasks in turn, each under a limit of its own. */
 export const attemptEach = <A>(
@@ -105,6 +106,7 @@ export const attemptEach = <A>(
     const task = (at: number): void => void (results[from + at] = caught(tasks[from + at]!))
     const stopped = exclusively(() => interrupter.run(task, tasks.length - from, withinMs, onSlow))
     if (stopped === null) break
+    Replacements.restore()
     results[from + stopped.at] = new Failed(stopped.timeout)
     observer?.interrupted()
   }

@@ -45,3 +45,27 @@ it("a replica that thaws in an idle game stops reconnecting", () =>
     await classroom.world.sleep(4_000)
     assert.equal(guest.room!.connection.status, "connected")
   }))
+
+it("tabs that each run for a tenth of every second keep their host, and confirm every move", () =>
+  inClassroom({ game, isMeet: true }, async (classroom) => {
+    const { world } = classroom
+    const pupils = await classroom.join(5)
+    await world.sleep(6_000)
+    const endMs = world.nowMs + 36_000
+    const starving = pupils.map(async ({ tab }, index) => {
+      for (let turn = index; world.nowMs < endMs; turn++) {
+        tab.freeze(false)
+        await world.sleep(500 + (turn * 370 + index * 130) % 800)
+        tab.thaw()
+        await world.sleep(100)
+      }
+    })
+    for (let round = 0; round < 3; round++) {
+      const notes = pupils.map((pupil) => pupil.act())
+      await world.sleep(12_000)
+      assert.deepEqual(notes.map(({ state }) => state), notes.map(() => "confirmed"))
+    }
+    await Promise.all(starving)
+    await classroom.check()
+    assert.equal(pupils[0]!.room!.connection.epoch, 1)
+  }))

@@ -34,13 +34,19 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     const nowMs = yield* Clock.currentTimeMillis
     if (hosting?.epoch !== reign.epoch) hosting = { epoch: reign.epoch, sinceMs: nowMs }
     const [health, tooSlow] = [yield* detector.health, yield* detector.tooSlow]
+    // If the game or a common machine is the cause, the others are only about to be found too slow.
+    const well = tooSlow.includes(self) ? yield* detector.well : null
     const able = new Set((yield* links.peers).flatMap(({ peerId, rules = own }) => isSame(rules, own) ? peerId : []))
     const followers = (yield* server.followers).filter((peerId) => able.has(peerId)).flatMap((peerId) => {
       const peer = health.get(peerId)
       // Only a heartbeat shows whether the peer is a tab, and the round trip is known once one has arrived.
       return peer?.state !== "up" || peer.leaving || peer.rttMs === null
         ? []
-        : [{ peerId, tab: peer.tab ?? null, isOverloaded: tooSlow.includes(peerId) }]
+        : [{
+          peerId,
+          tab: peer.tab ?? null,
+          isOverloaded: tooSlow.includes(peerId) || well?.includes(peerId) === false
+        }]
     })
     const isStandIn = (cause === "crash" || cause === "silence") && nowMs - hosting.sinceMs < standInMs
     const host = { peerId: self, tab: presence(), isOverloaded: tooSlow.includes(self) }

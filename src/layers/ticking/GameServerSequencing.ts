@@ -195,15 +195,16 @@ export const layer = Layer.scoped(
     yield* handleMessages(syncing, seating, alone)
     yield* organ(
       "tick loop",
-      TickLoop.make(context, { doze, election, medium, lock, ordering, running, stalls })
+      TickLoop.make(context, { doze, election, medium, lock, ordering, running, stalls, takeHeld: seating.takeHeld })
     )
 
     const submit: Server["submit"] = (say) =>
       Effect.suspend((): Effect.Effect<void> => {
         doze.stir()
         const { reign, role } = election.now()
-        if (reign === null || role === "electing") return Effect.void
+        if (reign === null || (role === "electing" && context.hosting?.running !== true)) return Effect.void
         const message = say(ref(reign))
+        if (role === "electing") return Effect.sync(() => seating.hold(self, message))
         if (role !== "host") return Effect.asVoid(links.send(reign.host, "input", message))
         return seating.takeOwn(message) ? Effect.void : Effect.asVoid(alone(seating.onInput(self, message)))
       })

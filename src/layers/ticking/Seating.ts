@@ -1,5 +1,6 @@
 /** Passes clients' requests to the host's sequencer, after checking their epoch. */
 import { Effect, type PubSub } from "effect"
+import { setBounded } from "../../core/BoundedMap.ts"
 import { optionRulesOf } from "../../core/Rules.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { faultRefusal } from "../../core/sequencer/Requests.ts"
@@ -15,8 +16,12 @@ import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<M, T> = Extract<M, { readonly _tag: T }>
 
+/** The most batches of actions that wait for a host to be sure of its role, and for how long. */
+const waiting = { countMax: 1_024, msMax: 5_000 }
+
 /**
- * Requests are dropped unless the host `isSure` of its role, and clients repeat them. `refusals` receives the refusals
+ * Requests are dropped unless the host `isSure` of its role, and clients repeat them. Only actions wait, because an
+ * overloaded host reads all its messages right after a stall, which is just when it is not sure. `refusals` receives the refusals
  * for this node's own clients.
  */
 export const make = (
@@ -28,6 +33,8 @@ export const make = (
 ) => {
   const { game, links, self, sequencer, store } = context
   const { counters } = sequencer
+  /** Each sender's latest batch, by room and sender. */
+  const held = new Map<string, { readonly from: PeerId; readonly message: InputMessage; readonly atMs: number }>()
 
   /** Whether the message is from the current reign, or from one that was handed over to it. */
   const counts = ({ reign }: InputMessage): boolean => {
@@ -49,12 +56,26 @@ export const make = (
     return true
   }
 
+  const hold = (from: PeerId, message: InputMessage): void => {
+    if (message._tag !== "actions") return
+    setBounded(held, `${message.room} ${message.sender}`, { from, message, atMs: context.nowMs() }, waiting.countMax)
+  }
+
+  /** Null if no actions wait. They are handled as if the network had delayed them. */
+  const takeHeld = (): Effect.Effect<void> | null => {
+    if (held.size === 0) return null
+    const recent = [...held.values()].filter(({ atMs }) => context.nowMs() - atMs < waiting.msMax)
+    held.clear()
+    return Effect.forEach(recent, ({ from, message }) => onInput(from, message), { discard: true })
+  }
+
   const onInput = Effect.fnUntraced(function*(from: PeerId, message: InputMessage) {
     if (message._tag === "seat-refused") return yield* refusals.publish(message)
     if (context.deploying.deploy.hasOtherRules(from) || context.isOpaque(message.room)) return
     if (message._tag === "inputs") return onInputs(from, message)
     const mine = context.hosting
-    if (!counts(message) || mine === null || !mine.running || !(yield* isSure(mine))) return
+    if (!counts(message) || mine === null || !mine.running) return
+    if (!(yield* isSure(mine))) return hold(from, message)
     if (context.sleep !== null && !(yield* context.sleep.prepare(mine, message))) return
     const { room } = message
     // The client's own node refuses it.
@@ -83,5 +104,5 @@ export const make = (
     else return yield* ordering.open(mine, room, optionRulesOf(game) && options)
   })
 
-  return { onInput, takeOwn, counters }
+  return { hold, onInput, takeHeld, takeOwn, counters }
 }

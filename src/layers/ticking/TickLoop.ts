@@ -23,7 +23,7 @@ const sleepMaxMs = 100
 /** Never ends. `running` is open while there may be rooms to tick. */
 export const make = (
   context: HostContext,
-  { doze, election, lock, medium, ordering, running, stalls }: {
+  { doze, election, lock, medium, ordering, running, stalls, takeHeld }: {
     readonly doze: Doze
     readonly election: ElectionService
     readonly lock: HostLock
@@ -31,6 +31,8 @@ export const make = (
     readonly ordering: Ordering
     readonly running: Effect.Latch
     readonly stalls: StallsService
+    /** Handles the requests that came while the host was not sure of its role. */
+    readonly takeHeld: () => Effect.Effect<void> | null
   }
 ): Effect.Effect<never> =>
   Effect.gen(function*() {
@@ -73,6 +75,11 @@ export const make = (
       const health = yield* detector.health
       if (context.hosting !== mine || !mine.running || !mine.isSure(election, stallEnd)) {
         yield* Effect.sleep(Duration.millis(1))
+        continue
+      }
+      const held = takeHeld()
+      if (held !== null) {
+        yield* locked(mine, () => held)
         continue
       }
       hasSlept = false

@@ -89,7 +89,11 @@ export const Kind = {
   /** The sender's tab is closing. */
   goodbye: 4,
   /** A meeting message, sent through the mesh. */
-  meeting: 5
+  meeting: 5,
+  /** Asks for a `report` with the same number. The number 0 only says that the sender answers these. */
+  ask: 6,
+  /** The stream has been read up to the `ask` with this number. */
+  report: 7
 } as const
 
 /** A hint is dropped if its channel has this many bytes waiting, since it would arrive stale. */

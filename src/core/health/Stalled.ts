@@ -25,6 +25,8 @@ export const resentMs = (allowanceMs: number): number =>
   allowanceMs === 0 ? 0 : retransmitMs + resentTrips * allowanceMs
 /** A keepalive is sent over each link once per this many heartbeats. */
 const hereEvery = 5
+/** This much between two looks is more than keepalives: a snapshot is arriving over a narrow link. */
+const bulkBytes = 1_000
 
 export const look = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<Output<P>> => [
   ...lookAtOwn(state, sight),
@@ -32,12 +34,13 @@ export const look = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyA
 ]
 
 /** Checks whether this node is receiving its host's events. */
-const lookAtOwn = <P extends Linked>(state: State<P>, { held, now }: Sight): ReadonlyArray<Output<P>> => {
+const lookAtOwn = <P extends Linked>(state: State<P>, { held, now, streamed }: Sight): ReadonlyArray<Output<P>> => {
   const { eventsBehind, options, peers, reign } = state
   const host = reign === null ? undefined : peers.get(reign.host)
   const missing = host === undefined || host.suspect || !equals(host.reign, reign) ? 0 : host.held - held
+  const isReceiving = missing > 0 && streamed(reign!.host) - host!.streamed >= bulkBytes
   // A restarted node may hear its host before its first look.
-  if (missing <= 0 || held !== state.held || state.fedAt === -Infinity) state.fedAt = now
+  if (missing <= 0 || isReceiving || held !== state.held || state.fedAt === -Infinity) state.fedAt = now
   state.held = held
   const behind = now - state.fedAt >= options.stalledAfterMs ? missing : null
   state.eventsBehind = behind

@@ -16,6 +16,12 @@ const gapEveryMs = 200
 /** How long a path is avoided after the peer has said in a ping that it avoids it. */
 const avoidedThereMs = 2_500
 
+/**
+ * Copies share the device's own link with the originals, so they would make a narrow one worse. A backlog above this size is
+ * copied only once the chosen path has delivered none of it for a while.
+ */
+const bulk = { bytes: 2 * 1024, stuckMs: 300 }
+
 const nothing = new Uint8Array(0)
 
 export class Carrier extends Path {
@@ -49,6 +55,8 @@ export class Multipath {
   readonly ladder: Ladder<Carrier>
   private readonly sequence = new Sequence()
   private progressAt = 0
+  /** Like `progressAt`, counting only the acknowledgements that came on the chosen path. */
+  private deliveredAt = 0
 
   constructor(private readonly receiver: Receiver, follows: boolean, now: number, leastSlackMs = 0) {
     this.ladder = new Ladder(follows, now, leastSlackMs)
@@ -59,7 +67,7 @@ export class Multipath {
   }
 
   send(bytes: Uint8Array, now: number): void {
-    if (this.keptBytes === 0) this.progressAt = now
+    if (this.keptBytes === 0) this.progressAt = this.deliveredAt = now
     this.ladder.sending(now)
     this.sequence.add(bytes)
     this.flush(now)
@@ -74,6 +82,7 @@ export class Multipath {
     this.ladder.heard(path, now)
     const isProgress = this.sequence.acknowledge(received)
     if (isProgress) this.progressAt = now
+    if (isProgress && path === this.ladder.chosen) this.deliveredAt = now
     switch (kind) {
       case PacketKind.message:
         path.carriedAt = now
@@ -136,7 +145,9 @@ export class Multipath {
 
   private flush(now: number): void {
     if (this.keptBytes === 0) return
-    for (const path of this.ladder.targets(now)) {
+    const { chosen } = this.ladder
+    const isMoving = chosen !== null && now - this.deliveredAt < bulk.stuckMs + (chosen.rttMs ?? 0)
+    for (const path of isMoving && this.keptBytes > bulk.bytes ? [chosen] : this.ladder.targets(now)) {
       const windowBytes = path.through === null ? Infinity : sharedWindowBytes
       this.sequence.flush(path, windowBytes, (number, bytes) => this.put(path, PacketKind.message, number, bytes))
     }

@@ -4,7 +4,11 @@
  * A large data channel message blocks all others, and browsers limit its size, so the stream travels in pieces. A data
  * channel also has no backpressure, so the reader grants credit. That bounds every buffer between the two nodes,
  * including the ports between a page and its Worker.
+ *
+ * Credit alone would let a snapshot fill a narrow link for many seconds, and the heartbeats behind it would be late. So the
+ * stream also keeps to a `SendWindow`, unless the peer is too old to send reports.
  */
+import { SendWindow } from "../../core/SendWindow.ts"
 import { viewOf } from "../../core/udp/Packet.ts"
 import { Kind, type RtcCommand } from "../../webrtc/Driver.ts"
 
@@ -28,6 +32,8 @@ export interface StreamOwner {
   readonly control: (command: RtcCommand) => void
   /** The stream accepts no more data, and the connection should close soon. */
   readonly closing: () => void
+  /** A monotonic clock. Without it, the stream is not paced. */
+  readonly nowMs?: () => number
 }
 
 const ignored: StreamHandler = { receive: () => {}, hint: () => {}, drained: () => {}, ended: () => {} }
@@ -41,16 +47,20 @@ export class RtcStream {
   private unreadBytes = 0
   private uncreditedBytes = 0
   private readonly hints = { sent: 0, received: 0 }
+  private window: SendWindow | null = null
+  private hasOffered = false
 
   constructor(private readonly owner: StreamOwner) {}
 
-  /** Whether data is waiting for credit. Write more only after `drained`. */
+  /** Whether data is waiting for credit or for a report. Write more only after `drained`. */
   get isFull(): boolean {
     return this.unsentBytes > 0
   }
 
   write(chunks: ReadonlyArray<Uint8Array>): void {
     if (this.phase !== "open") return
+    if (!this.hasOffered && this.owner.nowMs !== undefined) this.signal(Kind.ask, 0)
+    this.hasOffered = true
     for (const chunk of chunks) {
       this.unsent.push(chunk)
       this.unsentBytes += chunk.length
@@ -90,6 +100,10 @@ export class RtcStream {
       case Kind.credit:
         if (bytes.length !== 1 + numberBytes) return this.onEnded("reset", "the peer sent an invalid credit")
         return this.onCredit(viewOf(bytes).getUint32(1))
+      case Kind.ask:
+        return this.onAsk(bytes[1] ?? 0)
+      case Kind.report:
+        return this.window?.reported(bytes[1] ?? 0) ? this.resume() : undefined
       case Kind.end:
         return this.onEnded("closed", "closed by the other side")
       case Kind.goodbye:
@@ -129,15 +143,33 @@ export class RtcStream {
 
   private onCredit(bytes: number): void {
     this.unreadBytes = Math.max(0, this.unreadBytes - bytes)
+    this.resume()
+  }
+
+  private onAsk(number: number): void {
+    const { nowMs } = this.owner
+    if (this.phase !== "open") return
+    if (number !== 0) this.signal(Kind.report, number)
+    else if (nowMs !== undefined) this.window ??= new SendWindow(nowMs)
+  }
+
+  private signal(kind: number, number: number): void {
+    this.owner.control({ _tag: "message", bytes: Uint8Array.of(kind, number) })
+  }
+
+  private resume(): void {
     if (!this.isFull) return
     this.flush()
     if (!this.isFull && this.phase === "open") this.handler.drained()
   }
 
   private flush(): void {
+    // A stream that is ending has no time to wait for reports.
+    const window = this.phase === "open" ? this.window : null
     let next = 0
-    while (this.unsentBytes > 0 && this.unreadBytes < windowBytes) {
-      const length = Math.min(messageBytesMax - 1, this.unsentBytes, windowBytes - this.unreadBytes)
+    while (this.unsentBytes > 0 && this.unreadBytes < windowBytes && window?.isOpen !== false) {
+      const pieceBytes = Math.min(messageBytesMax - 1, window?.pieceBytes ?? Infinity)
+      const length = Math.min(pieceBytes, this.unsentBytes, windowBytes - this.unreadBytes)
       const bytes = new Uint8Array(1 + length)
       bytes[0] = Kind.piece
       for (let at = 1; at < bytes.length;) {
@@ -151,6 +183,8 @@ export class RtcStream {
       this.unsentBytes -= length
       this.unreadBytes += length
       this.owner.control({ _tag: "message", bytes })
+      const report = window?.sent(length) ?? 0
+      if (report !== 0) this.signal(Kind.ask, report)
     }
     this.unsent.splice(0, next)
     if (this.phase === "ending" && !this.isFull) this.finish(Kind.end)

@@ -5,6 +5,7 @@ import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { readToServer } from "../../../src/protocol/MeetFrames.ts"
 import type { Drivers } from "../../../src/webrtc/Bridge.ts"
 import { channelClosed, Kind, type MeetingEvent, type RtcEvent } from "../../../src/webrtc/Driver.ts"
+import { Bottleneck } from "./bottleneck.ts"
 
 /** The one-way delay between any two machines. */
 export const delayMs = 20
@@ -22,6 +23,8 @@ interface Home {
   readonly wills: Map<string, () => void>
   /** Each reconnects a socket to the meeting server, if it is broken. */
   readonly checks: Set<() => void>
+  readonly up: Bottleneck
+  readonly down: Bottleneck
 }
 
 interface End {
@@ -41,19 +44,29 @@ export const make = Effect.fnUntraced(
     const agenda: Array<{ readonly atMs: number; readonly act: () => void }> = []
     const later = (act: () => void): void => void agenda.push({ atMs: nowMs() + delayMs, act })
     const failures: typeof agenda = []
+    const narrowed = new Set<Bottleneck>()
     const frames = new FrameRelay({ roomBytes, totalBytes: 1e12 })
     yield* Effect.forkScoped(Effect.forever(Effect.delay(
       Effect.sync(() => {
         for (const list of [agenda, failures]) {
           while (list[0] !== undefined && list[0].atMs <= nowMs()) list.shift()!.act()
         }
+        for (const link of narrowed) link.advance(delayMs / 2)
         frames.report(nowMs())
       }),
       delayMs / 2
     )))
 
     const homes: Array<Home> = []
-    const home = (n: number): Home => homes[n] ??= { address: 0, isOffline: false, wills: new Map(), checks: new Set() }
+    const home = (n: number): Home =>
+      homes[n] ??= {
+        address: 0,
+        isOffline: false,
+        wills: new Map(),
+        checks: new Set(),
+        up: new Bottleneck(),
+        down: new Bottleneck()
+      }
     const isAt = ({ address, n }: { n: number; address: number }): boolean =>
       !home(n).isOffline && home(n).address === address
     const ends: Array<End> = []
@@ -67,6 +80,15 @@ export const make = Effect.fnUntraced(
       frames: [] as Array<Uint8Array>,
       created: (): number => ends.length,
       open: (): number => ends.filter(({ isClosed }) => !isClosed).length,
+      /** Limits a home's link in each direction. */
+      narrow: (n: number, bytesPerMs: number): void => {
+        for (const link of [home(n).up, home(n).down]) {
+          link.bytesPerMs = bytesPerMs
+          if (link.isNarrow) narrowed.add(link)
+        }
+      },
+      /** The bytes that a home has received while its link was narrow. */
+      receivedBytes: (n: number): number => home(n).down.carriedBytes,
       move: (n: number): void => void home(n).address++,
       kill: (n: number): void => void (home(n).isOffline = true),
       /** The home is back online, at another address. */
@@ -86,8 +108,17 @@ export const make = Effect.fnUntraced(
     const deliver = (end: End, event: RtcEvent): void => later(() => end.isClosed || end.emit(event))
     const carry = (end: End, event: RtcEvent): void => {
       const reach = end.peer && end.reach && reachOf(end, end.peer)
-      if (reach === "direct" || (reach === "turn" && end.reach === "turn")) deliver(end.peer!, event)
+      if (reach !== "direct" && (reach !== "turn" || end.reach !== "turn")) return
+      const link = [home(end.n).up, home(end.peer!.n).down].find(({ isNarrow }) => isNarrow)
+      if (link === undefined) return deliver(end.peer!, event)
+      if (event._tag === "closed") link.drop(end)
+      link.add(end, event._tag === "hint" ? 1 : 0, "bytes" in event ? event.bytes.length : 1, () => {
+        if (event._tag === "closed" || isAt(end)) deliver(end.peer!, event)
+        else link.drop(end)
+      })
     }
+    const through = (link: Bottleneck, bytes: number, act: () => void): void =>
+      link.isNarrow ? link.add("meet", 0, bytes, () => later(act)) : later(act)
 
     const driversOf = (n: number): Drivers => ({
       rtc: (role, emit) => {
@@ -120,7 +151,12 @@ export const make = Effect.fnUntraced(
       meeting: (topic, emit) => {
         const connect = () => {
           const from = { n, address: home(n).address }
-          const hear = (event: MeetingEvent): void => later(() => isAt(from) && members.has(hear) && emit(event))
+          const hear = (event: MeetingEvent): void =>
+            through(
+              home(n).down,
+              "bytes" in event ? event.bytes.length : 1,
+              () => isAt(from) && members.has(hear) && emit(event)
+            )
           const session = frames.open({
             address: String(n),
             send: (message) => hear({ _tag: "frame", url, bytes: encodeBody(message, "msgpack") }),
@@ -137,7 +173,8 @@ export const make = Effect.fnUntraced(
         const sendFrame = (bytes: Uint8Array): void => {
           const { from, session } = socket
           internet.frames.push(bytes)
-          if (isAt(from) && internet.passes()) later(() => session.receive(() => readToServer(bytes), nowMs()))
+          if (!isAt(from) || !internet.passes()) return
+          through(home(n).up, bytes.length, () => session.receive(() => readToServer(bytes), nowMs()))
         }
         const check = (): void => {
           if (!home(n).isOffline) return void (socket = isAt(socket.from) ? socket : connect())

@@ -2,13 +2,13 @@
 import { Schema } from "effect"
 import { Count } from "./Ids.ts"
 import { MatchPosition } from "./MatchPosition.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { Reign } from "./Reign.ts"
 import { RulesId } from "./RulesId.ts"
 
 export const checkpointFormat = 1
 export const checkpointBytesMax = 32 * 1024 * 1024
-/** Views share the link, and wait for at most one part. */
 export const partBytesMax = 16 * 1024
 
 export const CheckpointHeader = Schema.Struct({
@@ -30,13 +30,17 @@ export type Checkpoint = typeof Checkpoint.Type
 /** A replica sends a body in order. Only the first part has the header. */
 export const CheckpointPart = Schema.TaggedStruct("part", {
   header: Schema.NullOr(CheckpointHeader),
-  bytes: bytesUpTo(partBytesMax)
+  bytes: bytesUpTo(partBytesMax),
+  /** Asks for `received`. */
+  asks: optional(Schema.Literal(true))
 })
 export type CheckpointPart = typeof CheckpointPart.Type
 
 /** `subscribe` is always answered with a checkpoint, even if nothing has changed since the last one. */
 export const CheckpointMessage = Schema.Union(
-  Schema.TaggedStruct("subscribe", {}),
+  // Clients before 0.6.0 do not confirm parts.
+  Schema.TaggedStruct("subscribe", { confirms: optional(Schema.Literal(true)) }),
+  Schema.TaggedStruct("received", {}),
   Schema.TaggedStruct("unsubscribe", {}),
   CheckpointPart
 )

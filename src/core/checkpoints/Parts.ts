@@ -6,11 +6,12 @@ export const sumOf = (body: Uint8Array): number => crc32c(body, body.length)
 
 export const isIntact = ({ body, bytes, sum }: Checkpoint): boolean => body.length === bytes && sumOf(body) === sum
 
-export const partsOf = ({ body, ...header }: Checkpoint): Array<CheckpointPart> =>
-  Array.from({ length: Math.ceil(body.length / partBytesMax) }, (_, at) => ({
+/** The parts for a range of the body, by default all of it. */
+export const partsOf = ({ body, ...header }: Checkpoint, from = 0, to = body.length): Array<CheckpointPart> =>
+  Array.from({ length: Math.ceil((to - from) / partBytesMax) }, (_, at) => ({
     _tag: "part",
-    header: at === 0 ? header : null,
-    bytes: body.subarray(at * partBytesMax, (at + 1) * partBytesMax)
+    header: from + at === 0 ? header : null,
+    bytes: body.subarray(from + at * partBytesMax, Math.min(to, from + (at + 1) * partBytesMax))
   }))
 
 /** Takes the parts of one sender. A first part abandons an unfinished checkpoint. */

@@ -1,5 +1,6 @@
 /** Subscribes a light client to its replica's checkpoints and keeps them. On a replica, it lists the subscribers. */
 import { Context, Effect, Layer } from "effect"
+import { Pacing } from "../../core/checkpoints/Pacing.ts"
 import { Assembler } from "../../core/checkpoints/Parts.ts"
 import { Rota } from "../../core/checkpoints/Rota.ts"
 import { CheckpointMessage, type CheckpointPart } from "../../protocol/Checkpoint.ts"
@@ -14,8 +15,16 @@ import { type Channel, TabLinks } from "./TabLinks.ts"
 import { TabRole } from "./TabRole.ts"
 import { Tunnels } from "./Tunnels.ts"
 
+/** A light client that confirms parts. It is replaced when the client subscribes again. */
+export interface Subscriber {
+  readonly pacing: Pacing
+  /** Opens when the client has confirmed a part, or is gone. */
+  readonly confirmed: Effect.Latch
+}
+
 export class CheckpointLinks extends Context.Tag("hostless/tab/CheckpointLinks")<CheckpointLinks, {
   readonly rota: Rota
+  readonly subscribers: ReadonlyMap<PeerId, Subscriber>
   /** Opens when the rota's next turn may have come closer. */
   readonly due: Effect.Latch
   readonly channel: Channel<CheckpointPart>
@@ -30,27 +39,39 @@ const make = Effect.gen(function*() {
   const [tunnels, rota, due] = [yield* Tunnels, new Rota(), Effect.unsafeMakeLatch(false)]
   let source: { readonly id: PeerId; readonly parts: Assembler; isAnswered: boolean } | null = null
 
-  const list = (client: PeerId, isSubscribed: boolean): void => {
+  const subscribers = new Map<PeerId, Subscriber>()
+
+  const list = (client: PeerId, isSubscribed: boolean, confirms = false): void => {
+    subscribers.get(client)?.confirmed.unsafeOpen()
+    if (confirms) subscribers.set(client, { pacing: new Pacing(), confirmed: Effect.unsafeMakeLatch(false) })
+    else subscribers.delete(client)
     if (isSubscribed) rota.add(client)
     else rota.remove(client)
     due.unsafeOpen()
     directory.set({ heirs: rota.size || undefined })
   }
-  const channel = yield* links.channel("checkpoints", CheckpointMessage, (from, message) => {
-    if (message._tag !== "part") return list(from, message._tag === "subscribe")
-    if (source?.id !== from || role.phase() !== "light") return
-    const checkpoint = source.parts.add(message)
-    if (checkpoint === null) return
-    if (checkpoint === "damaged") return void run(reject(from, "a checkpoint does not match its checksum"))
-    source.isAnswered = true
-    stored.replace(checkpoint)
-    company.look(true)
-  })
+  const channel: Channel<CheckpointMessage> = yield* links.channel(
+    "checkpoints",
+    CheckpointMessage,
+    (from, message) => {
+      if (message._tag === "received") return subscribers.get(from)?.confirmed.unsafeOpen()
+      if (message._tag === "subscribe") return list(from, true, message.confirms)
+      if (message._tag === "unsubscribe") return list(from, false)
+      if (message.asks) channel.send(from, { _tag: "received" })
+      if (source?.id !== from || role.phase() !== "light") return
+      const checkpoint = source.parts.add(message)
+      if (checkpoint === null) return
+      if (checkpoint === "damaged") return void run(reject(from, "a checkpoint does not match its checksum"))
+      source.isAnswered = true
+      stored.replace(checkpoint)
+      company.look(true)
+    }
+  )
 
   const subscribe = (): void => {
     if (source === null) return
     source.isAnswered = false
-    channel.send(source.id, { _tag: "subscribe" })
+    channel.send(source.id, { _tag: "subscribe", confirms: true })
   }
   const choose = (): void => {
     const server = role.phase() === "light" ? tunnels.server() : null
@@ -73,7 +94,7 @@ const make = Effect.gen(function*() {
   company.onTick(() => {
     if (source?.isAnswered === true && company.lastSeen.away !== null) subscribe()
   })
-  return CheckpointLinks.of({ rota, due, channel })
+  return CheckpointLinks.of({ rota, subscribers, due, channel })
 })
 
 export const layer = Layer.scoped(CheckpointLinks, make)

@@ -16,9 +16,9 @@ import { storedPartOf } from "../../protocol/Reign.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import { Election } from "../../services/Election.ts"
 import type { JournalService } from "../../services/Journal.ts"
-import { organ } from "../../services/Organs.ts"
+import { organ, runner } from "../../services/Organs.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
-import { CheckpointLinks } from "./CheckpointLinks.ts"
+import { CheckpointLinks, type Subscriber } from "./CheckpointLinks.ts"
 import { Company } from "./Company.ts"
 import { Directory } from "./Directory.ts"
 import { TabLinks } from "./TabLinks.ts"
@@ -27,6 +27,7 @@ import { TabLinks } from "./TabLinks.ts"
 const settleMs = 50
 const retryMs = 250
 const partEveryMs = 30
+const smallBytes = 2 * 1024
 /** A client whose link has more than this waiting misses its turn. */
 const backlogBytesMax = 4 * partBytesMax
 /** The most that a stopping replica sends to all its clients together. */
@@ -52,7 +53,11 @@ const contentsOf = ({ blocking, store }: RoomOrderingService, rules: RulesId): C
 })
 
 const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: Latest) {
-  const [{ channel, due, rota }, links, election] = yield* Effect.all([CheckpointLinks, TabLinks, Election])
+  const [{ channel, due, rota, subscribers }, links, election] = yield* Effect.all([
+    CheckpointLinks,
+    TabLinks,
+    Election
+  ])
   const [{ lastSeen }, directory, clock] = yield* Effect.all([Company, Directory, Effect.clock])
   const [{ rules }, encoder] = [directory.own(), new ContentsEncoder()]
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -79,7 +84,32 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
     }
   }
   const canTake = (client: PeerId): boolean => links.backlogBytes(client) <= backlogBytesMax
+  /** The subscribers that are still being sent a checkpoint. A slow one must not hold up the turns of the others. */
+  const receiving = new WeakSet<Subscriber>()
+  const isFree = (client: PeerId): boolean => canTake(client) && !receiving.has(subscribers.get(client)!)
+  const run = yield* runner("checkpoint transfers")
+
+  const transferInBursts = Effect.fnUntraced(function*(client: PeerId, to: Subscriber, checkpoint: Checkpoint) {
+    for (let from = 0; from < checkpoint.bytes && subscribers.get(client) === to;) {
+      const bytes = Math.min(to.pacing.bytes, checkpoint.bytes - from)
+      const parts = partsOf(checkpoint, from, from + bytes)
+      const sentAtMs = nowMs()
+      from += bytes
+      to.confirmed.unsafeClose()
+      if (!parts.every((part) => channel.send(client, part === parts.at(-1) ? { ...part, asks: true } : part))) break
+      yield* to.confirmed.await
+      yield* Effect.sleep(to.pacing.confirmed(bytes, nowMs() - sentAtMs))
+    }
+    receiving.delete(to)
+    due.unsafeOpen()
+  })
   const transfer = Effect.fnUntraced(function*(client: PeerId, checkpoint: Checkpoint) {
+    const subscriber = subscribers.get(client)
+    // A small checkpoint is no burden on any link.
+    if (subscriber !== undefined && checkpoint.bytes > smallBytes) {
+      receiving.add(subscriber)
+      return void run(transferInBursts(client, subscriber, checkpoint))
+    }
     for (const part of partsOf(checkpoint)) {
       if (part.header === null) {
         do yield* Effect.sleep(partEveryMs)
@@ -90,7 +120,7 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
   })
   const serveNext = Effect.gen(function*() {
     due.unsafeClose()
-    const [turn, atMs] = [rota.next(canTake), nowMs()]
+    const [turn, atMs] = [rota.next(isFree), nowMs()]
     const woken = Effect.zipRight(due.await, Effect.sleep(settleMs))
     if (turn === null) return yield* rota.behind.length > 0 ? Effect.sleep(retryMs) : woken
     if (turn.atMs > atMs) return yield* Effect.timeoutOption(woken, Math.ceil(turn.atMs - atMs))
@@ -103,9 +133,11 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
 
   yield* Effect.addFinalizer(() =>
     Effect.sync(() => {
-      const checkpoint = rota.behind.length > 0 ? take() : null
+      const unfinished = [...subscribers].flatMap(([client, one]) => receiving.has(one) ? client : [])
+      const behind = [...new Set([...rota.behind, ...unfinished])]
+      const checkpoint = behind.length > 0 ? take() : null
       if (checkpoint === null) return
-      const clients = rota.behind.filter(canTake).slice(0, Math.floor(lastBytesMax / checkpoint.bytes))
+      const clients = behind.filter(canTake).slice(0, Math.floor(lastBytesMax / checkpoint.bytes))
       for (const part of partsOf(checkpoint)) channel.broadcast(clients, part)
     })
   )

@@ -13,8 +13,9 @@ import type * as Positions from "../core/screen/Positions.ts"
 import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
+import type { Batch } from "../protocol/Action.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
-import type { RoomId } from "../protocol/Ids.ts"
+import type { RoomId, SeatToken } from "../protocol/Ids.ts"
 import type { BotLevel, Cluster, Ping } from "../protocol/Session.ts"
 import { guard } from "../protocol/Validation.ts"
 import { RoomView } from "../protocol/View.ts"
@@ -43,7 +44,7 @@ export interface Schemas {
   readonly actionBytesMax?: number | undefined
 }
 
-export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek">, Omit<SignInEvents, "send"> {
+export interface ClientEvents extends Pick<ConnectionEvents, "link" | "progress" | "seek">, Omit<SignInEvents, "send"> {
   /** Called after the client itself has handled the output. */
   readonly output: (output: Exclude<Session.Output, { readonly _tag: "send" }>) => void
   /** The node has refused an input or a bot. */
@@ -60,6 +61,10 @@ export class Client {
   /** The lowest recent round-trip time. Higher ones mostly measure how busy this client was. */
   pingMs: number | null = null
 
+  /** The round after which an earlier session was ready. It applies to the next room that is entered. @internal */
+  readyAfter: number | null = null
+
+  private renewsTokens = true
   private schemas: Schemas = {}
   /** A scene without schemas may send fields that the game does not name. The rules tell which ones to drop. */
   private rules: Schemas = {}
@@ -94,12 +99,14 @@ export class Client {
       isView,
       foresees: true,
       faults: true,
+      pieces: true,
       roomList,
       sender
     })
     this.connection = new Connection({
       link: events.link,
       seek: events.seek,
+      progress: events.progress,
       connected: () => {
         this.play.connected(this.connection.hasSwitched)
         this.put({ _tag: "connected" })
@@ -182,7 +189,8 @@ export class Client {
   enter(room: RoomId, player: Session.Player | null, spectatorName: string, played?: Positions.Played): void {
     if (room !== this.session.room) {
       this.play.enter()
-      this.acts = Acts.initial
+      this.acts = this.readyAfter === null ? Acts.initial : { ...Acts.initial, wants: true, round: this.readyAfter }
+      this.readyAfter = null
     } else if (player === null) this.play.unseat()
     this.put({ _tag: "enter", room, player, spectatorName, played })
   }
@@ -205,12 +213,39 @@ export class Client {
 
   /** Resolves once the action has been applied. */
   send(action: unknown): Promise<void> {
+    const result = this.nextResult()
+    const bytesMax = this.schemas.actionBytesMax ?? this.rules.actionBytesMax
+    this.put({ _tag: "action", id: this.lastAction, action, schema: this.schemas.Action, bytesMax })
+    return result
+  }
+
+  /** The result of the next action, whose id is then `lastAction`. */
+  private nextResult(): Promise<void> {
     return new Promise((resolve, reject) => {
-      const id = ++this.lastAction
-      this.actions.set(id, (error) => error === null ? resolve() : reject(error))
-      const bytesMax = this.schemas.actionBytesMax ?? this.rules.actionBytesMax
-      this.put({ _tag: "action", id, action, schema: this.schemas.Action, bytesMax })
+      this.actions.set(++this.lastAction, (error) => error === null ? resolve() : reject(error))
     })
+  }
+
+  /**
+   * Makes this the client of a player in another process, which may have used other nodes through other stand-ins. It keeps
+   * only its first token and its `sender`, and has a flow control of its own. Call it before `start`.
+   * @internal
+   */
+  standIn(sender: SeatToken, gameVersion: number | undefined): void {
+    this.renewsTokens = false
+    this.session = Session.initial({ ...this.session.options, sender, pieces: false, versionOf: () => gameVersion })
+  }
+
+  /** For a stand-in: sends a batch that its player has numbered, perhaps not for the first time. @internal */
+  sendBatch(batch: Batch): ReadonlyArray<Promise<void>> {
+    const { actions, seat, spectatorName } = this.session
+    const ids = batch.actions.map((_, at) => this.lastAction + 1 + at)
+    const results = ids.map(() => this.nextResult())
+    const spectator = seat === null ? spectatorName : null
+    const flight = { ...batch, ids, spectator, dueAtMs: -Infinity, result: null, isCarriedOver: true } as const
+    this.session = { ...this.session, actions: { ...actions, number: batch.number, flight } }
+    this.put({ _tag: "wake" })
+    return results
   }
 
   setReady(isReady: boolean): void {
@@ -292,6 +327,7 @@ export class Client {
   private handle(output: Session.Output): void {
     switch (output._tag) {
       case "send":
+        if (!this.renewsTokens) return this.signIn.send(output.message)
         return this.signIn.send(renewing(this.tokens, output.message, this.session.node, randomToken))
       case "action-settled":
         this.actions.get(output.id)?.(output.error && new ClientError(output.error.reason, output.error.detail))

@@ -1,6 +1,7 @@
 /** The `Room` that `connect` returns: a client with listeners and promises, which changes node without leaving the page. */
 import { moveProblem } from "../core/context/RuleNames.ts"
 import { optionRulesOf } from "../core/Rules.ts"
+import type { Download } from "../core/screen/PieceReader.ts"
 import { playedOf, positionOf, type PositionStore } from "../core/screen/Positions.ts"
 import { PositionWriter } from "../core/screen/PositionWriter.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
@@ -45,6 +46,7 @@ export interface Setup
   readonly spectate?: boolean | "if-full" | undefined
   readonly keepSeat?: boolean | undefined
   readonly roomList?: boolean | "lobby" | undefined
+  readonly onProgress?: ((download: Download) => void) | undefined
 }
 
 export class ConnectedRoom implements Room {
@@ -85,6 +87,7 @@ export class ConnectedRoom implements Room {
     this.client = new Client(
       {
         link: () => this.refresh(),
+        progress: () => this.progressed(),
         seek: seekerOf(this, opening.nodes, setup.relocate),
         output: this.handle,
         error: this.report,
@@ -424,6 +427,16 @@ export class ConnectedRoom implements Room {
     this.news.handle(output)
     this.position.handle(output)
     this.events.update(this.seating.isNew)
+  }
+
+  private progressed(): void {
+    const download = this.client.connection.pieces.download(this.opening.clock.nowMs())
+    if (download === undefined) return
+    if (this.arrival !== null) {
+      this.opening.tab?.showProgress?.(download)
+      this.setup.onProgress?.(download)
+    }
+    this.refresh()
   }
 
   private seated(seat: SeatId): void {

@@ -4,7 +4,9 @@
  */
 import * as KeepAlive from "../core/screen/KeepAlive.ts"
 import * as NodeLink from "../core/screen/NodeLink.ts"
+import { PieceReader } from "../core/screen/PieceReader.ts"
 import { encodeBody } from "../protocol/Frame.ts"
+import { readPiece } from "../protocol/Pieces.ts"
 import type { ScreenMessage } from "../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../protocol/ViewBits.ts"
 import { type Clock, repeat, sleep } from "../webrtc/Clock.ts"
@@ -35,6 +37,8 @@ export interface ConnectionEvents {
   readonly link: (link: NodeLink.NodeLink) => void
   readonly connected: () => void
   readonly message: (message: FromNode) => void
+  /** Part of a message has arrived. @internal */
+  readonly progress?: (() => void) | undefined
   /** Called after each failure. Returns a node to try at once, or null to retry this one after a pause. */
   readonly seek: (link: NodeLink.NodeLink) => Promise<Endpoint | null>
 }
@@ -54,6 +58,8 @@ export class Connection {
   isResting: () => boolean = () => false
   /** Whether something was sent after the node's last message. @internal */
   isUnanswered = false
+  /** @internal */
+  pieces = new PieceReader()
   cable: Cable = (_direction, _bytes, deliver) => deliver()
   private socket: Socket | null = null
   /** Ends the current socket. Another one follows, unless the connection is closed. */
@@ -91,9 +97,23 @@ export class Connection {
     const { socket } = this
     if (socket === null) return false
     this.isUnanswered = true
+    this.write(socket, message)
+    return true
+  }
+
+  private write(socket: Socket, message: ScreenMessage): void {
     const body = encodeBody(message, "msgpack")
     this.cable("up", body.length, () => socket.send(body))
-    return true
+  }
+
+  /** Returns the message that this body is or completes, or null. */
+  private join(socket: Socket, body: Uint8Array): Uint8Array | null {
+    const piece = readPiece(body)
+    if (piece === null) return body
+    if (piece.report !== 0) this.write(socket, { _tag: "read", report: piece.report })
+    const whole = this.pieces.add(piece, this.clock.nowMs())
+    if (whole === null) this.events.progress?.()
+    return whole
   }
 
   put(input: NodeLink.Input): void {
@@ -136,6 +156,7 @@ export class Connection {
         isOver = true
         stopWatching()
         this.socket = null
+        this.pieces = new PieceReader()
         socket.close()
         this.drained?.(false)
         resolve(alive.isOpen ? { _tag: "broke", left } : { _tag: "failed" })
@@ -148,13 +169,14 @@ export class Connection {
         alive = looked
         if (finding !== null) end()
       })
-      const socket = endpoint.open({
+      const socket: Socket = endpoint.open({
         opened: () => {
           if (isOver) return
           // The new replica has not seen what was sent to the old one.
           if (this.drained !== null) return end()
           this.hasSwitched = this.socket === socket
           this.socket = socket
+          this.pieces = new PieceReader()
           alive = KeepAlive.opened(alive, this.clock.nowMs())
           this.put({ _tag: "opened" })
           this.events.connected()
@@ -163,7 +185,8 @@ export class Connection {
           this.cable("down", body.length, () => {
             alive = KeepAlive.heard(alive, this.clock.nowMs())
             this.isUnanswered = false
-            const message = readFromNode(body)
+            const whole = isOver ? null : this.join(socket, body)
+            const message = whole && readFromNode(whole)
             if (message === null || isOver) return
             if (this.drained === null) this.events.message(message)
             else if (message._tag === "pong" && message.at === lastPingAt) this.drained(true)

@@ -1,4 +1,4 @@
-/** Adds delay, jitter and loss between a client and its node, to try a game on a bad connection. */
+/** Adds delay, jitter, loss and a rate limit between a client and its node, to try a game on a bad connection. */
 import type { Clock } from "../webrtc/Clock.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
 import type { Room } from "./Room.ts"
@@ -9,6 +9,8 @@ export interface NetworkConditions {
   delay: number
   jitter: number
   loss: number
+  /** The link's bandwidth in kbit/s. 0 means no limit. @default 0 */
+  rate?: number
 }
 
 /** The traffic in one direction since the simulator was added. */
@@ -30,6 +32,8 @@ const retransmitMs = 200
 class Channel implements Traffic {
   messages = 0
   bytes = 0
+  /** When the messages so far will have left a link with a rate limit. */
+  private freeAtMs = -Infinity
   private readonly waiting: Array<{ readonly dueMs: number; readonly deliver: () => void }> = []
 
   constructor(private readonly conditions: NetworkConditions, private readonly clock: Clock) {}
@@ -37,10 +41,13 @@ class Channel implements Traffic {
   pass(bytes: number, deliver: () => void): void {
     this.messages++
     this.bytes += bytes
-    const { clock, conditions: { delay, jitter, loss } } = this
-    const ms = delay + clock.random() * jitter + (clock.random() * 100 < loss ? retransmitMs : 0)
+    const { clock, conditions: { delay, jitter, loss, rate } } = this
+    const nowMs = clock.nowMs()
+    this.freeAtMs = rate ? Math.max(this.freeAtMs, nowMs) + 8 * bytes / rate : nowMs
+    const ms = this.freeAtMs - nowMs + delay + clock.random() * jitter +
+      (clock.random() * 100 < loss ? retransmitMs : 0)
     if (ms === 0 && this.waiting.length === 0) deliver()
-    else if (this.waiting.push({ dueMs: clock.nowMs() + ms, deliver }) === 1) clock.after(ms, this.release)
+    else if (this.waiting.push({ dueMs: nowMs + ms, deliver }) === 1) clock.after(ms, this.release)
   }
 
   private readonly release = (): void => {
@@ -73,8 +80,10 @@ export const simulateNetwork = (
   const own = internals.get(room) ?? room
   if (!(own instanceof ConnectedRoom)) throw new TypeError("simulateNetwork() needs a room from connect() or host().")
   for (const [name, value] of Object.entries(conditions)) {
-    const most = { delay: 60_000, jitter: 60_000, loss: 100 }[name]
-    if (most === undefined) throw new TypeError(`simulateNetwork() knows delay, jitter and loss, but not ${name}.`)
+    const most = { delay: 60_000, jitter: 60_000, loss: 100, rate: 10_000_000 }[name]
+    if (most === undefined) {
+      throw new TypeError(`simulateNetwork() knows delay, jitter, loss and rate, but not ${name}.`)
+    }
     if (typeof value !== "number" || !(value >= 0 && value <= most)) {
       throw new TypeError(`simulateNetwork(): ${name} must be a number from 0 to ${most}.`)
     }
@@ -91,7 +100,15 @@ export const simulateNetwork = (
   return simulator
 }
 
-const sliders = [["delay", 500, "ms"], ["jitter", 200, "ms"], ["loss", 30, "%"]] as const
+const upTo = (max: number): ReadonlyArray<number> => Array.from({ length: max + 1 }, (_, value) => value)
+
+/** Each slider's values from left to right. */
+const sliders = (): ReadonlyArray<readonly [keyof NetworkConditions, ReadonlyArray<number>, string]> => [
+  ["delay", upTo(500), "ms"],
+  ["jitter", upTo(200), "ms"],
+  ["loss", upTo(30), "%"],
+  ["rate", [0, 10_000, 4_000, 1_600, 800, 400, 200, 100, 50], "kbit/s"]
+]
 
 const readEveryMs = 250
 
@@ -106,14 +123,19 @@ export const showNetworkSliders = (room: Pick<Room | RoomSession, "close">): () 
     "position:fixed;left:8px;bottom:max(8px,var(--hostless-corner-height,0px));z-index:9999;padding:4px 10px;border:1px solid #8888;"
     + "border-radius:8px;background:Canvas;color:CanvasText;font:12px/2 system-ui"
   panel.append(Object.assign(document.createElement("summary"), { textContent: "Network" }))
-  for (const [name, max, unit] of sliders) {
+  for (const [name, values, unit] of sliders()) {
+    const distances = values.map((value) => Math.abs(value - (conditions[name] ?? 0)))
     const [label, text] = [document.createElement("label"), new Text()]
     const slider = Object.assign(document.createElement("input"), {
       type: "range",
-      max: `${max}`,
-      value: `${conditions[name]}`
+      max: `${values.length - 1}`,
+      value: `${distances.indexOf(Math.min(...distances))}`
     })
-    const update = (): void => void (text.data = `${name} ${conditions[name] = slider.valueAsNumber} ${unit}`)
+    const update = (): void => {
+      const value = values[slider.valueAsNumber]!
+      conditions[name] = value
+      text.data = name === "rate" && value === 0 ? "rate unlimited" : `${name} ${value} ${unit}`
+    }
     slider.addEventListener("input", update)
     update()
     label.style.display = "grid"

@@ -8,7 +8,6 @@ import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import type { JoinOptions } from "./Room.ts"
 import type { Seating } from "./Seating.ts"
-import { randomToken } from "./TabStore.ts"
 
 type Wanted = Extract<ScreenMessage, { readonly _tag: "find" }>["wanted"]
 
@@ -130,7 +129,7 @@ export class QuickSearch {
   ): Promise<void> {
     const { find, go } = this.requests
     const running = this.running = {}
-    const token = randomToken()
+    const token = this.seating.newToken()
     try {
       for (let room = first;; [except, room] = [room, null]) {
         const chosen = room ??= await find({ _tag: "quick", options: this.options, token, except })

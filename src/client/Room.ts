@@ -1,5 +1,6 @@
 /** The public types of a connected room. */
 import type { PredictionMeasures } from "../core/prediction/Predictor.ts"
+import type { Download } from "../core/screen/PieceReader.ts"
 import type { Points } from "../core/smoothing/Smoothing.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions, Stage } from "../protocol/Match.ts"
@@ -105,6 +106,10 @@ export interface ConnectionState {
    * the player. If `canRestart` is set, offer `restart()`.
    */
   readonly fault?: { readonly kind: "suspended" | "view"; readonly message: string; readonly canRestart: boolean }
+  /** Set while the link is too slow for the game, so that this client gets fewer views. */
+  readonly isWeak?: true
+  /** Set while a large view is taking long to arrive. For the first view, see `onProgress`. */
+  readonly download?: Download
   /** Set while another device or tab has taken this client's seat. Tell the player, and offer `playHere()`. */
   readonly isSuperseded?: true
   /** In a tab that is a light client, the name of the replica that serves it. `node` is still the tab's own. */

@@ -90,8 +90,13 @@ const connectionOf = (client: Client, epoch: number, around: Around): Connection
   const { host, isStorageFailing, missing, servers, trouble, voters = 0 } = cluster ?? {}
   const own = around.tab?.party.people.find(({ isSelf }) => isSelf)
   const status = statusOf(client, around)
+  const { pieces } = client.connection
+  const nowMs = client.clock.nowMs()
+  const download = pieces.download(nowMs)
   return {
     status,
+    ...pieces.isWeak(nowMs) && { isWeak: true },
+    ...download && { download },
     ...status === "unavailable" && isStorageFailing && { waitsFor: "storage" },
     ...fault && !around.isClosed &&
       {

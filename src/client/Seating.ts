@@ -37,6 +37,8 @@ export class Seating {
   superseded: Wanted["token"] = null
   /** Set if the player has not asked for the seat, because the page has reloaded or searched again by itself. */
   retry: Retry | undefined
+  /** Makes the token of a new seat. */
+  newToken = randomToken
   private readonly id = randomToken()
   private options: RoomOptions | undefined
   private playerOptions: RoomOptions | undefined
@@ -76,7 +78,7 @@ export class Seating {
    * With `resume`, plays only if this tab already has a seat in the room. `fresh` is the token for a new seat.
    * @throws ClientError if an option is invalid.
    */
-  choose(given: JoinOptions, role: Role, fresh = randomToken()): void {
+  choose(given: JoinOptions, role: Role, fresh = this.newToken()): void {
     const room = given.room === undefined ? this.wanted.room : roomOf(given.room)
     const inherited: Wanted | null = this.inherited?.room === room ? this.inherited : null
     const stored = inherited ?? (this.isChosen && room === this.wanted.room ? this.wanted : this.seats.of(room))

@@ -1,8 +1,9 @@
 /** Connects an app to a room. */
+import type { Download } from "../core/screen/PieceReader.ts"
 import type { ContextGame } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
-import { type Clock, systemClock } from "../webrtc/Clock.ts"
+import { Alarm, type Clock, systemClock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
 import type { GameRoom } from "./Context.ts"
@@ -50,7 +51,8 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
   /** Keeps the seat apart from those of clients with another key, and for the whole browser instead of one tab. @internal */
   readonly seatKey?: string | undefined
   /**
-   * How long to wait for a node to answer and send the room's first view, in milliseconds. A tab's own node has no limit.
+   * How long to wait for a node to answer and send the room's first view, in milliseconds. A view that is still arriving gets
+   * more time, and a tab's own node has no limit.
    * @default 15000, or 120000 in a page that `reloadForUpdate` has just reloaded
    */
   readonly timeoutMs?: number | undefined
@@ -75,6 +77,8 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
    * `connect` waits for corrected rules.
    */
   readonly onUpdating?: ((failure?: ClientError) => void) | undefined
+  /** Called repeatedly while a room's first view is taking long to arrive, so that the app can show a progress bar. */
+  readonly onProgress?: ((download: Download) => void) | undefined
   /** Cancels the connection attempt, or closes the room. */
   readonly signal?: AbortSignal | undefined
   /** Replaces WebSockets, along with `url` and `key`. */
@@ -94,6 +98,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   key: true,
   name: true,
   onCheck: true,
+  onProgress: true,
   onUpdating: true,
   options: true,
   playerOptions: true,
@@ -171,6 +176,8 @@ const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
   return cluster.host === null ? "Its cluster has no host." : "Play is paused, and the server's log says why."
 }
 
+/** The timeout is extended for as long as a view's pieces follow each other within this time. */
+const pieceWithinMs = 5_000
 const migrationRetryMs = 2_000
 
 /** Repeats `enter` for as long as the room cannot be migrated, and reports the first failure. */
@@ -212,17 +219,16 @@ export const reach = async <A>(
   const room = new ConnectedRoom(options, opening)
   signal?.addEventListener("abort", room.close)
   const late = (): string => `${found.address} answers, but sent no ${awaited} within ${timeoutMs} ms. ${whyLate(room)}`
+  let arrivingAtMs = -Infinity
+  const alarm = new Alarm(clock, () => {
+    const { client: { cluster }, error } = room
+    if (clock.nowMs() < arrivingAtMs + pieceWithinMs) alarm.set(arrivingAtMs + pieceWithinMs)
+    else room.end(error?.reason === "version" && !cluster?.updating ? error : new ClientError("unreachable", late()))
+  })
+  if (tab === null) alarm.set(endMs)
   // A tab's own node is always there, and reports by itself why it has no host.
   const cancel = tab === null
-    ? clock.after(
-      endMs - clock.nowMs(),
-      () =>
-        room.end(
-          room.error?.reason === "version" && !room.client.cluster?.updating
-            ? room.error
-            : new ClientError("unreachable", late())
-        )
-    )
+    ? () => alarm.set(Infinity)
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   const onUpdating = tab === null ? options.onUpdating : undefined
   const wait = (...failure: [ClientError?]): void => {
@@ -230,7 +236,14 @@ export const reach = async <A>(
     cancel()
     onUpdating!(...failure)
   }
-  const unwatch = room.updates.add(() => onUpdating && room.client.cluster?.updating && wait())
+  let receivedBytes = 0
+  const unwatch = room.updates.add(() => {
+    const now = room.client.connection.pieces.download(clock.nowMs())?.receivedBytes ?? 0
+    // A download that keeps starting again gets no further.
+    if (now > receivedBytes) arrivingAtMs = clock.nowMs()
+    receivedBytes = Math.max(receivedBytes, now)
+    if (onUpdating && room.client.cluster?.updating) wait()
+  })
   const enter = (): Promise<A> => begin(room, opening)
   try {
     room.start(found)

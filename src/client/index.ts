@@ -11,6 +11,7 @@
  */
 export type { Explanation } from "../core/diagnosis/Explain.ts"
 export type { PredictionMeasures } from "../core/prediction/Predictor.ts"
+export type { Download } from "../core/screen/PieceReader.ts"
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 export type { MatchEnd } from "../games/form/Form.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"

@@ -3,8 +3,8 @@
  * messages are bodies without the length.
  *
  * A body's first byte gives its format: 0 is MessagePack, 1 is JSON (for debugging), 2 is an encrypted record (in
- * private clusters), 3 and 7 to 9 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
- * frame names its own format, so nodes that write MessagePack and JSON can work together.
+ * private clusters), 3 and 7 to 9 are views (`ViewBits`), 4 to 6 are packed events and their acknowledgements (`LinkBody`), and
+ * 10 is a piece of a message (`Pieces`). Every frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
 import { unpack } from "./Msgpack.ts"
 import { MsgpackWriter } from "./MsgpackWriter.ts"

@@ -7,6 +7,8 @@ export const accountBytesMax = 1_024
 export const effectBytesMax = 16_384
 /** The maximum size of one announced event as MessagePack. */
 export const eventBytesMax = 1_024
+/** The maximum size of a view, and of a private view, as a node sends it. */
+export const viewBytesMax = 8 * 1024 * 1024
 /** The maximum number of inputs in one message, and of unacknowledged inputs that a client keeps. */
 export const inputsPerMessageMax = 64
 /** The maximum number of awake rooms on a runner or gateway, which send and store their rooms by shard or one by one. */

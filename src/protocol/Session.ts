@@ -361,6 +361,9 @@ export type InputRefused = typeof InputRefused.Type
 /** The bot that the client has asked for gets no seat. */
 const BotRefused = Schema.TaggedStruct("bot-refused", { detail: Schema.String })
 
+/** A message of the client does not match its schema. `detail` names the field. */
+const Invalid = Schema.TaggedStruct("invalid", { detail: Schema.String })
+
 export const Pong = Schema.TaggedStruct("pong", {
   at: Schema.Number,
   /** How long the pong waited for a view, which is not part of the round trip. */
@@ -388,6 +391,7 @@ export const NodeMessage = Schema.Union(
   RoomFault,
   Prompt,
   RoomPlaced,
-  Reigns
+  Reigns,
+  Invalid
 )
 export type NodeMessage = typeof NodeMessage.Type

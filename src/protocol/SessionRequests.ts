@@ -54,8 +54,13 @@ export const Join = Schema.TaggedStruct("join", {
   /** The client understands `room-fault`. To others, a suspended room has `ended`. */
   faults: optional(Schema.Literal(true)),
   /** See `Welcome.marksReigns`. */
-  reigns: optional(Schema.Literal(true))
+  reigns: optional(Schema.Literal(true)),
+  /** The client reads `Pieces` and sends `read`, for the rest of the connection. */
+  pieces: optional(Schema.Literal(true))
 })
+
+/** The report that a piece has asked for. */
+const Read = Schema.TaggedStruct("read", { report: Count })
 
 /** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */
 export const Inputs = Schema.TaggedStruct("inputs", {
@@ -154,6 +159,7 @@ export type RoomListWish = boolean | "lobby"
 export const ScreenMessage = Schema.Union(
   Inputs,
   Ping,
+  Read,
   Resync,
   Join,
   Leave,

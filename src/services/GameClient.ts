@@ -230,6 +230,8 @@ export interface Client {
   readonly keepTicking?: (room: RoomId) => Effect.Effect<void>
   /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */
   readonly isSealed?: (shown: ShownView) => boolean
+  /** Reports a view that cannot be sent, like a failure of this rule. @internal */
+  readonly viewFailed?: (shown: ShownView, rule: string, error: Error) => void
   /** @internal */
   readonly reigns?: (shown: ShownView) => ReignMarks | undefined
   /** Whether the inspector has moved or paused the room. @internal */

@@ -17,4 +17,9 @@ export class TokenBucket {
     this.tokens -= cost
     return true
   }
+
+  /** Returns tokens that have just been taken. @internal */
+  refund(cost: number): void {
+    this.tokens += cost
+  }
 }

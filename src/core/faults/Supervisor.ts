@@ -342,7 +342,7 @@ export class Supervisor {
     return cause?.rule === rule && cause.loopsIn === revisionOf(this.game)
   }
 
-  private readonly viewFailed = (state: RoomState, rule: string, thrown: unknown): void => {
+  readonly viewFailed = (state: RoomState, rule: string, thrown: unknown): void => {
     const [{ room }, nowMs, isLoop] = [state, this.deps.nowMs(), thrown instanceof RuleTimeout]
     // A developer needs to hear of it again after each save.
     const everyMs = developmentOf(this.game) === undefined ? viewReportEveryMs : surveyEveryMs

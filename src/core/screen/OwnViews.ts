@@ -4,6 +4,7 @@
  */
 import type { Edition } from "../../protocol/Edition.ts"
 import { withField } from "../../protocol/Frame.ts"
+import { viewBytesMax } from "../../protocol/Limits.ts"
 import type { OwnView } from "../../protocol/View.ts"
 import { basesMax, forSubscription, isPackedView, withOwn } from "../../protocol/ViewBits.ts"
 import { maySend } from "../checks/ViewChecks.ts"
@@ -53,6 +54,22 @@ export class OwnViews {
 
   /** Completes `body`, which is the feed's latest view as a delta against `base`, or in full if that is null. */
   add(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number, edition: Edition): Uint8Array {
+    const whole = this.completed(body, feed, base, subscription, edition)
+    const bytes = whole.length - body.length
+    const sent = bytes > viewBytesMax ? this.sentWith(feed.head) : undefined
+    if (sent?.own == null) return whole
+    feed.onOversized?.("privateView", bytes)
+    sent.own = { ...sent.own, privateView: null }
+    return this.completed(body, feed, base, subscription, edition)
+  }
+
+  private completed(
+    body: Uint8Array,
+    feed: RoomFeed,
+    base: Base | null,
+    subscription: number,
+    edition: Edition
+  ): Uint8Array {
     const head = feed.head!
     if (this.sentWith(head) === undefined) this.sent.push({ view: head, own: this.viewer?.(head.shown) ?? null })
     const own = this.latest = this.sentWith(head)!.own

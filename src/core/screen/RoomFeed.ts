@@ -4,6 +4,7 @@
  */
 import { type Edition, latestEdition } from "../../protocol/Edition.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
+import { viewBytesMax } from "../../protocol/Limits.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { type Ack, basesMax, encodeView, forSubscription, heartbeatMs } from "../../protocol/ViewBits.ts"
 import { maySend } from "../checks/ViewChecks.ts"
@@ -16,6 +17,8 @@ import type { ReceivedView } from "./Views.ts"
 /** A subscriber that is notified of new views. */
 export interface Watcher {
   readonly viewed: () => void
+  /** Called for a `lagging` watcher while the previous view is still the feed's newest. @internal */
+  readonly willView?: (next: ReceivedView) => void
 }
 
 /**
@@ -66,8 +69,14 @@ export class RoomFeed {
   readonly watchers = new Set<Watcher>()
   /** The watchers that are notified of every view. The others are notified only of news and acknowledgements. */
   readonly eager = new Set<Watcher>()
+  /** The watchers that have not been sent a view that is due. @internal */
+  readonly lagging = new Set<Watcher>()
   /** The newest view. */
   head: Base | null = null
+  /** Called when a message exceeds `viewBytesMax`, and is not sent. @internal */
+  onOversized: ((rule: "view" | "privateView", bytes: number) => void) | undefined
+  /** While it is set, it takes the place of the game's own view, which is too large. @internal */
+  standIn: Pick<RoomView, "game" | "state"> | null = null
 
   private readonly heartbeatTicks: number
   private readonly mayWait: boolean
@@ -101,8 +110,10 @@ export class RoomFeed {
 
   /** Publishes a new view and notifies the watchers that may need it. */
   show(shown: ReceivedView): void {
-    const view = this.codec.own === undefined ? shown.view : { ...shown.view, acks: noAcks }
-    const { eager, head: before, watchers } = this
+    const { eager, head: before, lagging, standIn, watchers } = this
+    if (lagging.size > 0) { for (const watcher of lagging) watcher.willView?.(shown) }
+    const whole = standIn === null ? shown.view : { ...shown.view, ...standIn }
+    const view = this.codec.own === undefined ? whole : { ...whole, acks: noAcks }
     this.head = { number: ++this.number, shown, view, writer: null, encoded: null }
     const isForAll = eager.size === watchers.size || this.newsNumber === this.number || view.acks !== before?.view.acks
     for (const watcher of isForAll ? watchers : eager) watcher.viewed()
@@ -118,16 +129,20 @@ export class RoomFeed {
 
   /**
    * The message that takes a client from `base` (null for none) to the latest view, without the subscription number.
-   * `asBits` selects the packed format. Returns null before the first view.
+   * `asBits` selects the packed format. Returns null before the first view, and if the message is too large. Unless
+   * `reachesAnyBase`, a client that is far behind gets a full view, which it can share with others.
    */
-  message(base: Base | null, asBits: Packing, edition: Edition = 1): Uint8Array | null {
+  message(base: Base | null, asBits: Packing, edition: Edition = 1, reachesAnyBase = false): Uint8Array | null {
     if (this.head === null) return null
     if (asBits) this.edition = edition
     // A large state can take a slow client longer than `basesMax` views, and another one would only set it further back.
     const reach = !asBits ? 1 : edition > 1 && this.codec.predicted ? callsMax : basesMax
-    const isNear = base !== null && this.number - base.number <= reach
-    return (isNear ? this.once(base, asBits, edition) : null) ?? this.once(null, asBits, edition) ??
+    const isNear = base !== null && (reachesAnyBase || this.number - base.number <= reach)
+    const message = (isNear ? this.once(base, asBits, edition) : null) ?? this.once(null, asBits, edition) ??
       this.once(null, false, edition)
+    if (message === null || message.length <= viewBytesMax) return message
+    this.onOversized?.("view", message.length)
+    return null
   }
 
   /** Completes a result of `message` for one client. */

@@ -41,6 +41,8 @@ export interface Options {
   readonly foresees?: boolean | undefined
   /** Whether the client stays in a suspended room. @default false */
   readonly faults?: boolean | undefined
+  /** See `Join.pieces`. @internal */
+  readonly pieces?: boolean | undefined
   /** See the option of `connect`. @default true */
   readonly roomList?: boolean | "lobby" | undefined
   /** A fresh random secret that identifies this session's actions. A session without one cannot send actions. */

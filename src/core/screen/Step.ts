@@ -47,7 +47,7 @@ class Draft {
 
   /** Starts a subscription, if a node is connected and a room is chosen. */
   join(): void {
-    const { isWelcome, options: { faults, foresees, sender, version }, room, seat } = this.state
+    const { isWelcome, options: { faults, foresees, pieces, sender, version }, room, seat } = this.state
     if (!isWelcome || room === null) return
     const subscription = this.state.subscription + 1
     this.set({ subscription })
@@ -61,6 +61,7 @@ class Draft {
       ...(seat && sender && { sender }),
       ...(foresees === true && { foresees }),
       ...(faults === true && { faults }),
+      ...(pieces === true && { pieces }),
       ...(this.state.node?.marksReigns && { reigns: true as const })
     }
     this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...reads } })

@@ -5,6 +5,7 @@ import type { Resync } from "../../protocol/SessionRequests.ts"
 import { type Ack, basesMax } from "../../protocol/ViewBits.ts"
 import { OwnViews } from "./OwnViews.ts"
 import type { Base, Packing, RoomFeed } from "./RoomFeed.ts"
+import type { ReceivedView } from "./Views.ts"
 
 export class ViewSender {
   /** Whether the client accepts packed views. */
@@ -13,6 +14,8 @@ export class ViewSender {
   edition: Edition = 1
   /** Whether the client extrapolates with the game's `ahead` between views. */
   foresees = false
+  /** Whether a delta may have a base of any age. A full view would only set a slow client further back. @internal */
+  reachesAnyBase = false
   /** The client's own part of each view, in a game with secrets. */
   readonly own = new OwnViews()
 
@@ -24,6 +27,8 @@ export class ViewSender {
   private number = 0
   private seat: SeatId | null = null
   private applied: number | undefined
+  /** The log entry of the last view sent. Infinite before the first, whose events are not news to the client. */
+  private seq = Infinity
   /** The ack in `base`. It stays null if views can be lost, so that each of them carries its ack. */
   private ack: Exclude<Ack, "same"> = null
   /** Whether the room ended before this client joined. Its views are withheld, because no end notice would follow them. */
@@ -41,6 +46,19 @@ export class ViewSender {
   /** The client begins to watch this feed, which other clients may have kept open. */
   begin({ newest }: RoomFeed): void {
     this.hasMissedEnd = newest?.view.ended === true
+    this.seq = Infinity
+  }
+
+  /** Whether the client has been sent any view of its room. @internal */
+  get hasSent(): boolean {
+    return this.seq !== Infinity
+  }
+
+  /** Whether this view has forgotten events that the client has not been sent. @internal */
+  wouldMissEvents(shown: ReceivedView, seat: SeatId | null): boolean {
+    const { events, seatEvents } = shown.view
+    const own = seatEvents === undefined || seat === null ? this.own.viewer?.(shown)?.events : seatEvents[seat]
+    return Math.max(events?.forgottenUpTo ?? 0, own?.forgottenUpTo ?? 0) > this.seq
   }
 
   /** Forgets the client's base, so that the next view is sent in full. */
@@ -79,13 +97,14 @@ export class ViewSender {
   take(feed: RoomFeed, subscription: number, seat: SeatId | null): Uint8Array | null {
     const { head } = feed
     if (this.isLossy && this.base !== null && feed.number - this.base.number > basesMax) this.base = null
-    const message = feed.message(this.base, this.readsBits, this.edition)
+    const message = feed.message(this.base, this.readsBits, this.edition, this.reachesAnyBase)
     if (head === null || message === null) return null
     const ack = feed.codec.tellsAcks ? "same" : this.acknowledge(head, seat)
     const shared = feed.addressed(message, subscription, ack)
     const base = this.base !== null && feed.isDelta(message, this.base) ? this.base : null
     const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription, this.edition)
     this.number = head.number
+    this.seq = head.view.seq
     this.hasMissedEnd = false
     this.seat = seat
     this.applied = seat === null ? undefined : head.view.acks[seat]?.[0]

@@ -195,6 +195,7 @@ export const make = Effect.fnUntraced(
       seatFinder,
       placement: LocalView.stateOf,
       reigns,
+      viewFailed: (shown, rule, error) => supervisor.viewFailed(LocalView.stateOf(shown)!, rule, error),
       admitted: (shown) => LocalView.stateOf(shown)?.backend?.admitted,
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       ...(Secrets.hasSecrets(game) && { viewer }),

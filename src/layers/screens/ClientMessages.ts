@@ -5,10 +5,12 @@ import { playerOptionsProblem } from "../../core/context/PlayerOptions.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { loggable } from "../../core/text/Thrown.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
+import { decodeBody, FrameError } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
+import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { type Ping, ScreenMessage } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
@@ -53,9 +55,17 @@ const costs: ReadonlyMap<string, number> = new Map(Object.entries({
 
 const decode = bodyReader(ScreenMessage)
 
+const problemOf = (body: Uint8Array): string => {
+  try {
+    return withoutValue(schemaProblem(ScreenMessage, decodeBody(body)) ?? "malformed body")
+  } catch (error) {
+    return error instanceof FrameError ? error.message : "malformed body"
+  }
+}
+
 const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): void => {
   if (holds !== undefined) screen.views.confirm(holds)
-  if (answer === undefined) screen.send(encode({ _tag: "pong", at }))
+  if (answer === undefined) screen.answer(encode({ _tag: "pong", at }))
   else if (answer === "later") screen.pongLater(at)
 }
 
@@ -70,6 +80,7 @@ const noteAbilities = (screen: Screen, join: ScreenSeats.Join): void => {
   screen.views.foresees = join.foresees === true && !isShowing(join.room)
   screen.knowsFaults = join.faults === true
   screen.wantsReigns = join.reigns === true
+  if (join.pieces) screen.usePieces()
 }
 
 const faultLogger = (now: () => number, run: (effect: Effect.Effect<void>) => void): (problem: string) => void => {
@@ -146,6 +157,10 @@ export const make = Effect.fnUntraced(function*(
       case "ping":
         answerPing(screen, message)
         return message.rests && rest(screen)
+      case "read":
+        // The node decides how many reports it gets, so those cost the client nothing.
+        if (screen.reported(message.report)) screen.allowance.refund(1)
+        return
       case "resync":
         screen.views.announced(message, feeds.codec.hash)
         return screen.resync()
@@ -187,6 +202,7 @@ export const make = Effect.fnUntraced(function*(
       return metrics.limited(1)
     }
     const message = body === null ? null : decode(body)
+    if (message === null && body !== null) screen.answer(encode({ _tag: "invalid", detail: problemOf(body) }))
     if (message === null) return reject(screen)
     screen.hasSpoken = true
     const cost = (costs.get(message._tag) ?? 1) - 1

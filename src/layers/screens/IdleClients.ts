@@ -45,7 +45,7 @@ export const make = (client: Client, run: (effect: Effect.Effect<void>) => void,
     const { heardAtMs, restsUntilMs } = screen
     if (restsUntilMs > heardAtMs && (promptedAtMs.get(screen) ?? -Infinity) > heardAtMs) return promptAfterMs
     promptedAtMs.set(screen, nowMs)
-    screen.send(prompt)
+    screen.answer(prompt)
     return leftMs
   }
 }

@@ -4,6 +4,7 @@
  */
 import { Effect, FiberMap } from "effect"
 import { admits } from "../../core/backend/Record.ts"
+import { oversizedError, OversizedViews } from "../../core/screen/OversizedViews.ts"
 import { RoomFeed } from "../../core/screen/RoomFeed.ts"
 import type { Fault } from "../../core/screen/State.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
@@ -23,6 +24,8 @@ const suspended = new SeatError({
   reason: "ended",
   explanation: "The game is paused because of an error. Please try again later."
 })
+
+const tooLarge: Fault = { kind: "view", canRestart: false }
 
 const notAdmitted = new SeatError({ reason: "locked", explanation: "This room is reserved for other players." })
 
@@ -112,6 +115,8 @@ export const make = Effect.fnUntraced(
       return true
     }
 
+    const oversized = new WeakMap<RoomFeed, OversizedViews>()
+
     const show = (shown: ShownView, feed: RoomFeed): void => {
       const isNews = feed.newest === null || client.admitted?.(shown) !== client.admitted?.(feed.newest)
       const newcomers = isNews
@@ -119,6 +124,7 @@ export const make = Effect.fnUntraced(
         : none
       const stage = feed.newest?.view.match?.stage
       announce(client, feed, shown)
+      if (oversized.get(feed)!.look(shown)) onFault(feed, ruleFaults.get(feed) ?? null)
       feed.show(shown)
       if (shown.view.match?.stage !== stage) { for (const screen of screensOf(feed)) screen.moved() }
       for (const screen of newcomers) admitted(screen)
@@ -131,16 +137,19 @@ export const make = Effect.fnUntraced(
     }
     yield* organ("view sender", repeatedly(Effect.map(unsent.work.await, showAll)))
 
+    /** What the room's clients have been told, and what the rules alone would have given them. */
     const faults = new WeakMap<RoomFeed, Fault | null>()
+    const ruleFaults = new WeakMap<RoomFeed, Fault | null>()
 
     const sendFault = (screen: Screen, fault: Fault | null): void => {
       const own = fault !== null && !screen.hasSeat() ? { ...fault, isSeatless: true as const } : fault
       if (screen.knowsFaults) screen.send(encode({ _tag: "room-fault", subscription: screen.subscription, fault: own }))
       else if (fault?.kind === "suspended") bar(screen, suspended)
       const { feed, isReturning } = screen
-      if (fault === null || feed?.head != null || isReturning) return
+      if (fault === null || screen.views.hasSent || isReturning) return
       run(Effect.map(Effect.sleep(firstViewWithinMs), () => {
-        if (screen.feed?.head === null && faults.get(screen.feed)) bar(screen, new SeatError({ reason: "refused" }))
+        const isWaiting = feed !== null && screen.feed === feed && !screen.views.hasSent
+        if (isWaiting && faults.get(feed)) bar(screen, new SeatError({ reason: "refused" }))
       }))
     }
 
@@ -149,8 +158,34 @@ export const make = Effect.fnUntraced(
       for (const screen of screensOf(feed)) sendFault(screen, fault)
     }
 
-    const follow = (room: RoomId, feed: RoomFeed) =>
-      client.follow(room, unsent.listenerFor(feed), (fault) => onFault(feed, fault)).pipe(
+    const onRuleFault = (feed: RoomFeed, fault: Fault | null): void => {
+      ruleFaults.set(feed, fault)
+      onFault(feed, fault ?? (oversized.get(feed)!.isFailing ? tooLarge : null))
+    }
+
+    const openFeed = (room: RoomId): RoomFeed => {
+      const feed = new RoomFeed(codec, game.tickRate, metrics.views, lastNumber)
+      const views = new OversizedViews(feed, game.tickRate)
+      const showSoon = unsent.listenerFor(feed)
+      let latest: ShownView
+      oversized.set(feed, views)
+      feed.onOversized = (rule, bytes) => {
+        client.viewFailed?.(feed.newest!, rule, oversizedError(rule, bytes))
+        if (rule !== "view" || !views.begin()) return
+        onRuleFault(feed, ruleFaults.get(feed) ?? null)
+        showSoon(latest)
+      }
+      const listener = (shown: ShownView): void => {
+        latest = shown
+        showSoon(shown)
+      }
+      feeds.set(room, feed)
+      run(FiberMap.run(feedFibers, room, watched("room feed", follow(room, feed, listener))))
+      return feed
+    }
+
+    const follow = (room: RoomId, feed: RoomFeed, listener: (shown: ShownView) => void) =>
+      client.follow(room, listener, (fault) => onRuleFault(feed, fault)).pipe(
         Effect.zipRight(client.barred?.(room) ?? Effect.never),
         // If the room is barred already, the first client's `join` is still being handled.
         Effect.zipLeft(Effect.yieldNow()),
@@ -167,11 +202,7 @@ export const make = Effect.fnUntraced(
       if (screen.room !== room) unwatch(screen)
       let feed = feeds.get(room)
       if (feed?.newest != null && turnsAway(screen, feed.newest)) return false
-      if (feed === undefined) {
-        feed = new RoomFeed(codec, game.tickRate, metrics.views, lastNumber)
-        feeds.set(room, feed)
-        run(FiberMap.run(feedFibers, room, watched("room feed", follow(room, feed))))
-      }
+      feed ??= openFeed(room)
       if (feed.newest && client.placement?.(feed.newest)?.placed) sendPlacement(client, screen, feed.newest)
       if (feed.newest) sendReigns(client, screen, feed.newest)
       const fault = faults.get(feed)

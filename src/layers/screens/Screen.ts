@@ -1,10 +1,12 @@
 /**
  * One client's connection (a "screen"), with backpressure. A client that reads slowly skips views and gets the latest
- * when it catches up. One that stops reading is disconnected.
+ * when it catches up. One that stops reading is disconnected. Clients since 0.6.0 report their progress (`FlowControl`); for
+ * the others, only the socket's buffer shows a backlog.
  */
 import type { Source } from "../../core/admission/Source.ts"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import * as Path from "../../core/health/Path.ts"
+import { FlowControl } from "../../core/screen/FlowControl.ts"
 import { pingEveryMs } from "../../core/screen/Pings.ts"
 import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
 import { ViewSender } from "../../core/screen/ViewSender.ts"
@@ -24,7 +26,12 @@ import type { SeatAudit } from "./SeatAudit.ts"
 
 /** Views are skipped while more than this many bytes are buffered. */
 const busyBytes = 64 * 1024
-/** A client is disconnected if more than `slowBytes` are buffered, or if it stays busy for `slowAfterMs`. */
+/** Pieces wait while more than this many bytes are buffered. */
+const fullBytes = 1024 * 1024
+/**
+ * A client is disconnected if more than `slowBytes` are waiting besides its largest view, or if its socket stays busy for
+ * `slowAfterMs` without any progress.
+ */
 const slowBytes = 4 * 1024 * 1024
 export const slowAfterMs = 10_000
 /** A client that sends nothing for this long, not even a pong, is disconnected. */
@@ -39,8 +46,8 @@ export const invalidMessagesMax = 32
 /** Messages over the rate limit are dropped. A client that exceeds the limit by this many is disconnected. */
 const excessMax = 1_920
 /** The rate limit on a client's messages: the rate per second, and the burst size. */
-const messagesPerSecond = 240
-const messagesAtOnce = 480
+export const messagesPerSecond = 240
+export const messagesAtOnce = 480
 
 /** Reasons for which a connection is closed immediately, without flushing or a closing handshake. */
 export const atOnce: ReadonlySet<ScreenEnd> = new Set(["slow", "silent"])
@@ -127,6 +134,8 @@ export class Screen implements Watcher {
   private probedAtMs: number
   private readonly now: () => number
 
+  private flow: FlowControl | null = null
+  private largestViewBytes = 0
   private busySinceMs: number | null = null
   private cluster: (() => Uint8Array) | null = null
   /** The ping whose pong waits for the next view, and when it arrived. */
@@ -183,7 +192,37 @@ export class Screen implements Watcher {
 
   /** Sends a message that must not be skipped. Such messages should be small and rare. */
   send(body: Uint8Array): void {
-    if (this.isOpen && !this.closeIfSlow()) this.socket.send(body)
+    if (this.isOpen && !this.closeIfSlow()) this.write(body)
+  }
+
+  /** Like `send`, for a small answer whose meaning does not depend on the messages that it overtakes. */
+  answer(body: Uint8Array): void {
+    if (!this.isOpen || this.closeIfSlow()) return
+    this.flow?.overtook(body)
+    this.socket.send(body)
+  }
+
+  /** See `Join.pieces`. A transport that supersedes views has its own flow control. */
+  usePieces(): void {
+    const { socket } = this
+    if (this.flow !== null || socket.sendNewest !== null) return
+    this.flow = new FlowControl({ send: socket.send, isFull: () => socket.bufferedBytes() > fullBytes }, this.now)
+    this.views.reachesAnyBase = true
+  }
+
+  /** Takes a `read`. Returns false if the node has not asked for it. */
+  reported(number: number): boolean {
+    if (this.flow?.reported(number) !== true) return false
+    this.busySinceMs &&= this.now()
+    this.flow.pump()
+    this.flush()
+    return true
+  }
+
+  private write(body: Uint8Array): void {
+    const passed = this.flow === null ? body : this.flow.pass(body)
+    if (passed === null) this.flow!.pump()
+    else this.socket.send(passed)
   }
 
   /** Sends a periodic message, which must not overtake a view of the cluster that is waiting. */
@@ -199,8 +238,8 @@ export class Screen implements Watcher {
 
   /** Answers a ping together with the next view, which saves a write. Outside a room it answers at once. */
   pongLater(at: number): void {
-    if (this.pinged !== null) this.send(this.takePong())
-    if (this.socket.sendBoth === undefined || this.room === null) return this.send(encode({ _tag: "pong", at }))
+    if (this.pinged !== null) this.answer(this.takePong())
+    if (this.socket.sendBoth === undefined || this.room === null) return this.answer(encode({ _tag: "pong", at }))
     this.pinged = { at, sinceMs: this.now() }
     this.owner.remind(this, heartbeatMs + 1)
   }
@@ -210,7 +249,7 @@ export class Screen implements Watcher {
     if (this.pinged === null) return Infinity
     const leftMs = this.pinged.sinceMs + heartbeatMs - nowMs
     if (leftMs >= 0) return Math.min(leftMs, heartbeatMs) + 1
-    this.send(this.takePong())
+    this.answer(this.takePong())
     return Infinity
   }
 
@@ -260,7 +299,21 @@ export class Screen implements Watcher {
     const { actions, feed } = this
     actions?.viewed()
     if (feed === null || feed.eager.size === 0 || this.views.isEager(feed)) return
-    if (actions?.isAnswered !== false && this.busySinceMs === null) feed.eager.delete(this)
+    if (actions?.isAnswered !== false && !this.isBusy) feed.eager.delete(this)
+  }
+
+  /** A view keeps only the recent events, so a client that has skipped too many needs the last view that still has them. */
+  willView(next: ShownView): void {
+    if (this.views.wouldMissEvents(next, this.ackedSeat)) this.sendLastView()
+  }
+
+  /** Sends the view that is due even to a busy client, because no later one can take its place. */
+  sendLastView(): void {
+    if (this.flow !== null && this.isOpen && !this.closeIfSlow() && this.isDue) this.sendView()
+  }
+
+  private get isBusy(): boolean {
+    return this.busySinceMs !== null || this.flow?.isBusy === true
   }
 
   /**
@@ -316,6 +369,7 @@ export class Screen implements Watcher {
     const feed = this.feed
     feed?.watchers.delete(this)
     feed?.eager.delete(this)
+    feed?.lagging.delete(this)
     this.feed = null
     this.room = null
     this.views.reset()
@@ -362,42 +416,56 @@ export class Screen implements Watcher {
   }
 
   end(why: ScreenEnd): void {
+    if (!atOnce.has(why) && this.isOpen) this.flow?.finish()
     this.socket.end(why)
   }
 
   /** Sends pending views, unless the client is busy. */
   private flush(): void {
     if (!this.isOpen || this.closeIfSlow()) return
-    const busy = this.busySinceMs !== null
-    if (this.cluster !== null && !busy) {
-      this.socket.send(this.cluster())
+    const { isBusy } = this
+    if (this.cluster !== null && !isBusy) {
+      const take = this.cluster
       this.cluster = null
+      this.write(take())
     }
     if (!this.isDue) return
-    if (busy) return void this.metrics.views.skipped++
-    const body = this.views.take(this.feed!, this.subscription, this.ackedSeat)
+    if (!isBusy) return this.sendView()
+    this.metrics.views.skipped++
+    this.flow?.skipped()
+    this.feed!.lagging.add(this)
+  }
+
+  private sendView(): void {
+    const { flow, socket } = this
+    const feed = this.feed!
+    if (feed.lagging.size > 0) feed.lagging.delete(this)
+    const body = this.views.take(feed, this.subscription, this.ackedSeat)
     if (body === null) return
     this.metrics.views.sent++
+    if (body.length > this.largestViewBytes) this.largestViewBytes = body.length
     if (this.seating !== null) this.onSent?.(this.room!, this.seating.seat, body.length, this.now())
-    if (this.socket.sendNewest !== null) this.socket.sendNewest(body)
-    else if (this.pinged === null) this.socket.send(body)
-    else this.socket.sendBoth!(body, this.takePong())
+    if (socket.sendNewest !== null) return socket.sendNewest(body)
+    if (this.pinged === null) return this.write(body)
+    const passed = flow === null ? body : flow.pass(body)
+    if (passed !== null) return socket.sendBoth!(passed, this.takePong())
+    this.answer(this.takePong())
+    flow!.pump()
   }
 
   /** Call when the socket's buffer drains, to send the views that were held back. */
   drained(): void {
-    if (this.busySinceMs !== null && this.socket.bufferedBytes() <= busyBytes) this.flush()
+    if (this.busySinceMs === null || !this.isOpen) return
+    this.flow?.pump()
+    if (this.socket.bufferedBytes() <= busyBytes) this.flush()
   }
 
   private closeIfSlow(): boolean {
     const bytes = this.socket.bufferedBytes()
-    if (bytes <= busyBytes) {
-      this.busySinceMs = null
-      return false
-    }
-    const now = this.now()
-    this.busySinceMs ??= now
-    if (bytes <= slowBytes && now - this.busySinceMs < slowAfterMs) return false
+    if (bytes <= busyBytes) this.busySinceMs = null
+    else this.busySinceMs ??= this.now()
+    const isStuck = this.busySinceMs !== null && this.now() - this.busySinceMs >= slowAfterMs
+    if (!isStuck && bytes + (this.flow?.waitingBytes ?? 0) <= slowBytes + this.largestViewBytes) return false
     this.metrics.slow(1)
     this.socket.end("slow")
     return true

@@ -76,6 +76,6 @@ export class ScreenActions implements Watcher {
 
   private answer(result: Result): void {
     this.isAnswered = true
-    this.screen.send(encode({ _tag: "action-result", ...result }))
+    this.screen.answer(encode({ _tag: "action-result", ...result }))
   }
 }

@@ -14,7 +14,10 @@ const notify = (screens: Iterable<Screen>, notice: Notice): void => {
     for (const screen of screens) screen.send(body)
   } else if ("ended" in notice) {
     const error = endOf(notice.ended)
-    for (const screen of screens) refuse(screen, screen.subscription, error)
+    for (const screen of screens) {
+      screen.sendLastView()
+      refuse(screen, screen.subscription, error)
+    }
   } else {
     const body = encodeBody({ ...notice.lost, ...(notice.wasStored && { wasStored: true }) }, "msgpack")
     for (const screen of screens) screen.send(withNumber(body, "subscription", screen.subscription))
@@ -26,6 +29,7 @@ export const notifyBarred = (client: Client, screen: Screen, error: SeatError): 
   const shown = screen.feed?.newest
   const isSealed = shown != null && client.isSealed?.(shown) === true
   screen.resync()
+  screen.sendLastView()
   refuse(screen, screen.subscription, error, isSealed ? screen.actions?.result() ?? null : undefined)
 }
 

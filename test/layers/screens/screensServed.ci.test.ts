@@ -276,7 +276,8 @@ describe("Screens: disconnecting", () => {
       full.buffered = 4 * 1024 * 1024
       yield* tick
       assert.isEmpty(full.ends)
-      full.buffered++
+      // The client's largest view comes on top.
+      full.buffered += 1_024
       yield* tick
       assert.strictEqual(full.ends[0], "slow")
       yield* Effect.sleep(9_900)

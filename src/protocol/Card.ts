@@ -44,6 +44,8 @@ export const Card = Schema.Struct({
   host: optional(PeerId),
   /** Whether this replica has caught up with a host, so that it could continue the match. */
   holdsMatch: optional(Schema.Boolean),
+  /** Whether this replica gets the host's events seconds late (see `core/roles/Lag`). */
+  isBehind: optional(Schema.Boolean),
   /** Whether the tab has failed to load the engine. */
   lacksEngine: optional(Schema.Boolean),
 

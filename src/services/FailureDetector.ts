@@ -75,6 +75,8 @@ export interface Detector {
   readonly watch: Watch<HealthChange>
   /** How many events this node is behind its host if it is stalled, otherwise null. */
   readonly behind: Effect.Effect<number | null>
+  /** The number of events that this node holds, and that its host has last reported. Null without a host. @internal */
+  readonly heldCounts?: () => { readonly own: number; readonly hosts: number } | null
   /** The live peers, and whether each can store moves, if it reports that. @internal */
   readonly storers?: () => ReadonlyMap<PeerId, boolean | undefined>
   /** While the node has long had no peers, an effect that waits for a second or for the next link. @internal */

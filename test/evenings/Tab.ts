@@ -74,6 +74,7 @@ export class Tab {
   load = ReplicaLayers.loaded(TabEngines.either)
   isPublished = (): boolean | null => null
   isOnline = true
+  private bytesPerMs = Infinity
   /** The name of the slot that this tab has locked. */
   slot: string | null = null
   state: TabState = "visible"
@@ -120,6 +121,7 @@ export class Tab {
       channel: this.channel,
       meeting: () => {
         this.homes.push(internet.homes++)
+        this.narrow(this.bytesPerMs)
         const { meeting } = internet.driversOf(this.homes.at(-1)!)
         return (topic, emit) => {
           const { port1, port2 } = this.channel()
@@ -159,6 +161,12 @@ export class Tab {
     for (const thread of this.threads) thread.process.crash()
     for (const home of this.homes) this.internet.kill(home)
     this.browser.release(this)
+  }
+
+  /** Limits the device's link in each direction. */
+  narrow(bytesPerMs: number) {
+    this.bytesPerMs = bytesPerMs
+    for (const home of this.homes) this.internet.narrow(home, bytesPerMs)
   }
 
   loseNetwork() {

@@ -48,6 +48,8 @@ interface Engine {
 
 const idsOf = (engines: ReadonlyArray<Engine>): ReadonlyArray<PeerId> => engines.map(({ card }) => card.id).sort()
 
+const isOnly = (id: PeerId, ids: ReadonlyArray<PeerId>): boolean => ids.length === 1 && ids[0] === id
+
 export class Coordinator {
   /** In order of seniority. */
   private readonly engines = new Map<PeerId, Engine>()
@@ -96,6 +98,7 @@ export class Coordinator {
 
   private judge({ heard, inStep, overloaded }: Situation): void {
     const { engines, nowMs } = this
+    const behind = idsOf([...engines.values()].filter(({ card }) => card.isBehind))
     for (const [id, engine] of engines) {
       const { holdsMatch, role } = engine.card
       const isSilent = role === "light" || (holdsMatch === true && !heard.has(id))
@@ -111,8 +114,8 @@ export class Coordinator {
         this.backOff()
         if (state === "syncing" || role === "light") this.unreliable.add(id)
       }
-      // If several are overloaded, the game or their common machine is the cause, and another tab would do no better.
-      const isOddOneOut = overloaded.length === 1 && overloaded[0] === id && heard.size > 1
+      // If several are overloaded or behind, the game, their machine or the host is the cause. Another tab would do no better.
+      const isOddOneOut = heard.size > 1 && isOnly(id, overloaded.length > 0 ? overloaded : behind)
       engine.overloadedSinceMs = isOddOneOut ? engine.overloadedSinceMs ?? nowMs : null
       if (nowMs - (engine.overloadedSinceMs ?? nowMs) >= this.patienceMs("drawback")) this.unreliable.add(id)
     }

@@ -15,6 +15,8 @@ export interface Candidate {
   readonly host: PeerId | null
   /** Whether it is hidden or slow, or reached only through a relay. */
   readonly isWeak: boolean
+  /** Whether its own copy of the match is seconds old. */
+  readonly isBehind?: boolean
 }
 
 export interface Choice {
@@ -48,9 +50,12 @@ interface History {
 }
 
 /** Lower is better. */
-const gradeOf = ({ host, isFailing, isWeak }: Candidate): number => isFailing ? 3 : host === null ? 2 : Number(isWeak)
+const gradeOf = ({ host, isBehind, isFailing, isWeak }: Candidate): number =>
+  isFailing ? 4 : host === null ? 3 : isBehind ? 2 : Number(isWeak)
 
 export class ReplicaChoice {
+  /** Set once the client's link has proved narrow. Each move costs a whole view, so it then moves only if it has to. */
+  staysPut = false
   private server: PeerId | null = null
   private spareAtMs: number | null = null
   private rival: { readonly key: string; readonly sinceMs: number } | null = null
@@ -117,9 +122,11 @@ export class ReplicaChoice {
     // The other side of a split would undo what the player has seen.
     const isSameMatch = best.host !== null && (current.host ?? best.host) === best.host
     if (best === current || best.isFailing || !isSameMatch) return current
+    const mustMove = current.host === null || (current.isBehind === true && best.isBehind !== true)
+    if (this.staysPut && !mustMove) return current
     const key = `${best.id} ${current.host}`
     const { sinceMs } = this.rival = rival?.key === key ? rival : { key, sinceMs: nowMs }
-    const atMs = current.host === null
+    const atMs = mustMove
       ? sinceMs + hostlessMs
       : Math.max(sinceMs + balanceAfterMs * this.jitter, this.historyOf(best.id).shunnedUntilMs)
     return this.hasCome(atMs, nowMs) ? best : current

@@ -10,6 +10,7 @@ import { TooSlow } from "../../core/health/TooSlow.ts"
 import type { Beat } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { equals } from "../../protocol/Reign.ts"
 import { Activity } from "../../services/Activity.ts"
 import { BeatChannel, type Beats } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -256,6 +257,10 @@ export const layer = Layer.scoped(
       behind: Effect.sync(() => state.eventsBehind),
       storers: () => new Map(Array.from(state.peers).flatMap(([id, one]) => one.suspect ? [] : [[id, one.stores]])),
       restWhileAlone,
+      heldCounts: () => {
+        const host = state.reign === null ? undefined : state.peers.get(state.reign.host)
+        return host === undefined || !equals(host.reign, state.reign) ? null : { own: held(), hosts: host.held }
+      },
       tellHeld: (next) => Effect.sync(() => void (held = next)),
       excuseStall: (isExpected) => Effect.sync(() => void (isStallExpected = isExpected)),
       tellReign: (reign) => Effect.sync(() => void (state.reign = reign)),

@@ -2,6 +2,7 @@
 import { Effect, Layer } from "effect"
 import { Coordinator } from "../../core/roles/Coordinator.ts"
 import { wantedBy } from "../../core/roles/Fitness.ts"
+import { Lag } from "../../core/roles/Lag.ts"
 import { slackWithin } from "../../core/routes/Patience.ts"
 import { isSame } from "../../core/updates/RulesId.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -21,7 +22,7 @@ import { offerAgainMs } from "./HostPreference.ts"
 import { TabLinks } from "./TabLinks.ts"
 
 const lookEveryMs = { busy: 200, idle: 500 }
-const withoutHost = { host: undefined, holdsMatch: undefined, plan: undefined }
+const withoutHost = { host: undefined, holdsMatch: undefined, isBehind: undefined, plan: undefined }
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [election, detector, server, replica] = yield* Effect.all([Election, FailureDetector, GameServer, Replica])
@@ -29,6 +30,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const slackMs = 4 * slackWithin((yield* ClusterConfig).suspectAfterMs)
   const [directory, links, clock] = yield* Effect.all([Directory, TabLinks, Effect.clock])
   const { id: self, rules } = directory.own()
+  const lag = new Lag()
   let [coordinator, offeredAtMs] = [null as Coordinator | null, -Infinity]
 
   /** Null unless this tab coordinates. */
@@ -52,14 +54,16 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const look = Effect.gen(function*() {
     const rooms = yield* heldRooms(replica)
     const { reign, role } = election.now()
+    const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const holdsMatch = reign !== null && rooms.some((room) => compare(room.reign, reign) === 0)
+    lag.look(role === "peer" && holdsMatch ? detector.heldCounts?.() ?? null : null, nowMs)
     if (role === "electing" || reign === null) return directory.set(withoutHost)
-    directory.set({ host: reign.host, holdsMatch: rooms.some((room) => compare(room.reign, reign) === 0) })
+    directory.set({ host: reign.host, holdsMatch, isBehind: lag.isBehind || undefined })
     const situation = yield* situationUnder(reign.host, rooms.length > 0)
     if (situation === null) {
       coordinator = null
       return directory.set({ plan: undefined })
     }
-    const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
     const { handOverTo, ...plan } = (coordinator ??= new Coordinator(slackMs)).step(situation, nowMs)
     directory.set({ plan: plan.promoted.length + plan.demoted.length > 0 ? plan : undefined })
     if (handOverTo === null || server.handOver === undefined || nowMs - offeredAtMs < offerAgainMs) return

@@ -1,7 +1,8 @@
-/** The splits of a story's network, by the names of nodes and players. */
+/** The splits and the narrow links of a story's network, by the names of nodes and players. */
 export class Cuts {
   private sides: ReadonlyArray<ReadonlyArray<string>> = []
   private readonly withDatabase = new WeakSet<ReadonlyArray<string>>()
+  private readonly rates = new Map<string, number>()
   /** Called after each change. */
   readonly listeners = new Set<() => void>()
 
@@ -15,7 +16,18 @@ export class Cuts {
     this.add(side)
   }
 
+  /** Limits a node's or a player's link in each direction. */
+  narrow(name: string, kbitPerSecond: number): void {
+    this.rates.set(name, kbitPerSecond / 8)
+    this.set(this.sides)
+  }
+
+  bytesPerMs(name: string): number {
+    return this.rates.get(name) ?? Infinity
+  }
+
   clear(): void {
+    this.rates.clear()
     this.set([])
   }
 

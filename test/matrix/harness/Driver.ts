@@ -10,6 +10,7 @@ import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
 import type { ClusterSettings } from "../../../src/services/ClusterConfig.ts"
+import type { Server } from "./endpoint.ts"
 
 /** What an operator deploys. */
 export interface Release {
@@ -60,6 +61,8 @@ export interface Servers {
   readonly peerIdOf: (node: string) => PeerId
   /** The player's endpoints, beginning with the one that the options ask for. */
   readonly endpoints: (player: string, options: JoinOptions) => ReadonlyArray<Endpoint>
+  /** What a client's connection to this node reaches, or null if it is down. */
+  readonly listening: (node: string) => Server | null
   readonly archive?: (node: string) => Archive
   readonly operate: <Name extends CallName>(
     node: string,

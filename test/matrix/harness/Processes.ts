@@ -152,11 +152,14 @@ export class Processes {
     })
   }
 
+  readonly listening: Servers["listening"] = (node) => {
+    const process = this.running.get(node)
+    return process?.services == null ? null : { ...process, screens: this.service(node, Screens) }
+  }
+
   private endpoint(player: string, address: string, node: string): Endpoint {
-    return endpointOf(this.world, node, address, () => this.cuts.keepFrom(player, node), () => {
-      const process = this.running.get(node)
-      return process?.services == null ? null : { screens: this.service(node, Screens), onExit: process.onExit }
-    })
+    const path = { isCut: () => this.cuts.keepFrom(player, node), bytesPerMs: () => this.cuts.bytesPerMs(player) }
+    return endpointOf(this.world, node, address, path, () => this.listening(node))
   }
 
   private applyCuts(): void {

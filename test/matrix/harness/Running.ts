@@ -177,7 +177,13 @@ export class Running {
     this.cuts.isolate(side)
   }
 
-  /** Ends every cut. */
+  /** Limits the link of a player, who need not have joined yet. Between tabs, that is the link of the player's node. */
+  narrow(player: string, kbitPerSecond: number): void {
+    this.world.log(`story: narrow the link of ${player} to ${kbitPerSecond} kbit/s`)
+    this.cuts.narrow(player, kbitPerSecond)
+  }
+
+  /** Ends every cut, and widens every link. */
   heal(): void {
     this.world.log("story: heal")
     this.observer?.operated({ type: "heal" })

@@ -2,45 +2,63 @@
 import type { Endpoint } from "../../../src/client/index.ts"
 import { sourceOf } from "../../../src/core/admission/Source.ts"
 import type { Screens } from "../../../src/services/Screens.ts"
-import type { World } from "../../evenings/World.ts"
+import type { Thread, World } from "../../evenings/World.ts"
 
-interface Server {
+export interface Server {
   readonly screens: Screens["Type"]
+  readonly thread: Thread
   readonly onExit: Set<() => void>
+}
+
+export interface Path {
+  readonly isCut: () => boolean
+  readonly bytesPerMs: () => number
 }
 
 const latencyMs = 1
 const retransmitMs = 200
 
-/** Returns a function that runs its arguments in order, each after the latency and once the path is whole. */
-const pipe = (world: World, isCut: () => boolean): (deliver: () => void) => void => {
+/**
+ * Returns a function that runs its arguments in order, each once its bytes have crossed the path and that is whole. The queue
+ * of a narrow path has no limit, and no sender can see it.
+ */
+export const pipe = (world: World, { bytesPerMs, isCut }: Path): (deliver: () => void, bytes?: number) => void => {
   const arrived: Array<() => void> = []
+  const travelling: Array<() => void> = []
+  let freeAtMs = 0
   const flush = (): void => {
     if (isCut()) world.after(retransmitMs, flush)
     else for (const deliver of arrived.splice(0)) deliver()
   }
-  return (deliver) => void world.after(latencyMs, () => arrived.push(deliver) === 1 && flush())
+  return (deliver, bytes = 0) => {
+    freeAtMs = Math.max(freeAtMs, world.nowMs) + bytes / bytesPerMs()
+    travelling.push(deliver)
+    world.after(freeAtMs - world.nowMs + latencyMs, () => arrived.push(travelling.shift()!) === 1 && flush())
+  }
 }
 
 export const endpointOf = (
   world: World,
   address: string,
   clientAddress: string,
-  isCut: () => boolean,
+  path: Path,
   listening: () => Server | null
 ): Endpoint => ({
   address,
-  probe: async () => isCut() || listening() === null ? null : "open",
+  probe: async () => path.isCut() || listening() === null ? null : "open",
   open: (events) => {
     const server = listening()
-    if (server === null || isCut()) {
+    if (server === null || path.isCut()) {
       world.after(latencyMs, () => events.closed(false))
       return { send: () => {}, close: () => {} }
     }
-    const carry = pipe(world, isCut)
+    const down = pipe(world, path)
+    const up = pipe(world, path)
     let [isClientOpen, isServerOpen] = [true, true]
-    const toClient = (deliver: () => void) => void (isServerOpen && carry(() => isClientOpen && deliver()))
-    const toServer = (deliver: () => void) => void (isClientOpen && carry(() => isServerOpen && deliver()))
+    const toClient = (deliver: () => void, bytes?: number) =>
+      void (isServerOpen && down(() => isClientOpen && deliver(), bytes))
+    const toServer = (deliver: () => void, bytes?: number) =>
+      void (isClientOpen && up(() => isServerOpen && deliver(), bytes))
     const close = (): void => {
       toServer(() => {
         server.onExit.delete(reset)
@@ -64,7 +82,7 @@ export const endpointOf = (
       bufferedBytes: () => 0,
       send: (body) => {
         const copy = body.slice()
-        toClient(() => events.message(copy))
+        toClient(() => events.message(copy), copy.length)
       },
       sendNewest: null,
       ask: () => toServer(() => screen.heard()),
@@ -75,6 +93,6 @@ export const endpointOf = (
         world.after(0, () => server.onExit.delete(reset) && screen.gone())
       }
     }, sourceOf(clientAddress))
-    return { send: (body) => toServer(() => screen.receive(body)), close }
+    return { send: (body) => toServer(() => screen.receive(body), body.length), close }
   }
 })

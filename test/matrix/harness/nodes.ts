@@ -93,6 +93,7 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     servers: {
       lan,
       endpoints,
+      listening: processes.listening,
       operate: processes.operate,
       peerIdOf: (node) => directoryOf(node).disk.peerId,
       archive: (node) => directoryOf(node).archive

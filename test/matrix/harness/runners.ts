@@ -44,7 +44,13 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
     join,
     service,
     freeze,
-    servers: { lan, endpoints, operate: processes.operate, peerIdOf: (node) => machineOf(node).peerId },
+    servers: {
+      lan,
+      endpoints,
+      listening: processes.listening,
+      operate: processes.operate,
+      peerIdOf: (node) => machineOf(node).peerId
+    },
     backend: processes.backend,
     start: (node, release) => {
       const [{ game, undoVersion }, settings] = [release, settingsOf(release)]

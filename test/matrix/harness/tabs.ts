@@ -18,6 +18,7 @@ export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
   const opened: Array<Tab> = []
   const ownerOf = (home: number): string => opened.find(({ homes }) => homes.includes(home))!.name
   internet.reach = (one, other) => cuts.separate(ownerOf(one), ownerOf(other)) ? null : "direct"
+  cuts.listeners.add(() => opened.forEach((tab) => tab.narrow(cuts.bytesPerMs(tab.name))))
   const open = (): ReadonlyArray<Page> => [...pages.values()].filter(({ tab }) => tab.isOpen)
   const isHost = ({ room }: Page): boolean =>
     room?.connection.host != null && room.connection.host === room.connection.node
@@ -36,6 +37,7 @@ export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
       }
       pages.set(player, page)
       opened.push(page.tab)
+      page.tab.narrow(cuts.bytesPerMs(player))
       const onStatus = (status: TabStatus) => {
         page.status = status
         options.onStatus?.(status)

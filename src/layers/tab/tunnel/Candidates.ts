@@ -31,13 +31,15 @@ export const make = Effect.fnUntraced(function*(isFailing: (id: PeerId) => boole
     }
     for (const id of relayed) if (!replicas.has(id)) relayed.delete(id)
     return [...replicas].filter(([id]) => party.admits(id)).map(([id, rules]) => {
-      const { holdsMatch = false, host = null, isSlow = false, tab = "visible" } = cards.get(id)?.card ?? {}
+      const { holdsMatch = false, host = null, isBehind = false, isSlow = false, tab = "visible" } =
+        cards.get(id)?.card ?? {}
       return {
         id,
         isLinked: links.peer(id) !== undefined,
         hasRules: isSame(rules, directory.own().rules),
         isFailing: isFailing(id),
         host: holdsMatch ? host : null,
+        isBehind,
         isWeak: isSlow || tab !== "visible" || relayed.has(id)
       }
     })

@@ -3,11 +3,14 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import { botsMax, type FromReplica, isPiece, type SavedBot } from "../../../protocol/Tunnel.ts"
 import { type Owner, PagePort } from "./PagePort.ts"
 
+const skipsMax = 16
+
 export class OwnPage implements Owner {
   /** This tab's own id while its engine serves the page. */
   server: PeerId | null = null
   private ports: ReadonlyArray<PagePort> = []
   private lastId = 0
+  private skips = 0
   private botsAt: PeerId | null = null
   private botsWereAt: PeerId | null = null
 
@@ -16,6 +19,13 @@ export class OwnPage implements Owner {
     private bots: ReadonlyArray<SavedBot>,
     private readonly saveBots: (bots: ReadonlyArray<SavedBot>) => void
   ) {}
+
+  /** A fast link skips only a few views, while a large first one is arriving. */
+  get hasNarrowLink(): boolean {
+    return this.skips > skipsMax
+  }
+
+  readonly skipped = (): void => void this.skips++
 
   readonly nextId = (): number => ++this.lastId
 

@@ -5,6 +5,7 @@
 import { Joiner, split } from "../../../core/tunnel/Pieces.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { listen, type PortMessage, postBytes } from "../../../protocol/PagePorts.ts"
+import { readPiece } from "../../../protocol/Pieces.ts"
 import { type FromReplica, isPiece, type ToReplica } from "../../../protocol/Tunnel.ts"
 
 /** The page confirms what it has read in steps of this size, so that the replica skips views for a slow one. */
@@ -16,6 +17,8 @@ export interface Owner {
   readonly send: (to: PeerId, message: ToReplica) => void
   /** The port has closed, or has left a replica. */
   readonly changed: () => void
+  /** A replica has skipped views for the page. */
+  readonly skipped: () => void
 }
 
 interface Leg {
@@ -83,6 +86,7 @@ export class PagePort {
       this.next = null
       this.signal(this.legs.push(leg) === 1 ? "open" : "switch")
     }
+    if (readPiece(body)?.hasSkipped) this.owner.skipped()
     postBytes(this.port, body)
     if ((leg.unconfirmedBytes += body.length) < confirmedBytes) return
     this.signal(leg.unconfirmedBytes)

@@ -41,6 +41,7 @@ const make = Effect.gen(function*() {
   let [wasServed, isStopping, kept] = [false, false, ""]
 
   const chooseOther = (): Candidate | null => {
+    choice.staysPut = page.hasNarrowLink
     const { againAtMs, kept: ids, server } = choice.choose(candidates(), clock.nowMs(), crowd.spreadMs)
     if (kept !== (kept = [...ids].sort().join())) heard.keep(ids)
     alarm.advance(Math.min(againAtMs, clock.nowMs() + lookEveryMs[server?.host ? "playing" : "waiting"]))

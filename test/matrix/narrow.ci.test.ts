@@ -1,0 +1,158 @@
+/** A player on a weak link joins, sees the present, and slows nobody else. */
+import { assert, describe, it } from "vitest"
+import type { Download, Room } from "../../src/client/index.ts"
+import { announce, type AnyGame, define, Schema } from "../../src/games/index.ts"
+import { viewBytesMax } from "../../src/protocol/Limits.ts"
+import { bytesOf, Freshness, type Heavy, heavy } from "../light/heavy.ts"
+import type { Running } from "./harness/Running.ts"
+import { State } from "./ledger/game.ts"
+import { audited, story } from "./ways.ts"
+
+const viewOf = (room: Room) => room.view as Heavy
+
+/** Between tabs, the next player is a light client. */
+const withReplicas = async (running: Running): Promise<Room> => {
+  await running.join("Bo")
+  const ada = await running.join("Ada")
+  await running.settle()
+  return ada
+}
+
+describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
+  it("a view of 300 KB arrives over 400 kbit/s within twice its transfer time, and shows its progress", () =>
+    story(way, heavy(), null, async (running, world) => {
+      const ada = await withReplicas(running)
+      await ada.send({ note: 1, blob: 300_000 })
+      running.narrow("phone", 400)
+      const progress: Array<Download> = []
+      const beganAtMs = world.nowMs
+      const phone = await running.join("phone", { timeoutMs: 3_000, onProgress: (one) => progress.push(one) })
+      await phone.send({ note: 2 })
+      assert.isBelow(world.nowMs - beganAtMs, 12_000)
+      assert.deepEqual(viewOf(phone).blob, viewOf(ada).blob)
+      assert.isAbove(progress.length, 20)
+      assert.isTrue(
+        progress.every((one, at) => one.receivedBytes > (progress[at - 1]?.receivedBytes ?? 0)),
+        "it began again"
+      )
+      assert.approximately(progress[0]!.totalBytes, 300_000, 2_000)
+    }))
+
+  it("a link with half the bandwidth gets views that are under a second old, and every event", () =>
+    story(way, heavy(), null, async (running, world) => {
+      const ada = await withReplicas(running)
+      const phone = await running.join("phone")
+      const events: Array<unknown> = []
+      phone.onEvent((event) => events.push(event), { onGap: () => events.push("gap") })
+      const freshness = new Freshness(world)
+      const [ofAda, ofPhone] = [freshness.watch(ada), freshness.watch(phone)]
+      await ada.send({ note: 0, noise: 2_500 })
+      await world.sleep(2_000)
+      assert.isFalse(ofPhone().wasWeak)
+      running.narrow("phone", 100)
+      await world.sleep(4_000)
+      ofPhone()
+      for (let note = 1; note <= 8; note++) await Promise.all([phone.send({ note }), world.sleep(1_000)])
+      const { ageMs, gapMs, statuses, wasWeak } = ofPhone()
+      assert.isBelow(Math.max(ageMs, gapMs), 1_000)
+      assert.deepEqual([statuses, wasWeak], [["connected"], true])
+      assert.deepEqual(events, viewOf(phone).notes)
+      assert.deepInclude(ofAda(), { wasWeak: false, epochs: [ada.connection.epoch] })
+      running.heal()
+      await world.sleep(4_000)
+      assert.isUndefined(phone.connection.isWeak)
+    }))
+})
+
+/** The ledger's game with a state that takes 3 s at 400 kbit/s. */
+const padding = bytesOf(1, 150_000)
+const rules = {
+  State: Schema.Struct({ ...State.fields, padding: Schema.Uint8ArrayFromSelf }),
+  initial: () => ({ moves: [], deadlines: [], armedBy: "", version: 1, padding })
+}
+
+it.each(["servers", "tabs"] as const)(
+  "a failover while the first view is arriving loses nothing (%s)",
+  (way) =>
+    audited(way, async ({ ledger, running, world }) => {
+      running.narrow("Di", 400)
+      await ledger.during(async () => {
+        const joining = running.join("Di", { through: await running.host() })
+        await world.sleep(2_000)
+        await running.killHost()
+        await joining
+      })
+    }, { rules })
+)
+
+it.each(["host", "replica", "light client"] as const)(
+  "the ledger holds between tabs if the %s has a narrow link",
+  (role) =>
+    audited("tabs", async ({ ledger, running, world }) => {
+      const [first, ...others] = ["Ada", "Bo", "Cy", "Di"]
+      running.narrow({ host: first!, replica: "Cy", "light client": "Di" }[role], 400)
+      await running.join(first!)
+      await ledger.during(async () => {
+        for (const player of others) await running.join(player)
+        await world.sleep(4_000)
+      })
+      assert.equal(await running.host(), first)
+      await ledger.during(async () => {
+        await running.killHost()
+        await running.settle()
+      })
+    }, { rules, players: [] })
+)
+
+const Text = Schema.Struct({ bytes: Schema.Int, own: Schema.Int, moves: Schema.Int })
+type Text = typeof Text.Type
+
+/** An action sets the sizes of the two views, and announces as many events as it says. */
+const sized: AnyGame = define({
+  name: "sized",
+  State: Text,
+  Action: Schema.partial(Schema.Struct({ bytes: Schema.Int, own: Schema.Int, events: Schema.Int })),
+  Event: Schema.Int,
+  View: Schema.Struct({ moves: Schema.Int, text: Schema.String }),
+  PrivateView: Schema.String,
+  initial: () => ({ bytes: 0, own: 0, moves: 0 }),
+  onAction: (state: Text, { events = 0, ...sizes }: Partial<Text> & { events?: number }) =>
+    Array.from({ length: events }, (_, at) => state.moves * 1_000 + at)
+      .reduce<unknown>((next, event) => announce(next, event), { ...state, ...sizes, moves: state.moves + 1 }),
+  view: ({ bytes, moves }: Text) => ({ moves, text: "xyz"[bytes % 3]!.repeat(bytes) }),
+  privateView: ({ own }: Text) => "x".repeat(own)
+} as never)
+
+it("a client gets more events than a room keeps, while one view is holding up its link", () =>
+  story("LAN", sized, null, async (running, world) => {
+    const [ada, phone] = [await running.join("Ada"), await running.join("phone")]
+    const events: Array<unknown> = []
+    phone.onEvent((event) => events.push(event), { onGap: () => events.push("gap") })
+    running.narrow("phone", 400)
+    await ada.send({ bytes: 300_000 })
+    for (let move = 0; move < 50; move++) await ada.send({ events: 50 })
+    assert.isEmpty(events)
+    await world.until(() => events.at(-1) === 50_049, 30_000)
+    assert.deepEqual(events, Array.from({ length: 2_500 }, (_, at) => 1_000 * Math.floor(1 + at / 50) + at % 50))
+  }))
+
+it.each(["LAN", "runners"] as const)(
+  "a view that is too large fails like any other, with its size (%s)",
+  (way) =>
+    story(way, sized, null, async (running, world, logs) => {
+      const ada = await running.join("Ada")
+      const shown = () => ada.view as { moves: number; text: string }
+      await ada.send({ bytes: 5 })
+      await ada.send({ bytes: viewBytesMax + 1 })
+      assert.deepEqual([ada.connection.fault?.kind, shown().moves], ["view", 1])
+      assert.match(logs.join("\n"), /The result of view takes 8388\d{3} bytes/)
+      await ada.send({ bytes: 7 })
+      assert.deepEqual([ada.connection.fault, shown().moves, shown().text.length], [undefined, 3, 7])
+      await world.sleep(61_000)
+      await ada.send({ own: viewBytesMax + 1 })
+      assert.isNull(ada.privateView)
+      assert.match(logs.join("\n"), /The result of privateView takes 8388\d{3} bytes/)
+      await ada.send({ own: 2 })
+      assert.equal(ada.privateView, "xx")
+    }, { nodes: way === "LAN" ? ["A"] : ["A", "gateway 1"] })
+)

@@ -20,7 +20,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
               the built-in page (src/web/app) uses the client only through src/client/index.ts;
               attach may import layers, server and all below them;
-              worker may import client and all that layers may;
+              layers may import client, which the JSON session runs for its players, and worker all that layers may;
               webrtc imports nothing, and is open to client, services and all that may import services;
               src imports nothing outside src, and bench may import anything in src
   floors      every file of src/layers is in a folder, and a folder imports only from lower levels (see the table in
@@ -57,7 +57,7 @@ const mayImport = {
   webrtc: [],
   services: ["protocol", "core", "games", "webrtc"],
   server: ["protocol", "core", "games", "services"],
-  layers: ["protocol", "core", "games", "webrtc", "services", "server"],
+  layers: ["protocol", "core", "games", "webrtc", "services", "server", "client"],
   simulation: ["protocol", "core", "games", "webrtc", "services", "layers"],
   postgres: ["layers"],
   testing: ["protocol", "core", "games", "webrtc", "services", "layers"],
@@ -96,7 +96,7 @@ const floors = [
   ["committed"],
   ["clients"],
   ["screens", "sleeping"],
-  ["port", "rooms"],
+  ["port", "rooms", "json"],
   ["inspection"],
   ["engine", "page", "eventrelay", "meet"],
   ["cluster"],

@@ -1,14 +1,16 @@
 /** The web gateway: serves the browser client, status and metrics over HTTP, and one WebSocket per client. */
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import * as HttpRouter from "@effect/platform/HttpRouter"
-import { Effect, Layer, Option } from "effect"
+import { Cause, Effect, Layer, Option } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Duplex } from "node:stream"
-import { WebSocketServer } from "ws"
+import { type WebSocket, WebSocketServer } from "ws"
+import type { Source } from "../../core/admission/Source.ts"
 import { strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { GameClient } from "../../services/GameClient.ts"
+import { runner } from "../../services/Organs.ts"
 import { PageArchive } from "../../services/PageArchive.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { Rejections } from "../../services/Rejections.ts"
@@ -16,11 +18,14 @@ import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
 import * as OwnBuild from "../assets/OwnBuild.ts"
 import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
-import { isForwarded, refuseUpgrade } from "../http/RequestChecks.ts"
+import { isForwarded, refuseUpgrade, urlOf } from "../http/RequestChecks.ts"
 import * as WebSocketWriter from "../http/WebSocketWriter.ts"
+import type { JsonNode, JsonPlayer } from "../json/JsonPlayer.ts"
+import type { JsonSocket } from "../json/JsonWire.ts"
 import { atOnce } from "../screens/Screen.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import * as Turns from "../sockets/Turns.ts"
+import * as DriverClock from "../webrtc/DriverClock.ts"
 import * as PageInfo from "./PageInfo.ts"
 import * as PageMembers from "./PageMembers.ts"
 import * as PageOperations from "./PageOperations.ts"
@@ -28,7 +33,17 @@ import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
 
 /** WebSocket close codes (RFC 6455, 7.4.1). */
-const closeCodes: { readonly [why in ScreenEnd]: number } = { leaving: 1001, invalid: 1008, slow: 1013, silent: 1001 }
+const closeCodes = { over: 1000, leaving: 1001, silent: 1001, invalid: 1008, moving: 1012, slow: 1013 } as const
+const closesWithinMs = 2_000
+
+const notBinary = JSON.stringify({
+  type: "error",
+  field: null,
+  message: "This session is binary. For JSON in text frames, connect to /session?json=1."
+})
+
+/** Serves an open WebSocket in one of the two encodings. */
+type Serve = (ws: WebSocket, visitor: Source, shared: Omit<JsonSocket, "end" | "ping" | "write">) => void
 
 const make = Effect.gen(function*() {
   const socket = yield* PageServer
@@ -42,48 +57,85 @@ const make = Effect.gen(function*() {
     clientTracking: false
   })
 
-  const upgrade = (request: IncomingMessage, duplex: Duplex, head: Buffer): void => {
+  // Without these two, the page is served without moderation, replays, generated controls and the JSON session.
+  const client = Option.getOrNull(yield* Effect.serviceOption(GameClient))
+  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
+  const clock = yield* DriverClock.make
+  const run = yield* runner("JSON sessions")
+  const failed = (thrown: unknown): void => void run(Effect.logError("a JSON session failed", Cause.die(thrown)))
+
+  const accept = (request: IncomingMessage, duplex: Duplex, head: Buffer, serve: Serve): void => {
     const visitor = socket.visitor(request.socket.remoteAddress ?? "", request.headers)
     if (screens.isFull(visitor)) {
-      return refuseUpgrade(
-        duplex,
-        "503 Refused",
-        "too many clients on this node or from your address"
-      )
+      return refuseUpgrade(duplex, "503 Refused", "too many clients on this node or from your address")
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
       Guarded.upgraded(duplex)
       Turns.promote(duplex)
-      const { send, sendBoth } = WebSocketWriter.make(ws, duplex)
-      const screen = screens.attach({
+      serve(ws, visitor, {
         isNearby: visitor.isHere && !socket.isProxied && !isForwarded(request.headers),
         isOpen: () => ws.readyState === 1,
         hasUnread: () => Turns.hasUnread(duplex),
-        bufferedBytes: () => duplex.writableLength,
-        send,
-        sendBoth,
-        sendNewest: null,
-        ask: () => ws.ping(),
-        end: (why) => {
-          if (!atOnce.has(why)) ws.close(closeCodes[why], why)
-          ws.terminate()
-        }
-      }, visitor)
-      ws.on("message", (data, isBinary) => screen.receive(isBinary ? data as Buffer : null))
-      duplex.on("drain", screen.drained)
-      ws.on("pong", screen.heard)
-      // Oversized or malformed frames: `ws` closes the connection by itself.
-      ws.on("error", screen.broke)
-      ws.on("close", screen.gone)
+        bufferedBytes: () => duplex.writableLength
+      })
+    })
+  }
+
+  const serveBinary = (duplex: Duplex): Serve => (ws, visitor, shared) => {
+    const screen = screens.attach({
+      ...shared,
+      ...WebSocketWriter.make(ws, duplex),
+      sendNewest: null,
+      ask: () => ws.ping(),
+      end: (why) => {
+        if (!atOnce.has(why)) ws.close(closeCodes[why], why)
+        ws.terminate()
+      }
+    }, visitor)
+    ws.on("message", (data, isBinary) => {
+      if (!isBinary && shared.isOpen()) ws.send(notBinary)
+      screen.receive(isBinary ? data as Buffer : null)
+    })
+    duplex.on("drain", screen.drained)
+    ws.on("pong", screen.heard)
+    // Oversized or malformed frames: `ws` closes the connection by itself.
+    ws.on("error", screen.broke)
+    ws.on("close", screen.gone)
+  }
+
+  const serveJson = (Player: typeof JsonPlayer, node: JsonNode, version: string): Serve => (ws, visitor, shared) => {
+    const end: JsonSocket["end"] = (why) => {
+      if (!shared.isOpen()) return
+      if (!atOnce.has(why as ScreenEnd)) ws.close(closeCodes[why], why)
+      // A reset would discard the last messages if the client is still sending.
+      if (why === "over" || why === "moving") clock.after(closesWithinMs, () => ws.terminate())
+      else ws.terminate()
+    }
+    const write: JsonSocket["write"] = (bytes, fin) => ws.send(bytes, { binary: false, fin })
+    const ping: JsonSocket["ping"] = (number) => ws.ping(Uint8Array.of(number))
+    const player = new Player(node, { ...shared, write, ping, end }, visitor, version)
+    ws.on("message", (data, isBinary) => player.received(isBinary ? null : data as Buffer))
+    ws.on("pong", (data) => player.ponged(data.length === 1 ? data[0]! : 0))
+    ws.on("error", () => player.broke())
+    ws.on("close", () => player.gone())
+  }
+
+  const upgrade = (request: IncomingMessage, duplex: Duplex, head: Buffer): void => {
+    const version = request.url?.includes("?") ? urlOf(request).searchParams.get("json") : null
+    if (version === null) return accept(request, duplex, head, serveBinary(duplex))
+    if (game === null) return refuseUpgrade(duplex, "404 Refused", "this node has no JSON session")
+    // Most nodes never need it.
+    import("../json/JsonPlayer.ts").then(({ JsonPlayer }) =>
+      accept(request, duplex, head, serveJson(JsonPlayer, { screens, game, clock, failed }, version))
+    ).catch((thrown: unknown) => {
+      failed(thrown)
+      duplex.destroy()
     })
   }
 
   const [archive, build] = [yield* PageArchive, socket.app ?? socket.webRoot]
   if (archive !== null && build !== null) yield* OwnBuild.publish(archive, build)
 
-  // Without these two, the page is served without moderation, replays and generated controls.
-  const client = Option.getOrNull(yield* Effect.serviceOption(GameClient))
-  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
   const routes = PageRoutes.make(
     socket,
     Option.getOrElse(yield* Effect.serviceOption(Election), () => ({ recover: Effect.succeed(false) })),

@@ -1,0 +1,230 @@
+import { Schema } from "effect"
+import { assert, describe, it } from "vitest"
+import { announce, type AnyGame, define, Pong, Raftian, refuse } from "../../src/games/index.ts"
+import type { ServerHooks } from "../../src/server/index.ts"
+import type { World } from "../evenings/World.ts"
+import type { Running } from "./harness/Running.ts"
+import { JsonClient, secret } from "./jsonClient.ts"
+import { modes, type Way } from "./modes.ts"
+import { story } from "./ways.ts"
+
+const State = Schema.Struct({ moves: Schema.Array(Schema.Int), held: Schema.Int, pad: Schema.String, tick: Schema.Int })
+
+type Values = typeof State.Type
+
+const rules = {
+  name: "json",
+  tickRate: 10,
+  seats: { min: 1, max: 3 },
+  State,
+  Input: Schema.Struct({ held: Schema.Int }),
+  Action: Schema.Struct({ move: Schema.Int, padBytes: Schema.optional(Schema.Int) }),
+  Event: Schema.String,
+  PrivateView: Schema.Struct({ mine: Schema.Int }),
+  View: State,
+  initial: () => ({ moves: [], held: 0, pad: "", tick: 0 }),
+  step: (state: Values, inputs: ReadonlyArray<[number, { held: number }]>) => ({
+    ...state,
+    tick: state.tick + 1,
+    held: inputs.at(-1)?.[1].held ?? state.held
+  }),
+  onAction: (state: Values, { move, padBytes }: { move: number; padBytes?: number }, seat: number) =>
+    move < 0 ? refuse("No negative moves.") : announce(
+      announce(
+        { ...state, moves: [...state.moves, move], ...padBytes && { pad: "x".repeat(padBytes) } },
+        `all ${move}`
+      ),
+      `own ${move}`,
+      { to: seat }
+    ),
+  view: (state: Values) => state,
+  privateView: (_state: Values, seat: number) => ({ mine: seat * 7 })
+}
+const Game: AnyGame = define(rules as never)
+
+type Open = (join: object | null, first?: string, version?: string) => JsonClient
+
+const withClients = (
+  way: Way,
+  tell: (open: Open, running: Running, world: World) => Promise<void>,
+  game = Game,
+  hooks: ServerHooks | null = null
+) =>
+  story(
+    way,
+    game,
+    hooks,
+    (running, world) => tell((...rest) => new JsonClient(running, world, ...rest), running, world),
+    {
+      nodes: ["A", "B", "C", ...modes[way].engine === "runners" ? ["gateway 1", "gateway 2"] : []]
+    }
+  )
+
+describe.each(["servers", "runners"] as const)("%s", (way) => {
+  it("applies each action once and delivers each event once, through kills and lost connections", () =>
+    withClients(way, async (open, running, world) => {
+      const ada = await open({ name: "Ada", room: "table", patches: true }).joined()
+      const { seat } = ada.state
+      const moves = Array.from({ length: 60 }, (_, move) => move)
+      for (const move of moves) {
+        if (move % 4 === 1) world.after(move * 2, () => ada.drop())
+        if (move === 20 || move === 40) {
+          const node = move === 20 ? ada.node! : await running.host()
+          world.after(30, () => running.kill(node))
+          world.after(3_000, () => void running.start(node))
+        }
+        assert.deepEqual(await ada.act({ move }), [{ status: "applied" }])
+        assert.equal(ada.state.view.moves.at(-1), move, "the result has come before its state")
+        if (move === 20 || move === 40) await world.sleep(4_000).then(() => running.settle())
+      }
+      assert.deepEqual(ada.state.view.moves, moves)
+      assert.deepEqual(ada.events, moves.flatMap((move) => [`all ${move}`, `own ${move}`]))
+      assert.deepEqual(ada.state.players.map((one) => [one.seat, one.name]), [[seat, "Ada"]])
+      assert.deepEqual(ada.state.privateView, { mine: seat! * 7 })
+      assert.isAbove(ada.connections, 8)
+      assert.isEmpty([...ada.of("rollback"), ...ada.of("error")])
+    }))
+
+  it("joins by code and by quick match, and keeps an account's seat", () =>
+    withClients(
+      way,
+      async (open) => {
+        const ada = await open({ unlisted: true, token: "ada" }).joined()
+        const bo = await open({ code: ada.state.code!.toLowerCase(), token: "bo" }).joined()
+        assert.equal(bo.state.room, ada.state.room)
+        const [cy, di] = [open({ quickMatch: true, token: "cy" }), open({ quickMatch: true, token: "di" })]
+        await cy.until(() => cy.state?.players.length === 2 && di.state?.room === cy.state.room)
+        ada.drop()
+        assert.deepEqual(await ada.act({ move: 1 }), [{ status: "applied" }])
+        const laptop = await open({ room: ada.state.room, token: "ada" }).joined()
+        assert.equal(laptop.state.seat, ada.state.seat)
+        assert.equal((await ada.until(() => ada.end)).reason, "token")
+        for (const [join, reason] of [[{ token: "nobody" }, "auth"], [{ code: "AAA-AAA", token: "x" }, "no-room"]]) {
+          const refused = open(join as object)
+          assert.equal((await refused.until(() => refused.end)).reason, reason)
+          assert.isNull(refused.state)
+        }
+      },
+      Game,
+      { onAuth: ({ token }) => token === "nobody" ? refuse("Unknown.") as never : { id: token! } }
+    ))
+})
+
+it("names the field of an invalid message, and disconnects a client that sends many", () =>
+  withClients("servers", async (open) => {
+    const client = open(null)
+    const join = { type: "join", seatToken: secret(), clientId: secret() }
+    const fieldOf = async (message: object | string) => {
+      const { length } = client.of("error")
+      client.send(message)
+      return (await client.until(() => client.of("error")[length])).field
+    }
+    const before: ReadonlyArray<readonly [object | string, string | null]> = [
+      ["{", null],
+      ["[]", "type"],
+      ["null", "type"],
+      [{ type: "ready", ready: true }, "type"],
+      [{ ...join, clientId: undefined }, "clientId"],
+      [{ ...join, seatToken: "short" }, "seatToken"],
+      [{ ...join, quickmatch: true }, "quickmatch"],
+      [{ ...join, color: "red" }, "color"],
+      [{ ...join, room: "r", options: { size: 1 } }, "options"],
+      [{ ...join, resume: { ticket: "abc", seq: 1, tick: 1 } }, "resume.ticket"]
+    ]
+    for (const [message, field] of before) assert.equal(await fieldOf(message), field, JSON.stringify(message))
+    client.send(join)
+    await client.joined()
+    const after: typeof before = [
+      [join, "type"],
+      [{ type: "input" }, "input"],
+      [{ type: "input", input: { held: "up" } }, "input.held"],
+      [{ type: "actions", number: 0, since: 0, actions: [{ move: 1 }] }, "number"],
+      [{ type: "actions", number: 1, since: 0, actions: [] }, "actions"]
+    ]
+    for (const [message, field] of after) assert.equal(await fieldOf(message), field, JSON.stringify(message))
+    const results = await client.act({ move: -1 }, { move: "one" }, { move: 2 })
+    assert.deepEqual(results.map(({ status }) => status), ["refused", "refused", "applied"])
+    assert.equal(results[0]!.message, "No negative moves.")
+    assert.include(results[1]!.message, "move")
+    client.send({ type: "input", input: { held: 5 } })
+    await client.until(() => client.state.view.held === 5)
+    for (let count = 0; count < 32; count++) client.send("?")
+    assert.equal(await client.until(() => client.closedBy), "invalid")
+  }))
+
+it("ends a session that cannot succeed, and frees the seat of a player who leaves", () =>
+  withClients("servers", async (open) => {
+    const reasonOf = async (client: JsonClient) => (await client.until(() => client.end)).reason
+    assert.equal(await reasonOf(open({}, undefined, "2")), "version")
+    assert.equal(await reasonOf(open({ gameVersion: 0 })), "outdated")
+    assert.equal(await reasonOf(open({ room: "nowhere", create: false })), "no-room")
+    assert.equal(await reasonOf(open({ room: "r", quickMatch: true })), "invalid")
+    const players = [await open({}).joined(), await open({}).joined(), await open({}).joined()]
+    assert.equal(await reasonOf(open({})), "full")
+    const watcher = await open({ spectate: true }).joined()
+    assert.deepInclude(watcher.state, { seat: null, privateView: null })
+    assert.equal((await watcher.act({ move: 1 }))[0]!.status, "refused")
+    players[0]!.send({ type: "leave" })
+    assert.equal(await reasonOf(players[0]!), "left")
+    await watcher.until(() => watcher.state.players.length === 2, 2_000)
+  }))
+
+it("refuses a committed game", () =>
+  withClients("committed", async (open) => {
+    const client = open({})
+    assert.match((await client.until(() => client.end)).message, /committed game/)
+  }, Raftian))
+
+it("stays ready on another server, and pauses a match only while the program is frozen", () =>
+  withClients("servers", async (open, _running, world) => {
+    const ada = await open({ name: "Ada" }, "A").joined()
+    ada.send({ type: "ready", ready: true })
+    await ada.until(() => ada.state.players[0]!.ready)
+    ada.drop()
+    const bo = await open({ name: "Bo" }, "A").joined()
+    await world.sleep(1_000)
+    bo.send({ type: "ready", ready: true })
+    await bo.until(() => bo.state.match!.stage === "playing")
+    const { length } = bo.messages
+    await world.sleep(2_000)
+    assert.deepEqual([...new Set(bo.messages.slice(length).map((one) => "state" in one && one.state.match!.stage))], [
+      "playing"
+    ])
+    ada.isFrozen = true
+    await bo.until(() => bo.state.match!.stage === "frozen", 2_000)
+    ada.isFrozen = false
+    await bo.until(() => bo.state.match!.stage === "playing", 6_000)
+    assert.equal(ada.connections, 2)
+  }, Pong))
+
+it("gives a narrow link fewer states, but fresh ones and every event", () =>
+  withClients("servers", async (open, _running, world) => {
+    const [ada, bo] = [await open({}).joined(), await open({}).joined()]
+    bo.bytesPerMs = 25
+    await ada.act({ move: 0, padBytes: 5_000 })
+    const ages = []
+    for (let move = 1; move < 80; move++) {
+      await ada.act({ move })
+      await world.sleep(100)
+      ages.push(ada.state.tick - bo.state.tick)
+    }
+    assert.isAtMost(Math.max(...ages), 10, `${ages}`)
+    // One state takes 12 s.
+    await ada.act({ move: 80, padBytes: 300_000 })
+    await ada.act({ move: 81, padBytes: 1 })
+    await bo.until(() => bo.events.length === 82)
+    assert.deepEqual(bo.events, Array.from({ length: 82 }, (_, move) => `all ${move}`))
+    assert.equal(bo.connections, 1)
+  }))
+
+it("tells a player who returns to a server that lacks its latest play", () =>
+  withClients("LAN", async (open, running, world) => {
+    const ada = await open({ room: "table" }, "A").joined()
+    await open({ room: "table" }, "B").joined()
+    running.cut("A")
+    await world.sleep(3_000)
+    await ada.act({ move: 1 })
+    running.kill("A")
+    await ada.until(() => ada.of("rollback").length > 0)
+    assert.isEmpty(ada.state.view.moves)
+  }))

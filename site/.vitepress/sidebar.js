@@ -34,6 +34,7 @@ const sidebars = {
       "updates"
     ),
     "Write the app": guide("browser-client", "finding-rooms", "events", "prediction", "large-worlds"),
+    "Other languages": guide("python", "json-session"),
     "Debug and test": guide("debugging", "inspector", "rule-failures", "load-testing", "compiling"),
     "Know the limits": guide("guarantees", "performance", "latency", "formats"),
     "Operate servers": guide("operations", "quotas", "journal", "private-clusters", "members", "containers"),

@@ -77,7 +77,7 @@ test.each([["is taken", "18434"], ["is not a port", "tcp://10.0.0.1:80"]])(
 test.each(["GAME_HTTP_PORT", "GAME_ORIGIN", "GAME_PROXY_HOPS", "GAME_PROXY_HEADER"])(
   "an invalid %s is named",
   async (variable) => {
-    const { code, stderr } = await run(serve(), { [variable]: "none" })
+    const { code, stderr } = await run(serve(), { [variable]: "not valid" })
     assert.equal(code, 1)
     assert.match(stderr, new RegExp(`${variable}\\)? takes`))
   }

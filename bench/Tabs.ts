@@ -59,6 +59,12 @@ const costsOf = async (
   firstViewBytes: await game.firstViewBytes()
 })
 
+/** Names the step in its failure, which may be the browser's or the comparison's rather than the game's. */
+const during = <A>(what: string, step: Promise<A>): Promise<A> =>
+  step.catch((error: unknown) => {
+    throw new BenchError({ detail: `Cannot ${what}: ${error instanceof Error ? error.message : error}` })
+  })
+
 const measure = async (browser: Browser, site: Site.Site, other: Site.Site | null, given: Given) => {
   const { rate, rounds, tabs, trysteroRounds } = given
   const samples = endings.map((ending) => ({
@@ -68,30 +74,39 @@ const measure = async (browser: Browser, site: Site.Site, other: Site.Site | nul
   }))
   const total = endings.length * (rounds + trysteroRounds)
   let done = 0
-  const game = await Hostless.start(browser, site, tabs)
-  const costs = await costsOf(browser, game, given)
+  const game = await during(`open ${tabs} tabs of the game`, Hostless.start(browser, site, tabs))
+  const costs = await during("measure the game's tabs", costsOf(browser, game, given))
   for (let round = 0; round < rounds; round++) {
     for (const { ending, failovers } of samples) {
-      failovers.push(await game.failover(ending))
+      failovers.push(await during(`measure the failover after the hosting tab was ${ending}`, game.failover(ending)))
       Figures.progress(++done, total, `hosting tab ${ending}`)
     }
   }
   await closeAll(game.tabs())
   for (let round = 0; round < trysteroRounds; round++) {
     for (const { ending, noticesMs } of samples) {
-      noticesMs.push(await Trystero.noticeMs(browser, site.url, tabs, ending))
+      noticesMs.push(
+        await during(
+          `measure Trystero with a tab that was ${ending}`,
+          Trystero.noticeMs(browser, site.url, tabs, ending)
+        )
+      )
       Figures.progress(++done, total, `Trystero tab ${ending}`)
     }
   }
-  const starTabs = await Star.start(browser, site.url, tabs, rate)
-  const star = await paceOf(browser, starTabs, given)
+  const starTabs = await during("open the tabs of the bare star", Star.start(browser, site.url, tabs, rate))
+  const star = await during("measure the bare star", paceOf(browser, starTabs, given))
   await closeAll(starTabs)
   return {
     tabs,
     rate,
     ...costs,
     star,
-    beside: other && await costsOf(browser, await Hostless.start(browser, other, tabs), given),
+    beside: other &&
+      await during(
+        "measure the other clone",
+        Hostless.start(browser, other, tabs).then((its) => costsOf(browser, its, given))
+      ),
     joinMs: Figures.distribution(game.joinsMs, 0),
     endings: samples.map(({ ending, failovers, noticesMs }) => ({
       ending,
@@ -155,7 +170,8 @@ const run = Effect.fnUntraced(function*(asked: Given) {
   const browser = yield* Chromium.launch(...flags)
   return yield* Effect.tryPromise({
     try: () => measure(browser, site, other, { ...given, trysteroRounds }),
-    catch: (error) => new BenchError({ detail: `The tabs stopped playing: ${error}` })
+    catch: (error) =>
+      error instanceof BenchError ? error : new BenchError({ detail: `Cannot close the tabs: ${error}` })
   })
 })
 

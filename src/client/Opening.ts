@@ -1,5 +1,4 @@
 /** What a room needs before it connects: its storage, its nodes and, in a built site, the node in this tab. */
-import type { Download } from "../core/screen/PieceReader.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { Elsewhere } from "../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
@@ -44,7 +43,7 @@ export interface Tab {
   /** Keeps a node that would stop with its last room running, until the returned function is called. */
   readonly retain?: () => () => void
   readonly showRemoval?: Shell["showRemoval"]
-  readonly showProgress?: (download: Download) => void
+  readonly showProgress?: Shell["showProgress"]
   readonly invite?: () => void
   readonly enter?: (room: string) => void
 }

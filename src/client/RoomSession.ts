@@ -1,5 +1,6 @@
 /** The public types of `openSession`, for front ends that need more than a `Room`. */
 import type { NodeLink } from "../core/screen/NodeLink.ts"
+import type { Download } from "../core/screen/PieceReader.ts"
 import type { Viewed } from "../core/screen/ViewCodec.ts"
 import type { Profile, RoomId, SeatToken } from "../protocol/Ids.ts"
 import type { TokenChain } from "../protocol/SeatTokens.ts"
@@ -41,6 +42,8 @@ export interface SessionDetails {
   readonly awaitsSeat: boolean
   /** How long the game has appeared to be stalled, in milliseconds. */
   readonly silentMs: number
+  /** Set while a large view is taking long to arrive, including the first. */
+  readonly download?: Download | undefined
   /** The last acknowledged input's number and hash, and how many inputs are pending or were disputed. */
   readonly inputs: {
     readonly acknowledged: readonly [number, number]

@@ -46,6 +46,7 @@ const detailsOf = (
     seat,
     awaitsSeat: queue.isWaiting,
     silentMs: client.silentMs(clock.nowMs()),
+    download: client.connection.pieces.download(clock.nowMs()),
     inputs: ledger && { acknowledged: ledger.acknowledged, waiting: ledger.pending.length, disputed: ledger.disputed },
     counters: { ...session.counters, regressions: session.views.regressions, mispredicted }
   }

@@ -1,4 +1,5 @@
 /** Finds the files that `hostless build` adds to a page. */
+import type { Download } from "../../core/screen/PieceReader.ts"
 import type { Room } from "../Room.ts"
 import type { Announce } from "../RoomNotices.ts"
 import type { CodeOffer } from "./CodeOffer.ts"
@@ -43,6 +44,8 @@ export interface Shell {
   readonly showFaults: (room: FaultSource) => void
   /** Shows or hides the notice that the moderator has removed the player from the room. */
   readonly showRemoval: (isRemoved: boolean) => void
+  /** Shows how much of the first view has arrived. */
+  readonly showProgress: (download: Download) => void
   /** Asks whether to wait for absent players, or with null takes the question back. */
   readonly ask: (absence: Absence | null) => void
 }

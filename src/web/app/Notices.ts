@@ -112,6 +112,8 @@ export class Notices {
       link: this.registry.get(state.link),
       silentMs: this.session.details.view === null ? null : this.session.details.silentMs,
       isReconnecting: this.session.room?.connection.status === "reconnecting",
+      download: this.session.details.download,
+      isWeak: this.session.room?.connection.isWeak === true,
       host: cluster?.host == null ? null : this.display.machineOf(cluster.host),
       tooSlow: cluster?.tooSlow?.map(this.display.nameOf) ?? [],
       told: this.told,

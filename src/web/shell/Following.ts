@@ -3,9 +3,10 @@ import { reloadForUpdate } from "../../client/reloadForUpdate.ts"
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
 import type { Absence, TabStatus } from "../../client/tab/TabStatus.ts"
+import type { Download } from "../../core/screen/PieceReader.ts"
 import * as cards from "./cards.ts"
 import { Connections } from "./connections.ts"
-import { Live, text } from "./elements.ts"
+import { element, Live, text } from "./elements.ts"
 import { Inviting } from "./Inviting.ts"
 import type { Card, Overlay } from "./Overlay.ts"
 import type { PlayerName } from "./PlayerName.ts"
@@ -20,6 +21,7 @@ export class Following {
   private readonly others = new Live()
   /** The other matches that the player has chosen not to join. */
   private readonly declined = new Set<string>()
+  private readonly bar = element("progress", { hidden: true, ariaLabel: words.steps.syncing })
   private hasPlayed = false
   private awaitsView = false
   private absence: Absence | null = null
@@ -44,6 +46,11 @@ export class Following {
       this.awaitsView = false
       this.update()
     })
+  }
+
+  showProgress({ receivedBytes, totalBytes }: Download): void {
+    this.bar.hidden = false
+    this.bar.value = receivedBytes / totalBytes
   }
 
   readonly update = (): void => {
@@ -93,6 +100,6 @@ export class Following {
       return [[stage, diagnoses], () => cards.problem(stage, diagnoses)]
     }
     const step = stage === "nobody" ? "searching" : stage === "playing" ? "syncing" : stage
-    return [step, () => cards.progress(step, hasRelay, node)]
+    return [step, () => cards.progress(step, hasRelay, node, this.bar)]
   }
 }

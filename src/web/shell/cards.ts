@@ -25,7 +25,8 @@ type Step = keyof typeof words.steps
 export const progress = (
   current: Step,
   hasRelay: boolean,
-  { arrival, inviter }: Pick<NodeInTab, "arrival" | "inviter">
+  { arrival, inviter }: Pick<NodeInTab, "arrival" | "inviter">,
+  bar: Child = false
 ): Card => {
   const steps = (Object.keys(words.steps) as Array<Step>).filter((step) => hasRelay || step !== "contacting")
   const rows = steps.map((step, at) => {
@@ -37,7 +38,7 @@ export const progress = (
   return {
     name: "joining",
     title: arrival === "joining" && inviter !== null ? words.invitedBy(inviter) : words[arrival],
-    content: [element("ol", {}, ...rows)]
+    content: [element("ol", {}, ...rows), bar]
   }
 }
 

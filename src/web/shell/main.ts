@@ -39,6 +39,7 @@ export const announce: Shell["announce"] = (rollback) => void parts().then(({ no
 export const showFaults: Shell["showFaults"] = (room) => void parts().then(({ notices }) => notices.showFaults(room))
 export const showRemoval: Shell["showRemoval"] = (isRemoved) =>
   void parts().then(({ notices }) => notices.showRemoval(isRemoved))
+export const showProgress: Shell["showProgress"] = (download) => following?.showProgress(download)
 export const ask: Shell["ask"] = (absence) =>
   void parts().then(({ overlay }) => overlay.showFirst(absence && cards.absent(absence)))
 

@@ -4,7 +4,7 @@ import game from "../game.ts"
 import { isFlying, rules } from "../physics.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
-import { handleError, showNotices, updating } from "./notices.ts"
+import { handleError, loading, showNotices, updating } from "./notices.ts"
 
 type Arena = GameRoom<typeof game>
 
@@ -70,6 +70,7 @@ connect({
   autoJoin: false,
   roomList: false,
   onUpdating: () => status.textContent = updating,
+  onProgress: (download) => status.textContent = loading(download),
   // These values are smoothed between ticks. Everything else is drawn from its launch and the smoothed tick.
   track: ({ ships, tick }) => ({
     ...Object.fromEntries(Object.entries(ships).map(([seat, { x, y }]) => [seat, [x, y]])),

@@ -1,5 +1,5 @@
 /** Tells the player what the network, or an error in the rules, has done to the match. */
-import type { Reload } from "hostless/client"
+import type { Download, Reload } from "hostless/client"
 import { useConnection, useRollback } from "hostless/react"
 import { useState } from "react"
 import type { RoomProps } from "./props.ts"
@@ -12,10 +12,13 @@ export const updates: Record<Reload, string> = {
 
 export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
 
+export const loading = ({ receivedBytes, totalBytes }: Download) =>
+  `Loading the game… ${Math.floor(100 * receivedBytes / totalBytes)}%`
+
 export const Status = ({ room }: RoomProps) => {
-  const { error, host, hostPlayer, status } = useConnection(room)
+  const { error, host, hostPlayer, isWeak, status } = useConnection(room)
   const texts: Record<string, string> = {
-    connected: `Host: ${hostPlayer ?? host}`,
+    connected: isWeak ? "Weak connection" : `Host: ${hostPlayer ?? host}`,
     waiting: "Waiting for a host…",
     reconnecting: "Reconnecting…",
     suspended: "Paused"

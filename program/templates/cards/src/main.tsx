@@ -6,7 +6,7 @@ import { createRoot } from "react-dom/client"
 import game from "../game.ts"
 import { Chat } from "./Chat.tsx"
 import { Lobby, Welcome } from "./Lobby.tsx"
-import { Notices, Status, updates, updating } from "./Notices.tsx"
+import { loading, Notices, Status, updates, updating } from "./Notices.tsx"
 import type { RoomProps } from "./props.ts"
 import { Table } from "./Table.tsx"
 
@@ -35,6 +35,7 @@ const Connect = ({ name, resume }: { name: string; resume?: string }) => {
     resume,
     spectate: "if-full",
     roomList: false,
+    onProgress: (download) => setProgress(loading(download)),
     onUpdating: () => setProgress(updating)
   })
   const reload = useReload({ error, room })

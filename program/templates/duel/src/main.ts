@@ -5,7 +5,7 @@ import type { Event } from "../schemas.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
 import { byId, type Duel, showHud } from "./hud.ts"
-import { handleError, showNotices, updating } from "./notices.ts"
+import { handleError, loading, showNotices, updating } from "./notices.ts"
 import { particles } from "./particles.ts"
 import { speaker } from "./sounds.ts"
 
@@ -56,6 +56,7 @@ connect({
   autoJoin: false,
   roomList: false,
   onUpdating: () => byId("status").textContent = updating,
+  onProgress: (download) => byId("status").textContent = loading(download),
   // These points move smoothly between ticks, and glide to their new place after a correction.
   track: (view) => Object.fromEntries(Object.entries(view?.fighters ?? {}).map(([seat, { x, y }]) => [seat, [x, y]])),
   snapBeyond: 150

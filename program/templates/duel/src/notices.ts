@@ -1,5 +1,12 @@
 /** Tells the player what the network, or an error in the rules, has done to the match. */
-import { type ClientError, type ConnectionState, type Reload, reloadForUpdate, type Room } from "hostless/client"
+import {
+  type ClientError,
+  type ConnectionState,
+  type Download,
+  type Reload,
+  reloadForUpdate,
+  type Room
+} from "hostless/client"
 
 const statusTexts: Record<string, string> = {
   waiting: "Waiting for a host…",
@@ -15,12 +22,16 @@ const updates: Record<Reload, string> = {
 
 export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
 
+export const loading = ({ receivedBytes, totalBytes }: Download) =>
+  `Loading the game… ${Math.floor(100 * receivedBytes / totalBytes)}%`
+
 /** The error's text. If the game was updated, it also reloads the page, which then returns to the same seat. */
 export const handleError = (error: ClientError) => error.isOutdated ? updates[reloadForUpdate()] : error.message
 
-const statusOf = ({ error, host, hostPlayer, isSaved, majority, status }: ConnectionState) => {
+const statusOf = ({ error, host, hostPlayer, isSaved, isWeak, majority, status }: ConnectionState) => {
   if (error !== null) return handleError(error)
   if (majority !== null) return `Paused until ${majority.needed} of ${majority.of} devices are back`
+  if (isWeak && status === "connected") return "Weak connection"
   return status === "connected"
     ? `Host: ${hostPlayer ?? host}${isSaved || import.meta.env.DEV ? "" : " (not saved)"}`
     : statusTexts[status] ?? "Disconnected"

@@ -17,6 +17,8 @@ export interface Banner {
 }
 
 /** A host change, with the display names of the old and new host. */
+const loadingAfterMs = 1_500
+
 export interface Change {
   readonly notice: HostChanged
   readonly atMs: number
@@ -36,6 +38,9 @@ export interface Situation {
   readonly link: SessionDetails["link"]["standing"]
   /** Set while a tab that was frozen looks for the others. */
   readonly isReconnecting?: boolean
+  readonly download?: SessionDetails["download"]
+  /** Whether the link is too slow for all the views. */
+  readonly isWeak?: boolean
   /** Time since the last view, or null before the first. */
   readonly silentMs: number | null
   /** The host's display name, or null while there is no host. */
@@ -105,9 +110,14 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
     return wait(words.banner.lost, words.banner.seatKept)
   }
   if (moved === "arriving") return wait(words.banner.rejoining)
+  const { download, isWeak } = situation
+  // A weak link is always in the middle of some view, but only a long one holds up the game.
+  if (download !== undefined && (silentMs === null || silentMs > loadingAfterMs)) {
+    return wait(words.banner.loading(10 * Math.floor(10 * download.receivedBytes / download.totalBytes)))
+  }
   if (link._tag !== "open" || silentMs === null) return null
   if (situation.isReconnecting === true) return wait(words.banner.reconnecting)
-  if (silentMs > waitingAfterMs || (told && host === null)) {
+  if (silentMs > (isWeak ? loadingAfterMs : waitingAfterMs) || (told && host === null)) {
     return host === null || !told
       ? wait(words.banner.hostGone, words.banner.allKept)
       : wait(words.banner.waitingFor, tooSlow.length > 0 ? slowness(tooSlow) : words.banner.noView(host))
@@ -120,5 +130,5 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   }
   if (measure !== null && nowMs - measure.atMs < measureForMs) return banner("good", measure.text, null)
   if (tooSlow.length > 0) return wait(slowness(tooSlow), words.banner.mayStall)
-  return null
+  return isWeak ? wait(words.banner.weak) : null
 }

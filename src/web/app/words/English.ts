@@ -294,6 +294,8 @@ export const english = {
     lost: "Lost the connection. Reconnecting…",
     noBot: "No more bots can be added right now.",
     reconnecting: "Reconnecting…",
+    loading: (percent: number) => `Loading the game… ${percent}%`,
+    weak: "Your connection is weak, so the game may stutter.",
     seatKept: "Your seat is reserved for a short time.",
     hostGone: "Lost the host. Choosing a new one…",
     allKept: "Your seat and score are safe.",

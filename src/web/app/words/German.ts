@@ -299,6 +299,8 @@ export const german: Words = {
     lost: "Verbindung verloren. Neuer Versuch …",
     noBot: "Im Moment sind keine weiteren Bots möglich.",
     reconnecting: "Verbindung wird wiederhergestellt …",
+    loading: (percent) => `Das Spiel wird geladen … ${percent} %`,
+    weak: "Deine Verbindung ist schwach, deshalb kann das Spiel ruckeln.",
     seatKept: "Dein Platz bleibt kurze Zeit reserviert.",
     hostGone: "Der Host ist ausgefallen. Ein neuer wird gewählt …",
     allKept: "Dein Platz und deine Punkte bleiben erhalten.",

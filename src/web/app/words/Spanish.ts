@@ -296,6 +296,8 @@ export const spanish: Words = {
     lost: "Se perdió la conexión. Reconectando…",
     noBot: "Ahora mismo no se pueden añadir más bots.",
     reconnecting: "Reconectando…",
+    loading: (percent) => `Cargando el juego… ${percent} %`,
+    weak: "Tu conexión es débil, así que el juego puede ir a saltos.",
     seatKept: "Tu puesto queda reservado unos instantes.",
     hostGone: "Se perdió el anfitrión. Eligiendo otro…",
     allKept: "Conservas tu puesto y tus puntos.",

@@ -4,5 +4,5 @@ declare const room: Room
 
 import { showNetworkSliders, simulateNetwork } from "hostless/client"
 
-simulateNetwork(room, { delay: 100, jitter: 20, loss: 2 })
+simulateNetwork(room, { delay: 100, jitter: 20, loss: 2, rate: 400 })
 showNetworkSliders(room)

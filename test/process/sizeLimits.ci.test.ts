@@ -17,6 +17,7 @@ const limits = {
   raisedAction: 15_360,
   command: 16 * 1024,
   state: 4 * 2 ** 20 - 64 * 1024,
+  view: 8 * 2 ** 20,
   importedRoom: 4 * 2 ** 20 - 1024,
   request: 16 * 2 ** 20
 }
@@ -25,17 +26,17 @@ const most = (limit: number): number => Math.floor(0.95 * limit)
 /** A string that takes this many bytes as MessagePack with its format byte, from 260 to 65,539. */
 const textOf = (bytes: number): string => "x".repeat(bytes - 4)
 
-/** A number fills the state with that many characters. The view shows them all. */
+/** A number fills the state with that many characters. The view shows them all. A negative one fills only the view. */
 const rules = (actionBytesMax: number | undefined): string =>
   `import { Schema } from "effect"
   import { define } from "hostless/games"
   const Value = Schema.Union(Schema.String, Schema.Int)
-  const apply = (state, value) => ({ text: typeof value === "string" ? value : "x".repeat(value) })
+  const apply = (state, value) => ({ text: typeof value === "string" || value < 0 ? String(value) : "x".repeat(value) })
   export default define({
     name: "sizes", version: 1, tickRate: 10, ordering: "tick", seats: { min: 1, max: 4 }, actionBytesMax: ${actionBytesMax},
     State: Schema.Struct({ text: Schema.String }), Input: Schema.Null, Action: Value, Command: Value,
     initial: () => ({ text: "" }), join: (s) => s, leave: (s) => s, step: (s) => s, onAction: apply, onCommand: apply,
-    view: (s) => s, outcome: () => ({ standings: [], winner: null, over: false })
+    view: (s) => s.text[0] === "-" ? { text: "y".repeat(-s.text) } : s, outcome: () => ({ standings: [], winner: null, over: false })
   })`
 
 const token = "the-backend-s-own-token"
@@ -75,6 +76,21 @@ const stories = (storage: ReadonlyArray<string>) => (): void => {
     expect(await lengthIn(id)).toBe(textOf(limit).length)
     await player.send("on")
     await sees(2)
+  })
+
+  test("sends a view up to its limit, and reports a larger one with its size", async () => {
+    const { enter, id, server } = await start()
+    const { player, sees } = await enter(id)
+    await player.send(-most(limits.view))
+    await sees(most(limits.view))
+    await (await enter(id)).sees(most(limits.view))
+    await player.send("small")
+    await player.send(-limits.view - 1)
+    expect([player.connection.fault?.kind, player.view]).toEqual(["view", { text: "small" }])
+    await eventually("the report", async () => /view takes 8388\d{3} bytes/.test(server.stderr) || null)
+    await player.send("on")
+    await sees(2)
+    expect(player.connection.fault).toBeUndefined()
   })
 
   test("takes commands, states and imports up to their limits, and stays usable after larger ones", async () => {

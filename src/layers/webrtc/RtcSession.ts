@@ -235,7 +235,7 @@ export class RtcSession implements Session {
       this.phase = "lingering"
       this.cancelDeadline = owner.after(lingerMs, () => this.close("closed"))
     }
-    const stream = new RtcStream({ control, closing, nowMs: () => owner.nowMs() })
+    const stream = new RtcStream({ control, closing, ...!this.connections.isBare && { nowMs: () => owner.nowMs() } })
     this.open = { stream, neighbour }
     owner.opened(this, stream)
     return this.open

@@ -4,6 +4,7 @@ import { afterEach, assert, beforeEach, describe, test, vi } from "vitest"
 import { fromBoardgameIO, Hostless } from "../../src/boardgame/index.ts"
 import { type AnyGame, race, raid } from "../boardgame/games.ts"
 import type { World } from "../evenings/World.ts"
+import { slow } from "../setup/slow.ts"
 import type { Running } from "./harness/Running.ts"
 import { story } from "./ways.ts"
 
@@ -117,4 +118,47 @@ describe.each(["quorum", "runners", "tabs"] as const)("%s", (way) => {
       await world.sleep(2_000)
       assert.deepEqual([bo.state().isActive, bo.state().ctx.turn, bo.errors], [true, 4, []])
     }))
+})
+
+test("a client follows the room when play is undone, and its plugin actions are taken back", () => {
+  const make = (): AnyGame => ({
+    plugins: [{ name: "flag", setup: () => ({ isUp: false }), action: () => ({ isUp: true }) }],
+    setup: () => ({ notes: [] }),
+    turn: { activePlayers: { all: "writing" } },
+    moves: { note: ({ G }, text) => void G.notes.push(text) }
+  })
+  return story("tabs", fromBoardgameIO(make()), null, async (running, world) => {
+    const { enter, until } = clientsOf(make, running, world)
+    const all = [await enter("Ada", "0"), await enter("Bo", "1")] as const
+    const [ada, bo] = all
+    ada.client.plugins["flag"]!()
+    await until("the refusal", () => ada.state().plugins["flag"]!.data.isUp === false)
+    assert.match(ada.errors.join(), /not PLUGIN/)
+
+    await running.settle()
+    running.cut("Bo")
+    for (const [at, { client }] of all.entries()) client.moves["note"]!(`first ${at}`)
+    ada.client.moves["note"]!("second")
+    await until("both sides to play", () => ada.state().log.length === 2 && bo.state().log.length === 1)
+    running.heal()
+    await until("one history", () => `${ada.state().G.notes}` === `${bo.state().G.notes}`)
+    for (const { state } of all) {
+      assert.deepEqual(state().log.map(({ action }) => action.payload.args[0]), state().G.notes)
+    }
+  })
+})
+
+slow(test)("a state of 1 MB reaches a player", () => {
+  const make = (): AnyGame => ({
+    setup: () => ({ text: "x".repeat(1_000_000), count: 0 }),
+    moves: { add: { client: false, move: ({ G }) => void G.count++ } }
+  })
+  return story("quorum", fromBoardgameIO(make()), null, async (running, world) => {
+    const { enter, until } = clientsOf(make, running, world)
+    const { client, state } = await enter("Ada", "0")
+    for (const count of [1, 2]) {
+      client.moves["add"]!()
+      await until("the move", () => state().G.count === count)
+    }
+  })
 })

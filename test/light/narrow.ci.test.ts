@@ -42,16 +42,16 @@ it("a replica that falls behind loses its light clients, and then its role", () 
     )!
     const freshness = new Freshness(world)
     const others = classroom.pupils.filter((one) => one !== slow).map(({ room }) => freshness.watch(room!))
-    slow.tab.narrow(25)
-    // 40 KB of events a second, which the views do not show.
-    for (let tenth = 0; tenth < 140; tenth++) {
-      for (let count = 0; count < 4; count++) {
+    slow.tab.narrow(50)
+    // 80 KB of events a second, which the views do not show.
+    for (let tenth = 0; tenth < 100; tenth++) {
+      for (let count = 0; count < 8; count++) {
         void classroom.host!.room!.send({ note: 0, pad: "x".repeat(950) } as never)
       }
       await world.sleep(100)
-      if (tenth === 70) others.forEach((reset) => reset())
+      if (tenth === 60) others.forEach((reset) => reset())
     }
     assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
-    await classroom.until("it is a light client", () => slow.role === "light", 60_000)
+    await classroom.until("it is a light client", () => slow.role === "light", 20_000)
     assert.lengthOf(classroom.replicas, 3)
   }))

@@ -1,7 +1,8 @@
 /** Erasing one account harms nobody else, and leaves nothing behind. */
 import { describe, it } from "vitest"
 import { type AnyGame, game, move, Schema } from "../../src/games/index.ts"
-import { ada, bo, canSleep, check, dayMs, id, reasonOf, run, type State, type Steps } from "./backendGame.ts"
+import { testRoom } from "../../src/testkit/index.ts"
+import { ada, bo, canSleep, check, dayMs, id, reasonOf, run, shopFor, type State, type Steps } from "./backendGame.ts"
 import { contains } from "./backendTraces.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
@@ -117,5 +118,32 @@ it("servers: one that was down forgets the account when the call is repeated", (
       await rooms().erase(ada)
       await world.sleep(10_000)
       check("after", [filesWith(steps, ada), await items()], [[], [1]])
+    }
+  }))
+
+it("testRoom erases an account in both forms", () => {
+  const chat = testRoom(chatFor("servers"))
+  const shop = testRoom(shopFor("servers", { onErase }))
+  for (const account of [ada, bo]) {
+    chat.send(chat.join("Player", { id: account }), { move: "say", arg: "Hello" })
+    shop.join("Player", { id: account })
+  }
+  for (const room of [chat, shop]) room.erase(ada)
+  check("chat", [chat.seats, chat.state], [[2], { lines: [{ by: bo, text: "Hello" }] }])
+  check("shop", [shop.seats, shop.state.accounts], [[2], [bo]])
+})
+
+it("runners: a committed game forgets a seated player, whose match goes on", () =>
+  run("runners", {
+    rules: { onErase, ordering: "committed", lifetime: undefined, step: undefined },
+    tell: async ({ items, rooms, running }) => {
+      await running.join(ada)
+      const other = await running.join(bo)
+      await rooms().erase(ada)
+      await other.send(1)
+      const { players, state } = await rooms().read("table")
+      check("kept", [players.map(({ account }) => account), (state as State).accounts, await items("table")], [[bo], [
+        bo
+      ], [1]])
     }
   }))

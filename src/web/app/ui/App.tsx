@@ -30,7 +30,7 @@ export const App = (): JSX.Element => {
   const isLive = link._tag === "open" && halt === null
   return (
     <>
-      <div className={isLive ? "page" : "page page-still"} inert={isCovered}>
+      <div className={isLive ? "page" : "page page-still"} data-in-site={isInSite} inert={isCovered}>
         <Header />
         <main className={showing !== null ? "table table-replay" : isInSite && isWide ? "table table-wide" : "table"}>
           <Field />

@@ -8,6 +8,7 @@ import { findDeadEnd } from "../../src/simulation/moves/DeadEnds.ts"
 import { Referee } from "../../src/simulation/moves/Referee.ts"
 import { search } from "../../src/simulation/moves/Search.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
+import { template } from "../setup/templates.ts"
 
 const surveyed = (rules: AnyGame) => {
   const referee = new Referee(rules, 1e12)
@@ -66,6 +67,9 @@ it.each<[string, Partial<AnyGame>]>([
     leave: (state) => ({ ...state, players: state.players - 1 }),
     onAction: (state) => state.players < 2 ? refuse("Wait.") : { ...state, count: state.count + 1 }
   }],
+  ["another player's turn", {
+    onAction: (state, _, seat) => state.count === seat ? refuse("Wait.") : { ...state, count: seat }
+  }],
   ["a deadline", {
     onAction: (state) => state.count > 0 ? refuse("Wait.") : setDeadline({ ...state, count: 1 }, 3_600_000),
     onDeadline: (state) => ({ ...state, count: 0 })
@@ -106,4 +110,12 @@ it("a broken invariant fails the run of a cluster", () => {
     durationMs: 10_000
   })
   assert.match(violation!.detail, /^invariant failed/)
+})
+
+it.each(["blank", "cards", "party"])("the template %s gets no warning", async (name) => {
+  const referee = new Referee(await template(name), 1e12)
+  const { survey } = search(referee, { seed: 1, movesMax: 2_000, room: null, hasTime: () => true })
+  assert.isNull(findDeadEnd(referee, survey, () => true))
+  survey.retryRefused(referee)
+  assert.isEmpty(Object.entries(survey.counts).filter(([, { accepted }]) => accepted === 0))
 })

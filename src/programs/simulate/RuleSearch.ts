@@ -43,7 +43,10 @@ const sentenceOf = (move: Move): string => {
     case "left":
     case "away":
     case "back":
-      return `seat ${move.seat} ${{ left: "leaves", away: "disconnects", back: "returns" }[move._tag]}`
+    case "ready":
+      return `seat ${move.seat} ${
+        { left: "leaves", away: "disconnects", back: "returns", ready: "gets ready" }[move._tag]
+      }`
     case "sleep":
       return `the room sleeps for ${move.ms / 1_000} s`
     case "answer":
@@ -144,5 +147,6 @@ export const run = (
   if (finding !== null) return { finding: reported(referee, finding, { directory, note, seed, tried }) }
   if (!isLenient) note(`seed ${seed}: no rule failed in ${counted(tried, "generated move")}`)
   const deadEnd = contained(() => findDeadEnd(referee, survey, within(isLenient ? lenientMsMax : deadEndMsMax)))
+  contained(() => survey.retryRefused(referee))
   return { finding: null, survey: { moves: survey.counts, deadEnd: deadEnd && sentencesOf(deadEnd) } }
 }

@@ -18,6 +18,7 @@ const triesPerChangeMax = 200
 /** How long a game with `step` may keep its players waiting, and how many timers may pass meanwhile. */
 const [waitSeconds, deadlinesMax] = [120, 20]
 const triesWhileWaiting = 20
+const movesToKeepPlaying = 12
 
 class Prober {
   private readonly values: Values
@@ -33,8 +34,9 @@ class Prober {
     if (this.mayMove(position, triesWhileWaiting)) return false
     const settled = this.settled(position)
     if (settled === null || this.mayMove(settled, this.tries)) return false
-    if (movesOf(position.trail).some(({ _tag }) => _tag === "left")) return true
-    // The game may be waiting for more players than it has ever had.
+    const moves = movesOf(position.trail)
+    if (moves.some(({ _tag }) => _tag === "left") && this.isEnough(moves[0]!, position.state.seats.length)) return true
+    // The game may be waiting for more players.
     for (let now: Position | null = settled; now.state.seats.length < this.referee.game.seats.max;) {
       const joined = this.after(now, { _tag: "join" })
       if (joined === now) break
@@ -52,6 +54,17 @@ class Prober {
 
   private get tries(): number {
     return Math.max(triesMin, Math.ceil(patience * this.survey.triesPerChange))
+  }
+
+  /** Whether this many players can keep playing if nobody leaves. */
+  private isEnough(opening: Move, players: number): boolean {
+    let now = this.play([{ ...opening, players } as Move, { _tag: "start" }])
+    for (let moves = 0; now !== null && moves < movesToKeepPlaying && this.isOpen(now); moves++) {
+      const next: Position | null = this.moved(now, this.tries / 10)
+      if (next === now) return this.settled(now) === null
+      now = next
+    }
+    return true
   }
 
   /** Whether the game waits for nothing but its players' moves. */
@@ -85,22 +98,29 @@ class Prober {
   }
 
   private mayMove(position: Position, tries: number): boolean {
+    return this.moved(position, tries) !== position
+  }
+
+  /** The position after an action that changes it, or the same one if there is none. Null if a rule fails. */
+  private moved(position: Position, tries: number): Position | null {
     const { random, referee, referee: { game }, survey, values } = this
     const { privateViews, state, view } = position
     const players = presentIn(state).filter((seat) => hasJoined(state, seat))
-    const changes = (move: Move): boolean => move._tag === "action" && referee.after(position, move) !== position
-    let hasMoved = players.length === 0
+    if (players.length === 0) return null
+    let next: Position | null = position
     const failure = referee.watch(Math.ceil(tries), (at) => {
-      if (hasMoved) return
+      if (next !== position) return
       const seat = players[at % players.length]!
       const action = random() < 0.3
         ? pick(random, survey.actions)
         : values.action(random, [privateViews.get(seat), view])
-      hasMoved = action !== undefined && changes({ _tag: "action", seat, action })
+      if (action !== undefined) next = referee.after(position, { _tag: "action", seat, action })
     })
-    if (hasMoved || failure !== null || game.bot === undefined) return hasMoved || failure !== null
-    const { moves } = ofBots(game, position, new Map(), random)
-    return moves.some((move) => move._tag === "action" && this.after(position, move) !== position)
+    if (failure !== null) return null
+    for (const move of next === position && game.bot ? ofBots(game, position, new Map(), random).moves : []) {
+      if (move._tag === "action" && next === position) next = this.after(position, move)
+    }
+    return next
   }
 }
 

@@ -16,7 +16,7 @@ export type Move =
   /** Opens the room and seats its players. It also starts the match, unless there is something to do in the lobby. */
   | { readonly _tag: "open"; readonly seed: number; readonly players: number; readonly options: RoomOptions | null }
   | { readonly _tag: "join" | "start" | "deadline" }
-  | { readonly _tag: "left" | "away" | "back"; readonly seat: SeatId }
+  | { readonly _tag: "left" | "away" | "back" | "ready"; readonly seat: SeatId }
   /** The seat of a spectator is null. */
   | { readonly _tag: "action"; readonly seat: SeatId | null; readonly action: unknown }
   | { readonly _tag: "tick"; readonly inputs: ReadonlyArray<SeatInput<unknown>> }
@@ -95,6 +95,11 @@ export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, opene
     case "away":
       if (move._tag === "left" ? record : isPresent) yield { _tag: move._tag, seat: move.seat }
       return
+    case "ready": {
+      const due = isPresent && state.match !== null ? Match.due(state.match, move.seat, true) : null
+      if (due !== null) yield { _tag: "acted", seat: move.seat, ...due }
+      return
+    }
     case "back":
       if (record && !isPresent) yield { _tag: "back", seat: move.seat, node: host }
       return

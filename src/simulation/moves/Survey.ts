@@ -3,9 +3,9 @@ import { SchemaAST } from "effect"
 import { source } from "../../core/Random.ts"
 import { isContainer } from "../../core/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import type { Move } from "./Move.ts"
-import { below, type Source } from "./Primitives.ts"
-import type { Position } from "./Referee.ts"
+import { type Move, presentIn } from "./Move.ts"
+import { below, pick, type Source } from "./Primitives.ts"
+import type { Position, Referee } from "./Referee.ts"
 
 export interface MoveCount {
   readonly tried: number
@@ -17,6 +17,7 @@ export interface MoveCount {
 const [reasonsMax, samplesMax] = [64, 300]
 /** A position is suspect once this many actions in a row have changed nothing. */
 const suspectStreak = 6
+const secondTries = 500
 
 /** Names the kinds of a game's actions by the literal that tells them apart, if there is one. */
 const namerOf = ({ Action }: AnyGame): (action: unknown) => string => {
@@ -57,6 +58,9 @@ export class Survey {
   private readonly random = source(1)
   private readonly afterLeaving = new Sample<Position>(this.random)
   private readonly refusing = new Sample<Position>(this.random)
+  private readonly byStage = new Map<string | undefined, Sample<Position>>()
+  /** By the name of their kind. */
+  private readonly refused = new Map<string, Sample<unknown>>()
   private readonly effective = new Sample<unknown>(this.random)
 
   constructor(game: AnyGame) {
@@ -71,6 +75,8 @@ export class Survey {
     const kind = this.kinds.get(name) ?? { tried: 0, accepted: 0, reasons: new Map<string, number>() }
     this.kinds.set(name, kind)
     kind.tried++
+    this.sampleIn(this.byStage, from.state.match?.stage).offer(from)
+    if (kind.accepted === 0) this.sampleIn(this.refused, name).offer(move.action)
     if (refusal === null) kind.accepted++
     else if (kind.reasons.has(refusal) || kind.reasons.size < reasonsMax) {
       kind.reasons.set(refusal, (kind.reasons.get(refusal) ?? 0) + 1)
@@ -83,6 +89,23 @@ export class Survey {
     this.effective.offer(move.action)
     if ((from.state.match?.stage ?? "playing") === "playing") {
       this.playersMin = Math.min(this.playersMin, from.state.seats.length)
+    }
+  }
+
+  /** The search spends few moves in a lobby, so the actions that were never accepted get more tries, in all stages alike. */
+  retryRefused(referee: Referee): void {
+    const { random } = this
+    for (const [name, kind] of this.kinds) {
+      referee.watch(secondTries, () => {
+        if (kind.accepted > 0) return
+        const sampled = pick(random, pick(random, [...this.byStage.values()])!.items)!
+        // A move in the lobby may need somebody to be ready.
+        const ready = random() < 0.5 ? pick(random, presentIn(sampled.state)) : undefined
+        const from = ready === undefined ? sampled : referee.after(sampled, { _tag: "ready", seat: ready })
+        const seat = pick(random, presentIn(from.state)) ?? null
+        const move = { _tag: "action", seat, action: pick(random, this.refused.get(name)!.items) } as const
+        if (seat !== null) this.note(from, move, referee.after(from, move), referee.refusal)
+      })
     }
   }
 
@@ -107,5 +130,11 @@ export class Survey {
   get suspects(): ReadonlyArray<Position> {
     return [...new Set([...this.afterLeaving.items, ...this.refusing.items])]
       .sort((a, b) => a.trail.length - b.trail.length)
+  }
+
+  private sampleIn<Key, A>(samples: Map<Key, Sample<A>>, key: Key): Sample<A> {
+    const sample = samples.get(key) ?? new Sample<A>(this.random)
+    samples.set(key, sample)
+    return sample
   }
 }

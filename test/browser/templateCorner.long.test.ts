@@ -19,6 +19,7 @@ const covered = (): ReadonlyArray<string> => {
   const corner = document.getElementById("hostless-shell")!.shadowRoot!.querySelectorAll(".toast, .pinned, .notice")
   const covers = Array.from(corner, (part) => part.getBoundingClientRect())
   const isCovered = (element: Element, box: DOMRect): boolean => {
+    if (element.closest(".only-heard") !== null) return false
     // Whatever is below the end of a scrolling box is out of sight anyway.
     let { bottom } = box
     for (let outer: Element | null = element; outer !== null; outer = outer.parentElement) {

@@ -13,6 +13,7 @@ test("the docs show the examples verbatim", () => {
     "../README.md",
     "from-scratch.md",
     "simulate-your-own-program.md",
+    "python.md",
     "raft-log.md",
     "test-your-program.md",
     "write-your-own-transport.md"
@@ -21,7 +22,8 @@ test("the docs show the examples verbatim", () => {
   // A directory is a whole project, to which the docs only link.
   for (const { name } of readdirSync(examples, { withFileTypes: true }).filter((entry) => entry.isFile())) {
     const example = readFileSync(join(examples, name), "utf8")
-    assert.ok(text.includes(`\n\`\`\`${name.endsWith(".ts") ? "ts" : "js"}\n${example}\`\`\`\n`), `${name} differs`)
+    const language = name.split(".").at(-1)!.replace("py", "python")
+    assert.ok(text.includes(`\n\`\`\`${language}\n${example}\`\`\`\n`), `${name} differs`)
   }
   const lines = ["own-game.ts", "two-nodes.ts"].flatMap((name) =>
     readFileSync(join(examples, name), "utf8").split("\n").filter((line) => !/^(?:\s*$|import|\/\*\*)/.test(line))

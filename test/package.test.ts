@@ -69,7 +69,6 @@ describe("the packages", () => {
       "nostr-tools",
       "parse5",
       "range-parser",
-      "rfc6902",
       "ws"
     ])
     for (const [name, range] of Object.entries(library.peerDependencies)) {

@@ -35,7 +35,9 @@ export class ScreenClient {
   private readonly waiting = new Set<() => void>()
 
   constructor(readonly socket: WebSocket) {
-    socket.on("message", (data: Buffer) => {
+    socket.on("message", (data: Buffer, isBinary) => {
+      // The answer to a text message.
+      if (!isBinary) return
       const body = new Uint8Array(data)
       const message = decodeMessage(decodeBody(body))
       this.frames.push(body)

@@ -12,6 +12,7 @@ const loopOf = (context: object, tick: () => void, lock = new HostLock(() => {})
   TickLoop.make({ ...context, detector: { health: Effect.succeed(new Map()) } } as unknown as HostContext, {
     doze: { begin: () => null } as never,
     election: {} as never,
+    takeHeld: () => null,
     lock,
     medium: { away: () => null } as never,
     ordering: { tick: () => Effect.sync(tick), lacksMainRoom: () => false } as never,

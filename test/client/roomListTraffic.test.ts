@@ -2,6 +2,7 @@ import { Struct } from "effect"
 import { assert, it } from "vitest"
 import { sourceOf } from "../../src/core/admission/Source.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
+import { readPiece } from "../../src/protocol/Pieces.ts"
 import { bodyReader } from "../../src/protocol/Reading.ts"
 import { NodeMessage } from "../../src/protocol/Session.ts"
 import { Screens } from "../../src/services/Screens.ts"
@@ -19,7 +20,7 @@ it("sends each client as much of the room list as it needs", () =>
       const open = (events) => {
         world.after(1, events.opened)
         const send = (body) => {
-          const message = read(body)
+          const message = read(readPiece(body)?.bytes ?? body)
           if (/^(cluster|changes)$/.test(message?._tag)) {
             tap.bytes += body.length
             if (tap.misses-- > 0) return

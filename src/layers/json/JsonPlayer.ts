@@ -123,8 +123,7 @@ export class JsonPlayer {
   }
 
   ponged(number: number): void {
-    this.wire.ponged(number)
-    this.flushSoon()
+    if (this.wire.ponged(number)) this.flushSoon()
   }
 
   broke(): void {

@@ -89,9 +89,12 @@ export class JsonWire {
     }
   }
 
-  ponged(number: number): void {
-    if (this.window.reported(number)) this.screen.heard()
+  /** Returns whether the pong was expected. */
+  ponged(number: number): boolean {
+    const isExpected = this.window.reported(number)
+    if (isExpected) this.screen.heard()
     this.heard()
+    return isExpected
   }
 
   heard(): void {

@@ -167,7 +167,8 @@ export class RtcStream {
     // A stream that is ending has no time to wait for reports.
     const window = this.phase === "open" ? this.window : null
     let next = 0
-    while (this.unsentBytes > 0 && this.unreadBytes < windowBytes && window?.isOpen !== false) {
+    while (this.unsentBytes > 0 && this.unreadBytes < windowBytes) {
+      if (window?.isOpen === false) break
       const pieceBytes = Math.min(messageBytesMax - 1, window?.pieceBytes ?? Infinity)
       const length = Math.min(pieceBytes, this.unsentBytes, windowBytes - this.unreadBytes)
       const bytes = new Uint8Array(1 + length)

@@ -3,6 +3,7 @@ import * as FileSystem from "@effect/platform/FileSystem"
 import { Effect, Random } from "effect"
 import { WebSocket } from "ws"
 import * as Match from "../../../core/Match.ts"
+import { PieceReader } from "../../../core/screen/PieceReader.ts"
 import { pingEveryMs, Pings } from "../../../core/screen/Pings.ts"
 import { type ViewCodec, viewCodec } from "../../../core/screen/ViewCodec.ts"
 import * as Views from "../../../core/screen/Views.ts"
@@ -11,6 +12,7 @@ import { protocolVersion } from "../../../protocol/Discovery.ts"
 import { latestEdition } from "../../../protocol/Edition.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import type { Epoch, InputNumber, SeatId } from "../../../protocol/Ids.ts"
+import { readPiece } from "../../../protocol/Pieces.ts"
 import type { ScreenMessage } from "../../../protocol/Session.ts"
 import { guard } from "../../../protocol/Validation.ts"
 import { RoomView } from "../../../protocol/View.ts"
@@ -34,6 +36,7 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
         if (message !== null) socket.send(encodeBody(message, "msgpack"))
       }
       const pings = new Pings()
+      const pieces = new PieceReader()
       let epoch = 0 as Epoch
       let seat: SeatId | null = null
       let views: Views.Views | null = Views.none
@@ -55,12 +58,16 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
         }
         post({ _tag: "open", room, options: game === "pong" ? { seats: players, points: 99, absence: "bot" } : {} })
         post({ _tag: "list-rooms", wish: true })
-        const reads = { views: codec.hash, edition: latestEdition, foresees: true } as const
+        const reads = { views: codec.hash, edition: latestEdition, foresees: true, pieces: true } as const
         post({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, ...reads })
         const timer = setInterval(() => post(pings.periodic(performance.now())), pingEveryMs)
         socket.on("close", () => clearInterval(timer))
-      }).on("message", (data: Buffer) => {
-        listener.took(data.length)
+      }).on("message", (body: Buffer) => {
+        listener.took(body.length)
+        const piece = readPiece(body)
+        if (piece?.report) post({ _tag: "read", report: piece.report })
+        const data = piece === null ? body : pieces.add(piece, 0)
+        if (data === null) return
         // Room lists are long and not needed here.
         const message = views === null && data.length > 1_024 ? null : readFromNode(data)
         if (message?._tag === "refused") reject(new Error(message.detail))

@@ -23,10 +23,10 @@ const rules = {
   PrivateView: Schema.Struct({ mine: Schema.Int }),
   View: State,
   initial: () => ({ moves: [], held: 0, pad: "", tick: 0 }),
-  step: (state: Values, inputs: ReadonlyArray<[number, { held: number }]>) => ({
+  step: (state: Values, inputs: ReadonlyArray<{ input: { held: number } }>) => ({
     ...state,
     tick: state.tick + 1,
-    held: inputs.at(-1)?.[1].held ?? state.held
+    held: inputs.at(-1)?.input.held ?? state.held
   }),
   onAction: (state: Values, { move, padBytes }: { move: number; padBytes?: number }, seat: number) =>
     move < 0 ? refuse("No negative moves.") : announce(
@@ -85,6 +85,17 @@ describe.each(["servers", "runners"] as const)("%s", (way) => {
       assert.isEmpty([...ada.of("rollback"), ...ada.of("error")])
     }))
 
+  it("ends the older of two connections with one seat token on different servers", () =>
+    withClients(way, async (open, running) => {
+      const [one, other] = running.nodes.slice(-2)
+      const join = { room: "table", seatToken: secret() }
+      const older = await open(join, one).joined()
+      const newer = await open(join, other).joined()
+      assert.equal((await older.until(() => older.end, 5_000)).reason, "token")
+      assert.deepEqual(await newer.act({ move: 1 }), [{ status: "applied" }])
+      assert.lengthOf(newer.state.players, 1)
+    }))
+
   it("joins by code and by quick match, and keeps an account's seat", () =>
     withClients(
       way,
@@ -123,7 +134,9 @@ it("names the field of an invalid message, and disconnects a client that sends m
       ["{", null],
       ["[]", "type"],
       ["null", "type"],
-      [{ type: "ready", ready: true }, "type"],
+      [{ type: "ready", ready: true }, "type"]
+    ]
+    const joins: typeof before = [
       [{ ...join, clientId: undefined }, "clientId"],
       [{ ...join, seatToken: "short" }, "seatToken"],
       [{ ...join, quickmatch: true }, "quickmatch"],
@@ -131,6 +144,14 @@ it("names the field of an invalid message, and disconnects a client that sends m
       [{ ...join, room: "r", options: { size: 1 } }, "options"],
       [{ ...join, resume: { ticket: "abc", seq: 1, tick: 1 } }, "resume.ticket"]
     ]
+    for (const [message, field] of joins) {
+      const refused = open(null)
+      refused.send(message)
+      assert.deepEqual([(await refused.until(() => refused.end)).reason, refused.of("error")[0]!.field], [
+        "invalid",
+        field
+      ])
+    }
     for (const [message, field] of before) assert.equal(await fieldOf(message), field, JSON.stringify(message))
     client.send(join)
     await client.joined()
@@ -142,10 +163,11 @@ it("names the field of an invalid message, and disconnects a client that sends m
       [{ type: "actions", number: 1, since: 0, actions: [] }, "actions"]
     ]
     for (const [message, field] of after) assert.equal(await fieldOf(message), field, JSON.stringify(message))
-    const results = await client.act({ move: -1 }, { move: "one" }, { move: 2 })
-    assert.deepEqual(results.map(({ status }) => status), ["refused", "refused", "applied"])
+    const results = await client.act({ move: -1 }, { move: "one" }, { move: "x".repeat(1_100) }, { move: 2 })
+    assert.deepEqual(results.map(({ status }) => status), ["refused", "refused", "refused", "applied"])
     assert.equal(results[0]!.message, "No negative moves.")
     assert.include(results[1]!.message, "move")
+    assert.include(results[2]!.message, "1024")
     client.send({ type: "input", input: { held: 5 } })
     await client.until(() => client.state.view.held === 5)
     for (let count = 0; count < 32; count++) client.send("?")
@@ -157,6 +179,9 @@ it("ends a session that cannot succeed, and frees the seat of a player who leave
     const reasonOf = async (client: JsonClient) => (await client.until(() => client.end)).reason
     assert.equal(await reasonOf(open({}, undefined, "2")), "version")
     assert.equal(await reasonOf(open({ gameVersion: 0 })), "outdated")
+    const newer = open({ gameVersion: 7 })
+    assert.include((await newer.until(() => newer.of("error")[0])).message, "version")
+    newer.stop()
     assert.equal(await reasonOf(open({ room: "nowhere", create: false })), "no-room")
     assert.equal(await reasonOf(open({ room: "r", quickMatch: true })), "invalid")
     const players = [await open({}).joined(), await open({}).joined(), await open({}).joined()]

@@ -96,6 +96,7 @@ class Room:
         self._token = token
         self._timeout = timeout
         self._ticket = ""
+        self._complaint = ""
         self._patience = PATIENCE_SECONDS
         # The program's wishes. `_changed` guards them and everything that `wait` may look at.
         self._changed = threading.Condition()
@@ -128,6 +129,8 @@ class Room:
     def wait(self, holds: Callable[[State], object] = lambda _: True, timeout: float | None = None) -> State:
         """Blocks until there is a state for which `holds` is true. Raises TimeoutError or SessionError."""
         with self._changed:
+            if self.error is not None:
+                raise self.error
             end = None if timeout is None else time.monotonic() + timeout
             while self.state is None or not holds(self.state):
                 if self.error is not None:
@@ -272,7 +275,7 @@ class Room:
             sender.cancel()
             receiver.cancel()
             await asyncio.gather(sender, receiver, socket.close(), return_exceptions=True)
-        return SessionError("unreachable", f"{address} accepts connections, but has not let this player in.")
+        return SessionError("unreachable", f"{address} accepts connections, but has not let this player in. {self._complaint}".strip())
 
     async def _send_wishes(self, socket: Any) -> None:
         token = self._token()
@@ -353,9 +356,8 @@ class Room:
             self._notify([Notice("host-changed", message["host"])])
         elif kind == "rollback":
             self._notify([Notice("rollback", message["seconds"])])
-        elif kind == "error" and not self.is_connected and message["field"] and not message["field"].startswith("input"):
-            raise SessionError("invalid", message["message"])
         elif kind == "error":
+            self._complaint = message["message"]
             self._notify([Notice("error", message["message"])])
         elif kind == "end":
             raise SessionError(message["reason"], message["message"])

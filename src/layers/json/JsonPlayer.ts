@@ -14,6 +14,8 @@ import { uncheckable } from "../../core/ClientValues.ts"
 import { moveProblem } from "../../core/context/RuleNames.ts"
 import { optionRulesOf } from "../../core/Rules.ts"
 import type { Heard } from "../../core/screen/Hearing.ts"
+import { continues } from "../../core/screen/Views.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, type SeatToken } from "../../protocol/Ids.ts"
 import {
@@ -28,6 +30,7 @@ import { secretIn } from "../../protocol/LinkParameters.ts"
 import { checkJson, fromJson } from "../../protocol/PlainData.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
+import type { RoomView } from "../../protocol/View.ts"
 import type { ScreensService } from "../../services/Screens.ts"
 import type { Clock } from "../../webrtc/Clock.ts"
 import { messagesAtOnce, messagesPerSecond } from "../screens/Screen.ts"
@@ -51,18 +54,27 @@ const requests: ReadonlyMap<unknown, Schema.Schema.AnyNoContext> = new Map(
 
 const fromUtf8 = new TextDecoder()
 
-/** Returns the request, or a problem of the form `field: text`. */
-const parse = (bytes: Uint8Array): JsonRequest | string => {
+/** An invalid message. `problem` has the form `field: text` if there is a field to name. */
+interface Invalid {
+  readonly type: "invalid"
+  readonly problem: string
+  readonly isJoin?: boolean
+}
+
+const invalid = (problem: string): Invalid => ({ type: "invalid", problem })
+
+const parse = (bytes: Uint8Array): JsonRequest | Invalid => {
   let value: unknown
   try {
     checkJson(bytes)
     value = fromJson(fromUtf8.decode(bytes))
   } catch (error) {
-    return `The message is not valid JSON (${(error as Error).message}).`
+    return invalid(`The message is not valid JSON (${(error as Error).message}).`)
   }
   const schema = requests.get((value as { readonly type?: unknown } | null)?.type)
-  if (schema === undefined) return `type: Expected one of ${[...requests.keys()].join(", ")}.`
-  return schemaProblem(schema, value, true) ?? value as JsonRequest
+  if (schema === undefined) return invalid(`type: Expected one of ${[...requests.keys()].join(", ")}.`)
+  const problem = schemaProblem(schema, value, true)
+  return problem === null ? value as JsonRequest : { ...invalid(problem), isJoin: schema === requests.get("join") }
 }
 
 const serverOf = ({ page }: Elsewhere): { readonly url: string; readonly key: string } => ({
@@ -90,6 +102,8 @@ export class JsonPlayer {
   private waiting: Array<JsonRequest> | null = []
   private token: string | null = null
   private batch: { readonly number: number; isSettled: boolean } = { number: 0, isSettled: true }
+  /** The latest view, if it shows the player's seat at this node. */
+  private seatedIn: RoomView | null = null
   private servers = "[]"
   private isLeaving = false
   private isFlushDue = false
@@ -99,8 +113,9 @@ export class JsonPlayer {
     const { clock, game, screens } = node
     this.allowance = new TokenBucket(messagesPerSecond, messagesAtOnce, clock.nowMs())
     this.wire = new JsonWire(socket, screens, source, clock, this.soon, () => {
+      const { error, isClosed } = this.playing!.room
       // A room that has closed reports why.
-      if (!this.playing!.room.isClosed) this.move()
+      if (!isClosed) this.move(error?.message)
     })
     const { name, tickRate, version: gameVersion } = game
     this.wire.send({ type: "welcome", version: jsonSessionVersion, game: name, gameVersion, tickRate })
@@ -114,12 +129,16 @@ export class JsonPlayer {
     if (this.isOver) return
     this.wire.heard()
     const request = !this.allowance.take(1, this.node.clock.nowMs())
-      ? `A client may send ${messagesPerSecond} messages a second.`
+      ? invalid(`A client may send ${messagesPerSecond} messages a second.`)
       : text === null
-      ? "Send JSON in text frames, not binary ones."
+      ? invalid("Send JSON in text frames, not binary ones.")
       : parse(text)
-    const problem = typeof request === "string" ? request : this.handle(request)
-    if (problem !== undefined) this.reject(problem)
+    const problem = request.type === "invalid" ? request.problem : this.handle(request)
+    if (problem === undefined) return
+    this.reject(problem)
+    // The client would wait in vain, and then send the same `join` to the next server.
+    const isJoin = request.type === "invalid" ? request.isJoin : request.type === "join"
+    if (isJoin && this.join === null) this.end("invalid", problem)
   }
 
   ponged(number: number): void {
@@ -262,6 +281,7 @@ export class JsonPlayer {
 
   private listen(room: ConnectedRoom, states: JsonStates): void {
     room.updates.add(() => {
+      if (this.hasLostSeat(room)) return room.end(new ClientError("token", "Another connection has taken this seat."))
       states.look()
       this.flushSoon()
     })
@@ -278,6 +298,19 @@ export class JsonPlayer {
     })
   }
 
+  /**
+   * Two nodes would both serve a token that is never replaced. So the player gives way once the same log shows its seat first
+   * here and then at another node.
+   */
+  private hasLostSeat({ client: { play: { seat, shown }, session: { node } }, isClosed }: ConnectedRoom): boolean {
+    const { seatedIn } = this
+    const holder = seat === null ? undefined : shown?.view.seats[seat]?.node
+    if (isClosed || shown === null) return false
+    this.seatedIn = holder !== undefined && holder === node?.peerId ? shown.view : null
+    return holder !== undefined && this.seatedIn === null && seatedIn?.room === shown.view.room &&
+      continues(seatedIn, shown.view)
+  }
+
   private act(room: ConnectedRoom, { actions, number, since }: Actions): string | void {
     const { batch: last } = this
     if (number === last.number && !last.isSettled) return
@@ -286,12 +319,19 @@ export class JsonPlayer {
     const batch = { number, isSettled: false }
     this.batch = batch
     this.soon(async () => {
-      const settled = await Promise.allSettled(room.client.sendBatch({ actions, number, since }))
+      const { game } = this.node
+      // A node would refuse the whole batch for one action that is too large. Every server leaves out the same ones.
+      const checked = actions.map((action) => Boundary.actions([action], game.actionBytesMax))
+      const fitting = actions.filter((_, at) => typeof checked[at] !== "string")
+      const sent = fitting.length === 0 ? [] : room.client.sendBatch({ actions: fitting, number, since })
+      const settled = await Promise.allSettled(sent)
       batch.isSettled = true
       // On another server, the batch still has its true result.
       if (this.isOver) return
       this.flush(true)
-      const results = settled.map((one, at) => resultOf(this.node.game, actions[at], one))
+      const results = checked.map((one, at): Result =>
+        typeof one === "string" ? { status: "refused", message: one } : resultOf(game, actions[at], settled.shift()!)
+      )
       this.wire.send({ type: "results", number, results })
     })
   }
@@ -301,13 +341,13 @@ export class JsonPlayer {
     const mayMove = reason === "unreachable" || reason === "migration" || reason === "cancelled" ||
       (isOutdated === true && this.join?.gameVersion === undefined)
     if (!mayMove) return void this.node.clock.after(0, () => this.end(isOutdated ? "outdated" : reason, message))
-    if (!this.isOver) this.complain(message)
-    this.move()
+    this.move(message)
   }
 
   /** The client has to continue at another server. */
-  private move(): void {
+  private move(why?: string): void {
     if (this.isOver) return
+    if (why !== undefined) this.wire.send({ type: "error", field: null, message: why })
     this.isOver = true
     this.wire.socket.end("moving")
   }

@@ -85,6 +85,16 @@ it.each(["servers", "tabs"] as const)(
     }, { rules })
 )
 
+it("a client that is downloading a view again after a failover learns of the new host", () =>
+  story("servers", heavy(), null, async (running, world) => {
+    const phone = await running.join("phone", { through: await running.host("main") })
+    await phone.send({ note: 1, blob: 300_000 })
+    running.narrow("phone", 400)
+    await running.killHost()
+    await world.sleep(4_000)
+    assert.deepEqual([phone.connection.status, phone.connection.download !== undefined], ["connected", true])
+  }))
+
 it.each(["host", "replica", "light client"] as const)(
   "the ledger holds between tabs if the %s has a narrow link",
   (role) =>

@@ -29,6 +29,11 @@ export class FlowControl {
     return this.waitingBytes > 0 || !this.window.isOpen || this.window.isStalled
   }
 
+  /** The messages that have not left completely. */
+  get waitingCount(): number {
+    return this.waiting.length
+  }
+
   /** The next piece tells the client, so that it can show a weak connection. */
   skipped(): void {
     this.hasSkipped = true

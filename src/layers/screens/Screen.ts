@@ -26,6 +26,7 @@ import type { SeatAudit } from "./SeatAudit.ts"
 
 /** Views are skipped while more than this many bytes are buffered. */
 const busyBytes = 64 * 1024
+const overtakingBytesMax = 2 * 1024
 /** Pieces wait while more than this many bytes are buffered. */
 const fullBytes = 1024 * 1024
 /**
@@ -135,6 +136,8 @@ export class Screen implements Watcher {
   private readonly now: () => number
 
   private flow: FlowControl | null = null
+  /** Whether the last message that `flow` has queued is a view. */
+  private isViewLast = false
   private largestViewBytes = 0
   private busySinceMs: number | null = null
   private cluster: (() => Uint8Array) | null = null
@@ -220,6 +223,7 @@ export class Screen implements Watcher {
   }
 
   private write(body: Uint8Array): void {
+    this.isViewLast = false
     const passed = this.flow === null ? body : this.flow.pass(body)
     if (passed === null) this.flow!.pump()
     else this.socket.send(passed)
@@ -227,7 +231,7 @@ export class Screen implements Watcher {
 
   /** Sends a periodic message, which must not overtake a view of the cluster that is waiting. */
   sendUnlessBusy(body: Uint8Array): void {
-    if (this.cluster === null) this.send(body)
+    if (this.cluster === null && this.flow?.isBusy !== true) this.send(body)
   }
 
   /** Sends the latest view of the cluster, replacing any older one that is still unsent. `take` is called as it is sent. */
@@ -424,10 +428,13 @@ export class Screen implements Watcher {
   private flush(): void {
     if (!this.isOpen || this.closeIfSlow()) return
     const { isBusy } = this
-    if (this.cluster !== null && !isBusy) {
-      const take = this.cluster
+    // A long view must not keep the client from learning that its room has a host.
+    const mayOvertake = this.isViewLast && this.flow?.waitingCount === 1 && this.busySinceMs === null
+    if (this.cluster !== null && (!isBusy || mayOvertake)) {
+      const body = this.cluster()
       this.cluster = null
-      this.write(take())
+      if (mayOvertake && body.length <= overtakingBytesMax) this.answer(body)
+      else this.write(body)
     }
     if (!this.isDue) return
     if (!isBusy) return this.sendView()
@@ -446,10 +453,10 @@ export class Screen implements Watcher {
     if (body.length > this.largestViewBytes) this.largestViewBytes = body.length
     if (this.seating !== null) this.onSent?.(this.room!, this.seating.seat, body.length, this.now())
     if (socket.sendNewest !== null) return socket.sendNewest(body)
-    if (this.pinged === null) return this.write(body)
     const passed = flow === null ? body : flow.pass(body)
-    if (passed !== null) return socket.sendBoth!(passed, this.takePong())
-    this.answer(this.takePong())
+    if (passed !== null) return this.pinged === null ? socket.send(passed) : socket.sendBoth!(passed, this.takePong())
+    if (this.pinged !== null) this.answer(this.takePong())
+    this.isViewLast = true
     flow!.pump()
   }
 

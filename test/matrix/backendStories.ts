@@ -110,6 +110,8 @@ export const stories = {
       const file = await rooms().export(id)
       check("existed", [(await rooms().delete(id)).existed, (await rooms().delete(id)).existed], [true, false])
       await until("the player is disconnected", () => errors.includes("closed"))
+      const late = room.send(1).catch(({ reason }) => reason)
+      check("a late move", await Promise.race([late, world.sleep(1_000)]), "cancelled")
       check("deleted", [await reasonOf(items()), await listed()], ["not-found", []])
       check("repeats", [(await rooms().import(file)).isRepeat, (await rooms().import(file)).isRepeat], [false, true])
       await running.killHost(id)

@@ -388,10 +388,11 @@ const reportRollback = (draft: Draft, byMs: number): void => {
 // ------------------------------------------------------------------ actions
 
 const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "action" }>): void => {
-  const { actions, options, room, seat, spectatorName } = draft.state
+  const { actions, options, room, seat, spectatorName, views } = draft.state
   const { action, bytesMax, id, schema, spectator = seat === null ? spectatorName : null } = input
   draft.settle(ActionQueue.push(actions, { id, action, spectator }, { Action: schema, actionBytesMax: bytesMax }))
   if (room === null) draft.abandon("all", "the client has not entered a room")
+  else if (seat === null && views.over !== null) draft.abandon("all", "the room ended")
   else if (options.sender === undefined) draft.abandon("all", "this client was set up for a game without actions")
 }
 

@@ -160,7 +160,7 @@ export const none: Views = {
 }
 
 /** Resets the state when the room ends. Later views belong to a new room whose clock restarts. */
-export const ended = ({ shown }: Views): Views => ({ ...none, over: shown })
+export const ended = ({ over, shown }: Views): Views => ({ ...none, over: shown ?? over })
 
 /** Resets the numbering for a new connection, which starts with a snapshot. The shown view stays. */
 export const reconnect = (views: Views): Views => ({

@@ -5,6 +5,7 @@ import { connect, type ConnectOptions } from "../client/connect.ts"
 import type { GameRoom } from "../client/Context.ts"
 import type { StorageLike } from "../client/TabStore.ts"
 import { mainRoom } from "../protocol/Ids.ts"
+import { roomOfUuid } from "../protocol/Unlisted.ts"
 import { systemClock } from "../webrtc/Clock.ts"
 import { type BaseTransport, type ClientOptions, engine } from "./Engine.ts"
 import { Relay } from "./Relay.ts"
@@ -27,6 +28,9 @@ export type TransportOptions =
     | Omit<ConnectOptions<BoardgameRules>, "room" | "spectate" | "autoJoin" | "signal"> & { readonly room?: undefined }
     | { readonly room: GameRoom<BoardgameRules> }
   )
+
+const unknownUuid =
+  "There is no match with this UUID. Only a backend can create one, so use a matchID of up to 32 characters."
 
 const retryMs = 2_000
 
@@ -90,7 +94,8 @@ class RoomTransport extends engine.Transport {
       if (signal.aborted) return
       const { reason } = error as ClientError
       const mayPass = reason === "unreachable" || reason === "busy"
-      if (isFirst || !mayPass) this.report(error as ClientError)
+      if (reason === "no-room" && roomOfUuid(this.matchID) !== null) this.report(new ClientError(reason, unknownUuid))
+      else if (isFirst || !mayPass) this.report(error as ClientError)
       // boardgame.io's own transport keeps trying too.
       if (mayPass) signal.addEventListener("abort", systemClock.after(retryMs, () => void this.open(signal, false)))
       return

@@ -18,7 +18,7 @@ export type ListOptions =
     /** The most rooms to return. @default all of them */
     readonly limit?: number | undefined
     /** The last room of the previous page. */
-    readonly after?: Pick<OwnRoom, "id" | "isOver"> | undefined
+    readonly after?: Pick<OwnRoom, "id" | "isOver"> | null | undefined
   }
 
 /** A room in which the player's account has a seat. */
@@ -61,8 +61,9 @@ export const listIn = async (options: ListOptions, clock: Clock): Promise<Readon
   if (options.url === undefined && options.transport === undefined && siteFolder() !== null) {
     invalid("Listing a player's rooms needs a server with accounts, but this game runs between tabs.")
   }
-  const { after: start, limit = Infinity } = options
-  if (!(limit >= 1)) invalid("limit must be at least 1.")
+  const { limit = Infinity } = options
+  const start = options.after ?? undefined
+  if (!(limit >= 1) || Math.floor(limit) !== limit) invalid("limit must be a whole number, and at least 1.")
   if (start !== undefined && (typeof start?.id !== "string" || typeof start.isOver !== "boolean")) {
     invalid("after must be the last room of the previous page.")
   }

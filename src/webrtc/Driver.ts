@@ -76,7 +76,7 @@ export const deferred = (ready: Promise<RtcDriver>): RtcDriver => (role, emit) =
   return (command) => control === null ? void early.push(command) : control(command)
 }
 
-/** The first byte of a stream's message. Packets of a session, which carry those, have higher numbers. */
+/** The first byte of a stream's message. The numbers from 6 to 15 are for the packets of a session, which carry those. */
 export const Kind = {
   /** The next piece of the byte stream. */
   piece: 0,
@@ -91,9 +91,9 @@ export const Kind = {
   /** A meeting message, sent through the mesh. */
   meeting: 5,
   /** Asks for a `report` with the same number. The number 0 only says that the sender answers these. */
-  ask: 6,
+  ask: 16,
   /** The stream has been read up to the `ask` with this number. */
-  report: 7
+  report: 17
 } as const
 
 /** A hint is dropped if its channel has this many bytes waiting, since it would arrive stale. */

@@ -166,6 +166,9 @@ export class ConnectedRoom implements Room {
   get rooms() {
     return this.state!.rooms
   }
+  get hasMoreRooms() {
+    return this.state!.hasMoreRooms === true
+  }
   get connection() {
     return this.state!.connection
   }

@@ -223,6 +223,8 @@ export interface RoomState<G extends AnyGame = AnyGame> {
   /** Null for games without matches. */
   readonly match: Match | null
   readonly rooms: ReadonlyArray<RoomListing>
+  /** True while the server has more listed rooms than it sends. Your backend can list them all. */
+  readonly hasMoreRooms?: boolean
   readonly connection: ConnectionState
   readonly moderation: Moderation
   /** A link that takes others to this room. It contains the key or the invitation. */

@@ -138,6 +138,7 @@ export const stateOf = (
     players: derived(before?.players, [shown.view.seats, shown.view.match?.ready, seat], () => playersOf(shown, seat)),
     match: stable(before?.match, matchOf(shown, client)),
     rooms: derived(before?.rooms, [cluster?.rooms], () => roomsOf(client)),
+    hasMoreRooms: cluster?.hasMoreRooms === true,
     connection: stable(before?.connection, connectionOf(client, shown.epoch, around)),
     moderation: stable(before?.moderation, {
       isModerator: mayDecide &&

@@ -158,6 +158,8 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   clusterId: optional(GroupId),
   /** The rooms that cannot open or advance, because their runner or the storage is failing. */
   unavailableRooms: optional(Schema.Array(RoomId).pipe(Schema.maxItems(1_024))),
+  /** Set if the list of rooms leaves out some that are open to everybody. */
+  hasMoreRooms: optional(Schema.Literal(true)),
   /** Set while moves cannot be stored, by this node or by a runner. */
   isStorageFailing: optional(Schema.Literal(true)),
   /** Set if other servers can store them, so that a client whose room is unavailable here should move. */

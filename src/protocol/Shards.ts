@@ -90,6 +90,8 @@ export const ShardMessage = Schema.Union(
     isStorageFailing: optional(Schema.Literal(true)),
     /** Set while the runner waits only for old runners that it cannot reach to stop. */
     awaitsHandover: optional(Schema.Literal(true)),
+    /** As in `Cluster`. */
+    hasMoreRooms: optional(Schema.Literal(true)),
     /** The runner refuses this gateway, which lacks `onAuth`. */
     needsAccounts: optional(Schema.Literal(true)),
     /** Always set. Without it, a gateway of 0.5.0 refuses account ids of over 128 characters. */

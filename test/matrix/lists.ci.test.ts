@@ -1,13 +1,24 @@
 /** No list is cut in silence. */
+import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { it } from "vitest"
+import { define } from "../../src/games/index.ts"
 import { pageOfReplays } from "../../src/layers/page/PageReplays.ts"
 import type { Recording } from "../../src/protocol/Journal.ts"
 import { roomOf } from "../backend/api/ids.ts"
 import { ada, run, shopFor } from "./backendGame.ts"
-import { withGuests } from "./guests.ts"
+import { Guests, withGuests } from "./guests.ts"
+import { story } from "./ways.ts"
 
 const numbers = (count: number): ReadonlyArray<number> => Array.from({ length: count }, (_, at) => at)
+
+const count = define({
+  name: "count",
+  State: Schema.Int,
+  Action: Schema.Null,
+  initial: () => 0,
+  onAction: (n) => n + 1
+})
 
 it.each(["servers", "runners"] as const)(
   "%s: a player's list has every room, the unfinished ones first",
@@ -31,6 +42,20 @@ it.each(["servers", "runners"] as const)(
       }
     )
 )
+
+it("a gateway says when its list of open rooms is cut", () =>
+  story("runners", count, null, async (running, world) => {
+    const guests = new Guests(running, world)
+    const watcher = await guests.join({ entrance: 0, room: "first" })
+    const open = async (prefix: string, count: number) => {
+      for (const at of numbers(count)) await guests.join({ entrance: 1, room: `${prefix}-${at}`, roomList: false })
+      await world.sleep(2_500)
+    }
+    await open("early", 250)
+    assert.deepEqual([watcher.rooms.length > 250, watcher.hasMoreRooms], [true, false])
+    await open("late", 20)
+    assert.deepEqual([watcher.rooms.length < 270, watcher.hasMoreRooms], [true, true])
+  }, { nodes: ["A", "gateway 1", "gateway 2"], release: { roomsMax: 1_000 } }))
 
 it("the failures have pages, and name every room that has met an error", () =>
   run("LAN", {

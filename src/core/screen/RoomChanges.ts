@@ -53,3 +53,10 @@ export const shortened = (rooms: Rooms, count: number): Rooms => {
   let others = count - joinable
   return rooms.filter((room) => isJoinable(room) ? joinable-- > 0 : others-- > 0)
 }
+
+/** Whether `shown` lacks one of the listed rooms among `all`. */
+export const omitsListed = (shown: Rooms, all: Rooms): boolean => {
+  if (shown === all) return false
+  const names = new Set(shown.map(({ room }) => room))
+  return all.some(({ room }) => !names.has(room) && !isUnlisted(room))
+}

@@ -87,10 +87,11 @@ export const make = Effect.fnUntraced(
       return placed.summaries.get(summary)!
     }
     const roomsOf = memoized((_: Registry, reported: ReadonlyArray<RoomSummary>, used: ReadonlyArray<RoomSummary>) => {
-      const listed = RoomChanges.shortened(reported.filter(({ room }) => !isUnlisted(room)), listedMax)
-      const others = new Map(listed.map((summary) => [summary.room, summary]))
+      const listed = reported.filter(({ room }) => !isUnlisted(room))
+      const others = new Map(RoomChanges.shortened(listed, listedMax).map((summary) => [summary.room, summary]))
       for (const { room } of used) others.delete(room)
-      return [...used, ...others.values()].sort((a, b) => a.room < b.room ? -1 : 1).map(withHost)
+      const rooms = [...used, ...others.values()].sort((a, b) => a.room < b.room ? -1 : 1).map(withHost)
+      return { rooms, isCut: listed.length > listedMax && RoomChanges.omitsListed(rooms, listed) }
     })
 
     // A failing storage stops only some rooms: those that have to open, and those that wait for the journal.
@@ -132,6 +133,7 @@ export const make = Effect.fnUntraced(
         one.isStorageFailing && post.health.get(from) === "up"
       )
       const host = runners.find(({ state }) => state === "up")
+      const { isCut, rooms } = roomsOf(known.now, reports.rooms(), used)
       return {
         epoch: known.now.version as Epoch,
         // Lets a client that has not joined a room see that a host is available.
@@ -152,7 +154,8 @@ export const make = Effect.fnUntraced(
             epoch: null
           }))
         ],
-        rooms: roomsOf(known.now, reports.rooms(), used),
+        rooms,
+        ...((isCut || told.some(({ hasMoreRooms }) => hasMoreRooms)) && { hasMoreRooms: true as const }),
         log: null,
         pages: gateways.flatMap(({ name, page }) => page === null ? [] : [{ name, page }])
       }

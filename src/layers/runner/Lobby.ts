@@ -17,7 +17,7 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
   const summaries = selectShown(shards, (state) => state.ended ? undefined : summaryOf(game, state))
   /** The gateways that hold the list which was sent last, and so need only its changes. */
   const upToDate = new Set<PeerId>()
-  let sent = { number: 0, all: [] as ReadonlyArray<RoomSummary>, rooms: [] as ReadonlyArray<RoomSummary> }
+  let sent = { number: 0, all: [] as ReadonlyArray<RoomSummary>, rooms: [] as ReadonlyArray<RoomSummary>, isCut: false }
 
   const updateGauges = (): void => {
     const owned = [...shards.owned.values()].filter(({ rooms }) => rooms.size > 0)
@@ -30,7 +30,8 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
     const before = sent
     const all = yield* summaries
     const rooms = all === before.all ? before.rooms : RoomChanges.shortened(all, roomsMax)
-    sent = { number: before.number + 1, all, rooms }
+    const isCut = all === before.all ? before.isCut : RoomChanges.omitsListed(rooms, all)
+    sent = { number: before.number + 1, all, rooms, isCut }
     const problem = !membership.hasLease(nowMs()) ? "paused" as const : trouble() === null ? null : "storage" as const
     const lobby = {
       _tag: "lobby",
@@ -40,6 +41,7 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
       ...(problem && { problem }),
       ...(trouble() !== null && { isStorageFailing: true as const }),
       ...(trouble() === null && membership.awaitsHandover(nowMs()) && { awaitsHandover: true as const }),
+      ...(isCut && { hasMoreRooms: true as const }),
       readsLongIds: true
     } as const
     for (const gateway of upToDate) if (!linked.has(gateway)) upToDate.delete(gateway)

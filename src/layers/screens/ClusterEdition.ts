@@ -72,11 +72,13 @@ class Rooms {
   readonly listed: ReadonlyArray<RoomSummary>
   readonly listedNames: ReadonlySet<string>
   readonly listNews: number
+  readonly isCut: boolean
 
   constructor(readonly all: ReadonlyArray<RoomSummary>) {
     const listed = all.filter(({ room }) => !isUnlisted(room))
     this.byName = new Map(all.map((one) => [one.room, one]))
     this.listed = all.length > roomsMax ? RoomChanges.shortened(listed, roomsMax - 1) : listed
+    this.isCut = this.listed.length < listed.length
     this.listedNames = new Set(this.listed.map(({ room }) => room))
     this.listNews = hash(this.listed.map(newsOfRoom))
   }
@@ -87,6 +89,7 @@ export class Edition {
   readonly news: number
   /** A change of this concerns the clients that get the list. */
   readonly listNews: number
+  private readonly view: ClusterView
   private readonly rooms: Rooms
   private readonly unavailable: ReadonlySet<string | null>
   private readonly forms = new Map<string, Form>()
@@ -95,12 +98,13 @@ export class Edition {
   private roundTripsBody: Uint8Array | undefined
 
   constructor(
-    private readonly view: ClusterView,
+    view: ClusterView,
     private readonly nearby: ReadonlyArray<Elsewhere>,
     before: Edition | null
   ) {
-    const { log, pages, rooms, unavailableRooms = [], ...rest } = view
-    this.rooms = before?.rooms.all === rooms ? before.rooms : new Rooms(rooms)
+    this.rooms = before?.rooms.all === view.rooms ? before.rooms : new Rooms(view.rooms)
+    this.view = this.rooms.isCut ? { ...view, hasMoreRooms: true } : view
+    const { log, pages, rooms: _, unavailableRooms = [], ...rest } = this.view
     this.news = hash([newsOfDetails({ ...rest, elsewhere: pages }), log, nearby])
     this.unavailable = new Set(unavailableRooms)
     this.listNews = hash([this.rooms.listNews, unavailableRooms.filter((room) => !isUnlisted(room))])

@@ -36,12 +36,15 @@ const server = (length = 3_000) => {
       rooms: [] as ReadonlyArray<RoomSummary>,
       messages: 0,
       visits: 0,
+      hasMoreRooms: false,
       get awaitsAdmission() {
         return void screen.visits++
       },
       sendCluster: (take: () => Uint8Array) => {
         const message = readFromNode(take())
         screen.messages++
+        const details = message._tag === "cluster" ? message : message.details
+        if (details !== undefined) screen.hasMoreRooms = details.hasMoreRooms === true
         screen.rooms = message._tag === "cluster" ? message.rooms : RoomChanges.apply(screen.rooms, message.rooms)
       }
     }
@@ -63,6 +66,7 @@ it("a list of more than 1,024 rooms keeps the client's own room and those with a
   const client = connect(2_500, true)
   publish(summary(2_999, 1))
   assert.lengthOf(client.rooms, 1_024)
+  assert.deepEqual([client.hasMoreRooms, server(1_024).connect(0, true).hasMoreRooms], [true, false])
   assert.deepEqual(client.rooms.slice(-2), [summary(2_500), summary(2_999, 1)])
 })
 

@@ -1,6 +1,8 @@
 /** Counts what the tabs of a classroom send, and how often they wake. */
+import { decode } from "../../src/core/routes/Packets.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { Substitutes } from "../../src/simulation/Substitutes.ts"
+import { Kind } from "../../src/webrtc/Driver.ts"
 import { Thread } from "../evenings/World.ts"
 import type { Classroom } from "./Classroom.ts"
 
@@ -8,6 +10,11 @@ import type { Classroom } from "./Classroom.ts"
 export type Rates = ((label: RegExp) => number) & { readonly all: ReadonlyMap<string, number> }
 
 const kinds: Record<number, string> = { 6: "stream", 7: "heartbeat", 8: "ping", 9: "pong" }
+const kindOf = (bytes: Uint8Array) => {
+  const kind = kinds[bytes[0]!] ?? "other"
+  const first = decode(bytes)?.payload[0]
+  return kind === "stream" && (first === Kind.ask || first === Kind.report) ? "flow control" : kind
+}
 
 /** Call it before any tab opens. Returns a function that lets time pass and counts. */
 export const census = <G extends AnyGame>({ internet, pupils, world }: Classroom<G>) => {
@@ -25,7 +32,7 @@ export const census = <G extends AnyGame>({ internet, pupils, world }: Classroom
       return (command) => {
         if (command._tag === "description") peer = homeOfEnd[Number(command.sdp)]!
         if (command._tag === "message" || command._tag === "hint") {
-          add(`${nameAt(home)}>${nameAt(peer)} ${kinds[command.bytes[0]!] ?? "other"}`)
+          add(`${nameAt(home)}>${nameAt(peer)} ${kindOf(command.bytes)}`)
         }
         control(command)
       }

@@ -154,7 +154,8 @@ it("in real-time play, traffic replaces most heartbeats and a silent host is rep
   inParty(3, { game: moving }, async ({ c, count }) => {
     const rate = await count(2)
     expect(rate(/P1>P2 heartbeat/)).toBe(5)
-    expect(rate(/P2>P1/)).toBeLessThan(68)
+    expect(rate(/P2>P1 (?!flow control)/)).toBeLessThan(68)
+    expect(rate(/P2>P1 flow control/)).toBeLessThan(5)
     expect(await failoverMs(c, "crash")).toBeLessThan(600)
   }))
 

@@ -37,7 +37,7 @@ it(
       for (const { connection } of clients) connection.send({ _tag: "ping", at: 0, rests: true })
       await world.sleep(100)
       running.cut(...running.players)
-      const send = vi.spyOn(Screen.prototype, "send")
+      const send = vi.spyOn(Screen.prototype, "answer")
       onTestFinished(() => send.mockRestore())
       const away = async () => (await running.status("A")).players.filter((player) => player.away).length
       await world.sleep(3_800)

@@ -24,7 +24,7 @@ export interface Options {
     /** Extra bytes reserved for control messages, so that bulk traffic cannot crowd them out. */
     readonly controlReserveBytes: number
     /**
-     * Hints are dropped when more than this many bytes are queued, since they would arrive stale.
+     * Hints are dropped when more than this many bytes would leave before them, since they would arrive stale.
      * @default 256 KiB
      */
     readonly hintBytes: number
@@ -60,6 +60,9 @@ class Outward implements Outbox {
   private frames: Array<Uint8Array> = []
   private readonly hints = new Set<Uint8Array>()
   private waiting = 0
+  private waitingHints = 0
+  /** Whether the transport sends hints first. A backlog of other frames must then not silence the heartbeats. */
+  private hintsOvertake = false
 
   constructor(private readonly bounds: Options["outward"]) {}
 
@@ -68,11 +71,15 @@ class Outward implements Outbox {
     const control = delivery === "control"
     const bytesMax = control ? bytes + controlReserveBytes : delivery === "hint" ? hintBytes : bytes
     const framesMax = control ? frames + controlReserveFrames : frames
-    if (this.frames.length > 0 && (this.waiting + frame.length > bytesMax || this.frames.length >= framesMax)) {
-      return whenFull(delivery)
-    }
+    const overtakes = delivery === "hint" && this.hintsOvertake
+    const framesAhead = overtakes ? this.hints.size : this.frames.length
+    const bytesAhead = overtakes ? this.waitingHints : this.waiting
+    if (framesAhead > 0 && (bytesAhead + frame.length > bytesMax || framesAhead >= framesMax)) return whenFull(delivery)
     this.frames.push(frame)
-    if (delivery === "hint") this.hints.add(frame)
+    if (delivery === "hint") {
+      this.hints.add(frame)
+      this.waitingHints += frame.length
+    }
     this.waiting += frame.length
     return "accepted"
   }
@@ -82,16 +89,18 @@ class Outward implements Outbox {
     if (frames.length === 0) return frames
     this.frames = []
     this.hints.clear()
-    this.waiting = 0
+    this.waiting = this.waitingHints = 0
     return frames
   }
 
   takeHints(): ReadonlyArray<Uint8Array> {
     const { hints } = this
+    this.hintsOvertake = true
     if (hints.size === 0) return []
     const taken = Array.from(hints)
     this.frames = this.frames.filter((frame) => !hints.has(frame))
-    for (const { length } of taken) this.waiting -= length
+    this.waiting -= this.waitingHints
+    this.waitingHints = 0
     hints.clear()
     return taken
   }

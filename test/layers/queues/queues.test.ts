@@ -112,6 +112,17 @@ describe("an outbox", () => {
       assert.deepStrictEqual([outbox.takeAll().length, outbox.bytes()], [0, 0])
     }).pipe(Effect.provide(layer)))
 
+  it.effect("keeps hints behind a backlog if the transport sends them first, and bounds them by themselves", () =>
+    Effect.gen(function*() {
+      const outbox = (yield* MessageQueues).outbox()
+      const hint = () => outbox.offer(new Uint8Array(100_000), "hint")
+      outbox.offer(new Uint8Array(300_000), "replication")
+      assert.strictEqual(hint(), "dropped")
+      outbox.takeHints()
+      assert.deepStrictEqual([hint(), hint(), hint()], ["accepted", "accepted", "dropped"])
+      assert.deepStrictEqual([outbox.takeHints().length, outbox.bytes(), hint()], [2, 300_000, "accepted"])
+    }).pipe(Effect.provide(layer)))
+
   it.effect("returns hints separately", () =>
     Effect.gen(function*() {
       const outbox = (yield* MessageQueues).outbox()

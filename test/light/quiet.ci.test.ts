@@ -167,6 +167,7 @@ slow(it)(
       const rate = await count(5)
       expect(rate(/>P4/)).toBeGreaterThan(59)
       expect(rate(/>P4 (?!flow control)/)).toBeLessThan(66)
-      expect(rate(/P4>P\d (?!flow control)/)).toBeLessThan(3)
+      // These include the session's own reports of progress, which the census cannot tell from other encrypted messages.
+      expect(rate(/P4>P\d (?!flow control)/)).toBeLessThan(5)
     })
 )

@@ -84,7 +84,7 @@ const table = {
   },
 
   "bursts of legal and illegal moves meet a stall and a failover": {
-    tell: async ({ ledger, running, world }) => {
+    tell: async ({ ledger, mode, running, world }) => {
       await running.join("Sam", { spectate: true })
       await running.settle()
       const host = await running.host()
@@ -98,6 +98,8 @@ const table = {
       running.cut(...senders)
       await world.sleep(250)
       running.kill(host)
+      // Otherwise a node would answer from what it has kept of the old reign. Tabs need the senders for an election.
+      if (mode.engine !== "tabs") await world.sleep(1_000)
       running.heal()
       for (const results of await Promise.all([...early, ...senders.map(burst)])) assert.deepEqual(results, expected)
     }

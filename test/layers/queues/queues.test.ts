@@ -121,7 +121,7 @@ describe("an outbox", () => {
       outbox.takeHints()
       assert.deepStrictEqual([hint(), hint(), hint()], ["accepted", "accepted", "dropped"])
       assert.deepStrictEqual([outbox.takeHints().length, outbox.bytes(), hint()], [2, 300_000, "accepted"])
-    }).pipe(Effect.provide(layer)))
+    }).pipe(Effect.provide(MessageQueuesBounded.layer)))
 
   it.effect("returns hints separately", () =>
     Effect.gen(function*() {

@@ -52,6 +52,8 @@ it("a replica that falls behind loses its light clients, and then its role", () 
       if (tenth === 60) others.forEach((reset) => reset())
     }
     assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
-    await classroom.until("it is a light client", () => slow.role === "light", 20_000)
+    // The new plan arrives after the backlog, which its link needs about half a minute for.
+    await classroom.until("it is a light client", () => slow.role === "light", 40_000)
+    assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
     assert.lengthOf(classroom.replicas, 3)
   }))

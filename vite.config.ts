@@ -7,7 +7,7 @@ const phaser = fileURLToPath(new URL("node_modules/phaser/dist/phaser.esm.min.js
 /** The oldest supported browsers. index.html names them too. */
 const target = ["chrome108", "firefox115", "safari15.5"]
 
-/** Builds the browser client. `bin/build.js` passes the output directory, because it builds next to `dist` first. */
+/** Builds the browser client. `scripts/build.js` passes the output directory, because it builds next to `dist` first. */
 export default defineConfig({
   root: "src/web/app",
   // Relative URLs, so that the page works under any path.

@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import "../program/v8.js"
 
-const build = fileURLToPath(new URL("../bin/build.js", import.meta.url))
+const build = fileURLToPath(new URL("../scripts/build.js", import.meta.url))
 
 // Keep standard output for the study.
 const { error, status, signal } = spawnSync(process.execPath, [build, "--studies", "--if-needed"], {

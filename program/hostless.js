@@ -26,7 +26,7 @@ const runProgram = async (own) => {
   const entry = `dist/program/${own === null ? "main.cjs" : "own.cjs"}`
   // `hostless-cli` has dist/ next to this file; a checkout and the `hostless` package have it one level up.
   const main = existsSync(at(entry)) ? at(entry) : at(`../${entry}`)
-  const build = at("../bin/build.js")
+  const build = at("../scripts/build.js")
 
   // A fresh clone is built on first use, with progress on stderr. A package is already built.
   if (!existsSync(main) && existsSync(build)) {

@@ -11,7 +11,9 @@ const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 /** Packs the checkout or the installed `hostless` package that contains this file. @param {string} tarball */
 export const packLibrary = (tarball) => {
   if (existsSync(at("../src"))) {
-    const { status } = spawnSync(process.execPath, [at("../bin/build.js"), "--if-needed"], { stdio: ["ignore", 2, 2] })
+    const { status } = spawnSync(process.execPath, [at("../scripts/build.js"), "--if-needed"], {
+      stdio: ["ignore", 2, 2]
+    })
     if (status !== 0) throw new Error("the build failed")
   }
   const scratch = mkdtempSync(join(tmpdir(), "hostless-pack-"))

@@ -1,7 +1,7 @@
 /** Prepares VitePress's input. Links in documents are relative to the repository, so they are rewritten here. */
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { dirname, join, posix } from "node:path"
-import { withExcerpts } from "../bin/excerpts.js"
+import { withExcerpts } from "../scripts/excerpts.js"
 import { apiPages } from "./api/pages.js"
 import { documents, pageOf, root, staged } from "./documents.js"
 import { buildGames, playNowPage } from "./playNow.js"

@@ -26,7 +26,7 @@ const check = (files: Record<string, string>) => {
   write(files)
   const { status, stderr, stdout } = spawnSync(
     process.execPath,
-    [join(project, "bin/check-house.js"), "--root", root],
+    [join(project, "scripts/check-house.js"), "--root", root],
     { encoding: "utf8" }
   )
   assert.strictEqual(stderr, "")
@@ -347,7 +347,7 @@ describe("the lock file", () => {
     }
     expectTold(lock(before), ["package-lock.json:19 lock"])
     const complete = () =>
-      spawnSync(process.execPath, [join(project, "bin/complete-lock.js"), "--root", root], { encoding: "utf8" })
+      spawnSync(process.execPath, [join(project, "scripts/complete-lock.js"), "--root", root], { encoding: "utf8" })
     assert.strictEqual(complete().stdout, "3 packages added to package-lock.json.\n")
     const after = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8"))
     assert.deepStrictEqual(after, {
@@ -453,7 +453,7 @@ describe("documents", () => {
     assert.deepStrictEqual(check({}).told, [`${page}:4 drawn`])
     const { status, stderr } = spawnSync(
       process.execPath,
-      [join(project, "bin/draw-architecture.js"), "--root", root],
+      [join(project, "scripts/draw-architecture.js"), "--root", root],
       { encoding: "utf8" }
     )
     assert.strictEqual(stderr, "")
@@ -474,7 +474,7 @@ describe("documents", () => {
 })
 
 it("rejects unknown arguments", () => {
-  const { status, stderr } = spawnSync(process.execPath, [join(project, "bin/check-house.js"), "--roof", root], {
+  const { status, stderr } = spawnSync(process.execPath, [join(project, "scripts/check-house.js"), "--roof", root], {
     encoding: "utf8"
   })
   assert.strictEqual(status, 2)

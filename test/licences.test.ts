@@ -1,6 +1,6 @@
 /** A bundle must carry the licence of every package in it. */
 import { assert, test } from "vitest"
-import { licencesOf } from "../bin/bundling.js"
+import { licencesOf } from "../scripts/bundling.js"
 import { root } from "../site/documents.js"
 
 test("a licence that is only in a README is included", () => {

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { compare } from "../bin/sizes/compare.js"
+import { compare } from "../scripts/sizes/compare.js"
 
 it("a size may shrink, or grow by up to a tenth", () => {
   const { problems, report } = compare({ a: 1_000, b: 1_000, c: 1_000 }, { a: 1, b: 1_100, c: 1_101 })

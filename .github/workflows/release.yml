@@ -73,6 +73,6 @@ jobs:
           npm publish --provenance
           npm publish --provenance --workspace program
           npm publish --provenance --workspace create-hostless
-      - run: node bin/release.js "${GITHUB_REF_NAME#v}" --notes | gh release create "$GITHUB_REF_NAME" release/* --verify-tag --notes-file -
+      - run: node scripts/release.js "${GITHUB_REF_NAME#v}" --notes | gh release create "$GITHUB_REF_NAME" release/* --verify-tag --notes-file -
         env:
           GH_TOKEN: ${{ github.token }}

@@ -8,7 +8,7 @@ export const isExecutable = process.getBuiltinModule?.("node:sea")?.isSea() ?? f
 /**
  * The arguments that make `process.execPath` behave like `node ARGS`, where ARGS are V8 flags followed by a script and
  * its arguments, or by `-e` and source text. The single executable has neither Node's command line nor source maps
- * (bin/release/launcher.cjs).
+ * (scripts/release/launcher.cjs).
  */
 export const argsOf = (...args: ReadonlyArray<string>): ReadonlyArray<string> =>
   isExecutable ? ["--as-node", ...args.filter((arg) => arg !== "--enable-source-maps")] : args

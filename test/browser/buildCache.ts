@@ -9,6 +9,7 @@ const cache = join(root, ".cache/test-builds")
 /** Everything that a cached project is made from. Each module that calls `cached` belongs here too. */
 const inputs = [
   "bin",
+  "scripts",
   "dist",
   "program",
   "src",

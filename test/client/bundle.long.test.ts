@@ -1,5 +1,5 @@
 import { assert, it, vi } from "vitest"
-import { bundleClient } from "../../bin/sizes/clientBundle.js"
+import { bundleClient } from "../../scripts/sizes/clientBundle.js"
 
 it("a production build of the client validates its game, and has neither React nor Phaser", async () => {
   // As in `vite build`. Under Vitest, Vite would make a development build.

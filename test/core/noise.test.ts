@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { assert, describe, it } from "vitest"
-import { library, libraryPath } from "../../bin/bundle-noise.js"
+import { library, libraryPath } from "../../scripts/bundle-noise.js"
 import { DatagramCipher, StreamCipher } from "../../src/core/noise/Ciphers.ts"
 import * as Envelope from "../../src/core/noise/Envelope.ts"
 import { NoiseHandshake } from "../../src/core/noise/Handshake.ts"

@@ -1,6 +1,6 @@
 /** The tutorial's pages, as the lab sees them. */
 import { readdirSync, readFileSync } from "node:fs"
-import { partsOf } from "../../bin/lessons.js"
+import { partsOf } from "../../scripts/lessons.js"
 
 export const chapters = readdirSync("docs/tutorial").map((file) => {
   const text = readFileSync(`docs/tutorial/${file}`, "utf8")

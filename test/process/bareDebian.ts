@@ -35,7 +35,7 @@ export const bareDebian = () => {
   beforeAll(async () => {
     await Promise.all([
       complete(root, "debootstrap", "--variant=minbase", "bookworm", debian),
-      complete(root, "node", "bin/package.js", "--out", directory)
+      complete(root, "node", "scripts/package.js", "--out", directory)
     ])
     copyFileSync(join(directory, `hostless-linux-${process.arch}`), join(debian, "hostless"))
     assert.ok(!existsSync(join(debian, "usr/bin/node")))

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs"
 import { join, relative, sep } from "node:path"
 import { assert, test } from "vitest"
-import { ofContents } from "../../bin/release/findings.js"
+import { ofContents } from "../../scripts/release/findings.js"
 import { newerFeaturesIn } from "../browser/newerFeatures.ts"
 import { root } from "./commands.ts"
 

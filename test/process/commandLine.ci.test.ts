@@ -164,7 +164,7 @@ describe("errors before anything starts", () => {
 
   test("a Node version that is too old gets a clear message", () => {
     const older = "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '18.20.5' } })"
-    for (const script of ["program/hostless.js", "bin/start.js"]) {
+    for (const script of ["program/hostless.js", "scripts/start.js"]) {
       const args = ["--import", `data:text/javascript,${older}`, script]
       const { status, stderr, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" })
       assert.deepEqual([status, stdout], [1, ""])

@@ -56,7 +56,7 @@ describe.skipIf(!isRootWith("umoci", "podman", "runc", "nats-server"))(
   "the image (skipped without root, umoci, podman, runc, nats-server)",
   () => {
     beforeAll(async () => {
-      await complete(root, "node", "bin/package.js", "image", "--out", join(directory, "release"))
+      await complete(root, "node", "scripts/package.js", "image", "--out", join(directory, "release"))
       lan = await machines({ ada: "192.168.1.5", bo: "192.168.1.6" })
       await follow("The image")
       return lan.remove

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
-import { moduleOf, type Target } from "../../bin/entryPoints.js"
+import { moduleOf, type Target } from "../../scripts/entryPoints.js"
 import { sessionOf } from "../layers/screens/screenClient.ts"
 import { complete, quietly, root, sharedDirectory, succeed } from "./commands.ts"
 import { LightScreen } from "./lightScreen.ts"
@@ -202,7 +202,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!images).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/(?:program|commonjs)\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|clients\/python\/(?:.*\.py|pyproject\.toml|hostless\/py\.typed)|program\/.*)$/
+      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!images).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/(?:program|commonjs)\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/hostless\.js|scripts\/prepare\.js|clients\/python\/(?:.*\.py|pyproject\.toml|hostless\/py\.typed)|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])

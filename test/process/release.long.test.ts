@@ -18,7 +18,7 @@ test("a dry run finds a missing entry and an unexpected file; once they are fixe
 
   write("dist/web/secrets.env", "")
   await assert.rejects(
-    run("node bin/release.js 99.0.0 --dry-run"),
+    run("node scripts/release.js 99.0.0 --dry-run"),
     /no entry for 99\.0\.0[^]*an unexpected file, dist\/web\/secrets\.env/
   )
   assert.equal(await run("git status --short") + await run("git tag"), "")
@@ -26,9 +26,9 @@ test("a dry run finds a missing entry and an unexpected file; once they are fixe
   rmSync(join(clone, "dist/web/secrets.env"))
   write("CHANGELOG.md", "## [Unreleased]\n\n- New.\n\n## [0.0.1]\n\n- Old.\n")
   await run("git commit -qam Changes")
-  await run("node bin/release.js 99.0.0")
+  await run("node scripts/release.js 99.0.0")
   assert.equal(await run("git describe --dirty"), "v99.0.0\n")
-  assert.equal(await run("node bin/release.js 99.0.0 --notes"), "- New.\n")
+  assert.equal(await run("node scripts/release.js 99.0.0 --notes"), "- New.\n")
   assert.equal(JSON.parse(readFileSync(join(clone, "package-lock.json"), "utf8")).packages.program.version, "99.0.0")
   await run("env COUNTS=test-results/counts node_modules/.bin/vitest run --project unit test/package.test.ts")
 })

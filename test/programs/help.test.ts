@@ -1,7 +1,7 @@
 /** Errors for invalid command lines, before anything runs. */
 import { Command } from "@effect/cli"
 import { assert, describe, it } from "vitest"
-import { startOptions } from "../../bin/startOptions.js"
+import { startOptions } from "../../scripts/startOptions.js"
 import * as Bench from "../../src/programs/Bench.ts"
 import * as Help from "../../src/programs/Help.ts"
 import * as Ink from "../../src/programs/Ink.ts"

@@ -3,7 +3,7 @@ import { type Chapter, destinationOf, freePlay } from "../Links.ts"
 import { withLine } from "../Scenario.ts"
 import type { Guide } from "./Guide.ts"
 
-/** Injected by bin/build-lab.js. */
+/** Injected by scripts/build-lab.js. */
 declare const CHAPTERS: ReadonlyArray<Chapter>
 export const chapters = CHAPTERS
 

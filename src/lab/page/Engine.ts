@@ -3,7 +3,7 @@ import type { Answer, Command } from "../Messages.ts"
 import type { ElectionName, Scenario } from "../Scenario.ts"
 import { Tape } from "../Tape.ts"
 
-/** Injected by bin/build-lab.js. */
+/** Injected by scripts/build-lab.js. */
 declare const WORKER: string
 
 export class Engine {

@@ -1,6 +1,6 @@
 /** The lab's service worker. It serves cached files when the network is unavailable. */
 
-/** Injected by bin/build-lab.js. */
+/** Injected by scripts/build-lab.js. */
 declare const FILES: Array<string>
 type Awaiting = (work: Promise<unknown>) => void
 declare const self: {

@@ -1,4 +1,4 @@
-/** Browser replacements for the few Node APIs that virtual nodes use. bin/build-lab.js substitutes this module. */
+/** Browser replacements for the few Node APIs that virtual nodes use. scripts/build-lab.js substitutes this module. */
 import { hmac } from "@noble/hashes/hmac.js"
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Buffer } from "buffer/index.js"

@@ -8,7 +8,7 @@ import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import * as PageFiles from "./PageFiles.ts"
 
-/** The packages that rules may import in a browser, and the names of their bundles (see bin/build-tab.js). */
+/** The packages that rules may import in a browser, and the names of their bundles (see scripts/build-tab.js). */
 export const libraries: ReadonlyMap<string, string> = new Map([
   ["effect", "rules-effect"],
   ["effect/Schema", "rules-schema"],

@@ -112,7 +112,7 @@ const folderOf = (
   return { name: `hostless-${hashOf([...files, fingerprint], 12)}`, files, rules, engine, codeHash, fingerprint }
 }
 
-/** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
+/** `file` is the absolute path of the user's own game. `prebuilt` is the output of scripts/build-tab.js. */
 export const make = async (game: AnyGame, file: string | undefined, prebuilt: string): Promise<NodeFolder> => {
   // Every tab of a committed game is a replica.
   const [worker, ...lazy] = game.ordering === "committed" ? ["run-committed"] : ["run-tick", "engine"]

@@ -82,7 +82,7 @@ await main(help, async () => {
     throw new Error(`Unknown target "${unknown}". Choose from ${Object.keys(names).join(", ")}.`)
   }
   console.error("Building if needed…")
-  run(process.execPath, "bin/build.js", "--if-needed")
+  run(process.execPath, "scripts/build.js", "--if-needed")
   mkdirSync(out, { recursive: true })
   for (const kind of positionals.length > 0 ? positionals : ["script", "executable"]) {
     console.error(`Building the ${kind}…`)

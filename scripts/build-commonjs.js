@@ -11,7 +11,9 @@ import { licencesOf, packagesOf } from "./bundling.js"
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
 if (given === undefined || given.startsWith("-") || more.length > 0) {
-  console.log("Usage: node bin/build-commonjs.js DIRECTORY\n\nBundles the entry points that tests import as CommonJS.")
+  console.log(
+    "Usage: node scripts/build-commonjs.js DIRECTORY\n\nBundles the entry points that tests import as CommonJS."
+  )
   process.exit(["--help", "-h"].includes(given) ? 0 : 2)
 }
 

@@ -9,7 +9,7 @@ import { join, resolve } from "node:path"
 import { build } from "rolldown"
 import { licencesOf, packagesOf } from "./bundling.js"
 
-const help = `Usage: node bin/build-program.js DIRECTORY [program] [studies]
+const help = `Usage: node scripts/build-program.js DIRECTORY [program] [studies]
 
   program  the command
   studies  the studies in bench/`

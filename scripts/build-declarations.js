@@ -9,7 +9,7 @@ import { moduleOf } from "./entryPoints.js"
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
 if (given === undefined || given.startsWith("-") || more.length > 0) {
-  console.log("Usage: node bin/build-declarations.js DIRECTORY\n\nWrites the library's type declarations.")
+  console.log("Usage: node scripts/build-declarations.js DIRECTORY\n\nWrites the library's type declarations.")
   process.exit(["--help", "-h"].includes(given) ? 0 : 2)
 }
 const outdir = resolve(given)

@@ -7,7 +7,7 @@ import { transformSync } from "rolldown/utils"
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
 if (given === undefined || given.startsWith("-") || more.length > 0) {
-  console.log("Usage: node bin/build-library.js DIRECTORY\n\nCompiles the library's modules to JavaScript.")
+  console.log("Usage: node scripts/build-library.js DIRECTORY\n\nCompiles the library's modules to JavaScript.")
   process.exit(["--help", "-h"].includes(given) ? 0 : 2)
 }
 

@@ -10,7 +10,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 
-const help = `Usage: node bin/complete-lock.js [--root DIR]
+const help = `Usage: node scripts/complete-lock.js [--root DIR]
 
 Adds the platform packages that npm left out of package-lock.json because its registry lacks them, so that "npm ci"
 accepts the file. Run it after "npm install" when "npm run house" asks for it.

@@ -11,7 +11,7 @@ import { createRequire } from "node:module"
 import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 
-const help = `Usage: node bin/build.js [--if-needed] [--to-play | --studies]
+const help = `Usage: node scripts/build.js [--if-needed] [--to-play | --studies]
 
 Builds dist/ from src/: the library, the program, the browser client, the Worker for tabs, the inspector and the lab.
 
@@ -63,7 +63,7 @@ const dist = {
     "tsconfig.json",
     "tsconfig.build.json",
     "vite.config.ts",
-    "bin"
+    "scripts"
   ],
   steps: async (next) => {
     await together([
@@ -92,7 +92,7 @@ const studies = {
     "src",
     "bench",
     "package.json",
-    "bin",
+    "scripts",
     "test/compat/releases/0.5.0/templates/arena",
     "test/evenings/World.ts"
   ],
@@ -187,7 +187,7 @@ const bundle = (what, config, outDir, ...more) =>
   step(what, scriptOf("vite", "vite"), ["build", "--config", config, "--outDir", outDir, "--logLevel", "warn", ...more])
 
 /** Runs a build script in this directory. @param {string} what @param {string} name @param {ReadonlyArray<string>} args */
-const script = (what, name, ...args) => step(what, join(root, "bin", name), args)
+const script = (what, name, ...args) => step(what, join(root, "scripts", name), args)
 
 /**
  * Moves a finished build into place. Retries, because a concurrent build may be doing the same.

@@ -5,7 +5,7 @@ import { dirname, join, posix, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { codeFile, filesBelow, importsOf, sourceOf } from "./sources.js"
 
-const help = `Usage: node bin/draw-architecture.js [--root DIR]
+const help = `Usage: node scripts/draw-architecture.js [--root DIR]
 
 Draws the imports between the modules of src, and between the folders of src/layers, as Mermaid diagrams. Each goes
 between its two markers in docs/architecture. Implied arrows are left out: given A → B → C, there is no A → C.

@@ -13,7 +13,9 @@ import { licencesOf, packagesOf } from "./bundling.js"
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
 if (given?.startsWith("-") || more.length > 0) {
-  console.log("Usage: node bin/build-tab.js [DIRECTORY]\n\nBuilds the Worker and the shell, by default into dist/tab.")
+  console.log(
+    "Usage: node scripts/build-tab.js [DIRECTORY]\n\nBuilds the Worker and the shell, by default into dist/tab."
+  )
   process.exit(["--help", "-h"].includes(given) ? 0 : 2)
 }
 const outdir = given === undefined ? join(root, "dist/tab") : resolve(given)
@@ -114,7 +116,7 @@ const [chunks, qr] = await Promise.all([
   }),
   // For a shell that is built with an app, whose project lacks this package.
   bundle("qr", { input: { qrcode: "qrcode" } }),
-  bundle("script", { input: { hostless: "bin/script.js" } }, false)
+  bundle("script", { input: { hostless: "scripts/script.js" } }, false)
 ])
 cpSync(join(root, "src/web/shell/pictures"), join(outdir, "pictures"), { recursive: true })
 for (const name of ["shell.css", "loading.js"]) {

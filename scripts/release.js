@@ -48,7 +48,7 @@ const ofGit = (tag, isNew) => {
 
 const ofPackages = () => {
   console.error("Building if needed, and checking the packages…")
-  run(process.execPath, "bin/build.js", "--if-needed")
+  run(process.execPath, "scripts/build.js", "--if-needed")
   const tracked = new Set(run("git", "ls-files").split("\n"))
   return packages.flatMap((directory) => {
     const which = directory === "" ? "--ignore-scripts" : `--workspace=${directory}`

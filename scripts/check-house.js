@@ -9,7 +9,7 @@ import { drawn } from "./draw-architecture.js"
 import { checkPublicNames, isIndex } from "./publicNames.js"
 import { codeFile, filesBelow, importsOf, lineAt, sourceOf } from "./sources.js"
 
-const help = `Usage: node bin/check-house.js [--root DIR]
+const help = `Usage: node scripts/check-house.js [--root DIR]
 
 Checks the architecture rules that neither the compiler nor the linter enforces:
 
@@ -24,7 +24,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
               webrtc imports nothing, and is open to client, services and all that may import services;
               src imports nothing outside src, and bench may import anything in src
   floors      every file of src/layers is in a folder, and a folder imports only from lower levels (see the table in
-              bin/check-house.js)
+              scripts/check-house.js)
   packages    no node: modules in protocol, core, games, services and web; no Effect in core, except types
   names       no directory or file named utils, common, helpers or misc
   run-main    runMain only in src/programs
@@ -38,7 +38,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   retries     no test is retried: a guarantee that fails one run in three is broken
   hurries     no test has a shorter timeout than its project, so a busy machine cannot fail it
   reasons     disabling a lint or type rule in src or bench needs a reason, in that comment or the one before it
-  drawn       the diagrams in docs/architecture match the output of bin/draw-architecture.js
+  drawn       the diagrams in docs/architecture match the output of scripts/draw-architecture.js
   paths       files that documents link to or name in code (src/…, test/…, bin/…, docs/…, bench/…, .ci/…) exist;
               CHANGELOG.md is exempt
   lock        package-lock.json has one copy of effect, each @effect package, react and phaser, the packages of every
@@ -114,7 +114,7 @@ const clientInternals = /^src\/(?:client\/(?!index\.ts$)|core\/(?:screen|tab)\/|
 const onNode = new Set(["layers", "simulation", "testing", "programs", "vite", "attach"])
 
 /** The directories whose file names are checked. */
-const named = ["src", "test", "bench", "bin", "docs"]
+const named = ["src", "test", "bench", "bin", "scripts", "docs"]
 const textFile = /\.(?:[cm]?[jt]s|[jt]sx|css|html|json|md|txt|svg|glsl)$/
 /** Packages that break when there are two of them: tags, hooks and registries are compared by reference. */
 const onlyOnce = /^(?:effect|@effect\/.*|@effect-atom\/.*|react|react-dom|phaser)$/
@@ -228,7 +228,9 @@ const checkFolder = ({ parts, path }) => {
     file: path,
     line: 1,
     rule: "floors",
-    text: `${folder} has no level: use one of ${floors.flat().join(", ")}, or add it to the table in bin/check-house.js`
+    text: `${folder} has no level: use one of ${
+      floors.flat().join(", ")
+    }, or add it to the table in scripts/check-house.js`
   }]
 }
 
@@ -361,7 +363,7 @@ const checkDrawn = (root) =>
       file: path,
       line: text.split("\n").findIndex((line, index) => line !== lines[index]) + 1,
       rule: "drawn",
-      text: "the diagram is out of date: run node bin/draw-architecture.js"
+      text: "the diagram is out of date: run node scripts/draw-architecture.js"
     }
   })
 
@@ -374,7 +376,8 @@ const checkPaths = (root) => {
   const tops = readdirSync(root).filter((name) => name.endsWith(".md") && name !== "CHANGELOG.md")
   const documents = [...tops, ...["docs", "bench", ".github"].flatMap((folder) => filesBelow(root, folder))]
     .filter((path) => path.endsWith(".md"))
-  const all = () => ["src", "test", "bin", "docs", "bench", ".ci"].flatMap((folder) => filesBelow(root, folder))
+  const all = () =>
+    ["src", "test", "bin", "scripts", "docs", "bench", ".ci"].flatMap((folder) => filesBelow(root, folder))
   /** @type {Array<string> | null} */
   let known = null
   /** @param {string} path */
@@ -395,7 +398,7 @@ const checkPaths = (root) => {
         text: `${path} does not exist: update the reference`
       }]
     const code = [...text.matchAll(/^```[^]*?^```|`[^`\n]+`/gm)].flatMap((span) =>
-      [...span[0].matchAll(/(?<![\w./@-])(?:(?:src|test|bin|docs|bench)\/|\.ci\/)[\w./*-]*[\w*/]/g)]
+      [...span[0].matchAll(/(?<![\w./@-])(?:(?:src|test|bin|scripts|docs|bench)\/|\.ci\/)[\w./*-]*[\w*/]/g)]
         .flatMap((match) => look(span.index + match.index, match[0]))
     )
     const links = [...text.matchAll(/\]\((?!\w+:)([^)#\s]+)(?:#[^)\s]*)?\)/g)].flatMap((match) =>
@@ -441,7 +444,7 @@ const checkLock = (root) => {
       const missing = Object.keys(optionalDependencies).filter((name) => !copies.has(name))
       return missing.length === 0
         ? []
-        : [violation(path, `"npm ci" will refuse it without ${missing.join(", ")}: run node bin/complete-lock.js`)]
+        : [violation(path, `"npm ci" will refuse it without ${missing.join(", ")}: run node scripts/complete-lock.js`)]
     }),
     ...(addresses === null ? [] : [{
       file,

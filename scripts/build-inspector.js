@@ -8,7 +8,9 @@ import { licencesOf, packagesIn } from "./bundling.js"
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
 if (given?.startsWith("-") || more.length > 0) {
-  console.log("Usage: node bin/build-inspector.js [DIRECTORY]\n\nBuilds the inspector, by default into dist/inspector.")
+  console.log(
+    "Usage: node scripts/build-inspector.js [DIRECTORY]\n\nBuilds the inspector, by default into dist/inspector."
+  )
   process.exit(["--help", "-h"].includes(given) ? 0 : 2)
 }
 const outdir = given === undefined ? join(root, "dist/inspector") : resolve(given)

@@ -17,7 +17,7 @@ if (unknown !== undefined) {
   process.exit(1)
 }
 
-const hostless = fileURLToPath(new URL("hostless.js", import.meta.url))
+const hostless = fileURLToPath(new URL("../bin/hostless.js", import.meta.url))
 const build = fileURLToPath(new URL("build.js", import.meta.url))
 
 const { error, status, signal } = spawnSync(process.execPath, [build, "--if-needed", "--to-play"], { stdio: "inherit" })
@@ -29,5 +29,5 @@ if (error !== undefined || status !== 0) {
   process.exitCode = status ?? (signal === "SIGINT" ? 130 : 1)
 } else {
   process.argv = [process.execPath, hostless, "play", "gather", ...process.argv.slice(2)]
-  await import("./hostless.js")
+  await import("../bin/hostless.js")
 }

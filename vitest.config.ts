@@ -1,5 +1,7 @@
+/** Every suite's configuration. `--mode NAME` selects one of `modes`. CONTRIBUTING.md describes the suites. */
 import { availableParallelism } from "node:os"
-import { defineConfig } from "vitest/config"
+import { defineConfig, type ViteUserConfig } from "vitest/config"
+import { filesWithSlowCases, longFiles, soakFiles } from "./.ci/suites.js"
 
 /** The tests in these folders use real processes, sockets or browsers. */
 const real = "test/{process,broker,lan,maelstrom}/**"
@@ -16,54 +18,107 @@ const inMemory = {
 
 const withProcesses = { testTimeout: 600_000, hookTimeout: 180_000 }
 
+type Options = NonNullable<ViteUserConfig["test"]>
+
+const reporters = ["default", "./.ci/counts.js"]
+
+/** Simulated nodes allocate faster than a young generation of the default size can absorb. */
+const execArgv = ["--max-semi-space-size=64"]
+
 /**
  * `npm test` runs `unit` and `failover`, and `.ci/run` adds the other projects. They run in this order, because tests
- * that compute would starve those that depend on real timeouts. CONTRIBUTING.md describes the suites.
+ * that compute would starve those that depend on real timeouts.
  */
-export default defineConfig({
-  test: {
-    slowTestThreshold: 5000,
-    reporters: ["default", "./.ci/counts.js"],
-    // Concurrent tests start processes.
-    maxConcurrency: processors,
-    pool: "forks",
-    poolOptions: {
-      forks: {
-        // Imports are loaded once per worker instead of once per file.
-        isolate: false,
-        minForks: 1,
-        maxForks: processors,
-        // Simulated nodes allocate faster than a young generation of the default size can absorb.
-        execArgv: ["--max-semi-space-size=64"]
-      }
+const projects: Options = {
+  slowTestThreshold: 5000,
+  reporters,
+  // Concurrent tests start processes.
+  maxConcurrency: processors,
+  pool: "forks",
+  poolOptions: {
+    forks: {
+      // Imports are loaded once per worker instead of once per file.
+      isolate: false,
+      minForks: 1,
+      maxForks: processors,
+      execArgv
+    }
+  },
+  projects: [
+    {
+      name: "unit",
+      include: ["test/**/*.test.{ts,tsx}"],
+      exclude: [
+        real,
+        browser,
+        "test/compat/**",
+        "**/*.{ci,journey,long,soak}.test.*",
+        ...process.env["TEST_CONFORMANCE"] ? [] : ["**/*.conformance.test.ts"]
+      ],
+      ...inMemory
     },
-    projects: [
-      {
-        name: "unit",
-        include: ["test/**/*.test.{ts,tsx}"],
-        exclude: [
-          real,
-          browser,
-          "test/compat/**",
-          "**/*.{ci,journey,long,soak}.test.*",
-          ...process.env["TEST_CONFORMANCE"] ? [] : ["**/*.conformance.test.ts"]
-        ],
-        ...inMemory
-      },
-      { name: "failover", include: ["test/process/failover.test.ts"], ...withProcesses },
-      { name: "memory", include: ["test/**/*.ci.test.{ts,tsx}"], exclude: [real, browser], ...inMemory },
-      {
-        name: "processes",
-        include: [`${real}/*.ci.test.ts`],
-        globalSetup: ["test/process/setup.ts"],
-        ...withProcesses
-      },
-      {
-        name: "browser",
-        include: [`${browser}/*.ci.test.ts`],
-        globalSetup: ["test/process/setup.ts", "test/browser/setup.ts"],
-        ...withProcesses
-      }
-    ].map((project, groupOrder) => ({ extends: true, test: { ...project, sequence: { groupOrder } } }))
-  }
+    { name: "failover", include: ["test/process/failover.test.ts"], ...withProcesses },
+    { name: "memory", include: ["test/**/*.ci.test.{ts,tsx}"], exclude: [real, browser], ...inMemory },
+    {
+      name: "processes",
+      include: [`${real}/*.ci.test.ts`],
+      globalSetup: ["test/process/setup.ts"],
+      ...withProcesses
+    },
+    {
+      name: "browser",
+      include: [`${browser}/*.ci.test.ts`],
+      globalSetup: ["test/process/setup.ts", "test/browser/setup.ts"],
+      ...withProcesses
+    }
+  ].map((project, groupOrder) => ({ extends: true, test: { ...project, sequence: { groupOrder } } }))
+}
+
+/** Runs files one at a time, because their processes depend on real timeouts. */
+const serial = (include: ReadonlyArray<string>, testTimeoutMs: number): Options => ({
+  include: [...include],
+  slowTestThreshold: 60_000,
+  reporters,
+  globalSetup: ["test/process/setup.ts", "test/setup/scratch.ts"],
+  setupFiles: ["test/setup/breathe.ts"],
+  pool: "forks",
+  poolOptions: { forks: { minForks: 1, maxForks: 1, execArgv } },
+  testTimeout: testTimeoutMs,
+  hookTimeout: 300_000
+})
+
+const modes: Readonly<Record<string, () => Options>> = {
+  test: () => projects,
+  journeys: () => serial(["test/**/*.journey.test.ts"], 600_000),
+  long: () => {
+    process.env["TEST_LONG"] = "true"
+    return serial([...longFiles(), ...filesWithSlowCases()], 1_200_000)
+  },
+  // `npm run soak` sets TEST_SEED for each file.
+  soak: () => {
+    process.env["TEST_LONG"] = "true"
+    process.env["TEST_SOAK"] = "true"
+    return serial(soakFiles(), 3_600_000)
+  },
+  // Scripts that take pictures or measurements with the tests' harnesses.
+  tools: () => serial(["test/**/*.tool.ts"], 600_000),
+  // See test/compat/README.md.
+  compat: () => ({
+    include: [process.env["RELEASE"] === undefined ? "test/compat/*.compat.ts" : "test/compat/freeze.ts"],
+    reporters,
+    // Built code is loaded by Node itself, as it is for users.
+    server: { deps: { external: [/\/dist\//, /\/examples\/.*\.js$/] } },
+    pool: "forks",
+    // One process for each file: most of them wait for the nodes that they start.
+    poolOptions: { forks: { minForks: 1, maxForks: 4 } },
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    slowTestThreshold: 5000
+  })
+}
+
+export default defineConfig(({ mode }) => {
+  const options = modes[mode]
+  if (options === undefined) throw new Error(`Unknown mode "${mode}". Use one of: ${Object.keys(modes).join(", ")}.`)
+  return { test: options() }
 })

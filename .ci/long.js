@@ -12,7 +12,7 @@ import { filesWithSlowCases, longFiles, root, slowGroup, startsProcesses } from 
 const vitest = (args, name) => {
   const { status } = spawnSync(
     process.execPath,
-    [join(root, "node_modules/vitest/vitest.mjs"), "run", "--config", "vitest.long.config.ts", ...args],
+    [join(root, "node_modules/vitest/vitest.mjs"), "run", "--mode", "long", ...args],
     { cwd: root, stdio: "inherit", env: { ...process.env, COUNTS: `test-results/counts.${name}` } }
   )
   if (status !== 0) process.exitCode = 1

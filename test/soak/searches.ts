@@ -8,8 +8,7 @@ import { simulations } from "./simulations.ts"
 
 const quote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`
 
-const testFile = (file: string): Job => (seed) =>
-  `TEST_SEED=${seed} npx vitest run --config vitest.soak.config.ts --bail 1 ${file}`
+const testFile = (file: string): Job => (seed) => `TEST_SEED=${seed} npx vitest run --mode soak --bail 1 ${file}`
 
 const [inMemory, withProcesses] = Arr.partition(soakFiles(), startsProcesses)
 

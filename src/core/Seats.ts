@@ -1,7 +1,7 @@
 /** Seat assignment. Pure, so a host and a committed log reach the same decisions. */
 import type { Account } from "../protocol/Account.ts"
 import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
-import type { PeerId, SeatToken, TokenHash } from "../protocol/Ids.ts"
+import type { PeerId, SeatId, SeatToken, TokenHash } from "../protocol/Ids.ts"
 import { type Applicant, type MatchView, playersMax, type RoomOptions } from "../protocol/Match.ts"
 import type { CurrentToken } from "../protocol/SeatTokens.ts"
 import { isUnclaimed, placeholderName } from "./backend/Record.ts"
@@ -10,6 +10,20 @@ import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
 import type { AnyRules } from "./Rules.ts"
 import { isGuest, isGuestSeat, proves } from "./SeatTokens.ts"
+
+/**
+ * The seat's index, or -1. A tick looks up each player's seat, so this avoids visiting them all. Seats are in ascending
+ * order, unless the inspector or an import has rearranged them.
+ */
+export const indexOfSeat = (seats: ReadonlyArray<Pick<SeatRecord, "seat">>, seat: SeatId): number => {
+  let low = 0
+  for (let high = seats.length - 1; low < high;) {
+    const middle = low + high >> 1
+    if (seats[middle]!.seat < seat) low = middle + 1
+    else high = middle
+  }
+  return seats[low]?.seat === seat ? low : seats.findIndex((record) => record.seat === seat)
+}
 
 /** The rules of a game together with its number of seats. */
 export interface SeatedRules extends AnyRules {

@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./rules.ts"
 
-const [views, digests, purity] = ["core/checks/ViewChecks.ts", "core/checks/Digests.ts", "simulation/oracles/Purity.ts"]
+const [views, digests, purity] = ["core/checks/ViewChecks.ts", "core/checks/Digests.ts", "simulation/oracles/Rules.ts"]
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -13,7 +13,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "checking a private view as it is sent",
-    edits: [edit("core/screen/OwnViews.ts", "!isPackedDelta &&", "false &&")],
+    edits: [edit("core/screen/ViewSender.ts", "!isPackedDelta &&", "false &&")],
     scenario: "a mutated object does not leak through a private view",
     caughtBy: /^leak/
   },

@@ -6,7 +6,7 @@ const mutant = (lacks: string, scenario: Scenario, caughtBy: RegExp, ...edits: M
   { lacks, scenario, caughtBy, edits }
 )
 
-const [backlog, core] = ["core/committed/Backlog.ts", "core/committed/RecordedRooms.ts"]
+const core = "core/committed/RecordedRooms.ts"
 const [machine, vetting] = ["layers/committed/RoomsMachine.ts", "layers/committed/Vetting.ts"]
 const earlier = "layers/committed/EarlierRooms.ts"
 const change = "other rules keep a room, and continue it without the requests of the earlier ones"
@@ -17,13 +17,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "voiding a verdict on an outdated state",
     "a move that fails only on an outdated state is neither refused nor reported",
     /^diverged/,
-    edit(backlog, "(this.changedAt.get(room) ?? this.allChangedAt) > asOf", "false")
+    edit(core, "(this.changedAt.get(room) ?? this.allChangedAt) > asOf", "false")
   ),
   mutant(
     "limiting a verdict to the requests that were tried",
     "a verdict never covers a request that its node has not seen",
     /^diverged/,
-    edit(backlog, "position > asOf && position < this.position", "false")
+    edit(core, "position > asOf && position < this.position", "false")
   ),
   mutant(
     "suspending a room that is held back",

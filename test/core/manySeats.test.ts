@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
 import * as Match from "../../src/core/Match.ts"
-import { indexOfSeat } from "../../src/core/SeatLookup.ts"
+import { indexOfSeat } from "../../src/core/Seats.ts"
 import { define, seatsMax } from "../../src/games/index.ts"
 import { seatsMax as storable } from "../../src/protocol/Event.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"

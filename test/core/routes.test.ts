@@ -9,7 +9,7 @@ import {
 } from "../../src/core/routes/FrameRelay.ts"
 import { hourMs } from "../../src/core/routes/HourlyQuota.ts"
 import { Ladder, Path } from "../../src/core/routes/Ladder.ts"
-import { Sequence } from "../../src/core/routes/Sequence.ts"
+import { Sequence } from "../../src/core/routes/Multipath.ts"
 import { Upgrades } from "../../src/core/routes/Upgrades.ts"
 import type { FromServer } from "../../src/protocol/MeetFrames.ts"
 import type { Route } from "../../src/protocol/Routes.ts"

@@ -2,17 +2,16 @@
 import { assert, describe, it } from "vitest"
 import type { Fragment, Segment } from "../../src/core/udp/Chunks.ts"
 import { CongestionWindow, windowMax, windowMin } from "../../src/core/udp/CongestionWindow.ts"
-import { NewestReceiver } from "../../src/core/udp/NewestReceiver.ts"
 import {
   fragmentsMax,
   newestBytesMax,
   newestKeys,
+  NewestReceiver,
   NewestSender,
   newestWindow
 } from "../../src/core/udp/NewestSender.ts"
 import { RoundTrip, timeoutMsFirst, timeoutMsMax, timeoutMsMin } from "../../src/core/udp/RoundTrip.ts"
-import { StreamReceiver } from "../../src/core/udp/StreamReceiver.ts"
-import { segmentBytesMax, StreamSender, streamWindow } from "../../src/core/udp/StreamSender.ts"
+import { segmentBytesMax, StreamReceiver, StreamSender, streamWindow } from "../../src/core/udp/StreamSender.ts"
 import { fc } from "../setup/chance.ts"
 
 const room = 2_000

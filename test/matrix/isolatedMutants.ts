@@ -2,7 +2,7 @@
 import { type Edit, edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./isolated.ts"
 
-const [handover, membership] = ["core/standby/Handover.ts", "core/standby/Membership.ts"]
+const membership = "core/standby/Membership.ts"
 const killed = "one instance is killed"
 
 const mutant = (lacks: string, title: Scenario["title"], caughtBy: RegExp, change: Edit): Mutant<Scenario> => ({
@@ -39,12 +39,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "telling a partition from a deploy",
     "an instance that a partition has removed is not ready",
     /^readiness/,
-    edit(handover, "this.old = new Set()\n    this.sinceMs = Infinity", "this.old = null")
+    edit(membership, "this.old = new Set()\n    this.sinceMs = Infinity", "this.old = null")
   ),
   mutant(
     "waiting only for earlier runners",
     "of two new instances that cannot reach each other, only one stays ready",
     /^readiness/,
-    edit(handover, "nowMs - this.overtakenAtMs < linkWithinMs", "true")
+    edit(membership, "nowMs - this.overtakenAtMs < linkWithinMs", "true")
   )
 ]

@@ -1,6 +1,8 @@
 /** Applies the events that a backend's changes have become. Their host has checked them. */
 import { noNode } from "../../protocol/BackendRecord.ts"
 import { type EventOf, RoomSnapshot, type RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { SeatId } from "../../protocol/Ids.ts"
+import type { Outbox as StoredOutbox } from "../../protocol/Outbox.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { storedReason } from "../Actions.ts"
 import { forgotten } from "../Announcing.ts"
@@ -10,7 +12,61 @@ import * as Outbox from "../Outbox.ts"
 import * as Players from "../Players.ts"
 import { type AnyRules, reasonOf } from "../Rules.ts"
 import * as CommandKeys from "./CommandKeys.ts"
-import { idsOf, isFinished, withCall, withRecord } from "./Record.ts"
+import { idsOf, isFinished, placeholderName, withCall, withRecord } from "./Record.ts"
+
+// -------------------------------------------------------------------- erasing an account
+
+// Makes a room forget an account that has no seat any more.
+
+interface Named {
+  readonly seat: SeatId
+  readonly id: string | null
+  readonly name: string
+}
+
+const outboxWithout = (outbox: StoredOutbox, id: string): StoredOutbox => {
+  const anonymous = <Player extends Named>(player: Player): Player =>
+    player.id === id ? { ...player, id: null, name: placeholderName(player.seat) } : player
+  return {
+    ...outbox,
+    leavers: outbox.leavers.map(anonymous),
+    pending: outbox.pending.map((one) =>
+      one._tag === "result" ? { ...one, result: { ...one.result, players: one.result.players.map(anonymous) } } : one
+    )
+  }
+}
+
+/** Events, reasons for refusals and copies of earlier states may all quote the account. */
+const recordsWithout = (rules: AnyRules, { retried: _, ...state }: RoomState, id: string): RoomState => {
+  const { former, moderation, outbox, receipts, undo } = state
+  const kept = receipts?.kept.map((receipt) => ({
+    ...receipt,
+    refusals: receipt.refusals.map(([index]) => [index, "The move was refused."] as const)
+  }))
+  return {
+    ...state,
+    ...forgotten(rules, state, state.seq),
+    ...former && { former: { ...former, ids: former.ids.filter((other) => other !== id) } },
+    ...moderation && { moderation: { ...moderation, last: null } },
+    ...outbox && { outbox: outboxWithout(outbox, id) },
+    ...receipts && kept && { receipts: { ...receipts, kept } },
+    ...undo && { undo: { ...undo, points: [] } }
+  }
+}
+
+export const erased = (rules: AnyRules, before: RoomState, { account, seat }: EventOf<"removed">): Applying => {
+  if (account === null) return before
+  const room = recordsWithout(rules, before, account)
+  const result = callPrivately(rules, room, "onErase", { id: account, seat })
+  if (result === undefined || reasonOf(result) !== null) throw new TypeError("onErase must return the next state.")
+  const state = withResult(room, result)
+  const { match } = state
+  return match !== null && Match.isOn(match) && rules.outcome(state.game).over
+    ? { ...state, match: Match.over(match) }
+    : state
+}
+
+// -------------------------------------------------------------------- the events
 
 type Creation = NonNullable<EventOf<"opened">["creation"]>
 

@@ -2,7 +2,27 @@
 import { type ClientId, historyBytesMax, historyEventsMax } from "../../protocol/EventRelay.ts"
 import type { Source } from "../admission/Source.ts"
 import type { KindGate } from "./KindGate.ts"
-import { Recent } from "./Recent.ts"
+
+/** A channel's most recent lines, bounded in number and total length. */
+export class Recent {
+  private readonly texts: Array<string> = []
+  private length = 0
+
+  constructor(private readonly countMax: number, private readonly lengthMax: number) {}
+
+  add(text: string): void {
+    this.texts.push(text)
+    this.length += text.length
+    while (this.texts.length > this.countMax || this.length > this.lengthMax) {
+      this.length -= this.texts.shift()!.length
+    }
+  }
+
+  /** The last `count` lines, oldest first. */
+  last(count: number): ReadonlyArray<string> {
+    return this.texts.slice(Math.max(0, this.texts.length - count))
+  }
+}
 
 /** A `new` client has sent nothing yet. Nor has a `listener`, but it already receives the default channel's events. */
 export type Stage = "new" | "listener" | "plain" | "member" | "over"

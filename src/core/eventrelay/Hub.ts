@@ -16,12 +16,111 @@ import {
 import type { Source } from "../admission/Source.ts"
 import { WaitingRoom } from "../admission/WaitingRoom.ts"
 import { Channel, type Client } from "./Channel.ts"
-import { FirstMoment } from "./FirstMoment.ts"
 import { helloIn, sourceOf, trimmed } from "./Incoming.ts"
 import { KindGate } from "./KindGate.ts"
 import * as Lines from "./Lines.ts"
-import type { Output } from "./Output.ts"
-import { nextRate } from "./RateControl.ts"
+
+/** The actions that the relay's state machine returns. Lines have no line ending. */
+export type Output =
+  /** Send a line to one client. A newer line with the same key may replace it. */
+  | { readonly _tag: "tell"; readonly to: Client; readonly line: string; readonly key: string | null }
+  /** Broadcast to a channel: `toMembers` to members, and `toPlain`, if set, to plain clients and listeners. */
+  | {
+    readonly _tag: "cast"
+    readonly channel: Channel
+    readonly except: Client | null
+    readonly toMembers: string
+    readonly toPlain: string | null
+    readonly key: string | null
+  }
+  /** A line was refused, and the client has been notified. */
+  | { readonly _tag: "refused"; readonly client: Client; readonly reason: Reason; readonly detail: string }
+  /** Close the client's connection. It and the other clients have already been notified. */
+  | { readonly _tag: "end"; readonly client: Client; readonly reason: Reason; readonly detail: string }
+
+/** About the size of a reader's queue. Beyond it, the oldest lines are dropped. */
+const charactersMax = 256 * 1024
+
+interface Sent {
+  readonly line: string
+  readonly key: string | null
+}
+
+/**
+ * Buffers the lines sent while a new connection is still unclassified, so that a plain client or listener does not miss
+ * them.
+ */
+class FirstMoment {
+  /** The first line number that each unclassified client is owed, in arrival order. */
+  private readonly unknown = new Map<Client, number>()
+  private lines: Array<Sent> = []
+  private characters = 0
+  /** The number of lines dropped from the front of `lines`. */
+  private passed = 0
+
+  arrived(client: Client): void {
+    this.unknown.set(client, this.passed + this.lines.length)
+  }
+
+  sent(line: Sent): void {
+    if (this.unknown.size === 0) return
+    this.lines.push(line)
+    this.characters += line.line.length
+    while (this.characters > charactersMax) this.drop(1)
+  }
+
+  /** Marks a client as classified and returns the lines sent since it connected. */
+  known(client: Client): ReadonlyArray<Sent> {
+    const from = this.unknown.get(client)
+    if (from === undefined) return []
+    this.unknown.delete(client)
+    const missed = this.lines.slice(Math.max(0, from - this.passed))
+    const [first = Infinity] = this.unknown.values()
+    this.drop(first - this.passed)
+    return missed
+  }
+
+  private drop(count: number): void {
+    for (const { line } of this.lines.splice(0, Math.max(0, Math.min(count, this.lines.length)))) {
+      this.characters -= line.length
+      this.passed++
+    }
+  }
+}
+
+interface RateLimits {
+  readonly perSecondMin: number
+  readonly perSecondMax: number
+}
+
+/** The load since the last step. */
+interface Load {
+  readonly readers: number
+  /** The number of readers whose events had to be queued. */
+  readonly behind: number
+  /** The relay's own lag, in milliseconds. */
+  readonly lagMs: number
+}
+
+/** If more than this fraction of the readers is behind, the rate is too high. */
+const behindShareMax = 0.25
+/** A relay that lags by more than this is overloaded. */
+const lagMsMax = 100
+/** The number of steps without overload that raise the lowest rate to the highest. */
+const stepsToRecover = 20
+
+/**
+ * A channel's rate limit for the next step. It adapts to the load, by additive increase and multiplicative decrease as in
+ * TCP congestion avoidance.
+ *
+ * One slow reader among many does not lower the rate. It just skips events.
+ */
+const nextRate = (perSecond: number, load: Load, { perSecondMax, perSecondMin }: RateLimits): number => {
+  const tooMuch = load.lagMs > lagMsMax || (load.readers > 0 && load.behind / load.readers > behindShareMax)
+  return tooMuch
+    ? Math.max(perSecondMin, perSecond / 2)
+    : Math.min(perSecondMax, perSecond + (perSecondMax - perSecondMin) / stepsToRecover)
+}
 
 export interface HubLimits {
   /**

@@ -4,8 +4,31 @@
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
-import * as Membership from "./Membership.ts"
+import { majority } from "../raft/Quorum.ts"
 import * as Reigning from "./Reigning.ts"
+
+/**
+ * The one rule for changing a group's voters. A room's log is not part of the Raft log, so Raft's own rule does not keep
+ * acknowledged events on a majority.
+ *
+ * Returns whether the current reign's `members` may be replaced by `voters`. `holders` are the nodes that have stored
+ * the reign's first event, and with it everything that was acknowledged earlier.
+ *
+ * Majorities of two sets that differ by one node overlap (Ongaro's dissertation, 4.1), so the next host's sync finds every
+ * event that a majority of `members` holds.
+ */
+export const mayChange = (
+  members: ReadonlyArray<PeerId>,
+  voters: ReadonlyArray<PeerId>,
+  holders: ReadonlySet<PeerId>
+): boolean => {
+  const joining = voters.filter((id) => !members.includes(id))
+  const leaving = members.filter((id) => !voters.includes(id))
+  const isOneStep = joining.length + leaving.length === 1
+  const isPreviousSafe = members.filter((id) => holders.has(id)).length >= majority(members.length)
+  const holdsLog = joining.every((id) => holders.has(id))
+  return isOneStep && isPreviousSafe && holdsLog
+}
 
 /** A reign that was written to the log but is not committed after this long is written again. */
 export const noteAgainMs = 1_000
@@ -147,7 +170,7 @@ export class Electing {
    */
   mayChange(voters: ReadonlyArray<PeerId>, holders: (reign: ReignRef) => ReadonlySet<PeerId>): boolean {
     const { accepted } = this
-    return this.leads && this.handing === null && Membership.mayChange(accepted!.members, voters, holders(accepted!))
+    return this.leads && this.handing === null && mayChange(accepted!.members, voters, holders(accepted!))
   }
 
   /**

@@ -6,16 +6,45 @@ import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import type { Run } from "../codec/Logs.ts"
+import { attemptEach, Failed, RuleTimeout } from "../faults/TimeLimit.ts"
+import type { Folded } from "../replica/CheckedStates.ts"
+import * as Room from "../Room.ts"
 import type { RoomState } from "../Room.ts"
 import { isSame, mayRun, rulesOf, withRules } from "../updates/RulesId.ts"
 import { needsRecord } from "../updates/StateRecords.ts"
 import { EventBatch } from "./EventBatch.ts"
 import { type Log, recordsIn } from "./LogReader.ts"
 import { advanced, type Outline, outlineOf, unstored } from "./Outlines.ts"
-import { Reapplying } from "./Reapplying.ts"
-import type { RecordedGame } from "./Recorded.ts"
+import { after, type RecordedGame } from "./Recorded.ts"
 import { fits, misfitOf, readsBack, type Record, rulesIn } from "./Records.ts"
 import { WriteAhead } from "./WriteAhead.ts"
+
+/** A loop in `step` affects every room, and each would delay the start by a whole time limit. */
+const patientLoopsMax = 3
+
+/** The host has applied the events of a tried log, so a failure must not end its room. */
+const next = (game: Room.AnyRules, state: Room.RoomState, event: Event): Room.RoomState =>
+  state.isTried === true ? Room.apply(game, state, event, state.reign) as Room.RoomState : after(game, state, event)
+
+/** Applies stored events again. Rules without a fingerprint may have been edited since. */
+export class Reapplying {
+  /** What the rules have thrown in each room. */
+  readonly failures = new Map<RoomId, unknown>()
+  private loops = 0
+
+  /** Applies consecutive events, until the room ends or its rules fail. */
+  apply(game: Room.AnyRules, from: Room.RoomState, events: ReadonlyArray<Event>): ReadonlyArray<Folded> {
+    const states = [from]
+    const tasks = events.map((event, at) => () => {
+      if (states[at]?.ended === false) states[at + 1] = next(game, states[at], event)
+    })
+    const failed = attemptEach(tasks, this.loops < patientLoopsMax ? "usual" : "brief")
+      .find((result) => result instanceof Failed)
+    if (failed !== undefined) this.failures.set(from.room, failed.thrown)
+    if (failed?.thrown instanceof RuleTimeout) this.loops++
+    return states.slice(1).map((state, at) => ({ before: states[at]!, event: events[at]!, state }))
+  }
+}
 
 /** Reads one room for its replay, for which the version and the Input schema are enough. */
 export interface ForReplay {

@@ -6,14 +6,36 @@
 import { type Event, type Head, roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { setBounded } from "../BoundedMap.ts"
+import type { Run } from "../codec/Logs.ts"
+import { eventsWeightMax } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { needsRecord, recordLagMaxMs } from "../updates/StateRecords.ts"
 import { isWornOut } from "../Wear.ts"
 import { isPlainTick, needsSync } from "./Durability.ts"
 import { EventBatch } from "./EventBatch.ts"
-import { PendingWrite } from "./PendingWrite.ts"
 import type { Record } from "./Records.ts"
+
+/** The records of one write to the log. The events of many rooms share a record. */
+class PendingWrite {
+  readonly records: Array<Record> = []
+  private runs: Array<Run> | null = null
+  private weight = 0
+
+  add(record: Record): void {
+    this.records.push(record)
+    this.runs = null
+  }
+
+  addEvents({ events, to, weight }: EventBatch): void {
+    this.weight += weight
+    if (this.runs === null || this.weight > eventsWeightMax) {
+      this.records.push({ _tag: "runs", runs: this.runs = [] })
+      this.weight = weight
+    }
+    this.runs.push({ room: to.room, events })
+  }
+}
 
 type Changes = Map<RoomId, Array<EventBatch | Head>>
 

@@ -3,7 +3,19 @@
  * order within an object does not matter.
  */
 import type { Json, Operation, Result } from "../../protocol/KeyValue.ts"
-import { canonical } from "./CanonicalJson.ts"
+
+/**
+ * Canonical JSON (RFC 8785): sorted keys and no whitespace, so that equal values give equal text. It recurses to the
+ * value's depth, which the parser has already limited.
+ */
+const canonical = (value: Json): string => {
+  if (typeof value !== "object" || value === null) return JSON.stringify(value)
+  if (isList(value)) return `[${value.map(canonical).join(",")}]`
+  const names = Object.keys(value).sort()
+  return `{${names.map((name) => `${JSON.stringify(name)}:${canonical(value[name]!)}`).join(",")}}`
+}
+
+const isList = (value: Json): value is ReadonlyArray<Json> => Array.isArray(value)
 
 /**
  * The limit on the total characters of all keys and values. At three bytes each at most, a snapshot stays within its

@@ -1,4 +1,4 @@
-/** What a node tells its clients during a deploy. `Versions` has the clients' side. */
+/** What a node tells its clients during a deploy. `mismatchOf` in `Step` has the clients' side. */
 import type { Deploy } from "../../protocol/Deploy.ts"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"

@@ -12,7 +12,33 @@ import { type PredictedRules, predicts } from "../prediction/PredictedRules.ts"
 import { isSame } from "../prediction/Same.ts"
 import { StateStream } from "../prediction/StateStream.ts"
 import { hash } from "../StateHash.ts"
-import { RoundedViews } from "./RoundedViews.ts"
+
+/** Rounds successive views as a client decodes them. Each costs only its differences from the one before. */
+class RoundedViews {
+  /** The rounded form of each of the game's views. */
+  private readonly games = new WeakMap<object, unknown>()
+
+  constructor(private readonly codec: Codec<SharedView>) {}
+
+  of(view: SharedView): SharedView {
+    if (this.codec.heldAfter === undefined) return view
+    const game = this.games.get(view.game as object)
+    return game === undefined ? this.codec.held(view) : this.codec.heldAfter(view, { game: view.game }, { game })
+  }
+
+  /** `known` is the rounded form of `before`. */
+  after(view: SharedView, before: SharedView, known: SharedView): SharedView {
+    return this.codec.heldAfter?.(view, before, known) ?? view
+  }
+
+  /** Records the rounded form of a view that may become a base, and returns it. */
+  keep({ game }: SharedView, rounded: SharedView): SharedView {
+    if (this.codec.heldAfter !== undefined && typeof game === "object" && game !== null) {
+      this.games.set(game, rounded.game)
+    }
+    return rounded
+  }
+}
 
 /** The parts of a game that the view codec needs. */
 export interface Viewed extends NonNullable<Parameters<typeof sharedViewOf>[0]> {

@@ -15,9 +15,96 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Applicant, Command, Lock, Member, Registry } from "../../protocol/Registry.ts"
 import type { Pulse } from "../../protocol/Shards.ts"
-import { Handover } from "./Handover.ts"
-import { Predecessor } from "./Predecessor.ts"
 import { empty, isCovered, keepsTwoCopies } from "./Registry.ts"
+
+/** A runner that can reach the members has linked to one of them by now. */
+const announceAfterMs = 2_000
+/** By now, each member has seen the announcement or has lost its lease. */
+const readyAfterMs = 5_000
+/** The time to link to another new runner, which has joined first. */
+const linkWithinMs = 5_000
+export const handoverWithinMs = 300_000
+
+/**
+ * Some platforms let the instances of a deploy reach the database but not each other, and stop the old ones only once the
+ * new ones are ready. A new runner cannot join members that it does not hear, so it counts as ready while it waits for them
+ * to leave. A runner that starts during a partition looks the same, which is why the wait has a limit.
+ */
+class Handover {
+  /** The processes that were members when this runner first read the registry. */
+  private old: ReadonlySet<string> | null = null
+  private sinceMs = Infinity
+  private overtakenAtMs = Infinity
+
+  /** Call with each registry that is read from the storage, and those of its members that this runner does not hear. */
+  read(members: ReadonlyArray<Member>, missing: ReadonlyArray<Member>, nowMs: number): void {
+    if (this.old === null && members.length > 0) this.sinceMs = nowMs
+    const old = this.old ??= new Set(members.map(({ process }) => process))
+    if (members.some((one) => old.has(one.process) && !missing.includes(one))) this.end()
+    const isOvertaken = missing.some(({ process }) => !old.has(process))
+    this.overtakenAtMs = isOvertaken ? Math.min(this.overtakenAtMs, nowMs) : Infinity
+  }
+
+  /** A member that is unreachable after this call is a fault. */
+  end(): void {
+    this.old = new Set()
+    this.sinceMs = Infinity
+  }
+
+  /** Whether challenges tell this member that a successor is waiting. */
+  awaits({ process }: Member, nowMs: number): boolean {
+    return this.hasWaited(announceAfterMs, nowMs) && this.old!.has(process)
+  }
+
+  /** Whether this runner waits only for members that were there before it, and that it has never heard. */
+  isPending(nowMs: number): boolean {
+    return this.hasWaited(readyAfterMs, nowMs) && nowMs - this.overtakenAtMs < linkWithinMs
+  }
+
+  private hasWaited(ms: number, nowMs: number): boolean {
+    return nowMs - this.sinceMs >= ms && nowMs - this.sinceMs < handoverWithinMs
+  }
+}
+
+/** One answer proves little, because a process may have sent it just before it crashed. */
+const answersOfTwin = 3
+
+const sharesAddress = (a: Applicant, b: Applicant): boolean =>
+  a.peerId === b.peerId || (a.port === b.port && (a.host && b.host ? a.host === b.host : a.address === b.address))
+
+/**
+ * A runner that wants to join may find another member at its own address. That is usually its crashed predecessor, but
+ * may be a living *twin*, as when two containers have the same inner address. Only a twin answers challenges.
+ */
+class Predecessor {
+  member: Member | undefined
+  private answers = 0
+  /** The last version of the registry in which all members knew the predecessor, and so needed its echoes. */
+  private knownUntil = 0
+
+  constructor(private readonly self: Applicant) {}
+
+  /** `isNews` is false for a registry that may be older than this process. */
+  learn({ members, version }: Registry, isNews: boolean): void {
+    const { member: before, self } = this
+    const hasJoined = members.some(({ process }) => process === self.process)
+    const member = this.member = hasJoined ? undefined : members.find((one) => sharesAddress(one, self))
+    if (member === undefined) return
+    if (member.number !== before?.number) this.answers = 0
+    else if (isNews && before.challenged !== 0 && member.challenged !== before.challenged) this.answers++
+    this.knownUntil = member.isKnown ? version : 0
+  }
+
+  /** Whether the predecessor seems dead, and a challenged member therefore cannot keep its lease through echoes. */
+  endsLeaseOf({ challenged, number }: Member): boolean {
+    return this.answers === 0 && (number === this.member?.number || challenged <= this.knownUntil)
+  }
+
+  /** The member, once it has proved that it runs. One that is draining will leave, and is waited for. */
+  get twin(): Member | undefined {
+    return this.answers >= answersOfTwin && this.member?.isDraining === false ? this.member : undefined
+  }
+}
 
 export const leaseMs = 1_200
 /** The allowed ratio between the speeds of two machines' clocks. */

@@ -1,12 +1,56 @@
-/**
- * The sender of the newest-wins channel. A key's latest message is retransmitted until the peer has it or a newer one.
- *
- * A message that fits in one datagram cancels all earlier ones. For larger messages, a few stay in flight until they
- * complete and only the newest of the rest waits. Otherwise none would ever complete when messages arrive faster than
- * lost fragments can be resent.
- */
+/** Both ends of a connection's newest-wins channel. */
+import { joined } from "../../protocol/Bytes.ts"
 import { ackReserveBytes, contentOverheadBytes, type Fragment } from "./Chunks.ts"
 import { chunksBytesMax } from "./Packet.ts"
+
+interface PartialMessage {
+  readonly version: number
+  readonly parts: Array<Uint8Array | undefined>
+  missing: number
+}
+
+interface Incoming {
+  /** The version of the last complete message. */
+  delivered: number
+  /** Incomplete later messages, at most `newestWindow`. */
+  partials: ReadonlyArray<PartialMessage>
+}
+
+/**
+ * The receiver of the newest-wins channel. It reassembles messages and never delivers one older than the last for its
+ * key.
+ */
+export class NewestReceiver {
+  private readonly incoming = Array.from({ length: newestKeys }, (): Incoming => ({ delivered: -1, partials: [] }))
+
+  /** Returns the message that this fragment completes, or null. It may share the fragment's memory. */
+  receive({ bytes, count, index, key, version }: Fragment): Uint8Array | null {
+    const incoming = this.incoming[key]
+    if (incoming === undefined || count > fragmentsMax || version <= incoming.delivered) return null
+    if (count === 1) return done(incoming, version, bytes)
+    const partial = partialOf(incoming, version, count)
+    if (partial === null || partial.parts.length !== count || partial.parts[index] !== undefined) return null
+    partial.parts[index] = bytes.slice()
+    partial.missing -= 1
+    return partial.missing === 0 ? done(incoming, version, joined(partial.parts as ReadonlyArray<Uint8Array>)) : null
+  }
+}
+
+/** The reassembly buffer for a version, or null if the window is full of newer ones. */
+const partialOf = (incoming: Incoming, version: number, count: number): PartialMessage | null => {
+  const known = incoming.partials.find((partial) => partial.version === version)
+  if (known !== undefined) return known
+  const parts = new Array<Uint8Array | undefined>(count).fill(undefined)
+  const all = [...incoming.partials, { version, parts, missing: count }].sort((a, b) => b.version - a.version)
+  incoming.partials = all.slice(0, newestWindow)
+  return incoming.partials.find((partial) => partial.version === version) ?? null
+}
+
+const done = (incoming: Incoming, version: number, message: Uint8Array): Uint8Array => {
+  incoming.delivered = version
+  incoming.partials = incoming.partials.filter((partial) => partial.version > version)
+  return message
+}
 
 /** The number of keys. They are numbered from 0. */
 export const newestKeys = 4
@@ -28,6 +72,13 @@ interface Outgoing {
   begun: boolean
 }
 
+/**
+ * The sender of the newest-wins channel. A key's latest message is retransmitted until the peer has it or a newer one.
+ *
+ * A message that fits in one datagram cancels all earlier ones. For larger messages, a few stay in flight until they
+ * complete and only the newest of the rest waits. Otherwise none would ever complete when messages arrive faster than
+ * lost fragments can be resent.
+ */
 export class NewestSender {
   /** The messages in flight, oldest first. */
   private outgoing: ReadonlyArray<Outgoing> = []

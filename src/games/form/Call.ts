@@ -4,6 +4,7 @@ import type { ContextCommand } from "../../core/Commands.ts"
 import { isTimer } from "../../core/context/TimerKeys.ts"
 import { isSame } from "../../core/prediction/Same.ts"
 import { spanMaxMs } from "../../core/RoomTime.ts"
+import { Draws, type SecretRandom } from "../../core/SecretRandom.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
@@ -11,9 +12,37 @@ import type { Envelope, Facts, Timer } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import { copyOf } from "../Mutations.ts"
 import type { Dice, Ending, LobbyContext, Player, TimerContext, TimerKey } from "./Context.ts"
-import { diceOf } from "./Dice.ts"
 import type { Plan } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
+
+const wordValues = 0x1_0000_0000
+
+/**
+ * The generator of a rule's context. `drawn` returns its state after the draws so far. The functions need no `this`, so
+ * they can be passed on.
+ */
+const diceOf = (random: SecretRandom): { readonly dice: Dice; readonly drawn: () => SecretRandom } => {
+  const draws = new Draws(random)
+  const int = (min: number, max: number): number => {
+    if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || min > max || max - min >= wordValues) {
+      throw new RangeError(
+        `ctx.random needs integers with min <= max, less than 2^32 apart, but got ${min} and ${max}.`
+      )
+    }
+    return min + draws.below(max - min + 1)
+  }
+  const dice: Dice = {
+    int,
+    die: (sides = 6) => int(1, sides),
+    float: () => draws.below(wordValues) / wordValues,
+    pick: (items) => {
+      if (items.length === 0) throw new RangeError("ctx.random.pick needs at least one item.")
+      return items[draws.below(items.length)]!
+    },
+    shuffle: (items) => draws.shuffled(items)
+  }
+  return { dice, drawn: () => draws.next }
+}
 
 /** The circumstances of a call. A predicting client has no `room`. */
 export interface Occasion {

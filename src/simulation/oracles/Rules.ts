@@ -3,15 +3,102 @@ import { eventOf } from "../../core/Announcing.ts"
 import { changeGuard } from "../../core/checks/ChangeValidation.ts"
 import { growthOf } from "../../core/checks/Growth.ts"
 import { commandsOf, normalised, stateOf } from "../../core/Commands.ts"
+import { checkInvariant } from "../../core/Invariant.ts"
 import { effectOf } from "../../core/Outbox.ts"
 import { stateDepthMax } from "../../core/Plain.ts"
+import type { RoomState } from "../../core/Room.ts"
 import { reasonOf } from "../../core/Rules.ts"
 import { isContainer } from "../../core/StateHash.ts"
+import { describe } from "../../core/text/Thrown.ts"
+import { FrozenCopies, leavesIntact } from "../../games/FrozenCopies.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as Mutations from "../../games/Mutations.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import { Substitutes } from "../Substitutes.ts"
-import { Purity } from "./Purity.ts"
+
+/** A prime, so that the sweeps fall on every kind of call. */
+const sweepEveryCalls = 1_021
+
+type Run = (state: unknown) => unknown
+
+interface Call {
+  readonly result: unknown
+  /** The result of a second call, which has a copy of the state. */
+  readonly again: () => unknown
+}
+
+/**
+ * Finds rules that mutate their state. A small state is copied before every call and compared after it.
+ *
+ * That would cost hundreds of times the rules of a large game. There, every rule also runs on a frozen copy, where a
+ * write throws. Some writes do not: those of `Reflect.set` or outside strict mode, and those through a reference that the
+ * rules have kept. So each object is also compared with its copy when it leaves the state, and the others in `sweep`.
+ */
+class Purity {
+  isLarge = false
+  private readonly copies = new FrozenCopies()
+  /** The states since the last sweep that have no successor. */
+  private readonly newest = new Set<unknown>()
+  private calls = 0
+
+  constructor(private readonly fail: (detail: string) => void) {}
+
+  /** Calls a rule. `rerun` is the same rule, for the second call. */
+  call(name: string, state: unknown, run: Run, rerun: Run): Call {
+    if (!this.isLarge) {
+      const { before, mutation, result } = Mutations.watch(name, run, state)
+      if (mutation !== null) this.fail(mutation)
+      return { result, again: () => rerun(before) }
+    }
+    const isDue = ++this.calls % sweepEveryCalls === 0
+    if (isDue || !this.copies.has(state)) this.newest.add(state)
+    const copy = this.copies.of(state)
+    const result = run(state)
+    if (!this.copies.hasSameBytes(state, copy)) this.compare(name, state)
+    try {
+      const second = rerun(copy)
+      return { result, again: () => second }
+    } catch (thrown) {
+      this.compare(name, state, Mutations.isFrozenWrite(thrown) ? Mutations.framesOf(thrown)[0] : undefined)
+      // A rule may write what is there already, or take its change back.
+      return { result, again: () => rerun(Mutations.copyOf(copy)) }
+    } finally {
+      if (isDue) this.sweep()
+    }
+  }
+
+  /** The path at which the states that two calls have returned for `state` differ, or null. */
+  differenceOf(state: unknown, next: unknown, again: unknown): string | null {
+    if (!this.isLarge) return Mutations.differenceOf(next, again)
+    const copy = this.copies.of(state)
+    this.newest.delete(state)
+    this.newest.add(next)
+    const path = Mutations.differenceOf(this.copies.of(next, state), again)
+    if (path !== null || !leavesIntact(state, copy, next)) this.compare("a rule", state)
+    return path
+  }
+
+  sweep(): void {
+    for (const state of this.newest) this.compare("a rule", state)
+    this.newest.clear()
+  }
+
+  private compare(name: string, state: unknown, line?: string): void {
+    const path = Mutations.differenceOf(this.copies.of(state), state)
+    if (path !== null) this.fail(Mutations.describe(name, path, line))
+  }
+}
+
+/** Checks a game's own invariant on the states that nodes reach. */
+export const invariantCheck = (game: AnyGame, fail: (detail: string) => void) => (state: RoomState): void => {
+  // After an upgrade, a state has another shape.
+  if (game.invariant === undefined || (state.rules?.version ?? game.version) !== game.version) return
+  try {
+    checkInvariant(game, state)
+  } catch (thrown) {
+    fail(`invariant failed: ${describe(thrown, 0).replace(/^Error: /, "")}`)
+  }
+}
 
 /** Not a round number, so that it changes the time in every unit. */
 const laterMs = 98_765_432.1
@@ -30,7 +117,7 @@ const later = (run: () => unknown): unknown => {
   }
 }
 
-const describe = (thrown: unknown): string =>
+const summaryOf = (thrown: unknown): string =>
   thrown instanceof Error ? (thrown.stack ?? thrown.message).split(/\n\s*/).slice(0, 2).join(", ") : String(thrown)
 
 /** From this size on, only the changes of a game's states are checked. */
@@ -93,7 +180,7 @@ export const checked = (
       }
       return result
     } catch (thrown) {
-      fail(`${name} threw ${describe(thrown)}`)
+      fail(`${name} threw ${summaryOf(thrown)}`)
       throw thrown
     }
   }

@@ -6,7 +6,7 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "comparing creations",
     "a room is created once, in one event",
-    "backend/Openings",
+    "backend/Changes",
     "target.backend?.created === created",
     "true"
   ],
@@ -50,7 +50,7 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "renewing a lifetime",
     "an expired room gets a new lifetime",
-    "backend/Openings",
+    "backend/Changes",
     "withNewLifetime(stored, atMs)",
     "stored"
   ]

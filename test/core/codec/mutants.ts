@@ -11,7 +11,7 @@ const edits: Record<Rule, Edit> = {
     "return count === 0",
     "return false"
   ),
-  "rejects edits that multiply their base": edit("core/codec/Layout.ts", "reused > known", "false"),
+  "rejects edits that multiply their base": edit("core/codec/Edited.ts", "reused > known", "false"),
   "rejects patches that multiply their base": edit("core/Delta.ts", "isUsed[from + step]++", "isUsed[from + step]"),
   "limits what a short message copies": edit("core/codec/Bits.ts", "this.copiedBytes > copiedBytesMax", "false")
 }

@@ -2,7 +2,7 @@
 import { Either, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
-import { readLayout, writeLayout } from "../../../src/core/codec/Layout.ts"
+import { readLayout, writeLayout } from "../../../src/core/codec/Edited.ts"
 import { apply } from "../../../src/core/Delta.ts"
 import { editionFor } from "../../../src/protocol/Edition.ts"
 import type { Play } from "../../mutation/Mutant.ts"

@@ -2,8 +2,7 @@
 import { assert, describe, it } from "vitest"
 import { sourceOf } from "../../../src/core/admission/Source.ts"
 import type { Client } from "../../../src/core/eventrelay/Channel.ts"
-import { defaultLimits, Hub, type HubLimits } from "../../../src/core/eventrelay/Hub.ts"
-import type { Output } from "../../../src/core/eventrelay/Output.ts"
+import { defaultLimits, Hub, type HubLimits, type Output } from "../../../src/core/eventrelay/Hub.ts"
 import { ClientId, decodeFromRelay } from "../../../src/protocol/EventRelay.ts"
 import { fc } from "../../setup/chance.ts"
 

@@ -5,7 +5,7 @@ import { Connection, type Delivery } from "../../../src/core/udp/Connection.ts"
 import { datagramBytesMax, parse } from "../../../src/core/udp/Packet.ts"
 import { type Conditions as Cable, wholeCable } from "../../../src/layers/virtual/VirtualPaths.ts"
 import { Chance } from "../../../src/simulation/time/Chance.ts"
-import { Timers } from "../../../src/simulation/time/Timers.ts"
+import { Timers } from "../../../src/simulation/time/VirtualClock.ts"
 
 export interface Conditions extends Cable {
   /** The maximum queueing delay. Datagrams that would wait longer are dropped. */

@@ -139,7 +139,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the outage allowance of a twin that has answered",
     "a runner loses the database after answering its twin",
     /^one owner:/,
-    edit("core/standby/Predecessor.ts", "this.answers === 0 && ", "")
+    edit("core/standby/Membership.ts", "this.answers === 0 && ", "")
   ),
   mutant(
     "a new id for a recovered cluster",

@@ -43,7 +43,7 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
       edit("core/journal/Frames.ts", "chain ^ kind", "kind"),
       // Event numbers are a second guard against a missing write.
       edit("core/journal/Restoring.ts", " && (tail.at(-1) ?? this.log.newestOf(room))?.seq === seq", ""),
-      edit("core/journal/Reapplying.ts", "state.isTried === true", "false")
+      edit("core/journal/Restoring.ts", "state.isTried === true", "false")
     ],
     scenario: {
       nodes: 1,

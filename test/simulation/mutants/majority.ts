@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Rule } from "./scenario.ts"
 
-const membership = (from: string) => [edit("core/group/Membership.ts", from, "true")]
+const membership = (from: string) => [edit("core/group/Electing.ts", from, "true")]
 
 export const majority: ReadonlyArray<Mutant<Rule>> = [
   {

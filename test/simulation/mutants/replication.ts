@@ -182,7 +182,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   },
   {
     lacks: "blocked rooms where a replay fails",
-    edits: [edit("core/journal/Reapplying.ts", "state.isTried === true", "false")],
+    edits: [edit("core/journal/Restoring.ts", "state.isTried === true", "false")],
     scenario: { rule: "replay" },
     caughtBy: /^lost:/
   },

@@ -1,10 +1,9 @@
 /** Small scenarios for single rules, in states that the simulator's faults seldom arrange. Each returns its finding. */
 import { Effect, Logger, LogLevel } from "effect"
 import { attempt } from "../../../src/core/faults/TimeLimit.ts"
-import { Electing } from "../../../src/core/group/Electing.ts"
-import { mayChange } from "../../../src/core/group/Membership.ts"
+import { Electing, mayChange } from "../../../src/core/group/Electing.ts"
 import { accepts } from "../../../src/core/group/Regrouping.ts"
-import { Reapplying } from "../../../src/core/journal/Reapplying.ts"
+import { Reapplying } from "../../../src/core/journal/Restoring.ts"
 import { BlockedRooms } from "../../../src/core/replica/BlockedRooms.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { RoomStore } from "../../../src/core/RoomStore.ts"

@@ -21,7 +21,7 @@ export const secrets: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "sending the changes of a private view",
-    edits: [edit("core/screen/OwnViews.ts", "if (own === before) return body", "if (before !== null) return body")],
+    edits: [edit("core/screen/ViewSender.ts", "if (own === before) return body", "if (before !== null) return body")],
     scenario,
     caughtBy: /^private: .*differs/
   }

@@ -151,7 +151,7 @@ const replication = [
   mutant(
     "resending lost appends",
     [
-      "Replication.ts",
+      "Leader.ts",
       "if (progress.mode === \"probe\" || progress.match < core.log.lastIndex) progress.due = true",
       "if (progress.match < 0) progress.due = true"
     ],

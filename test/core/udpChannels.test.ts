@@ -9,9 +9,9 @@ import {
   NewestReceiver,
   NewestSender,
   newestWindow
-} from "../../src/core/udp/NewestSender.ts"
+} from "../../src/core/udp/Newest.ts"
 import { RoundTrip, timeoutMsFirst, timeoutMsMax, timeoutMsMin } from "../../src/core/udp/RoundTrip.ts"
-import { segmentBytesMax, StreamReceiver, StreamSender, streamWindow } from "../../src/core/udp/StreamSender.ts"
+import { segmentBytesMax, StreamReceiver, StreamSender, streamWindow } from "../../src/core/udp/Stream.ts"
 import { fc } from "../setup/chance.ts"
 
 const room = 2_000

@@ -13,11 +13,11 @@
 import { ackRangesIn, ChunkWriter, type Content, parse } from "./Chunks.ts"
 import { CongestionWindow } from "./CongestionWindow.ts"
 import { Flight, type Sent } from "./Flight.ts"
-import { NewestReceiver, NewestSender } from "./NewestSender.ts"
+import { NewestReceiver, NewestSender } from "./Newest.ts"
 import { chunksBytesMax, type ConnectionId, type DataPacket, encode, encodeData } from "./Packet.ts"
 import { Receipts } from "./Receipts.ts"
 import { RoundTrip } from "./RoundTrip.ts"
-import { StreamReceiver, StreamSender } from "./StreamSender.ts"
+import { StreamReceiver, StreamSender } from "./Stream.ts"
 
 export interface Options {
   readonly id: ConnectionId

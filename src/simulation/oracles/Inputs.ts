@@ -7,7 +7,7 @@ import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
 import { type Known, shownOf, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"
-import { lineOf } from "./ThinScreens.ts"
+import { lineOf } from "./ThinClients.ts"
 import { isLossless, type World } from "./World.ts"
 
 /** A state is at most this many inputs ahead of one that was checked before. */

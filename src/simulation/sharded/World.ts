@@ -21,7 +21,7 @@ import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.
 import * as VirtualTime from "../time/VirtualTime.ts"
 import type * as Faults from "./Faults.ts"
 import { Machine, type Program } from "./Machine.ts"
-import { Deliveries, Leaders, Lives, Owners, Registries } from "./Owners.ts"
+import { Deliveries, Leaders, Lives, Owners, Registries } from "./Oracles.ts"
 import { sumsOf, withEffects } from "./Sums.ts"
 import { versionOf } from "./Versions.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"

@@ -27,7 +27,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "ordering the segments of a UDP stream",
     edits: [
-      edit("core/udp/StreamSender.ts", "if (seq > this.next) {", "if (seq < this.next) {")
+      edit("core/udp/Stream.ts", "if (seq > this.next) {", "if (seq < this.next) {")
     ],
     // A client sends its first requests only once, so it never plays if one of them is dropped.
     scenario: {

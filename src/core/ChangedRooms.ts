@@ -37,7 +37,8 @@ export class RoomIndex<A> {
   /** The same array for as long as no value changes. */
   get list(): ReadonlyArray<A> {
     this.names ??= [...this.values.keys()].sort()
-    return this.listed ??= this.names.map((room) => this.values.get(room)!)
+    this.listed ??= this.names.map((room) => this.values.get(room)!)
+    return this.listed
   }
 
   /** Undefined removes the room. */

@@ -16,7 +16,8 @@ type Summary = number | {
 
 /** A container with fewer values is hashed again if any of them changes. */
 const valuesMin = 32
-const [listSeed, recordSeed] = [1, 2]
+const listSeed = 1
+const recordSeed = 2
 
 const hashOf = (summary: Summary): number => typeof summary === "number" ? summary : summary.hash
 

@@ -85,7 +85,8 @@ const normal = (value: unknown, depthLeft: number): unknown => {
   if (isList) return Array.from(value, (item, at) => normalEntry(at, item, depthLeft))
   const copy: Record<string, unknown> = {}
   for (const written of Object.keys(value as object)) {
-    const [key, field] = [normalText(written), (value as typeof copy)[written]]
+    const key = normalText(written)
+    const field = (value as typeof copy)[written]
     if (field !== undefined) copy[key] = normalEntry(key, field, depthLeft)
   }
   return copy

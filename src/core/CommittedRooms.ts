@@ -102,7 +102,8 @@ export class CommittedRooms {
   }
 
   private run(room: RoomId, node: PeerId, wish: Wish): Outcome {
-    const [{ isInput, moderator, rules }, reign] = [this, this.reign!]
+    const { isInput, moderator, rules } = this
+    const reign = this.reign!
     const slot = { room, state: this.rooms.get(room) ?? null, end: this.ends.get(room) ?? null }
     const readers = this.format >= provingFormat ? "0.4.0" : "0.2.0"
     // The releases that wrote these logs gave an absent player no time to reconnect.
@@ -116,7 +117,8 @@ export class CommittedRooms {
         if (now !== null) this.observer.ended({ room, why: "rules", fault: { event, thrown } })
       })
       if (typeof next === "string") break
-      this.record(now = next)
+      now = next
+      this.record(next)
     }
     return now === slot.state ? "nothing" : "done"
   }

@@ -36,7 +36,10 @@ export class InputBuffer {
     for (const input of inputs) {
       if (input[0] < expected) known++
       else if (input[0] === expected && (queue?.length ?? 0) < inputsPerMessageMax) {
-        if (queue === undefined) this.waiting.set(seat, queue = [])
+        if (queue === undefined) {
+          queue = []
+          this.waiting.set(seat, queue)
+        }
         queue.push(input)
         this.isEmpty = false
         if (ticks !== undefined) this.schedule(seat, ticks[input[0] - inputs[0]![0]] ?? 0)

@@ -39,6 +39,7 @@ export const prefixOf = (text: string): string | null => {
 
 /** The broadcast address of an IPv4 network, such as 192.168.1.255. Any other address is returned unchanged. */
 export const broadcastOf = ({ address, netmask }: { readonly address: string; readonly netmask: string }): string => {
-  const [host, mask] = [parseIPv4(address), parseIPv4(netmask)]
+  const host = parseIPv4(address)
+  const mask = parseIPv4(netmask)
   return host && mask ? host.octets.map((octet, at) => octet | ~mask.octets[at]! & 0xff).join(".") : address
 }

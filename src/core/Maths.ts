@@ -22,7 +22,9 @@ const head = (x: number): number => {
 }
 
 const exactProduct = (a: number, b: number): Wide => {
-  const [product, a1, b1] = [a * b, head(a), head(b)]
+  const product = a * b
+  const a1 = head(a)
+  const b1 = head(b)
   return [product, a1 * b1 - product + a1 * (b - b1) + (a - a1) * b1 + (a - a1) * (b - b1)]
 }
 
@@ -89,7 +91,8 @@ const reduce = (x: number): readonly [quarters: number, rest: number] => {
 
 /** sin(quarters × π/2 + x) for a small x, by Taylor series. */
 const sine = (quarters: number, x: number): number => {
-  const [square, isCosine] = [x * x, (quarters & 1) === 1]
+  const square = x * x
+  const isCosine = (quarters & 1) === 1
   let tail = 1
   for (let n = isCosine ? 17 : 18; n > 2; n -= 2) tail = 1 - square * tail / (n * (n + 1))
   const value = isCosine ? 1 - square * tail / 2 : x - x * square * tail / 6
@@ -134,12 +137,19 @@ const oddSeries = (z: number, first: number, last: number): number => {
 /** The angle from the positive x axis to the point (x, y), in radians from −π to π. */
 export const atan2 = (y: number, x: number): number => {
   if (Number.isNaN(x) || Number.isNaN(y)) return NaN
-  const [across, up] = [Math.abs(x), Math.abs(y)]
+  const across = Math.abs(x)
+  const up = Math.abs(y)
   const slope = up === 0 ? 0 : up === across ? 1 : Math.min(across, up) / Math.max(across, up)
   // The angle is eighths × π/4 + atan(t), with |t| ≤ 1/2.
   let [eighths, t] = slope > 0.5 ? [1, (slope - 1) / (slope + 1)] : [0, slope]
-  if (up > across) [eighths, t] = [2 - eighths, -t]
-  if (isNegative(x)) [eighths, t] = [4 - eighths, -t]
+  if (up > across) {
+    eighths = 2 - eighths
+    t = -t
+  }
+  if (isNegative(x)) {
+    eighths = 4 - eighths
+    t = -t
+  }
   const [angle] = add(multiply(quarterPi, [eighths, 0]), [t, -t * t * t * oddSeries(-t * t, 3, 55)])
   return isNegative(y) ? -angle : angle
 }

@@ -24,7 +24,8 @@ export const initialGame = (
   options: unknown,
   round = 0
 ): unknown => {
-  const [{ game, secret }, { seed }] = [room, room.placed ?? room]
+  const { game, secret } = room
+  const { seed } = room.placed ?? room
   const ownSeed = round === 0 ? seed : seedOf(seed, round)
   const generator = secret === undefined ? undefined : derive(secret, round)
   const first = round > 0 && rules.onLobbyAction !== undefined
@@ -103,7 +104,8 @@ export const entering = (rules: AnyRules, state: Applying, seat: SeatId): Applyi
 export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
   const problem = event.options && playerOptionsProblem(rules, event.options)
   if (problem) throw new TypeError(problem)
-  const [vacant, state] = [vacantSeat(before, event.seat), withRecord(before, event)]
+  const vacant = vacantSeat(before, event.seat)
+  const state = withRecord(before, event)
   if (vacant === undefined) return entering(rules, state, event.seat)
   return vacant.awaySince === null ? state : back(rules, state, { ...event, _tag: "back" })
 }
@@ -113,7 +115,8 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
   const { account, name, seat, tokenHash } = event
   const guest = state.seats.find((record) => record.seat === seat)
   if (guest === undefined) return state
-  const [profile, aliases] = [{ ...guest.profile, name }, [...guest.aliases ?? [], guest.tokenHash].slice(-2)]
+  const profile = { ...guest.profile, name }
+  const aliases = [...guest.aliases ?? [], guest.tokenHash].slice(-2)
   const next = withSeat(
     withFormer(state, idsOf([guest])),
     seat,

@@ -103,7 +103,8 @@ export class RoomStore {
   }
 
   ids(): ReadonlyArray<RoomId> {
-    return this.sorted ??= [...this.rooms.keys()].sort()
+    this.sorted ??= [...this.rooms.keys()].sort()
+    return this.sorted
   }
 
   get(room: RoomId): StoredRoom | undefined {

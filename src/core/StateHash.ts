@@ -193,7 +193,8 @@ const compare = (
   if (depthLeft === 0) throw new RangeError(`firstDifferences: nested deeper than ${depthMax}`)
   for (const key of keysOfEither(a, b)) {
     if (found.length >= max) return
-    const [ofA, ofB] = [own(a, key), own(b, key)]
+    const ofA = own(a, key)
+    const ofB = own(b, key)
     if (ofA !== ofB) compare(ofA, ofB, `${path}/${escape(key)}`, max, found, depthLeft - 1)
   }
 }

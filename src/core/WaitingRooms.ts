@@ -13,7 +13,9 @@ import type { RoomState } from "./Room.ts"
 import * as Seats from "./Seats.ts"
 
 /** Rooms merge in pairs. The longer delays apply if the players who should have moved are away, or cannot move. */
-const [pairedMs, unpairedMs, yieldMs] = [500, 1_500, 3_000]
+const pairedMs = 500
+const unpairedMs = 1_500
+const yieldMs = 3_000
 /** A reservation that is older than this has probably been abandoned, and holds up no move. */
 const arrivalMs = 2_000
 /** A game with a lifetime keeps an absent player's seat for days, but the others wait only this long. */

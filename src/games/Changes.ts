@@ -23,7 +23,8 @@ export class Changes {
 
   /** See `decide`. */
   of(old: RoomState, atMs: number, mayUndo: Options["mayUndo"]): Change | null {
-    const [{ failed, game, rules }, known] = [this, this.failed.get(old.room)]
+    const { failed, game, rules } = this
+    const known = this.failed.get(old.room)
     if (old.ended || mayRun(rules, old)) return null
     if (known !== undefined && known.input === inputOf(old)) return strand(old, known.problem, { atMs, rules })
     const change = decide(game, old, { rules, atMs, mayUndo })

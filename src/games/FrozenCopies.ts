@@ -65,7 +65,8 @@ export class FrozenCopies {
       const changes = copy.some((part) => typeof part === "object") ? changesOf(olds, value as List, keep) : []
       for (const [at, old] of changes) copy[at] = copied(copy[at], old)
     } else {
-      const [fields, olds] = [copy as Record<string, unknown>, isRecord(earlier) ? before as Fields : noFields]
+      const fields = copy as Record<string, unknown>
+      const olds = isRecord(earlier) ? before as Fields : noFields
       for (const key of Object.keys(fields)) {
         const old = fieldOf(olds, key)
         fields[key] = fields[key] === old && old !== undefined ? (earlier as Fields)[key] : copied(fields[key], old)

@@ -164,7 +164,8 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
 export const migrate = (game: AnyGame, from: number, old: RoomState): RoomState | string => {
   try {
     const state = copyOf(orThrow(attempt(() => converted(game, from, copyOf(old)))))
-    const [fault, bytes] = [attempt(() => faultOf(game, state)), sizeOf(state)]
+    const fault = attempt(() => faultOf(game, state))
+    const bytes = sizeOf(state)
     if (fault !== null) throw new Unfit(`view, privateView or outcome threw ${fault.thrown}`)
     if (bytes > snapshotBytesMax) throw new Unfit(`the new state has ${againstLimit(bytes)}`)
     return state

@@ -54,11 +54,9 @@ const trapping = (
       return Reflect.construct(original, given, derived)
     }
   }
-  const [random, date, uptime] = [
-    calls("Math.random()", useSeed),
-    calls("Date.now()", useTicks),
-    calls("performance.now()", useTicks)
-  ]
+  const random = calls("Math.random()", useSeed)
+  const date = calls("Date.now()", useTicks)
+  const uptime = calls("performance.now()", useTicks)
   const maths = inexact.map((name) => [Math, name, calls(`Math.${name}()`, adviceOn(name))] as const)
   return (run) => {
     removeTraps()

@@ -21,7 +21,10 @@ const listed = /* @__PURE__ */ new WeakMap<object, ReadonlyArray<SeatId>>()
 /** The seats of such a record, in ascending order. Listing numeric keys is slow, so pass a record that seldom changes. */
 export const seatsIn = (record: object): ReadonlyArray<SeatId> => {
   let seats = listed.get(record)
-  if (seats === undefined) listed.set(record, seats = Object.keys(record).map((key) => Number(key) as SeatId))
+  if (seats === undefined) {
+    seats = Object.keys(record).map((key) => Number(key) as SeatId)
+    listed.set(record, seats)
+  }
   return seats
 }
 

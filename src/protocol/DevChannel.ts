@@ -2,7 +2,9 @@
 import { Schema } from "effect"
 
 const { Int, Literal, NullOr, optional, Struct, TaggedStruct, Union } = Schema
-const [Flag, List, Text] = [Schema.Boolean, Schema.Array, Schema.String]
+const Flag = Schema.Boolean
+const List = Schema.Array
+const Text = Schema.String
 
 /** A process that has this environment variable and an IPC channel is a dev node. */
 export const devVariable = "HOSTLESS_DEV_NODE"

@@ -24,7 +24,8 @@ export const isWithin = ({ isWhole, max, min }: Range, value: unknown): boolean 
 export const rangeOf = (ast: SchemaAST.AST): Range | null => {
   if (ast._tag === "NumberKeyword") return { min: -Infinity, max: Infinity, isWhole: false }
   if (ast._tag !== "Refinement") return null
-  const [range, id] = [rangeOf(ast.from), ast.annotations[SchemaAST.SchemaIdAnnotationId]]
+  const range = rangeOf(ast.from)
+  const id = ast.annotations[SchemaAST.SchemaIdAnnotationId]
   if (id === Schema.IntSchemaId) return range && { ...range, isWhole: true }
   const bounds = Object(ast.annotations[SchemaAST.JSONSchemaAnnotationId])
   const { maximum = Number.MAX_VALUE, minimum = -Number.MAX_VALUE } = bounds

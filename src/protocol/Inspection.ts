@@ -8,7 +8,10 @@ import { Schema } from "effect"
 import { Stage } from "./Match.ts"
 
 const { Int, NullOr, optional, Struct } = Schema
-const [Flag, List, Ms, Text] = [Schema.Boolean, Schema.Array, Schema.Number, Schema.String]
+const Flag = Schema.Boolean
+const List = Schema.Array
+const Ms = Schema.Number
+const Text = Schema.String
 const Value = Schema.Unknown.annotations({ identifier: "GameValue", description: "A value of the game's own" })
 
 export const InspectRequest = Struct({

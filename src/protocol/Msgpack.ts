@@ -97,7 +97,8 @@ class Reader {
   /** Returns where the skipped bytes begin. */
   private skip(length: number): number {
     if (length > this.bytes.length - this.at) refuse("truncated body")
-    return (this.at += length) - length
+    this.at += length
+    return this.at - length
   }
 
   private unsigned(width: number): number {
@@ -136,7 +137,10 @@ class Reader {
     const known = keys[hash]!
     let same = 0
     while (same < length && bytes[from + same]! < 0x80 && known.charCodeAt(same) === bytes[from + same]) same++
-    return same === length && known.length === length ? known : keys[hash] = decodeText(bytes, from, this.at)
+    if (same === length && known.length === length) return known
+    const key = decodeText(bytes, from, this.at)
+    keys[hash] = key
+    return key
   }
 
   /** Containers grow as their values are read, so a false count allocates nothing. */

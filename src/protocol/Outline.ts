@@ -29,7 +29,8 @@ const union = (members: ReadonlyArray<AnySchema>): AnySchema =>
   members.length === 0 || members.includes(Schema.Unknown) ? Schema.Unknown : Schema.Union(...members)
 
 const number = ({ exclusiveMaximum, exclusiveMinimum, maximum, minimum }: Json, from: AnySchema): AnySchema => {
-  const [min, max] = [minimum ?? exclusiveMinimum, maximum ?? exclusiveMaximum]
+  const min = minimum ?? exclusiveMinimum
+  const max = maximum ?? exclusiveMaximum
   const above = min === undefined ? from : from.pipe(Schema.greaterThanOrEqualTo(min))
   return max === undefined ? above : above.pipe(Schema.lessThanOrEqualTo(max))
 }

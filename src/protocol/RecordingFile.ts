@@ -19,7 +19,8 @@ const checksumOf = (bytes: Uint8Array): string => Encoding.encodeHex(sha256(byte
 
 /** The fields from `game` to `failure` are copies for people to read. */
 export const writeRecording = (recording: Recording): string => {
-  const [{ atMs, failure, game, room, version }, bytes] = [recording, encodeRecording(recording)]
+  const { atMs, failure, game, room, version } = recording
+  const bytes = encodeRecording(recording)
   const file = {
     hostlessRecording: format,
     game,

@@ -71,7 +71,8 @@ export interface Programme {
 /** Formats a number of ticks as `4:07` or `1:04:07`. */
 export const timeOf = (ticks: number, tickRate: number): string => {
   const seconds = Math.floor(ticks / tickRate)
-  const [hours, minutes] = [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60]
+  const hours = Math.floor(seconds / 3_600)
+  const minutes = Math.floor(seconds / 60) % 60
   const padded = (part: number) => `${part}`.padStart(2, "0")
   return `${hours > 0 ? `${hours}:${padded(minutes)}` : minutes}:${padded(seconds % 60)}`
 }

@@ -56,7 +56,8 @@ const all = (inner: Compiler, asts: ReadonlyArray<SchemaAST.AST>): ReadonlyArray
 }
 
 const refined = (inner: Compiler, ast: SchemaAST.Refinement): Check | null => {
-  const [from, range] = [inner(ast.from), rangeOf(ast)]
+  const from = inner(ast.from)
+  const range = rangeOf(ast)
   return from && ((value) => (range !== null && isWithin(range, value)) || (from(value) && passes(ast, value)))
 }
 
@@ -208,7 +209,11 @@ export const exactGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) 
 const guardWith = <A, I>(schema: Schema.Schema<A, I>, exact: boolean): (value: unknown) => value is A => {
   const check = compile(Schema.typeSchema(schema).ast)
   let is: Check | undefined
-  return (value): value is A => check?.(value) === true || (is ??= Schema.is(schema, { exact }))(value)
+  return (value): value is A => {
+    if (check?.(value) === true) return true
+    is ??= Schema.is(schema, { exact })
+    return is(value)
+  }
 }
 
 /** A faster `Schema.is`. */

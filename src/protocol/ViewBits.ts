@@ -119,9 +119,12 @@ const readView = (body: Uint8Array): ViewBits | null => {
   const ownBytes = hasOwn(body) ? next() : 0
   const ownAt = at
   at += ownBytes
-  const [subscription, seat] = [next(), next()]
+  const subscription = next()
+  const seat = next()
   const [applied, hash] = seat > 1 ? [next(), next()] : [0, 0]
-  const [epoch, number, back] = [next(), next(), next()]
+  const epoch = next()
+  const number = next()
+  const back = next()
   const isSound = at <= body.length && back <= number
     && Math.max(subscription, seat, applied, hash, epoch, number) <= countMax
   if (!isSound) return null

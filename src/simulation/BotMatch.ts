@@ -26,8 +26,10 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
   const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...secret, ...options } as const
   let state = Room.apply(game, null, opened, { epoch: Epoch.make(1), host }) as Room.RoomState
   const fold = (draft: Room.Draft): Folded => {
-    const [before, event] = [state, Room.numbered(draft, state)]
-    return { before, event, state: state = Room.apply(game, before, event, before.reign) as Room.RoomState }
+    const before = state
+    const event = Room.numbered(draft, state)
+    state = Room.apply(game, before, event, before.reign) as Room.RoomState
+    return { before, event, state }
   }
   for (let seat = 1 as SeatId; seat <= players; seat++) {
     const profile = { name: names[(seat - 1) % names.length]!, color: playerColors[seat % playerColors.length]! }

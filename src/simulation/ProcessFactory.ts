@@ -109,7 +109,8 @@ export class ProcessFactory {
     arrival: Partial<ClusterSettings>
   ): SimulatedNode {
     const { election, settings } = this.options
-    const [name, machineId] = [`${letterOf(machine.index)}${machine.starts}-copy`, this.freshId(machine)]
+    const name = `${letterOf(machine.index)}${machine.starts}-copy`
+    const machineId = this.freshId(machine)
     return new SimulatedNode({
       ...this.shell(machine, name, machineId),
       observer,

@@ -96,7 +96,8 @@ export class SimulatedDisk {
   /** A disk image: another disk with the same contents, including the node's id. */
   copy(chance: Chance): SimulatedDisk {
     const copy = new SimulatedDisk(this.peerId, chance, this.sync)
-    ;[copy.incarnation, copy.reign] = [this.incarnation, this.reign]
+    copy.incarnation = this.incarnation
+    copy.reign = this.reign
     copy.group.copyFrom(this.group)
     for (const [name, file] of this.files.files) copy.files.files.set(name, { ...file, writes: [...file.writes] })
     return copy

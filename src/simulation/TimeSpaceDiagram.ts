@@ -31,7 +31,8 @@ const lanes = (from: number, to: number | null, count: number): string => {
   if (from < 0) return `${"═".repeat(count * columnWidth - 1)} `
   if (to === null) cells[from * columnWidth] = "●"
   else {
-    const [left, right] = [Math.min(from, to) * columnWidth, Math.max(from, to) * columnWidth]
+    const left = Math.min(from, to) * columnWidth
+    const right = Math.max(from, to) * columnWidth
     for (let i = left + 1; i < right; i++) cells[i] = "─"
     cells[from * columnWidth] = "○"
     cells[to * columnWidth] = to > from ? "▶" : "◀"

@@ -89,7 +89,10 @@ export class Twins {
     const { cluster, pair } = this
     if (pair === null || node.slot !== pair.twin.slot) return false
     cluster.ended.push(node)
-    if (node === pair.twin) return pair.hasStopped = true
+    if (node === pair.twin) {
+      pair.hasStopped = true
+      return true
+    }
     // Only a clock that was set back can make the original seem to have started later.
     if (node === pair.original && (pair.hasStopped || !cluster.hasSteppedClock)) {
       this.world.fail("twins", `${node.name} stopped, although ${pair.twin.name} started later`)

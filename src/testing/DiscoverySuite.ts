@@ -55,7 +55,8 @@ export const discoverySuite = <E>(name: string, layer: DiscoveryLayer<E>, it: Ru
       Effect.gen(function*() {
         const first = yield* node(layer, 1)
         const second = yield* node(layer, 2)
-        const [one, two] = [yield* hears(second, idOf(1)), yield* hears(first, idOf(2))]
+        const one = yield* hears(second, idOf(1))
+        const two = yield* hears(first, idOf(2))
         assert.deepStrictEqual({ address: one.address, port: one.port }, place(1))
         assert.deepStrictEqual({ address: two.address, port: two.port }, place(2))
         assert.strictEqual(yield* first.service.rejected, 0)
@@ -63,7 +64,8 @@ export const discoverySuite = <E>(name: string, layer: DiscoveryLayer<E>, it: Ru
 
     it("reports nodes that leave", () =>
       Effect.gen(function*() {
-        const [first, second] = [yield* node(layer, 1), yield* node(layer, 2)]
+        const first = yield* node(layer, 1)
+        const second = yield* node(layer, 2)
         yield* hears(first, idOf(2))
         const bye = yield* Effect.fork(hears(first, idOf(2), true))
         yield* Effect.yieldNow()

@@ -49,7 +49,8 @@ export const messages = (test: Test, describe: Describe): void => {
 
     test("of any size arrive in a private cluster too", function*(world) {
       const invitation = Invitation.create()
-      const [a, b] = [yield* world.node({ n: 1, invitation }), yield* world.node({ n: 2, invitation })]
+      const a = yield* world.node({ n: 1, invitation })
+      const b = yield* world.node({ n: 2, invitation })
       yield* Effect.all([linkedTo(a, 2), linkedTo(b, 1)])
       const sent = [large(1), large(200_000), large(2)]
       for (const [from, to] of [[a, b], [b, a]] as const) {

@@ -105,7 +105,8 @@ export const changes = (test: Test, describe: Describe): void => {
 export const again = (test: Test, describe: Describe): void => {
   describe("links reconnect", () => {
     test("after they were given up", function*(world) {
-      const [a, b] = [yield* world.node({ n: 1 }), yield* world.node({ n: 2 })]
+      const a = yield* world.node({ n: 1 })
+      const b = yield* world.node({ n: 2 })
       for (const [from, to] of [[a, b], [b, a]] as const) {
         yield* linkedTo(a, 2)
         yield* linkedTo(b, 1)

@@ -164,7 +164,8 @@ export const relayed = (test: Test, describe: Describe): void => {
       "are closed when they overflow a slow reader, whose own link stays up",
       function*(world, { dial }) {
         const c = yield* world.node({ n: 3, heard: false })
-        const [sender, reader] = [yield* dial(c.links.place), yield* dial(c.links.place)]
+        const sender = yield* dial(c.links.place)
+        const reader = yield* dial(c.links.place)
         yield* shake(sender, introductionOf(4))
         yield* shake(reader, introductionOf(5))
         yield* linkedTo(c, 4, 5)

@@ -73,7 +73,8 @@ export class RoomCharges {
   }
 
   open(room: RoomId, holder: Holder): void {
-    const [kind, sinceMs] = [kindOf(room), this.around.nowMs()]
+    const kind = kindOf(room)
+    const sinceMs = this.around.nowMs()
     if (this.charges.size >= chargesMax) this.release(this.charges.keys().next().value!)
     this.charges.set(room, { holder, kind, sinceMs, seenAtMs: null, isAwake: false, hadPlayer: false, isOver: false })
     this.touch(room)

@@ -36,7 +36,8 @@ export class SeatCharges {
   }
 
   release(room: RoomId, token: SeatToken): void {
-    const [seats, charge] = [this.rooms.get(room), this.get(room, token)]
+    const seats = this.rooms.get(room)
+    const charge = this.get(room, token)
     if (seats === undefined || charge === undefined) return
     seats.delete(token)
     if (seats.size === 0) this.rooms.delete(room)

@@ -12,7 +12,8 @@ export interface Source {
 /** Parses an address as sockets and proxies report it: `10.0.0.1`, `::ffff:10.0.0.1` or `fd00::1`. */
 export const sourceOf = (reported: string): Source => {
   const address = plain(reported)
-  const [prefix, isHere] = [prefixOf(address), isLoopback(address)]
+  const prefix = prefixOf(address)
+  const isHere = isLoopback(address)
   return { name: prefix === null ? address : isHere ? "::1" : prefix, isHere }
 }
 

@@ -70,7 +70,8 @@ export class SourceTable<Value> {
    */
   private makeRoom(address: string, isProven: boolean): boolean {
     const room = isProven ? this.limits.proven : this.limits.unproven
-    const [all, own]: [Array<string>, Array<string>] = [[], []]
+    const all: Array<string> = []
+    const own: Array<string> = []
     for (const [key, entry] of this.entries) {
       if (entry.isProven !== isProven) continue
       all.push(key)

@@ -39,9 +39,13 @@ export class WaitingRoom<Connection> {
     pool.count += 1
     if (!isHere && own.size > this.limits.each) return this.oldest(name, own, isHere)
     if (pool.count <= (isHere ? this.limits.here : this.limits.strangers)) return null
-    let [most, connections] = [name, new Set<Connection>()]
+    let most = name
+    let connections = new Set<Connection>()
     for (const [other, theirs] of pool.connections) {
-      if (theirs.size > connections.size) [most, connections] = [other, theirs]
+      if (theirs.size > connections.size) {
+        most = other
+        connections = theirs
+      }
     }
     return this.oldest(most, connections, isHere)
   }

@@ -21,7 +21,10 @@ export class Assembler {
 
   /** Returns the checkpoint that this part completes, or null. */
   add({ bytes, header }: CheckpointPart): Checkpoint | "damaged" | null {
-    if (header !== null) [this.unfinished, this.filled] = [{ ...header, body: new Uint8Array(header.bytes) }, 0]
+    if (header !== null) {
+      this.unfinished = { ...header, body: new Uint8Array(header.bytes) }
+      this.filled = 0
+    }
     const checkpoint = this.unfinished
     if (checkpoint === null) return null
     const fits = this.filled + bytes.length <= checkpoint.bytes

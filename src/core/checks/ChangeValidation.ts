@@ -63,7 +63,8 @@ const struct = ({ propertySignatures }: SchemaAST.TypeLiteral, isExact: boolean)
 }
 
 const record = ({ parameter, type }: SchemaAST.IndexSignature, isExact: boolean): Check => {
-  const [isKey, check] = [whole(parameter, isExact), compile(type, isExact)]
+  const isKey = whole(parameter, isExact)
+  const check = compile(type, isExact)
   return (value, before, passed) => {
     if (!isRecord(value) || (isExact && isBuiltIn(value))) return false
     const known = isRecord(before) ? before : noFields
@@ -107,7 +108,8 @@ const union = ({ types }: SchemaAST.Union, isExact: boolean): Check => {
 }
 
 const refined = (ast: SchemaAST.Refinement, isExact: boolean): Check => {
-  const [from, range] = [build(ast.from, isExact), rangeOf(ast)]
+  const from = build(ast.from, isExact)
+  const range = rangeOf(ast)
   return (value, before, passed) =>
     (range !== null && isWithin(range, value)) || (from(value, before, passed) && passes(ast, value))
 }
@@ -135,7 +137,10 @@ const build = (ast: SchemaAST.AST, isExact: boolean): Check => {
       return union(ast, isExact)
     case "Suspend": {
       let check: Check | undefined
-      return (value, before, passed) => (check ??= compile(ast.f(), isExact))(value, before, passed)
+      return (value, before, passed) => {
+        check ??= compile(ast.f(), isExact)
+        return check(value, before, passed)
+      }
     }
     default:
       return whole(ast, isExact)

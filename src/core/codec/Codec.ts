@@ -157,7 +157,9 @@ interface Bounds {
 
 const number = (layers: ReadonlyArray<SchemaAST.Annotated>, { isExact }: Within): Part<number> => {
   let packing: Packing | undefined
-  let [isWhole, min, max] = [false, -Infinity, Infinity]
+  let isWhole = false
+  let min = -Infinity
+  let max = Infinity
   for (const { annotations } of layers) {
     const bounds = (annotations[jsonSchema] ?? {}) as Bounds
     packing = packingOf(annotations) ?? packing

@@ -77,7 +77,9 @@ export const readLayout = (from: BitReader, known: number): ReadonlyArray<Run> =
   const count = readGolomb(from, 0, 3 * known) + 1
   const gaps = new Gaps(known / count >> 1)
   const runs: Array<Run> = []
-  let [cursor, reused, added] = [0, 0, 0]
+  let cursor = 0
+  let reused = 0
+  let added = 0
   const take = (start: number, length: number): number => {
     if (start === inserted) added += length
     else reused += length

@@ -70,7 +70,8 @@ const readBody = (from: BitReader, fits: (value: unknown) => boolean, invalid: I
  */
 const exactly = (schema: Schema.Schema<unknown>): Inputs => {
   const codec = compile(schema)
-  const [fits, fitsExactly] = [guardOf(schema.ast), exactGuardOf(schema.ast)]
+  const fits = guardOf(schema.ast)
+  const fitsExactly = exactGuardOf(schema.ast)
   return {
     hash: codec.hash,
     write: (out, input) => {
@@ -147,8 +148,10 @@ export const compileEvents = <Input>(schema: Schema.Schema<Input>): EventsCodec 
         const event = events[at]
         if (event === undefined) break
         out.bits(event._tag === "tick" ? 0 : 1, 1)
-        if (event._tag === "tick") writeInputs(out, event.inputs, inputs, turns ??= new Map())
-        else writeBody(out, event)
+        if (event._tag === "tick") {
+          turns ??= new Map()
+          writeInputs(out, event.inputs, inputs, turns)
+        } else writeBody(out, event)
       }
     },
     read: (from, first, invalid = refuse) => {
@@ -162,7 +165,10 @@ export const compileEvents = <Input>(schema: Schema.Schema<Input>): EventsCodec 
         if (events.length === length) break
         const seq = first + events.length as Seq
         if (from.bits(1) === 1) events.push(readOther(from, seq, invalid))
-        else events.push({ _tag: "tick", inputs: readInputs(from, inputs, turns ??= new Map(), invalid), seq })
+        else {
+          turns ??= new Map()
+          events.push({ _tag: "tick", inputs: readInputs(from, inputs, turns, invalid), seq })
+        }
       }
       return events
     }

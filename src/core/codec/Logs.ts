@@ -61,7 +61,8 @@ const compiled = (codec: EventsCodec): LogsCodec => {
     let count = 0
     for (let more = readCount(from, roomsMax - 1); more >= 0; more--) {
       const { events, room } = readRun(from)
-      if ((count += events.length) > eventsMax) throw new Unreadable("too many events")
+      count += events.length
+      if (count > eventsMax) throw new Unreadable("too many events")
       const { seq } = events.at(-1)!
       const shown = seq - readCount(from, seq) as Seq
       logs.push({ room, after: null, events, shown, digest: from.bits(1) === 0 ? null : { seq, hash: from.bits(32) } })

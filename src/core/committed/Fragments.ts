@@ -9,7 +9,8 @@ import { crc32c } from "../udp/Crc32c.ts"
 const fragmentBytes = commandBytesMax - 256
 
 export const split = (command: Uint8Array): ReadonlyArray<Fragment> => {
-  const [of, sum] = [Math.ceil(command.length / fragmentBytes), crc32c(command, command.length, 0)]
+  const of = Math.ceil(command.length / fragmentBytes)
+  const sum = crc32c(command, command.length, 0)
   return Array.from({ length: of }, (_, at) => (
     { sum, at, of, bytes: command.subarray(at * fragmentBytes, (at + 1) * fragmentBytes) }
   ))

@@ -180,7 +180,8 @@ export class RecordedRooms {
   }
 
   private reigns(wish: WishOf<"reigns">, rules: RulesId): Outcome {
-    const [{ backlog, reign }, isChange] = [this, !this.isInForce(rules)]
+    const { backlog, reign } = this
+    const isChange = !this.isInForce(rules)
     if (reign !== null && compare(wish.reign, reign) <= 0) return "nothing"
     // A deposed leader's request can arrive late, and its successor has then decided on outdated rules.
     if (reign !== null && isChange && wish.follows !== reign.epoch) return "nothing"
@@ -206,7 +207,8 @@ export class RecordedRooms {
   }
 
   private enforce(judge: PeerId, verdict: RoomVerdict): ReadonlyArray<readonly [Logged, Outcome]> {
-    const [{ outcomes, record, room }, requests] = [verdict, this.backlog.take(verdict)]
+    const { outcomes, record, room } = verdict
+    const requests = this.backlog.take(verdict)
     if (requests === null) return []
     if (record !== undefined && !this.stored.has(room) && this.stored.size >= roomsMax) {
       return requests.map((request) => [request, "too-many-rooms"])
@@ -220,7 +222,8 @@ export class RecordedRooms {
 
   /** A node that cannot decode a state still keeps its bytes, so it agrees with the others on all later records. */
   private store({ end, events, problem, room }: RoomVerdict, bytes: Uint8Array): void {
-    const [state, before] = [decodeRoom(bytes), this.rooms.get(room)]
+    const state = decodeRoom(bytes)
+    const before = this.rooms.get(room)
     this.decodedBytes += bytes.length
     for (const collection of [this.behind, this.rooms, this.stored]) collection.delete(room)
     if (end !== undefined) setBounded(this.ends, room, end, roomsMax)

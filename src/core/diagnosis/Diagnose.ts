@@ -117,7 +117,8 @@ const direct = (here: NetworkReport, there: NetworkReport | null): Cause => {
   if (there?.lacksWebRtc) return "no-webrtc-there"
   if (here.isRelayOnly) return "relay-only-here"
   if (there?.isRelayOnly) return "relay-only-there"
-  const [isStrictHere, isStrictThere] = [here.nat === "strict", there?.nat === "strict"]
+  const isStrictHere = here.nat === "strict"
+  const isStrictThere = there?.nat === "strict"
   return withoutStun(here, there)
     ?? (isStrictHere
       ? isStrictThere ? "strict-nat-both" : "strict-nat-here"

@@ -47,7 +47,8 @@ const aligned = (
   matches?: (from: number, at: number) => boolean
 ): Sources => {
   const sources = unmatched(next.length)
-  let [baseEnd, nextEnd] = [base.length, next.length]
+  let baseEnd = base.length
+  let nextEnd = next.length
   // Searching takes a bounded number of comparisons for each entry, however repetitive the lists are.
   let effort = 64 + 12 * (baseEnd + nextEnd)
   const isMatch = (from: number, at: number): boolean =>
@@ -252,7 +253,8 @@ const ofValues = (base: List, next: List): Sources => {
   const sources = matching.extended()
   const edits = runsOf(sources).length - 1
   if (edits === 0 && sources[0] === 0) return sources
-  const [cost, unmoved] = [edits * editBits + costOf(base, next, sources, Infinity), inPlace(base, next)]
+  const cost = edits * editBits + costOf(base, next, sources, Infinity)
+  const unmoved = inPlace(base, next)
   return costOf(base, next, unmoved, cost) <= cost ? unmoved : sources
 }
 
@@ -275,7 +277,8 @@ const isSettled = (base: List, next: List): boolean => {
 const isDrifting = (base: List, next: List): boolean => {
   if (base.length !== next.length) return false
   const count = Math.min(next.length, samplesMax)
-  let [equal, unlike] = [0, 0]
+  let equal = 0
+  let unlike = 0
   for (let sample = 0; sample < count && equal <= count / 4 && unlike <= count / 16; sample++) {
     const at = Math.floor(sample * next.length / count)
     if (isEqual(base[at], next[at])) equal++

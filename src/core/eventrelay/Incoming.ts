@@ -45,7 +45,10 @@ export const sourceOf = (json: string, field: string): string | null => {
     if (isInField) source += token
     if (token === "{" || token === "[") depth++
     else if (token === "}" || token === "]") depth--
-    else if (depth === 1 && token === ":" && parse(previous) === field) [isInField, source] = [true, ""]
+    else if (depth === 1 && token === ":" && parse(previous) === field) {
+      isInField = true
+      source = ""
+    }
     if (depth > depthMax) return null
     previous = token
   }

@@ -13,7 +13,8 @@ export interface Source {
 }
 
 /** Registered symbols, because the loader may be in another bundle than the node. */
-const [sourceKey, fatalKey] = [Symbol.for("hostless/Source"), Symbol.for("hostless/Fatal")]
+const sourceKey = Symbol.for("hostless/Source")
+const fatalKey = Symbol.for("hostless/Fatal")
 
 export const withSource = <Game extends object>(game: Game, source: () => Source): Game => (
   { ...game, [sourceKey]: source }

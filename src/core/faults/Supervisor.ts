@@ -343,7 +343,9 @@ export class Supervisor {
   }
 
   readonly viewFailed = (state: RoomState, rule: string, thrown: unknown): void => {
-    const [{ room }, nowMs, isLoop] = [state, this.deps.nowMs(), thrown instanceof RuleTimeout]
+    const { room } = state
+    const nowMs = this.deps.nowMs()
+    const isLoop = thrown instanceof RuleTimeout
     // A developer needs to hear of it again after each save.
     const everyMs = developmentOf(this.game) === undefined ? viewReportEveryMs : surveyEveryMs
     if (!isLoop && nowMs - (this.viewReportedAtMs.get(room) ?? -Infinity) < everyMs) return

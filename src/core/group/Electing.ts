@@ -204,7 +204,9 @@ export class Electing {
 
   /** Suspends hosting after a stall, during which the leader may have been deposed. Returns a token for `assured`. */
   distrust(): object | null {
-    return this.place.leader === this.self ? this.doubt = {} : null
+    if (this.place.leader !== this.self) return null
+    this.doubt = {}
+    return this.doubt
   }
 
   /** Resumes hosting if the token is the latest one from `distrust`. Returns whether it was. */

@@ -41,7 +41,8 @@ export class FrameWriter {
       put(bytes, at, length | checkOf(length) << 24)
       bytes[at + 4] = frame.kind
       bytes.set(frame.body, at + headBytes)
-      put(bytes, at + headBytes + length, this.chain = sumOf(frame, this.chain))
+      this.chain = sumOf(frame, this.chain)
+      put(bytes, at + headBytes + length, this.chain)
       at += headBytes + length + sumBytes
     }
     this.size += at

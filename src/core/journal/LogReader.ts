@@ -31,12 +31,14 @@ export interface Log {
 const checkpointBytesMax = 64
 
 export const open = (bytes: Uint8Array): Log => {
-  const [header, { ending, frames: all }] = [headerIn(bytes), readFrames(bytes)]
+  const header = headerIn(bytes)
+  const { ending, frames: all } = readFrames(bytes)
   const frames = all.slice(0, 1 + all.findLastIndex(({ kind }) => kind < moreFollows))
     .map(({ body, kind }) => ({ body, kind: kind & ~moreFollows }))
   const checkpoint = frames.map((frame) => frame.body.length > checkpointBytesMax ? null : plainOf(frame))
     .findLast((record) => record?._tag === "checkpoint")
-  const [isLegacy, hasEvents] = [header?.format === formatVersion, frames.some(({ kind }) => kind === kinds.runs)]
+  const isLegacy = header?.format === formatVersion
+  const hasEvents = frames.some(({ kind }) => kind === kinds.runs)
   const isFinal = !isLegacy || !hasEvents || checkpoint?.onlyTicksFollow === true
   const hasCheckpoint = checkpoint !== undefined
   return { header, frames, isDamaged: ending === "damaged", hasCheckpoint, hasEvents, isLegacy, isFinal }
@@ -55,7 +57,8 @@ const readRuns = (game: RecordedGame, from: BitReader): ReadonlyArray<Record> =>
   return [{ _tag: "runs", runs }, ...unreadable]
 }
 
-const [isRoomId, isHead] = [guardOf(RoomId.ast), guardOf(Head.ast)]
+const isRoomId = guardOf(RoomId.ast)
+const isHead = guardOf(Head.ast)
 const problem = "its state cannot be decoded, for example because it has the key __proto__, is nested too deeply "
   + "or was too large to be stored"
 

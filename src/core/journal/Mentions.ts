@@ -68,7 +68,8 @@ export const inRecording = (game: RecordedGame, bytes: Uint8Array, search: Searc
 }
 
 export const inLog = (game: RecordedGame, log: Log, search: Search): ReadonlyArray<MatchRef> => {
-  const [found, latest]: [Array<MatchRef>, Map<RoomId, MatchRef>] = [[], new Map()]
+  const found: Array<MatchRef> = []
+  const latest = new Map<RoomId, MatchRef>()
   const unreadable = new Set<RoomId>()
   for (const record of "room" in search ? [] : recordsIn(log, readsEvents(game, log) ? game : null)) {
     if (record?._tag === "unreadable") unreadable.add(record.room)

@@ -49,7 +49,8 @@ const runsWithout = (game: RecordedGame, log: Log, frame: Frame, rooms: Readonly
  */
 export const without = (game: RecordedGame, log: Log, isDeleted: (match: MatchRef) => boolean): Uint8Array | null => {
   const hasEvents = readsEvents(game, log)
-  const [kept, hidden]: [Array<Frame>, Set<RoomId>] = [[], new Set()]
+  const kept: Array<Frame> = []
+  const hidden = new Set<RoomId>()
   for (const { bytes, frame, match } of statesIn(log)) {
     if (frame.kind === kinds.runs) kept.push(...hasEvents ? runsWithout(game, log, frame, hidden) : [])
     else if (match === null) kept.push(frame)

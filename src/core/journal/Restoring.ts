@@ -122,7 +122,8 @@ export class Restoring<File extends Log = Log> {
 
   private addState(state: RoomState, file: File): void {
     const { room, seed, seq } = state
-    const [events, before] = [this.supersede(room), this.log.newestOf(room)]
+    const events = this.supersede(room)
+    const before = this.log.newestOf(room)
     const follows = before?.seed === seed && events.at(-1)?.seq === seq
     this.log.restore(follows ? EventBatch.between(before, events, state) : new EventBatch(state, true))
     this.outlines.set(room, { ...outlineOf(state), file })
@@ -139,7 +140,9 @@ export class Restoring<File extends Log = Log> {
 
   private addRun({ events, room }: Run, file: File): void {
     if (room !== (this.replay?.room ?? room)) return
-    const [tail, outline, seq] = [this.tails.get(room), this.outlines.get(room), events[0]!.seq - 1]
+    const tail = this.tails.get(room)
+    const outline = this.outlines.get(room)
+    const seq = events[0]!.seq - 1
     if (!file.isFinal && outline?.head.seq === seq) {
       this.outlines.set(room, { ...events.reduce(advanced, outline), file })
     }
@@ -149,7 +152,9 @@ export class Restoring<File extends Log = Log> {
 
   private applyTail(room: RoomId): void {
     const { game, log } = this
-    const [from, events, { file }] = [log.newestOf(room), this.tails.get(room) ?? [], this.outlines.get(room)!]
+    const from = log.newestOf(room)
+    const events = this.tails.get(room) ?? []
+    const { file } = this.outlines.get(room)!
     this.tails.delete(room)
     if (from === undefined || events.length === 0 || !mayRun(this.rules, from) || !fits(game, from)) return
     try {

@@ -30,7 +30,8 @@ class PendingWrite {
   addEvents({ events, to, weight }: EventBatch): void {
     this.weight += weight
     if (this.runs === null || this.weight > eventsWeightMax) {
-      this.records.push({ _tag: "runs", runs: this.runs = [] })
+      this.runs = []
+      this.records.push({ _tag: "runs", runs: this.runs })
       this.weight = weight
     }
     this.runs.push({ room: to.room, events })
@@ -108,7 +109,10 @@ export class WriteAhead {
       if (last instanceof EventBatch && last.isReplaceable) changes.pop()
       changes.push(new EventBatch(state, true))
     } else {
-      if (!(last instanceof EventBatch && last.takes(1))) changes.push(last = new EventBatch(before, false))
+      if (!(last instanceof EventBatch && last.takes(1))) {
+        last = new EventBatch(before, false)
+        changes.push(last)
+      }
       last.push(event, state)
       last.needsRecord ||= needsRecord(before, event, state)
       last.hasMoves ||= !isPlainTick(before, event, state)
@@ -130,7 +134,10 @@ export class WriteAhead {
     if (state === undefined) return
     const changes = this.changesOf(room)
     let last = changes.at(-1)
-    if (!(last instanceof EventBatch)) changes.push(last = new EventBatch(state, false))
+    if (!(last instanceof EventBatch)) {
+      last = new EventBatch(state, false)
+      changes.push(last)
+    }
     last.isUndone = true
   }
 
@@ -156,7 +163,8 @@ export class WriteAhead {
 
   /** The same, but plain ticks count as written. @internal */
   movesKeptUpTo(room: RoomId): number {
-    const [first, next] = [this.onItsWay?.get(room), this.waiting.get(room)]
+    const first = this.onItsWay?.get(room)
+    const next = this.waiting.get(room)
     return Math.min(keptBefore(first?.filter(hasMoves)), keptBefore(next?.filter(hasMoves)))
   }
 
@@ -246,7 +254,10 @@ export class WriteAhead {
 
   private changesOf(room: RoomId): Array<EventBatch | Head> {
     let changes = this.waiting.get(room)
-    if (changes === undefined) this.waiting.set(room, changes = [])
+    if (changes === undefined) {
+      changes = []
+      this.waiting.set(room, changes)
+    }
     return changes
   }
 
@@ -254,7 +265,10 @@ export class WriteAhead {
   private advance(batch: EventBatch): boolean {
     const { to } = batch
     let all = this.unarchived.get(to.room)
-    if (all === undefined) this.unarchived.set(to.room, all = [])
+    if (all === undefined) {
+      all = []
+      this.unarchived.set(to.room, all)
+    }
     if (batch.isNew && all.at(-1)?.isReplaceable) all.pop()
     const isAbsorbed = all.at(-1)?.absorbs(batch) === true
     if (!isAbsorbed && all.push(batch) > unarchivedMax) all.shift()

@@ -31,7 +31,8 @@ export const merge = (a: Roster, b: Roster): Roster => {
 
 /** Whether `roster` already includes everything in `other`. */
 export const includes = (roster: Roster, other: Roster): boolean => {
-  const [alone, both] = [merge(roster, empty), merge(roster, other)]
+  const alone = merge(roster, empty)
+  const both = merge(roster, other)
   return alone.locks.length === both.locks.length && alone.locks.every((lock, at) => lock === both.locks[at])
     && alone.removals.length === both.removals.length && alone.removals.every((one, at) => one === both.removals[at])
 }

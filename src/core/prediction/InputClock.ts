@@ -156,7 +156,8 @@ export class InputClock {
       ? Math.min(last, targetMs / tickMs)
       : Math.min(Math.max(last, this.time), this.time + (passedMs + Math.sign(errorMs) * changeMs) / tickMs)
     this.timeAtMs = Math.max(this.timeAtMs, nowMs)
-    return this.time = Math.max(newest.clock, next)
+    this.time = Math.max(newest.clock, next)
+    return this.time
   }
 
   /** The tick at which an input made now should count, including the input delay. */

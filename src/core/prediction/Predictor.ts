@@ -155,7 +155,8 @@ class Picture {
 
   /** Returns the total distance. */
   private glide(from: Moment, to: Moment, nowMs: number): number {
-    const [before, after] = [this.at(from).points, this.at(to).points]
+    const before = this.at(from).points
+    const after = this.at(to).points
     let total = 0
     for (const name in after) {
       const far = distance(before[name] ?? after[name]!, after[name]!)
@@ -171,7 +172,8 @@ class Picture {
     const { points: to, view } = this.of(ticks[index + 1] ?? ticks[index]!)
     const points: Record<string, Point> = {}
     for (const name in to) {
-      const [a = to[name]!, b] = [from[name], to[name]!]
+      const b = to[name]!
+      const a = from[name] === undefined ? b : from[name]
       points[name] = distance(a, b) > this.snapBeyond ? b : mix(a, b, time % 1)
     }
     return { view, points }
@@ -290,14 +292,16 @@ export class Predictor {
   /** Chooses the view to start from, and the actions to apply after it. */
   private rebase(latest: ReceivedView, nowMs: number): RoomView {
     const { clock, moves, settings: { actions, tickRate } } = this
-    const { base: certain } = this.unconfirmed = unconfirmed(this.unconfirmed, latest, actions())
+    this.unconfirmed = unconfirmed(this.unconfirmed, latest, actions())
+    const certain = this.unconfirmed.base
     // A result that takes a second must not hide what the others do. Its actions then wait for their confirmation.
     const isOverdue = Math.abs(latest.view.clock - certain.view.clock) > tickRate
     const { view } = isOverdue ? latest : certain
     moves?.act(isOverdue ? noActions : actions(), Math.floor(clock.timeAt(nowMs)) + 1)
     moves?.startFrom(view, view === latest.view)
     if (view !== this.base && !this.timeline.confirm(view)) this.correctedAtMs = [...this.recent(nowMs), nowMs]
-    return this.base = view
+    this.base = view
+    return view
   }
 
   private recent(nowMs: number): ReadonlyArray<number> {

@@ -63,7 +63,8 @@ export class Timeline {
   extend(clock: number, moves: ReadonlyArray<Move>): number {
     const { length } = this.ticks
     for (let last = this.ticks[length - 1]!; last.clock < clock && !last.isLast;) {
-      this.ticks.push(last = this.after(last, this.dueAt(last.clock + 1, moves)))
+      last = this.after(last, this.dueAt(last.clock + 1, moves))
+      this.ticks.push(last)
     }
     return this.ticks.length - length
   }

@@ -35,7 +35,10 @@ const cutBehind = (link: Link): void => {
 const remember = (before: unknown, call: Call, after: unknown): void => {
   if (after === before || !isObject(before) || !isObject(after)) return
   let previous = links.get(before)
-  if (previous === undefined) links.set(before, previous = { call: null, depth: 0, previous: null })
+  if (previous === undefined) {
+    previous = { call: null, depth: 0, previous: null }
+    links.set(before, previous)
+  }
   const link = { call, depth: previous.depth + 1, previous }
   links.set(after, link)
   if (link.depth % callsMax === 0) cutBehind(link)

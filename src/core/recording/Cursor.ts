@@ -46,7 +46,8 @@ export class Cursor {
 
   constructor(private readonly rules: ReplayedRules, readonly recording: Recording) {
     this.trial = new Trial(rules, stateBytesMax)
-    this.checkpoints = [this.latest = { count: 0, state: recording.from, failure: null }]
+    this.latest = { count: 0, state: recording.from, failure: null }
+    this.checkpoints = [this.latest]
     this.spacing = Math.max(batchSize, recording.events.length / checkpointsMax)
   }
 
@@ -60,12 +61,14 @@ export class Cursor {
       now = this.after(now, events.slice(now.count, Math.min(goal, now.count + batchSize)))
       if (now.failure !== null || now.count >= checkpoints.at(-1)!.count + this.spacing) checkpoints.push(now)
     }
-    return this.latest = now.count === goal ? { ...now, failure: null } : now
+    this.latest = now.count === goal ? { ...now, failure: null } : now
+    return this.latest
   }
 
   /** Runs all events, and then whatever has failed. The result has no failure if these rules have fixed it. */
   retry(): Position {
-    const [end, { failure }] = [this.at(Infinity), this.recording]
+    const end = this.at(Infinity)
+    const { failure } = this.recording
     if (end.failure !== null || failure === null) return end
     if (failure.event !== null) return this.after(end, [failure.event])
     const result = attempt(() => this.call(failure.rule, end.state!))

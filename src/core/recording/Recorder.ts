@@ -20,7 +20,8 @@ const isRoutine = (event: Event | number): boolean =>
 
 /** The batch as the host tried it when the action at `index` failed. */
 const triedAt = ({ actions, by, failed = [], seq }: EventOf<"actions">, index: number): Event => {
-  const [earlier, action] = [failed.filter(([at]) => at < index), failed.find(([at]) => at === index)?.[1] ?? null]
+  const earlier = failed.filter(([at]) => at < index)
+  const action = failed.find(([at]) => at === index)?.[1] ?? null
   return {
     _tag: "actions",
     seq,

@@ -45,7 +45,8 @@ export class SavedFailures {
 
   /** `state` is the room's at the failure. `count` is 0 if another node has met it. */
   save(recording: PackedRecording, state: RoomState | null, count: 0 | 1): void {
-    const [{ entries }, summary] = [this, summaryOf(recording)]
+    const { entries } = this
+    const summary = summaryOf(recording)
     const entry = entries.get(summary.key) ?? this.entryOf(summary, recording, state)
     if (entry.weight > weightMax) return
     entry.count += count

@@ -46,8 +46,12 @@ class Stretch {
 
   /** As a recording packs them. */
   events(): ReadonlyArray<Event | number> {
-    let [seq, at]: [number, number] = [this.from?.seq ?? 0, 0]
-    const nextInput = (): AppliedInput => this.inputs.slice(at, at += 3) as unknown as AppliedInput
+    let seq: number = this.from?.seq ?? 0
+    let at = 0
+    const nextInput = (): AppliedInput => {
+      at += 3
+      return this.inputs.slice(at - 3, at) as unknown as AppliedInput
+    }
     const entries = this.emptyTicks === 0 ? this.entries : [...this.entries, this.emptyTicks]
     return entries.map((entry) => {
       seq = typeof entry === "number" ? seq + Math.max(1, entry) : entry.seq
@@ -63,7 +67,8 @@ export type History = Pick<PackedRecording, "events" | "from">
 /** A half is full at this weight, which is about 50 actions or 250 inputs. */
 const weightMax = 24 * 1024
 /** Ticks without inputs take no memory, but take time to run again. A half has 1,024, or more if they change nothing. */
-const [busyTickWeight, idleTickWeight] = [weightMax / 1_024, 1]
+const busyTickWeight = weightMax / 1_024
+const idleTickWeight = 1
 
 interface Tape {
   older: Stretch | null
@@ -106,7 +111,8 @@ export class Tapes {
 
   /** The history that ends at this state. It has no events if none are known. */
   historyOf(state: RoomState | null): History {
-    const [tape, branch] = [this.endingAt(state), state && this.branches.get(state)]
+    const tape = this.endingAt(state)
+    const branch = state && this.branches.get(state)
     if (branch) return extended(this.historyOf(branch[0]), branch[1])
     if (tape === null) return { from: state, events: [] }
     return { from: (tape.older ?? tape.newer).from, events: [...tape.older?.events() ?? [], ...tape.newer.events()] }

@@ -32,7 +32,8 @@ export const splitByRules = <Game extends RecordedGame>(
 ): ReadonlyArray<Stint<Game>> => {
   const parts: Array<Stint<Game> & { readonly segments: Array<Segment> }> = []
   for (const { header, ...segment } of joined(written)) {
-    const [{ from }, last] = [segment, parts.at(-1)]
+    const { from } = segment
+    const last = parts.at(-1)
     if (from !== null) {
       const rules = from.rules!
       const game = gameFor(games.filter((one) => misfitOf(one, header) === null && fits(one, from)), rules)

@@ -62,9 +62,11 @@ const isSame = (a: Event | undefined, b: Event | undefined): boolean =>
  */
 const firstOther = (game: RecordedGame, a: Replay, b: Replay): number | null => {
   let none: -1 | null = -1
-  let [ofA, ofB]: Array<ReadonlyArray<Event> | undefined> = []
+  let ofA: ReadonlyArray<Event> | undefined
+  let ofB: ReadonlyArray<Event> | undefined
   for (let i = 0, j = 0; i < a.segments.length && j < b.segments.length;) {
-    const [x, y] = [a.segments[i]!, b.segments[j]!]
+    const x = a.segments[i]!
+    const y = b.segments[j]!
     for (let seq = Math.max(x.first, y.first); seq <= Math.min(x.last, y.last); seq++) {
       none = null
       ofA ??= eventsOf(game, x)
@@ -72,8 +74,14 @@ const firstOther = (game: RecordedGame, a: Replay, b: Replay): number | null => 
       const isOther = differ(printAt(x, seq), printAt(y, seq)) || differ(hashAt(x, seq), hashAt(y, seq))
       if (isOther || !isSame(ofA[seq - x.first], ofB[seq - y.first])) return seq
     }
-    if (x.last <= y.last) [i, ofA] = [i + 1, undefined]
-    if (y.last <= x.last) [j, ofB] = [j + 1, undefined]
+    if (x.last <= y.last) {
+      i++
+      ofA = undefined
+    }
+    if (y.last <= x.last) {
+      j++
+      ofB = undefined
+    }
   }
   return none
 }

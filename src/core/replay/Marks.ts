@@ -28,7 +28,8 @@ export function* marksOf(game: RecordedGame, replay: Pick<Replay, "segments">): 
   const gaps = new Set(
     replay.segments.slice(1).flatMap((next, at) => continues(replay.segments[at]!, next) ? [] : next.first)
   )
-  let [before, scored] = [cursor.state, cursor.state]
+  let before = cursor.state
+  let scored = cursor.state
   for (let event = cursor.step(); event !== null; before = cursor.state, event = cursor.step()) {
     const { state } = cursor
     const { clock } = state

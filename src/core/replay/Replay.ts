@@ -36,7 +36,8 @@ export function* folded(game: RecordedGame, segments: ReadonlyArray<Segment.Segm
     state = segment.from ?? state
     for (const event of Segment.eventsOf(game, segment)) {
       const before = state
-      yield { before, event, state: state = after(game, before, event) }
+      state = after(game, before, event)
+      yield { before, event, state }
     }
   }
 }

@@ -56,7 +56,8 @@ const parted = (game: RecordedGame, segment: Segment, good: RoomState, bad: Room
 const through = (game: RecordedGame, segment: Segment, from: RoomState): RoomState | Flaw => {
   const events = eventsOf(game, segment)
   if (events.length === 0) return flaw("damaged", from.clock + 1, `The events after tick ${from.clock} cannot be read.`)
-  let [state, good] = [from, from]
+  let state = from
+  let good = from
   for (const event of events) {
     state = after(game, state, event)
     const known = hashAt(segment, event.seq)
@@ -95,7 +96,8 @@ const atEnd = (game: RecordedGame, { trailer }: Replay, state: RoomState): Flaw 
   }
   const [other] = firstDifferences(trailer, trailerOf(game, state), 1)
   if (other === undefined) return null
-  const [said, found] = [JSON.stringify(other.a), JSON.stringify(other.b)]
+  const said = JSON.stringify(other.a)
+  const found = JSON.stringify(other.b)
   return flaw(
     "outcome",
     clock,

@@ -29,7 +29,8 @@ export class DeletionSet {
 
   /** Returns whether the deletion is news. */
   add(deletion: Deletion): boolean {
-    const [key, { number, room }] = [keyOf(deletion), deletion]
+    const key = keyOf(deletion)
+    const { number, room } = deletion
     const bucket = this.buckets[hash(key) % bucketCount]!
     const at = 1 + bucket.findLastIndex((one) => !isOlder(deletion, one))
     if (at === 0 ? bucket.length >= perBucketMax : keyOf(bucket[at - 1]!) === key) return false

@@ -135,7 +135,8 @@ export class Coordinator {
       replicas.push(next)
     }
     for (const engine of keepers.reverse()) {
-      const [next, penalty] = [best(), this.penalty(engine.card)]
+      const next = best()
+      const penalty = this.penalty(engine.card)
       if (next === undefined || this.penalty(next) >= penalty) {
         engine.replacedAtMs = null
         continue

@@ -86,7 +86,8 @@ export class SelfPromotion {
       this.neededSinceMs = this.bestSinceMs = null
       return better < 2 && mustObject(situation) ? "bid" : "rest"
     }
-    const neededMs = nowMs - (this.neededSinceMs ??= nowMs)
+    this.neededSinceMs ??= nowMs
+    const neededMs = nowMs - this.neededSinceMs
     // A node's answer shows that any replica's would have arrived by now.
     const haste = hearsNode && !hasPlayed ? 1 / 3 : 1
     const isNewcomer = !hasPlayed && !hearsNode && own.position == null

@@ -44,7 +44,8 @@ export class SharedQuota {
 
   /** Null while the address may use more. */
   exhausted(address: string, nowMs: number): Exhausted | null {
-    const [own, total] = [this.addresses.usage(address, nowMs), this.total.usage("", nowMs)]
+    const own = this.addresses.usage(address, nowMs)
+    const total = this.total.usage("", nowMs)
     const leftBytes = this.total.limitBytes - total.usedBytes
     if (own.usedBytes >= this.addresses.limitBytes) return { quota: "address", renewsAt: own.renewsAt }
     if (own.usedBytes < leftBytes) return null

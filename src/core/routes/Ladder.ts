@@ -188,7 +188,8 @@ export class Ladder<P extends Path> {
 
   /** Takes overdue paths down, and chooses among the rest. */
   choose(now: number): void {
-    const [before, slackMs] = [this.chosen, this.patience.slackMs(now)]
+    const before = this.chosen
+    const slackMs = this.patience.slackMs(now)
     for (const path of this.paths) {
       const marginMs = now - path.heardAt < patienceMs + slackMs ? oneWayMs : patienceMs
       if (path.isOverdue(marginMs + 2 * slackMs, now)) path.isUp = false
@@ -225,7 +226,8 @@ export class Ladder<P extends Path> {
       // A direct pair must cost other players and the meeting server nothing.
       if (isSettled && (path.route === "player" || path.route === "meet")) {
         path.waitingSince = null
-        return path.isUp = false
+        path.isUp = false
+        return false
       }
       return !isUntried(path) && now - path.pingedAt >= (path.isOverdue(0, now) && path.isUp ? soonMs : everyMs)
     })

@@ -111,7 +111,8 @@ const launch = (queue: ActionQueue, since: Seq): ActionQueue => {
     taken.push(entry)
   }
   const number = queue.number + 1
-  const [ids, actions] = [taken.map(({ id }) => id), taken.map(({ action }) => action)]
+  const ids = taken.map(({ id }) => id)
+  const actions = taken.map(({ action }) => action)
   return {
     number,
     waiting: queue.waiting.slice(taken.length),

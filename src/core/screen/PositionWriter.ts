@@ -60,7 +60,8 @@ export class PositionWriter {
   }
 
   write(): void {
-    const [session, store] = [this.deps.session(), this.deps.store()]
+    const session = this.deps.session()
+    const store = this.deps.store()
     const { losses, played, reigns, seat, views: { shown } } = session
     if (store === null || shown === null) return
     // The old position stays until its loss has been reported or ruled out.
@@ -73,7 +74,8 @@ export class PositionWriter {
     const { viewedIn: clusterId } = session
     const origin = { ...(foundedMs !== undefined && { foundedMs }), ...(clusterId !== undefined && { clusterId }) }
     const view = shown === this.latest ? this.lastChange ?? shown.view : shown.view
-    store.write(this.written = { ...positionOf(view), untilMs, ...origin, ...(reigns && { reigns }) })
+    this.written = { ...positionOf(view), untilMs, ...origin, ...(reigns && { reigns }) }
+    store.write(this.written)
   }
 
   private viewed(shown: ReceivedView): void {

@@ -18,7 +18,10 @@ export const between = (before: Rooms, after: Rooms): Parts => {
     if (old === undefined || (old !== room && !isSame({ ...old, clock, players }, room))) parts.push(room)
     else if (old.players !== players) parts.push({ at, players })
     else if (run !== null && run === parts.at(-1) && run[0] + run[1] === at) run[1]++
-    else parts.push(run = [at, 1])
+    else {
+      run = [at, 1]
+      parts.push(run)
+    }
   }
   return parts
 }

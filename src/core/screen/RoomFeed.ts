@@ -201,7 +201,10 @@ export class RoomFeed {
     const { messages } = from.encoded
     const form = formOf(asBits, edition)
     const known = messages[form]
-    return known === undefined ? messages[form] = this.encode(base, asBits, edition) : known
+    if (known !== undefined) return known
+    const message = this.encode(base, asBits, edition)
+    messages[form] = message
+    return message
   }
 
   /** Writes the view to `out`. Returns false if it matches the extrapolation. */

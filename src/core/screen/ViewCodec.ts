@@ -122,7 +122,8 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
   const rounded = new RoundedViews(codec)
   const next = (before: SharedView): SharedView => {
     const { context, ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
-    const [seq, clock] = [before.seq + 1 as SharedView["seq"], before.clock + 1 as SharedView["clock"]]
+    const seq = before.seq + 1 as SharedView["seq"]
+    const clock = before.clock + 1 as SharedView["clock"]
     const game = match === null || match.stage === "playing" ? ahead(before) : before.game
     const view: { -readonly [Field in keyof SharedView]: SharedView[Field] } = {
       room,
@@ -238,7 +239,10 @@ export const foresee = ({ next }: ViewCodec, view: SharedView, ticks: number): R
   if (next === null) return []
   try {
     let last = view
-    return Array.from({ length: ticks }, () => last = next(last))
+    return Array.from({ length: ticks }, () => {
+      last = next(last)
+      return last
+    })
   } catch {
     return []
   }

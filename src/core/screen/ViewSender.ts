@@ -20,7 +20,10 @@ const memos = new WeakMap<RoomFeed, { readonly number: number; readonly memo: Me
 
 const memoOf = (feed: RoomFeed): Memo => {
   let known = memos.get(feed)
-  if (known?.number !== feed.number) memos.set(feed, known = { number: feed.number, memo: new Memo() })
+  if (known?.number !== feed.number) {
+    known = { number: feed.number, memo: new Memo() }
+    memos.set(feed, known)
+  }
   return known.memo
 }
 
@@ -80,7 +83,9 @@ class OwnViews {
     const before = held?.own ?? null
     this.forgetBefore(held)
     if (own === before) return body
-    const [schema, view, known] = [feed.codec.schemas?.PrivateView, own?.privateView ?? null, before?.privateView]
+    const schema = feed.codec.schemas?.PrivateView
+    const view = own?.privateView ?? null
+    const known = before?.privateView
     const isPackedDelta = isPackedView(body) && known != null
     if (!isPackedDelta && !maySend(schema, view, known, edition)) return this.snapshot(feed, subscription) ?? body
     try {

@@ -137,7 +137,8 @@ export class IdleRooms {
     dueInTicks: number,
     isQuiet: boolean
   ): ReadonlyArray<Draft> {
-    const [count, revision] = [this.countOf(state), revisionOf(this.game)]
+    const count = this.countOf(state)
+    const revision = revisionOf(this.game)
     const ticks = this.skipped(state) + 1
     const isEmpty = count.demanded === 0 && isEmptyTick(drafts.at(-1)!)
     count.demanded = Math.max(0, count.demanded - 1)

@@ -72,7 +72,8 @@ export const notBeforeSeen = (game: Timed, clock: number, roundTripMs: number | 
  * one counts at once. If it names no plausible tick, it counts as made now, and so waits for the whole input delay.
  */
 export const tickOf = (game: Timed, clock: number, named: number | undefined): number => {
-  const [delayTicks, aimTicks] = [delayOf(game), ticksIn(game, aimMsMax)]
+  const delayTicks = delayOf(game)
+  const aimTicks = ticksIn(game, aimMsMax)
   const next = clock + 1
   const isPlausible = named !== undefined && Number.isInteger(named) && named > Math.max(0, clock - aimTicks)
     && named <= next + delayTicks + aimTicks

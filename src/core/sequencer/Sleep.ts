@@ -51,7 +51,8 @@ export const isIdle = (rules: AnyRules, state: RoomState, wallMs: number): boole
 /** What to store beside the room. It changes with seats, stages, deadlines, summaries and effects, and once a minute during play. */
 export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
   const { ended, former, match, seats, time } = state
-  const [status, summaries] = [listedStatus(rules, state), listedSummaries(rules, state)]
+  const status = listedStatus(rules, state)
+  const summaries = listedSummaries(rules, state)
   const waitingEffects = pendingIn(state).length
   const hasDeadline = !ended && time?.deadlineMs != null && time.originMs !== null && !holdsDeadline(state)
   return {

@@ -56,7 +56,8 @@ export class Substitutes {
     { chance, memories }: Bots,
     given: ReadonlyArray<AppliedInput>
   ): ReadonlyArray<Room.Draft> {
-    const [bot, match] = [this.game.bot!, state.match!]
+    const bot = this.game.bot!
+    const match = state.match!
     const view = this.game.view(state.game)
     const wanted: Array<AppliedInput> = []
     const drafts: Array<Room.Draft> = []

@@ -56,5 +56,7 @@ export const bytesOf = ({ end, record, start }: IndexEntry): Uint8Array =>
   record instanceof Uint8Array ? record.subarray(start, end) : encodeBody(record, "msgpack")
 
 /** Always the same object. It was validated before it entered the index, and a segment has checksums. */
-export const sleeperOf = (entry: IndexEntry): Sleeper =>
-  entry.record instanceof Uint8Array ? entry.record = decodeBody(bytesOf(entry)) as Sleeper : entry.record
+export const sleeperOf = (entry: IndexEntry): Sleeper => {
+  if (entry.record instanceof Uint8Array) entry.record = decodeBody(bytesOf(entry)) as Sleeper
+  return entry.record
+}

@@ -14,7 +14,9 @@ const separator = "/"
 
 /** Every entry must have a file. Those that do not fit are left out, so start-up reads their files. */
 export const encode = (entries: ReadonlyArray<IndexEntry>): Uint8Array => {
-  const [names, numbers, records]: [Array<string>, Array<number>, Array<Uint8Array>] = [[], [], []]
+  const names: Array<string> = []
+  const numbers: Array<number> = []
+  const records: Array<Uint8Array> = []
   let size = 0
   for (const entry of entries) {
     const { endedAtMs, file, hash, oldestVersion, room, terms, version, wakeAtMs } = entry
@@ -39,8 +41,12 @@ export const decode = (bytes: Uint8Array): ReadonlyArray<IndexEntry> | null => {
   const names = new TextDecoder().decode(text).split(separator)
   const view = new DataView(numbers.buffer, numbers.byteOffset, numbers.length)
   const entries: Array<IndexEntry> = []
-  let [offset, end] = [-8, 0]
-  const next = (): number => view.getFloat64(offset += 8, true)
+  let offset = -8
+  let end = 0
+  const next = (): number => {
+    offset += 8
+    return view.getFloat64(offset, true)
+  }
   for (let at = 1; at < names.length; at += 2) {
     const hash = next()
     const version = next()

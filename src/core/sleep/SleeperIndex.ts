@@ -130,7 +130,8 @@ export class SleeperIndex {
   }
 
   delete(room: RoomId): void {
-    const [bucket, entry] = [bucketOf(room), this.entry(room)]
+    const bucket = bucketOf(room)
+    const entry = this.entry(room)
     if (entry === undefined) return
     this.buckets[bucket]!.delete(entry)
     this.hashes[bucket]! -= entry.hash + Number(this.damaged.delete(room))

@@ -63,14 +63,22 @@ export const move = (motion: Motion, random: () => number): { readonly object: M
   let turnsInMs = 0
   turn(angle)
   const bounce = (at: "x" | "y", by: "vx" | "vy", size: number): void => {
-    if (object[at] < 0) [object[at], object[by]] = [-object[at], Math.abs(object[by])]
-    if (object[at] > size) [object[at], object[by]] = [2 * size - object[at], -Math.abs(object[by])]
+    if (object[at] < 0) {
+      object[at] = -object[at]
+      object[by] = Math.abs(object[by])
+    }
+    if (object[at] > size) {
+      object[at] = 2 * size - object[at]
+      object[by] = -Math.abs(object[by])
+    }
   }
   return {
     object,
     step: () => {
-      if (motion === "circle") turn(angle += 0.002)
-      else if (motion === "walker" && --turnsInMs < 0) {
+      if (motion === "circle") {
+        angle += 0.002
+        turn(angle)
+      } else if (motion === "walker" && --turnsInMs < 0) {
         turnsInMs = 400 + 1_600 * random()
         turn(2 * Math.PI * random())
       }
@@ -94,8 +102,12 @@ export const run = (settings: CourseSettings): CourseFigures => {
   const underWay: Array<
     { readonly atMs: number; readonly stampMs: number; readonly point: Point; readonly velocity: Point }
   > = []
-  let [sum, frames, maxError, maxJump] = [0, 0, 0, 0]
-  let [nextUpdateMs, nextFrameMs] = [0, 0]
+  let sum = 0
+  let frames = 0
+  let maxError = 0
+  let maxJump = 0
+  let nextUpdateMs = 0
+  let nextFrameMs = 0
   let shown: Point | null = null
   for (let ms = 0; ms < settings.seconds * 1000; ms++) {
     step()

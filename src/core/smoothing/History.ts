@@ -159,10 +159,12 @@ export class History {
     if (last < 3) return null
     const between = (index: number): Point => {
       const passed = this.samples[index]!.stampMs - this.samples[index - 1]!.stampMs
-      const [a, b] = [this.speedOf(index - 1), this.speedOf(index)]
+      const a = this.speedOf(index - 1)
+      const b = this.speedOf(index)
       return b.map((value, axis) => (value - a[axis]!) / passed)
     }
-    const [older, newer] = [between(last - 1), between(last)]
+    const older = between(last - 1)
+    const newer = between(last)
     const apart = length(newer.map((value, axis) => value - older[axis]!))
     return apart > 0.5 * length(newer) ? null : newer.map((value, axis) => (value + older[axis]!) / 2)
   }

@@ -97,7 +97,9 @@ export class PrivateMotion {
   private predictedAmong(points: Points): Points {
     const { predicts, seat } = this.settings
     if (predicts === "everything") return points
-    const [own, whole, prefix] = [{} as Record<string, Point>, `${seat}`, `${seat}:`]
+    const own = {} as Record<string, Point>
+    const whole = `${seat}`
+    const prefix = `${seat}:`
     for (const name in points) if (name === whole || name.startsWith(prefix)) own[name] = points[name]!
     return own
   }

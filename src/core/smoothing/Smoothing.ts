@@ -246,7 +246,8 @@ export class Smoothing {
   /** How much of the movement towards a sample is complete at this tick. It exceeds 1 while extrapolating. */
   private shareOf(index: number, clock: number): number {
     if (index === 0) return 1
-    const [from, to] = [this.samples[index - 1]!.clock, this.samples[index]!.clock]
+    const from = this.samples[index - 1]!.clock
+    const to = this.samples[index]!.clock
     if (clock < to) return (clock - from) / (to - from)
     if (this.idles) return 1
     const most = extrapolationMsMax / this.tickMs

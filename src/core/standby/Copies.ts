@@ -84,7 +84,8 @@ export class Copies {
     const copy = this.byShard.get(shard)
     if (copy?.epoch !== epoch || copy.step !== step - 1) return
     if (copy.omitted?.has(room) !== true) {
-      const state = (copy.records ??= new RecordStream()).read(room, record)
+      copy.records ??= new RecordStream()
+      const state = copy.records.read(room, record)
       if (state?.room !== room || !copy.rooms.has(room) || wear(state) > wornMax) return
       copy.rooms.set(room, state)
       copy.recent?.delete(room)

@@ -63,6 +63,7 @@ export class Idleness {
   /** Returns the step to announce in the next heartbeats. */
   announce(nowMs: number): IdleStep | undefined {
     if (!this.look(nowMs)) return undefined
-    return this.step = [...this.peers.values()].every(({ step }) => step !== undefined) ? "patient" : "idle"
+    this.step = [...this.peers.values()].every(({ step }) => step !== undefined) ? "patient" : "idle"
+    return this.step
   }
 }

@@ -281,7 +281,8 @@ export class Membership {
     if (me?.isUnused && this.isUsed && !this.isAwaited(nowMs)) {
       return { _tag: "say", by: me.number, what: "alive", isUsed: true }
     }
-    const [missing, withoutStorage] = [this.missing(), this.withoutStorage(nowMs)]
+    const missing = this.missing()
+    const withoutStorage = this.withoutStorage(nowMs)
     for (const whom of this.answered.keys()) {
       if (![...missing, ...withoutStorage].some(({ number }) => number === whom)) this.answered.delete(whom)
     }

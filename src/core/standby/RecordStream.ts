@@ -29,7 +29,8 @@ export class RecordStream<Key> {
   private readonly written = new WeakMap<RoomState, Written>()
 
   write(key: Key, state: RoomState): StateRecord {
-    const [base, known] = [this.bases.get(key), this.written.get(state)]
+    const base = this.bases.get(key)
+    const known = this.written.get(state)
     const encoded = known?.encoded ?? encodeState(state)
     const record = known !== undefined && known.base === base ? known.record : recordOf(base, encoded)
     this.written.set(state, { base, encoded, record })

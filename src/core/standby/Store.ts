@@ -101,7 +101,8 @@ export class Store {
 
   /** See `StoredRooms`. */
   transfer({ from, isSealed, last, row, to }: Transfer): boolean {
-    const [key, { room }] = [`${from}/${row.room}`, row]
+    const key = `${from}/${row.room}`
+    const { room } = row
     if (!this.mayTake({ group: from, room, last, isSealed })) return false
     if (locksOf(this.registry, to)[row.shard]?.epoch !== row.epoch) return false
     this.keep(key, markOf(room, last.shard))
@@ -129,7 +130,8 @@ export class Store {
       .filter((room) => room > (after ?? "") && (before === undefined || room < before)).sort().slice(0, limit)
     const found = names.flatMap((room) =>
       groups.flatMap((group) => {
-        const [rows, listing] = [this.journals.get(`${group}/${room}`), this.listings.get(`${group}/${room}`)]
+        const rows = this.journals.get(`${group}/${room}`)
+        const listing = this.listings.get(`${group}/${room}`)
         const isFound = rows?.some(({ bytes }) => containing === undefined || containsBytes(bytes, containing))
         return isFound ? { group, room, ...(listing && { listing }) } : []
       })

@@ -62,7 +62,8 @@ export class Followers {
 
   /** Whether clients see nothing until a follower with other rules holds it. */
   get needsFeeds(): boolean {
-    const [{ quorum }, appliers] = [this, [...this.appliers]]
+    const { quorum } = this
+    const appliers = [...this.appliers]
     if (quorum === null) return appliers.length === 0
     const votes = quorum.members.filter((id) => id === quorum.self ? this.isStoring() : appliers.includes(id))
     return votes.length < majority(quorum.members.length)

@@ -40,7 +40,8 @@ export const agree = (
   admitting: Uint8Array
 ): Agreement | null => {
   try {
-    const [secret, transcript] = [own.agree(theirs), `${commitment} ${bytesToHex(admitting)}`]
+    const secret = own.agree(theirs)
+    const transcript = `${commitment} ${bytesToHex(admitting)}`
     const check = Array.from(deriveKey(secret, `check ${transcript}`, 3), (byte) => pictures[byte % pictures.length])
     return { check: check.join(" "), key: deriveKey(secret, `invitation ${transcript}`) }
   } catch {

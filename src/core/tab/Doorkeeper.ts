@@ -69,13 +69,14 @@ export class Doorkeeper {
   decide(attempt: string, invitation: string | null, nowMs: number): CodeMessage | null {
     if (!this.guests(nowMs).some((guest) => guest.attempt === attempt)) return null
     const known = this.attempts.get(attempt)!
-    return known.verdict = invitation === null
+    known.verdict = invitation === null
       ? { _tag: "refused", attempt, reason: "declined" }
       : {
         _tag: "admitted",
         attempt,
         sealed: Envelope.seal(known.guest!.key, utf8ToBytes(invitation), this.randomBytes)
       }
+    return known.verdict
   }
 
   private begin(attempt: string, nowMs: number): CodeMessage {

@@ -69,7 +69,10 @@ export class LightLinks {
     const roster: Roster = new Map(stranded.map((peerId) => [peerId, "stranded"]))
     const isRepeat = isInDoubt && replicas.length === 0 && nowMs - this.soughtAtMs >= askAgainMs
     const shouldSeek = this.search !== null && nowMs >= this.turnAtMs && (this.search.isDue(roster, nowMs) || isRepeat)
-    if (shouldSeek) [this.soughtAtMs, this.turnAtMs] = [nowMs, nowMs + pauseMs * (1 + this.luck)]
+    if (shouldSeek) {
+      this.soughtAtMs = nowMs
+      this.turnAtMs = nowMs + pauseMs * (1 + this.luck)
+    }
     return {
       close: olderThan(lingerMs, this.unused, nowMs),
       shouldSeek,

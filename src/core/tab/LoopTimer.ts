@@ -27,7 +27,10 @@ export const make = (limitMs: number, nowMs: () => number): LoopTimer => {
   let untilReading = 0
 
   const read = (): void => {
-    if (running === null) return void (untilReading = strideMax)
+    if (running === null) {
+      untilReading = strideMax
+      return
+    }
     const atMs = nowMs()
     const gapMs = atMs - (running.readAtMs ?? atMs)
     const isFast = running.readAtMs !== null && gapMs <= 2

@@ -77,7 +77,8 @@ export class Matches {
     if (first !== undefined) return { ...this.signpost("confirm", first, own, nowMs), echoes }
     const call = this.signpost("call", null, own, nowMs)
     const isAwake = Math.abs(nowMs - this.lookedAtMs) >= frozenMs
-    const [news, hasOthers] = [JSON.stringify([call.standing, call.players]), this.others(nowMs).length > 0]
+    const news = JSON.stringify([call.standing, call.players])
+    const hasOthers = this.others(nowMs).length > 0
     const isNews = news !== this.advertised && (this.match !== "" || hasOthers)
     const usualMs = own.standing === "waiting" ? this.pauseMs : this.match === "" ? Number.MAX_VALUE : callEveryMs
     const pauseMs = hasOthers ? Math.min(usualMs, checkEveryMs) : usualMs
@@ -153,10 +154,8 @@ export class Matches {
   }
 
   private signpost(kind: Signpost["kind"], echo: Signpost["echo"], own: Own, atMs: number): Signpost {
-    const [standing, players] = [
-      own.hasHost ? own.standing : "waiting",
-      own.players.slice(0, playersListedMax)
-    ] as const
+    const standing = own.hasHost ? own.standing : "waiting"
+    const players = own.players.slice(0, playersListedMax)
     return { kind, stamp: { tab: this.tab, atMs }, echo, match: this.match, standing, players }
   }
 }

@@ -20,7 +20,8 @@ export const seenFrom = (party: Party | undefined, cluster: Cluster | null): Clu
   if (party === undefined || cluster === null) return cluster
   const [before, known] = corrected.get(cluster) ?? []
   if (before === party) return known!
-  const [id, { host, nodes, rooms }] = [ownId(party), cluster]
+  const id = ownId(party)
+  const { host, nodes, rooms } = cluster
   const result: Cluster = nodes.some(({ peerId, self }) => self && peerId === id) ? cluster : {
     ...cluster,
     host: host && { ...host, self: host.peerId === id },

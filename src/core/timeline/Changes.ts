@@ -10,7 +10,8 @@ const isSame = (a: unknown, b: unknown): boolean => firstDifferences(a, b, 1).le
 const withoutSharedEnd = (a: unknown, b: unknown): readonly [unknown, unknown] => {
   if (!Array.isArray(a) || !Array.isArray(b) || a.length === b.length) return [a, b]
   const shorter = Math.min(a.length, b.length)
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   while (start < shorter && isSame(a[start], b[start])) start++
   while (start + end < shorter && isSame(a.at(-1 - end), b.at(-1 - end))) end++
   return [a.slice(0, a.length - end), b.slice(0, b.length - end)]

@@ -88,13 +88,15 @@ export class Timeline {
   }
 
   append(event: Event, state: RoomState): void {
-    const [seq, before] = [this.last + 1 as Seq, this.newest.at(-1)]
+    const seq = this.last + 1 as Seq
+    const before = this.newest.at(-1)
     this.events.push({ ...event, seq })
     this.failure = null
     this.newest = [...this.newest.slice(-1), { ...state, seq }]
     if (event._tag !== "tick" && before !== undefined) this.keep(before, before.seq)
     if (event._tag !== "tick" || seq % kept.everyTicks === 0) this.keep(state, seq)
-    if ((this.weight += weightOfEvent(event)) > eventsWeightMax) this.halve()
+    this.weight += weightOfEvent(event)
+    if (this.weight > eventsWeightMax) this.halve()
   }
 
   /** Takes over what has been computed for an earlier recording, if this one merely continues it. */

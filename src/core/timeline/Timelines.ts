@@ -43,7 +43,8 @@ export class Timelines {
 
   /** Call it after each event of a room's log. */
   applied(state: RoomState, event: Event): void {
-    const [known, at] = [this.rooms.get(state.room), currentOf(state)]
+    const known = this.rooms.get(state.room)
+    const at = currentOf(state)
     if (state.ended) return void this.rooms.delete(state.room)
     if (event._tag === "opened") return this.begin(state, { from: null, events: [event] }).keep(state, at)
     const recalled = event._tag === "recalled" && event.to.includes(this.self) && decodeRecording(event.timeline)
@@ -69,12 +70,14 @@ export class Timelines {
     for (const event of events) {
       const next = event.seq === after.seq ? after : attempt(() => apply(this.rules, state, event, after.reign))
       if (typeof next === "string" || next instanceof Failed) return
-      this.applied(state = next, event)
+      state = next
+      this.applied(next, event)
     }
   }
 
   private begin(state: RoomState, known?: Partial<Recording>): Timeline {
-    const [{ name: game, version }, from] = [this.rules, { ...state, seq: currentOf(state) }]
+    const { name: game, version } = this.rules
+    const from = { ...state, seq: currentOf(state) }
     const recording = { game, version, room: state.room, atMs: 0, from, events: [], failure: null, ...known }
     return this.set(state, new Timeline(this.rules, recording))
   }

@@ -63,7 +63,8 @@ const preferences: ReadonlyArray<(player: SeatRecord, wanted: SeatRecord) => boo
 /** Gives the room's present players the seats of a position from another room. Any others get numbers that it has not used. */
 export const reseating = (room: RoomState, position: RoomState): NonNullable<Placing["seats"]> => {
   const players = room.seats.filter((record) => record.awaySince === null && !isVacant(record))
-  const [free, moves] = [new Set(position.seats), new Map<SeatId, SeatId>()]
+  const free = new Set(position.seats)
+  const moves = new Map<SeatId, SeatId>()
   for (const fits of preferences) {
     for (const player of players.filter(({ seat }) => !moves.has(seat))) {
       const wanted = [...free].find((record) => fits(player, record))
@@ -76,7 +77,8 @@ export const reseating = (room: RoomState, position: RoomState): NonNullable<Pla
 
 /** Edited rules may lead elsewhere with the same moves, so a saved position ends by putting the room into its exact state. */
 export const pinned = (recording: Recording, position: RoomState): Recording => {
-  const [{ atMs, events, failure }, { seq }] = [recording, position]
+  const { atMs, events, failure } = recording
+  const { seq } = position
   return failure !== null ? recording : {
     ...recording,
     events: [

@@ -9,7 +9,8 @@ import { type Entry, NodeRecord, NodeRecords, type Trace } from "../../protocol/
 import { messagesOf, type Seen } from "./MessageRing.ts"
 import { nameOf } from "./Words.ts"
 
-const [readAll, readOne] = [bodyReader(NodeRecords), bodyReader(NodeRecord)]
+const readAll = bodyReader(NodeRecords)
+const readOne = bodyReader(NodeRecord)
 
 /** Decodes the response to `GET /api/trace`. */
 export const recordsIn = (body: Uint8Array): ReadonlyArray<NodeRecord> =>

@@ -10,7 +10,9 @@ import { detailOf, tagOf } from "./Words.ts"
 /** Enough for 30 s on a host with eight followers. */
 const capacity = 40_000
 const width = 3
-const [tagsMax, peersMax, detailsMax] = [256, 256, 1_024]
+const tagsMax = 256
+const peersMax = 256
+const detailsMax = 1_024
 
 /** Only election messages are kept in full. The others are too numerous or contain seat secrets. */
 const isKeptWhole = (conversation: string, tag: string): boolean =>
@@ -94,12 +96,15 @@ export interface Seen {
 
 /** Yields a record's messages, skipping invalid ones. */
 export function* messagesOf({ captions, details, messages, peers, tags }: NodeRecord): Generator<Seen> {
-  const [view, detailAt] = [new DataView(messages.buffer, messages.byteOffset, messages.length), new Map(details)]
+  const view = new DataView(messages.buffer, messages.byteOffset, messages.length)
+  const detailAt = new Map(details)
   const captionAt = new Map(captions)
   for (let at = 0; (at + 1) * width * 8 <= messages.length; at++) {
     const field = (index: number) => view.getFloat64((at * width + index) * 8, true)
-    const [atMs, code] = [field(0), field(2) >>> 1]
-    const [peer, tag] = [peers[Math.floor(code / tagsMax)]?.[0], tags[code % tagsMax]]
+    const atMs = field(0)
+    const code = field(2) >>> 1
+    const peer = peers[Math.floor(code / tagsMax)]?.[0]
+    const tag = tags[code % tagsMax]
     if (peer && tag && Number.isFinite(atMs)) {
       yield {
         atMs,

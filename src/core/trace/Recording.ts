@@ -7,7 +7,8 @@ export const lateMs = 150
 
 /** The number of entries at or before `atMs`, in a list sorted by time. */
 export const countUpTo = (all: ReadonlyArray<{ readonly atMs: number }>, atMs: number): number => {
-  let [low, high] = [0, all.length]
+  let low = 0
+  let high = all.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (all[middle]!.atMs <= atMs) low = middle + 1

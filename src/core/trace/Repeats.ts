@@ -28,7 +28,9 @@ const repeatOf = (entries: ReadonlyArray<Entry>): Repeat => {
   const counts = new Map<number | undefined, number>()
   for (const { to } of entries) counts.set(to, (counts.get(to) ?? 0) + 1)
   const numbers = entries.flatMap((entry) => eventRange.exec(textOf(entry))?.slice(1).filter(Boolean).map(Number) ?? [])
-  const [first, last, text] = [Math.min(...numbers), Math.max(...numbers), textOf(entries[0]!)]
+  const first = Math.min(...numbers)
+  const last = Math.max(...numbers)
+  const text = textOf(entries[0]!)
   return {
     entries,
     count: Math.max(...counts.values()),
@@ -47,7 +49,8 @@ export const collapse = (entries: ReadonlyArray<Entry>): ReadonlyArray<Repeat> =
       groups.push([entry])
       continue
     }
-    const [open, key] = [byLane.get(lane) ?? new Map<string, Array<Entry>>(), keyOf(entry)]
+    const open = byLane.get(lane) ?? new Map<string, Array<Entry>>()
+    const key = keyOf(entry)
     const group = open.get(key) ?? []
     const withinMs = group.some((other) => other.to === to) ? repeatMs : togetherMs
     if (atMs - (group.at(-1)?.atMs ?? -Infinity) <= withinMs) group.push(entry)

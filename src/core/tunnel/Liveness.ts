@@ -55,8 +55,10 @@ export class Liveness {
   }
 
   heard(nowMs: number): void {
-    if (this.isSuspect) [this.factor, this.mistakenAtMs] = [Math.min(2 * this.factor, backoff.factorMax), nowMs]
-    else if (nowMs - this.mistakenAtMs > backoff.keptMs) this.factor = 1
+    if (this.isSuspect) {
+      this.factor = Math.min(2 * this.factor, backoff.factorMax)
+      this.mistakenAtMs = nowMs
+    } else if (nowMs - this.mistakenAtMs > backoff.keptMs) this.factor = 1
     this.streak = nowMs - this.heardAtMs < this.lateMs ? this.streak + 1 : 0
     this.heardAtMs = nowMs
     this.probedAtMs = this.awaitedSinceMs = null

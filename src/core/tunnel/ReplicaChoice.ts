@@ -112,7 +112,8 @@ export class ReplicaChoice {
 
   private serverAmong(usable: ReadonlyArray<Candidate>, nowMs: number): Candidate | null {
     const [best = null] = usable
-    const [current, { rival }] = [usable.find(({ id }) => id === this.server), this]
+    const current = usable.find(({ id }) => id === this.server)
+    const { rival } = this
     this.rival = null
     if (best === null || current === undefined || (current.isFailing && !best.isFailing)) {
       const failed = this.server && this.historyOf(this.server)
@@ -140,7 +141,10 @@ export class ReplicaChoice {
     spreadMs: number
   ): ReadonlyArray<PeerId> {
     const isUrgent = server === null || server.isFailing
-    if (!isUrgent && !this.hasCome(this.spareAtMs ??= nowMs + spareAfterMs * this.jitter, nowMs)) return []
+    if (!isUrgent) {
+      this.spareAtMs ??= nowMs + spareAfterMs * this.jitter
+      if (!this.hasCome(this.spareAtMs, nowMs)) return []
+    }
     const awaitsSpare = !isUrgent && server.host !== null && others.some((one) => this.isRegainingHost(one, nowMs))
     const wanted: Array<PeerId> = []
     for (const { id, isLinked } of others) {

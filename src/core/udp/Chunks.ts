@@ -151,7 +151,8 @@ export const parse = (body: Uint8Array): ReadonlyArray<Chunk> | null => {
     } else if (type === types.fragment) {
       if (left < fragmentBytes) return null
       const length = view.getUint16(at + 10)
-      const [index, count] = [body[at + 8]!, body[at + 9]!]
+      const index = body[at + 8]!
+      const count = body[at + 9]!
       const from = at + fragmentBytes
       if (left - fragmentBytes < length || index >= count) return null
       const bytes = body.subarray(from, from + length)

@@ -66,7 +66,10 @@ export class Sealing {
 
   send(plain: Uint8Array): void {
     if (this.isDialer && this.unanswered !== null) this.transmit(this.unanswered)
-    if (this.cipher === null) return void (this.held = plain)
+    if (this.cipher === null) {
+      this.held = plain
+      return
+    }
     const datagram = this.cipher.seal(plain, headerBytes)
     datagram.set(this.header)
     datagram[1] = kinds.sealed
@@ -95,8 +98,10 @@ export class Sealing {
   /** The prologue has the connection's id, so a recorded handshake is useless on any other connection. */
   private begin(): NoiseHandshake {
     const prologue = joined([protocol, this.header.subarray(2)])
-    const randomBytes = (length: number): Uint8Array =>
-      Uint8Array.from(this.ephemeral ??= Uint8Array.from(this.keys.randomBytes(length)))
+    const randomBytes = (length: number): Uint8Array => {
+      this.ephemeral ??= Uint8Array.from(this.keys.randomBytes(length))
+      return Uint8Array.from(this.ephemeral)
+    }
     return new NoiseHandshake({ ...this.keys, isInitiator: this.isDialer, prologue, randomBytes })
   }
 

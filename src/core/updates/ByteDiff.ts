@@ -39,11 +39,15 @@ const matchLength = (base: Uint8Array, from: number, next: Uint8Array, at: numbe
 
 /** The start of the longest match: the known one, one that lines up either end, or one that a nearby block suggests. */
 const bestSource = (base: Uint8Array, index: Int32Array, next: Uint8Array, at: number, known: number): number => {
-  let [best, longest] = [known, matchLength(base, known, next, at)]
+  let best = known
+  let longest = matchLength(base, known, next, at)
   const consider = (from: number): void => {
     if (from < 0 || base[from + longest] !== next[at + longest]) return
     const length = matchLength(base, from, next, at)
-    if (length > longest) [best, longest] = [from, length]
+    if (length > longest) {
+      best = from
+      longest = length
+    }
   }
   consider(at)
   consider(at + base.length - next.length)
@@ -56,7 +60,11 @@ const bestSource = (base: Uint8Array, index: Int32Array, next: Uint8Array, at: n
 /** Null if the difference would not be smaller than `next`. */
 export const diff = (base: Uint8Array, next: Uint8Array): Uint8Array | null => {
   const out = new Uint8Array(next.length)
-  let [size, done, shift, doubts, patience] = [0, 0, 0, 0, doubtsPerSearch]
+  let size = 0
+  let done = 0
+  let shift = 0
+  let doubts = 0
+  let patience = doubtsPerSearch
   let index: Int32Array | null = null
   const count = (given: number): void => {
     let value = given
@@ -81,13 +89,17 @@ export const diff = (base: Uint8Array, next: Uint8Array): Uint8Array | null => {
     }
     if (length < matchMin) continue
     if (length < doubtedBelow && ++doubts >= patience) {
-      from = bestSource(base, index ??= indexOf(base), next, at, from)
+      index ??= indexOf(base)
+      from = bestSource(base, index, next, at, from)
       length = matchLength(base, from, next, at)
       // Scattered changes make short runs too, so searches that find nothing get rarer.
       patience = from === at + shift ? patience + 1 : doubtsPerSearch
       doubts = 0
     }
-    for (; at > done && from > 0 && base[from - 1] === next[at - 1]; length++) [at, from] = [at - 1, from - 1]
+    for (; at > done && from > 0 && base[from - 1] === next[at - 1]; length++) {
+      at--
+      from--
+    }
     pair(at, from, length)
     shift = from - at
   }
@@ -97,9 +109,10 @@ export const diff = (base: Uint8Array, next: Uint8Array): Uint8Array | null => {
 
 /** Null if the difference is malformed, does not fit the base, or gives more than `bytesMax` bytes. */
 export const patch = (base: Uint8Array, difference: Uint8Array, bytesMax: number): Uint8Array | null => {
-  let [at, size] = [0, 0]
+  let at = 0
+  let size = 0
   const count = (): number => {
-    for (let [value, bits] = [0, 0]; at < difference.length && bits < 28; bits += 7) {
+    for (let value = 0, bits = 0; at < difference.length && bits < 28; bits += 7) {
       const byte = difference[at++]!
       value |= (byte & 127) << bits
       if (byte < 128) return value

@@ -80,7 +80,8 @@ export class Deploy {
 
   /** Without a majority, the missing nodes that may still run the rules in force, or have a newer log. */
   missing(inForce: RulesId): ReadonlyArray<{ readonly peerId: PeerId; readonly untilMs: number }> {
-    const [{ atMs, company, patienceMs }, { version }] = [this.start, this.self.rules]
+    const { atMs, company, patienceMs } = this.start
+    const { version } = this.self.rules
     // Edited code can take any later log as it is, like an ordinary restart.
     const mayBeBehind = !this.hasCaughtUp && version !== inForce.version
     const matters = ({ gone, isStored, rules }: Known): boolean =>

@@ -41,7 +41,8 @@ export class RecordFeed {
   /** Null if the state cannot be encoded. */
   next(state: RoomState, nowMs: number): StateRecord | null {
     try {
-      const [base, bytes] = [this.sent.get(state.room)?.bytes, encodeState(state)]
+      const base = this.sent.get(state.room)?.bytes
+      const bytes = encodeState(state)
       this.sent.set(state.room, { state, bytes, atMs: nowMs })
       return recordOf(base, bytes)
     } catch {

@@ -12,7 +12,8 @@ export const undoOf = ({ migrated, undo }: RoomState, version: number): Undo =>
 
 /** Adds `old` to the room that it was migrated to. The points may take half of the space that the room has left. */
 export const withUndoPoint = ({ undo: _, ...state }: RoomState, old: RoomState, version: number): RoomState => {
-  const [{ bornIn, points: earlier }, { undo: _undo, ...bare }] = [undoOf(old, version), old]
+  const { bornIn, points: earlier } = undoOf(old, version)
+  const { undo: _undo, ...bare } = old
   const bytes = encodeState(bare)
   const added = bytes.length > bodyBytesMax
     ? []

@@ -22,7 +22,8 @@ export interface Match {
 
 /** `seen` are this runner and those linked to it. */
 export const match = (entries: ReadonlyArray<Entry>, seen: ReadonlyArray<Runner>): Match => {
-  const [runners, unresolved]: [Array<Runner>, Array<string>] = [[], []]
+  const runners: Array<Runner> = []
+  const unresolved: Array<string> = []
   for (const entry of entries) {
     const { peerId } = seen.find(({ listedAs }) => listedAs !== undefined && listedAs === entry.listedAs) ?? entry
     if (peerId === null || runners.some((one) => one.peerId === peerId)) unresolved.push(entry.listedAs!)

@@ -124,7 +124,8 @@ export class Call {
 
   get players(): ReadonlyArray<Player> {
     if (this.occasion.kind === "lobby move") return this.everybody
-    return this.playing ??= this.everybody.filter(({ seat }) => this.before.seats.includes(seat as SeatId))
+    this.playing ??= this.everybody.filter(({ seat }) => this.before.seats.includes(seat as SeatId))
+    return this.playing
   }
 
   player(seat: number): Player {
@@ -153,7 +154,8 @@ export class Call {
   }
 
   get lobby(): unknown {
-    return (this.ownLobby ??= { value: copyOf(this.before.lobby) }).value
+    this.ownLobby ??= { value: copyOf(this.before.lobby) }
+    return this.ownLobby.value
   }
 
   get stage(): Stage {
@@ -176,7 +178,8 @@ export class Call {
   }
 
   get random(): Dice {
-    return (this.generator ??= diceOf(this.before.random)).dice
+    this.generator ??= diceOf(this.before.random)
+    return this.generator.dice
   }
 
   after(ms: number, name: string, options: unknown = {}): void {
@@ -262,7 +265,8 @@ export class Call {
 
   /** Copies, because a rule may put them into its state and change them there. */
   private get everybody(): ReadonlyArray<Player> {
-    return this.seated ??= this.occasion.facts.players.map((player) => ({ ...player, options: { ...player.options } }))
+    this.seated ??= this.occasion.facts.players.map((player) => ({ ...player, options: { ...player.options } }))
+    return this.seated
   }
 
   private timeAt(tick: number): number {
@@ -276,7 +280,8 @@ export class Call {
 
   private ask(call: string, command: ContextCommand): void {
     if (this.occasion.kind === "migration") throw new TypeError(`A migration cannot use ctx.${call}.`)
-    ;(this.commands ??= []).push(command)
+    this.commands ??= []
+    this.commands.push(command)
   }
 
   private needClock(call: string): void {

@@ -115,7 +115,8 @@ const escapes = (scene: Scene): ReadonlyArray<Candidate> =>
 const gains = (scene: Scene): ReadonlyArray<Candidate> => {
   const { me, rivals, view } = scene
   const found = view.gatherables.map((aim): Candidate => {
-    const [mine, theirs] = [travelTicks(me, aim), rivalTicks(scene, aim)]
+    const mine = travelTicks(me, aim)
+    const theirs = rivalTicks(scene, aim)
     return { aim, cost: mine < theirs ? mine : mine + ticks(lostRaceMs) + (mine - theirs) }
   })
   const prey = (me.rest ?? 0) > ticks(breathlessMs) ? [] : rivals.filter(([seat]) => view.scoreboard[seat]!.held > 0)

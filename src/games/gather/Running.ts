@@ -11,7 +11,9 @@ const strides = (factor: number) => {
   const length = (speed / tickRate) * factor
   return { straight: onLattice(length), diagonal: onLattice(length * Math.sqrt(0.5)) }
 }
-const [running, crowned, dashing] = [strides(1), strides(crownFactor), strides(dashFactor)]
+const running = strides(1)
+const crowned = strides(crownFactor)
+const dashing = strides(dashFactor)
 
 const clamp = (value: number, max: number): number => value < 0 ? 0 : value > max ? max : value
 

@@ -38,14 +38,16 @@ export class Grid<A> {
     private readonly nameOf: (index: number) => string
   ) {
     const size = this.size = objects.length
-    const [xs, ys]: [Array<number>, Array<number>] = [[], []]
+    const xs: Array<number> = []
+    const ys: Array<number> = []
     for (let sample = 0; sample < Math.min(size, samplesMax); sample++) {
       // A fixed stride could stay in one column of a list of tiles. Multiples of the golden ratio do not.
       const { x, y } = this.positionAt(objects, Math.floor(sample * 0.618033988749895 % 1 * size))
       xs.push(x)
       ys.push(y)
     }
-    const [[minX, width], [minY, height]] = [extentOf(xs), extentOf(ys)]
+    const [minX, width] = extentOf(xs)
+    const [minY, height] = extentOf(ys)
     const cells = 1 + Math.floor(size / positionsPerCell)
     this.minX = minX
     this.minY = minY

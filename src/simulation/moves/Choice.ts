@@ -49,7 +49,10 @@ export const generated = (game: AnyGame, values: Values, position: Position, ran
   ]
   const possible = all.filter(([, isPossible]) => isPossible)
   let rest = random() * possible.reduce((sum, [weight]) => sum + weight, 0)
-  return possible.find(([weight]) => (rest -= weight) <= 0)![2]()
+  return possible.find(([weight]) => {
+    rest -= weight
+    return rest <= 0
+  })![2]()
 }
 
 export interface BotTurn {
@@ -59,8 +62,11 @@ export interface BotTurn {
 
 /** One tick in which the game's own bot plays every seat. It reaches positions that chance does not. */
 export const ofBots = (game: AnyGame, position: Position, before: BotTurn["memories"], random: Source): BotTurn => {
-  const [{ privateViews, state, view }, bot] = [position, game.bot!]
-  const [actions, inputs, memories] = [[] as Array<Move>, [] as Array<SeatInput<unknown>>, new Map(before)]
+  const { privateViews, state, view } = position
+  const bot = game.bot!
+  const actions = [] as Array<Move>
+  const inputs = [] as Array<SeatInput<unknown>>
+  const memories = new Map(before)
   for (const seat of presentIn(state).filter((one) => hasJoined(state, one))) {
     try {
       const thought = bot.think(

@@ -12,11 +12,14 @@ import type { Survey } from "./Survey.ts"
 import { Values } from "./Values.ts"
 
 /** A position gets this many times the tries that a move usually takes, and at least `triesMin`. */
-const [patience, triesMin] = [100, 2_000]
+const patience = 100
+const triesMin = 2_000
 /** If legal moves are rarer than this, finding none says nothing. */
 const triesPerChangeMax = 200
-/** How long a game with `step` may keep its players waiting, and how many timers may pass meanwhile. */
-const [waitSeconds, deadlinesMax] = [120, 20]
+/** How long a game with `step` may keep its players waiting. */
+const waitSeconds = 120
+/** How many timers may pass meanwhile. */
+const deadlinesMax = 20
 const triesWhileWaiting = 20
 const movesToKeepPlaying = 12
 

@@ -8,7 +8,8 @@ const actionsPerSecond = 2
 
 /** The names of the schemas whose filters no random value passes. */
 export const strictSchemasOf = (game: AnyGame): ReadonlyArray<string> => {
-  const [values, random] = [new Values(game), source(1)]
+  const values = new Values(game)
+  const random = source(1)
   return ([["Input", "input"], ["Action", "action"]] as const)
     .filter(([name, kind]) => game[name] && Array.from({ length: 20 }).every(() => values[kind](random) === undefined))
     .map(([name]) => name)

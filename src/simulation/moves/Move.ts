@@ -65,7 +65,8 @@ const ticking = (game: AnyGame, state: RoomState, given: ReadonlyArray<SeatInput
 export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, openedAtMs: number): Generator<Draft> {
   if (move._tag === "open") {
     const { options, players, seed } = move
-    const [secret, salt] = [hasSecrets(game) && { secret: forTest(seed).key }, game.Effect && { salt: "0".repeat(32) }]
+    const secret = hasSecrets(game) && { secret: forTest(seed).key }
+    const salt = game.Effect && { salt: "0".repeat(32) }
     yield { _tag: "opened", room: mainRoom, seed, isTried: true, ...secret, ...salt, ...options && { options } }
     if (now().time !== undefined) yield { _tag: "timed", atMs: openedAtMs }
     for (let count = 0; count < players; count++) yield* joining(game, now())

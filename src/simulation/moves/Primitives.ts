@@ -25,7 +25,8 @@ export interface Limits {
 
 /** Numbers without limits stay moderate. Otherwise the first finding in most games would be a sum that overflows. */
 export const numberWithin = (limits: Limits, random: Source): number => {
-  const [min, max] = [limits.minimum ?? limits.exclusiveMinimum, limits.maximum ?? limits.exclusiveMaximum]
+  const min = limits.minimum ?? limits.exclusiveMinimum
+  const max = limits.maximum ?? limits.exclusiveMaximum
   const span = pick(random, [3, 10, 10, 100, 1_000])!
   const low = min ?? (max !== undefined ? Math.min(max, 0) - span : random() < 0.2 ? -span : 0)
   const high = max !== undefined && random() < 0.7 ? max : Math.min(max ?? Infinity, Math.max(low, 0) + span)

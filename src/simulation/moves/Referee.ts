@@ -119,7 +119,8 @@ export class Referee {
   replay(moves: ReadonlyArray<Move>): Finding | null {
     const positions = new Map<number, Position>()
     return this.watch(moves.length, (at) => {
-      const [from, move] = [positions.get(at - 1) ?? null, moves[at]!]
+      const from = positions.get(at - 1) ?? null
+      const move = moves[at]!
       let next = this.after(from, move)
       if (move._tag === "action") {
         for (const seat of presentIn(from!.state)) if (next === from) next = this.after(from, { ...move, seat })
@@ -129,7 +130,8 @@ export class Referee {
   }
 
   private shown(progress: Progress): Position {
-    const [{ game }, state] = [this, progress.state!]
+    const { game } = this
+    const state = progress.state!
     progress.running = "invariant"
     checkInvariant(game, state)
     progress.running = "view"

@@ -139,8 +139,10 @@ export const search = (
   referee: Referee,
   { hasTime, isLenient = false, movesMax, room, seed }: Options
 ): { readonly finding: Finding | null; readonly tried: number; readonly survey: Survey } => {
-  const [walker, seeds] = [new Walker(referee, room), source(seed)]
-  let [finding, tried] = [null as Finding | null, 0]
+  const walker = new Walker(referee, room)
+  const seeds = source(seed)
+  let finding = null as Finding | null
+  let tried = 0
   while (finding === null && tried < movesMax && hasTime()) {
     // Each step has a seed of its own, so it makes the same move again after an interruption.
     const batch = Array.from({ length: Math.min(batchSize, movesMax - tried) }, () => below(seeds, 2 ** 32))

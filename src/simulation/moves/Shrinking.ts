@@ -95,7 +95,9 @@ function* withOtherValues(now: () => Moves, values: Values, random: Source): Gen
 
 /** Returns null if the moves do not fail again, which means that the rules are not pure. */
 export const shrink = (referee: Referee, finding: Finding, hasTime: () => boolean): Finding | null => {
-  const [place, values, random] = [placeOf(finding), new Values(referee.game), source(1)]
+  const place = placeOf(finding)
+  const values = new Values(referee.game)
+  const random = source(1)
   const failing = (moves: Moves): Finding | null => {
     const found = referee.replay(moves)
     return found !== null && placeOf(found) === place ? found : null

@@ -14,7 +14,8 @@ export interface MoveCount {
   readonly reason: string | null
 }
 
-const [reasonsMax, samplesMax] = [64, 300]
+const reasonsMax = 64
+const samplesMax = 300
 /** A position is suspect once this many actions in a row have changed nothing. */
 const suspectStreak = 6
 const secondTries = 500

@@ -10,7 +10,10 @@ export class BoundedMap<A> {
   }
 
   set(key: string, value: A): void {
-    if (this.newer.size >= this.least) [this.older, this.newer] = [this.newer, new Map()]
+    if (this.newer.size >= this.least) {
+      this.older = this.newer
+      this.newer = new Map()
+    }
     this.newer.set(key, value)
   }
 }

@@ -48,7 +48,8 @@ const listsOf = ({ events, seatEvents }: Room.RoomState, seat: SeatId | null): R
 /** What a client that has had the events of `reached` is due from `state`. */
 const dueIn = (reached: Room.RoomState, state: Room.RoomState, seat: SeatId | null): Omit<Hearing, "heard"> => {
   const isNew = (seq: Seq): boolean => !Room.contains(reached, headAt(state, seq))
-  const [lists, known] = [listsOf(state, seat), listsOf(reached, seat)]
+  const lists = listsOf(state, seat)
+  const known = listsOf(reached, seat)
   const events = lists.flatMap((list) => Object.values(list?.pages ?? {}).flatMap((page) => Object.entries(page)))
     .filter(([, { seq }]) => isNew(seq))
     .map(([number, one]) => ({ one, place: one.after === undefined ? Number(number) : one.after + 0.5 }))

@@ -210,7 +210,10 @@ export class InputOracle {
   private account(player: string, seat: number): Account {
     const key = `${player}/${seat}`
     let account = this.accounts.get(key)
-    if (account === undefined) this.accounts.set(key, account = new Account(player, seat))
+    if (account === undefined) {
+      account = new Account(player, seat)
+      this.accounts.set(key, account)
+    }
     return account
   }
 }

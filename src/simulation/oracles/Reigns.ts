@@ -198,7 +198,8 @@ export class ReignOracle {
     const host = world.known.get(before.host)
     if (host === undefined || host === known || host.standing?.role !== "host") return
     if (!equals(host.standing.reign, before) || host.node.state !== "running" || !host.node.process.isRunning) return
-    const [one, other] = [known.node.slot, host.node.slot]
+    const one = known.node.slot
+    const other = host.node.slot
     const calmMs = Math.min(
       world.nowMs() - host.reignedAtMs,
       world.cables().wholeForMs(one, other),
@@ -220,7 +221,8 @@ export class ReignOracle {
     const other = over.find((ended) => ended.host !== known.node.peerId)
     if (mine === undefined || other === undefined) return
     const followers = (ended: ReignRef) => world.alive().filter((one) => equals(one.standing?.reign ?? null, ended))
-    const [ours, theirs] = [followers(mine), followers(other)]
+    const ours = followers(mine)
+    const theirs = followers(other)
     const all = [...ours, ...theirs]
     if (all.some((one) => world.nowMs() - one.reignedAtMs < countedMs)) return
     const seated = theirs.some((one) => one.state?.seats.some((seat) => seat.awaySince === null))

@@ -42,7 +42,8 @@ export class Branches {
   private isEmpty = true
 
   look(node: SimulatedNode): void {
-    const [before, state] = [this.last.get(node), stateOf(node)]
+    const before = this.last.get(node)
+    const state = stateOf(node)
     if (state === null || state === before) return
     this.last.set(node, state)
     this.isEmpty = false
@@ -57,7 +58,8 @@ export class Branches {
   /** Whether the histories of two states are known to differ at an event that both have. */
   haveForked(one: Room.RoomState, other: Room.RoomState): boolean {
     if (this.isEmpty) return false
-    let [a, b] = [this.points.get(nameOf(one)), this.points.get(nameOf(other))]
+    let a = this.points.get(nameOf(one))
+    let b = this.points.get(nameOf(other))
     while (a !== undefined && b !== undefined) {
       if (a.seq === b.seq) return a !== b
       if (a.seq > b.seq) a = a.parent
@@ -102,7 +104,8 @@ export class UndoneOracle {
 
   restored(node: SimulatedNode): void {
     const key = node.disk ?? node
-    const [seen, state] = [this.witnesses.get(key)?.seen ?? null, stateOf(node)]
+    const seen = this.witnesses.get(key)?.seen ?? null
+    const state = stateOf(node)
     const isKept = seen !== null && state?.seed === seen.seed && Room.contains(state, seen)
     const fresh = { node, isStored: true, shown: null, tasks: -1, reports: new Set<Channel>(), owed: new Map() }
     this.witnesses.set(key, { ...fresh, storedSeed: state?.seed, seen: isKept ? seen : null })
@@ -146,7 +149,8 @@ export class UndoneOracle {
 
   private compare(witness: Witness): void {
     const { node, owed, reports, seen } = witness
-    const [state, shown] = [stateOf(node), shownOf(node)]
+    const state = stateOf(node)
+    const shown = shownOf(node)
     const isGone = seen !== null && state !== null &&
       (state.seed !== seen.seed || !Room.contains(state, seen) || this.branches.haveForked(state, seen))
     if (isGone || state === null || state.ended) witness.seen = null

@@ -86,14 +86,16 @@ export class UpgradeOracle {
   }
 
   restored(node: SimulatedNode): void {
-    const [{ version }, state] = [this.options.old, stateOf(node)]
+    const { version } = this.options.old
+    const state = stateOf(node)
     if (state === null) this.recovered.delete(node.disk)
     else if (node.game.version !== version && state.rules?.version === version) this.recovered.set(node.disk, state)
   }
 
   look(cluster: SimulatedCluster): void {
     for (const node of cluster.latestNodes()) {
-      const [state, shown] = [stateOf(node), shownOf(node)]
+      const state = stateOf(node)
+      const shown = shownOf(node)
       const isOld = node.game.version === this.options.old.version
       if (state !== null && state !== this.looked.get(node)) {
         if (state.ended && state.why !== "undone") this.ended.add(state.seed)

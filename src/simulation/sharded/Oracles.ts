@@ -29,7 +29,8 @@ export class Leaders {
     this.disks.set(id, disk)
     if (log.isEmpty) return
     const { leader, origin, term } = log
-    if ((this.cluster ??= origin.id) !== origin.id) this.fail(`one cluster: ${name} is in a second cluster`)
+    this.cluster ??= origin.id
+    if (this.cluster !== origin.id) this.fail(`one cluster: ${name} is in a second cluster`)
     if (leader === null) return
     if ((this.byTerm.get(term) ?? leader) !== leader) this.fail(`one leader: term ${term} has two leaders`)
     this.byTerm.set(term, leader)
@@ -95,7 +96,8 @@ export class Deliveries implements BackendObserver {
 
   /** Call with each state that becomes visible to clients. */
   shown(state: RoomState): void {
-    const [life, keys] = [`${state.room} ${state.seed}`, pendingIn(state).map(({ key }) => key)]
+    const life = `${state.room} ${state.seed}`
+    const keys = pendingIn(state).map(({ key }) => key)
     const before = this.latest.get(state.room)
     for (const key of keys) if (!this.released.has(key)) this.released.set(key, { life, atMs: this.nowMs() })
     if (before !== undefined && before.reign.epoch > state.reign.epoch) return
@@ -149,7 +151,8 @@ export class Lives {
   ) {}
 
   released(state: RoomState, ageMs: number, nowMs: number): void {
-    const [{ room, seed }, { armed, fired, version }] = [state, gameOf(state)]
+    const { room, seed } = state
+    const { armed, fired, version } = gameOf(state)
     if (fired > armed) this.fail(`deadline once: ${room} has fired ${fired} of ${armed} deadlines`)
     if (state.ended) this.fail(`nothing lost: ${room} has ended (${state.why})`)
     const life = this.lives.get(`${room} ${seed}`)
@@ -263,7 +266,10 @@ export class Owners {
       }
       this.checkContinues(state, first)
     }
-    if (own !== undefined) return void (own.last = state)
+    if (own !== undefined) {
+      own.last = state
+      return
+    }
     if (reigns.size > 0) this.counts[this.isColdBetween(room, Math.max(...reigns.keys()), epoch) ? "cold" : "hot"]++
     this.reigns.set(room, reigns.set(epoch, { sinceMs: nowMs, first: state, last: state }))
   }
@@ -287,7 +293,8 @@ export class Owners {
   }
 
   private checkContinues(older: RoomState, newer: RoomState): void {
-    const [from, to] = [older.reign.epoch, newer.reign.epoch]
+    const from = older.reign.epoch
+    const to = newer.reign.epoch
     if (older.seed === newer.seed ? contains(newer, older) : newer.predecessor !== undefined && newer.seq > older.seq) {
       return
     }

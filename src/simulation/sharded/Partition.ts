@@ -32,7 +32,8 @@ const allButTree = (chance: Chance, { gateways, runners }: Sizes): ReadonlyArray
   const part = [...all]
   const links = range(0, runners).flatMap((one) => all.slice(one + 1).map((other): Direction => [one, other]))
   return chance.shuffled(links).filter(([one, other]) => {
-    const [kept, merged] = [part[one]!, part[other]!]
+    const kept = part[one]!
+    const merged = part[other]!
     for (const machine of all) if (part[machine] === merged) part[machine] = kept
     return kept === merged
   })

@@ -59,7 +59,8 @@ const settles = (world: World, withinMs: number): Effect.Effect<string | null> =
 /** Divides a settled cluster until it has settled again, and then heals it. */
 const servesThrough = Effect.fnUntraced(function*(world: World, partition: Partition.Partition, withinMs: number) {
   const { log, registries, time } = world
-  const [heal, beganMs] = [Faults.divide(world, partition), time.elapsedMs]
+  const heal = Faults.divide(world, partition)
+  const beganMs = time.elapsedMs
   log(`lasting partition ${JSON.stringify(partition)}`)
   const changing = Effect.sync((): Reasons =>
     time.elapsedMs - Math.max(beganMs, registries.changedAtMs) < quietMs ? ["the registry keeps changing"] : []

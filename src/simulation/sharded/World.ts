@@ -78,7 +78,8 @@ export interface Setup {
 /** The versions of the run's game, its backend, and the oracles that watch them. */
 const gamesOf = (setup: Setup, chance: Chance, time: VirtualClock, fail: (what: string) => void) => {
   const { journalSync, ordering } = setup
-  const [base, sleeps] = [sumsOf(ordering), setup.versions === "sleeping"]
+  const base = sumsOf(ordering)
+  const sleeps = setup.versions === "sleeping"
   const gameOf = (version: number): AnyGame =>
     setup.versions !== undefined
       ? versionOf(base, version, sleeps, (what) => fail(`old rules: ${what}`))
@@ -136,7 +137,8 @@ const programsOf = (
       ClusterStorageRaft.voterLayer(founders, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
       RaftStorageMemory.layerOf(machine.disk)
     )
-  const [registries, leaders] = [new Registries(fail), new Leaders(fail)]
+  const registries = new Registries(fail)
+  const leaders = new Leaders(fail)
   const runner: Program = (machine, { game, owners } = pools[machine.version - 1]!) =>
     Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
       ...identityOf(machine),
@@ -149,7 +151,8 @@ const programsOf = (
     })).pipe(
       Effect.provideService(EffectHandler, handler),
       Effect.tap((services) => {
-        const [voters, { disk }] = [Context.unsafeGet(services, KnownVoters), machine]
+        const voters = Context.unsafeGet(services, KnownVoters)
+        const { disk } = machine
         voters.watch(() => voters.own && leaders.reported(voters.own, disk))
         Context.get(services, KnownRegistry).watch((registry) => {
           for (const pool of pools) pool.owners.learned(registry)

@@ -35,7 +35,8 @@ export class Chance {
 
   constructor(readonly seed: bigint) {
     const next = splitmix(BigInt.asUintN(64, seed))
-    const [low, high] = [next(), next()]
+    const low = next()
+    const high = next()
     this.a = Number(low & 0xffffffffn)
     this.b = Number(low >> 32n)
     this.c = Number(high & 0xffffffffn)

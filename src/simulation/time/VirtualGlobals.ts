@@ -29,7 +29,8 @@ const dateOf = (nowMs: () => number): DateConstructor =>
 const hrtimeOf = (nanos: () => bigint): NodeJS.HRTime => {
   const hrtime = ([seconds, rest] = [0, 0]): [number, number] => {
     const now = nanos()
-    const [passed, ahead] = [Number(now / 1_000_000_000n) - seconds, Number(now % 1_000_000_000n) - rest]
+    const passed = Number(now / 1_000_000_000n) - seconds
+    const ahead = Number(now % 1_000_000_000n) - rest
     return ahead < 0 ? [passed - 1, ahead + 1_000_000_000] : [passed, ahead]
   }
   return Object.assign(hrtime, { bigint: nanos })

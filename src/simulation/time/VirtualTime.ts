@@ -72,7 +72,8 @@ export const runExit = <A, E>(effect: Effect.Effect<A, E, Scope.Scope>, options:
   const time = new VirtualClock()
   const limit = Duration.toMillis(options.timeLimit ?? Duration.hours(1)) * 1e6
   const { onRest } = options
-  const [random, crypto] = [chance.stream("Math.random"), chance.stream("crypto")]
+  const random = chance.stream("Math.random")
+  const crypto = chance.stream("crypto")
   const world = {
     beganMs: time.unsafeCurrentTimeMillis(),
     nowMs: () => runningOn(time).unsafeCurrentTimeMillis(),

@@ -19,7 +19,8 @@ export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
 export { connect, type ConnectOptions } from "./connect.ts"
 export type { GameRoom } from "./Context.ts"
-export { host, type HostOptions, type TabRoom } from "./host.ts"
+export { host } from "./host.ts"
+export type { HostOptions, TabRoom } from "./HostOptions.ts"
 export { type ListOptions, listOwnRooms, type OwnRoom } from "./listOwnRooms.ts"
 export {
   type NetworkConditions,

@@ -1,6 +1,6 @@
 /** One page with its Workers. It runs the real `host`, client, node, slots and signalling. */
 import { Effect, Mailbox } from "effect"
-import type { HostOptions } from "../../src/client/host.ts"
+import type { HostOptions } from "../../src/client/HostOptions.ts"
 import { hostIn } from "../../src/client/tab/Hosting.ts"
 import type { FromWorker, Question, ToWorker } from "../../src/client/tab/Messages.ts"
 import type { Page } from "../../src/client/tab/Page.ts"

@@ -1,19 +1,60 @@
 /** Turns a boardgame.io game into rules: a room holds one match, whose `playerID`s its seats claim. */
-import type { Game } from "boardgame.io"
+import type { AiEnumerate, Game, State } from "boardgame.io"
 import { Schema } from "effect"
 import { actionBytesCeiling } from "../core/ClientValues.ts"
 import type { Lifetime } from "../core/Rules.ts"
 import type { Context, PlayerContext } from "../games/form/Context.ts"
-import type { ContextGame, Upgrade } from "../games/form/Form.ts"
+import type { BotContext, ContextGame, Upgrade } from "../games/form/Form.ts"
 import { game } from "../games/form/Game.ts"
 import { type Anyone, move, moveForEveryone, withoutDraft } from "../games/form/Marks.ts"
 import { playersMax } from "../protocol/Match.ts"
-import { botOf, mayClaim } from "./Bot.ts"
 import { engine, type ProcessedGame } from "./Engine.ts"
 import { withGlobals } from "./Globals.ts"
+import type { Request } from "./Match.ts"
 import * as Match from "./Match.ts"
-import { jsonOf, newest } from "./Text.ts"
+import { jsonOf, newest, throughJson } from "./Text.ts"
 import { Creator, Player, PrivateView, View } from "./Views.ts"
+
+/** A person may take over from a bot. A bot may take over only from a bot that is gone. */
+const mayClaim = (holder: typeof Player.Type | null, isBot: boolean): boolean =>
+  holder === null || (holder.isBot && !(isBot && holder.isConnected))
+
+type BotMove =
+  | { readonly move: "create"; readonly arg: Record<string, never> }
+  | { readonly move: "claim"; readonly arg: { readonly playerID: string } }
+  | { readonly move: "play"; readonly arg: Request }
+
+const requestOf = (choice: AiEnumerate[number], stateID: number): Request => {
+  const { args = [], name, type } = "payload" in choice
+    ? { type: choice.type, name: choice.payload.type, args: choice.payload.args }
+    : "move" in choice
+    ? { type: "MAKE_MOVE" as const, name: choice.move, args: choice.args }
+    : { type: "GAME_EVENT" as const, name: choice.event, args: choice.args }
+  return { type, name, args: throughJson(Array.isArray(args) ? args : [args]), stateID }
+}
+
+/** A bot that claims a free `playerID`, and picks at random from the game's `ai.enumerate`. */
+const botOf =
+  ({ flow }: ProcessedGame, ai: NonNullable<Game["ai"]>) =>
+  ({ memory, privateView, random, view }: BotContext<View, PrivateView>): BotMove | null => {
+    if (view.creator === "nobody") {
+      // The game may refuse to start without a person's `setupData`.
+      if (memory["hasCreated"] === true) return null
+      memory["hasCreated"] = true
+      return { move: "create", arg: {} }
+    }
+    if (privateView === null) {
+      // People usually ask for the first ones.
+      const free = view.players.findLastIndex((holder) => mayClaim(holder, true))
+      return free < 0 ? null : { move: "claim", arg: { playerID: String(free) } }
+    }
+    const { playerID } = privateView
+    const { _stateID, ctx, G }: State = JSON.parse(privateView.state)
+    if (ctx.gameover !== undefined || !flow.isPlayerActive(G, ctx, playerID)) return null
+    const choices = ai.enumerate(G, ctx, playerID)
+    const choice = choices[Math.floor(random() * choices.length)]
+    return choice === undefined ? null : { move: "play", arg: requestOf(choice, _stateID) }
+  }
 
 /** The options of `fromBoardgameIO`. */
 export interface BoardgameOptions {

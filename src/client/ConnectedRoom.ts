@@ -5,29 +5,29 @@ import type { Download } from "../core/screen/PieceReader.ts"
 import { playedOf, positionOf, type PositionStore } from "../core/screen/Positions.ts"
 import { PositionWriter } from "../core/screen/PositionWriter.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
+import type { OwnSeat } from "../core/tab/Joining.ts"
 import type { ContextGame } from "../games/form/Form.ts"
 import { movesOf } from "../games/form/Moves.ts"
 import type { RoomId, SeatId } from "../protocol/Ids.ts"
 import { isShowing } from "../protocol/RoomName.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
+import type { RoomView } from "../protocol/View.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
 import { type ContextState, Countdowns } from "./Context.ts"
 import { Events } from "./Events.ts"
 import { farewellOf } from "./Farewell.ts"
 import { Finder } from "./Finder.ts"
-import { frameLoop } from "./FrameLoop.ts"
 import { Listeners } from "./Listeners.ts"
 import type { Opening, Options } from "./Opening.ts"
 import { OptimisticViews } from "./OptimisticViews.ts"
 import { Orders } from "./Orders.ts"
-import { PassingOver } from "./PassingOver.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
 import { replaced } from "./QuickSearch.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { withRoom } from "./RoomLink.ts"
-import { gameLinkOf, mismatchOf, otherGame, seekerOf } from "./RoomNode.ts"
+import { gameLinkOf, mismatchOf, otherGame, PassingOver, seekerOf } from "./RoomNode.ts"
 import { RoomNotices } from "./RoomNotices.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import { contextOf, stateOf } from "./RoomState.ts"
@@ -35,10 +35,56 @@ import { MatchKeeper } from "./saved/MatchKeeper.ts"
 import { invalid, Seating } from "./Seating.ts"
 import { SeatQueue } from "./SeatQueue.ts"
 import { defaultName } from "./Seats.ts"
-import type { Restart } from "./tab/NodeInTab.ts"
-import { SeatReporter } from "./tab/SeatReporter.ts"
+import type { NodeInTab, Restart } from "./tab/NodeInTab.ts"
 import type { TabStatus } from "./tab/TabStatus.ts"
 import type { Endpoint, NodeRequest } from "./Transport.ts"
+
+const nextFrame = (draw: () => void): unknown => globalThis.requestAnimationFrame?.(draw) ?? setTimeout(draw, 16)
+
+/**
+ * Calls listeners on each animation frame, for as long as there are any and the room is open. Returns the function that
+ * adds a listener.
+ */
+const frameLoop = (room: Pick<Room, "frame"> & { readonly isClosed: boolean }): Room["onFrame"] => {
+  const frames = new Listeners<Frame<unknown>>()
+  let isDrawing = false
+  const draw = (): void => {
+    isDrawing = !room.isClosed && !frames.isEmpty
+    if (!isDrawing) return
+    nextFrame(draw)
+    frames.emit(room.frame())
+  }
+  return (listener) => {
+    if (!isDrawing) nextFrame(draw)
+    isDrawing = true
+    return frames.add(listener)
+  }
+}
+
+/**
+ * Tells a tab's node which seat is its own player's, and whether that player has played. The node may not hold the
+ * room.
+ */
+class SeatReporter {
+  private own: OwnSeat | null = null
+  private hasInput = false
+
+  constructor(private readonly node: Pick<NodeInTab, "claim" | "willPlay">) {}
+
+  seated(own: OwnSeat): void {
+    this.hasInput = false
+    this.node.claim(this.own = own)
+  }
+
+  viewed({ acks, room, seats }: RoomView, seat: number | null): void {
+    const { node, own } = this
+    if (own?.room !== room || own.seat !== seat) return
+    // The moderator may have renamed the player.
+    const name = seats[seat]?.profile.name ?? own.name
+    if (name !== own.name) node.claim(this.own = { ...own, name })
+    if (!this.hasInput && (this.hasInput = (acks[seat]?.[0] ?? 0) > 0)) node.willPlay()
+  }
+}
 
 export interface Setup
   extends Motion<unknown>, Pick<Options, "game" | "relocate" | "token">, Pick<JoinOptions, "room">

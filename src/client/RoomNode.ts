@@ -1,4 +1,4 @@
-/** A room's node: whether it fits the app, its link, and how to find another when it is lost. */
+/** A room's node: whether it fits the app, its link, when to leave it, and how to find another. */
 import * as NodeLink from "../core/screen/NodeLink.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
@@ -7,7 +7,42 @@ import { sleep } from "../webrtc/Clock.ts"
 import type { Client, ClientEvents } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
 import { backoffMs } from "./Connection.ts"
+import type { Nodes } from "./Nodes.ts"
 import type { Opening, Options } from "./Opening.ts"
+
+/** If the previous node lacked them too, perhaps all do. A node that gets them welcomes its clients again at once. */
+const stayMs = 1_000
+
+/** Leaves a node that lacks the rules in force, or alone cannot store moves, once it has named the other nodes. */
+export class PassingOver {
+  private hasMoved = false
+  private cancel: (() => void) | null = null
+
+  /** A client that `relocates` can only go to the pages that its node names. */
+  constructor(private readonly client: Client, private readonly nodes: Nodes, private readonly relocates: boolean) {}
+
+  /** Call it for each welcome, and when the client closes. */
+  reset(): void {
+    this.cancel?.()
+    this.cancel = null
+    this.hasMoved &&= !this.client.session.isWelcome
+  }
+
+  /** Call it for each report on the cluster. */
+  look(): void {
+    const { clock, cluster, connection, session } = this.client
+    const { endpoint, hangUp } = connection
+    const lacksRules = session.node?.deploy?.lacksRules === true
+    const isStuck = cluster?.isRelieved === true && cluster.servers === "unavailable"
+    if (!lacksRules && !isStuck) return this.reset()
+    if (this.relocates && cluster!.elsewhere.length === 0) return
+    this.cancel ??= clock.after(this.hasMoved || isStuck ? stayMs : 0, () => {
+      this.hasMoved = true
+      this.nodes.demote(endpoint!)
+      if (connection.hangUp === hangUp) connection.moveOn(this.relocates)
+    })
+  }
+}
 
 export const otherGame = (theirs: string, ours: string): ClientError =>
   new ClientError("game", `The node runs the game "${theirs}", but this app plays "${ours}". Check the URL.`)

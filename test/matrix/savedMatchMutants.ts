@@ -5,7 +5,7 @@ import type { Scenario } from "./savedMatches.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the lock on a saved seat",
-    edits: [edit("client/saved/SeatLock.ts", "if (release === null) continue", "")],
+    edits: [edit("client/saved/MatchKeeper.ts", "if (release === null) continue", "")],
     scenario: "servers: closed tabs leave their seats to new ones",
     caughtBy: /^players:/
   },

@@ -1,8 +1,41 @@
 /** What the tabs of one origin share in a browser. A simulation replaces it. */
 import { type Clock, systemClock } from "../../webrtc/Clock.ts"
 import { acquire, isHeld } from "../tab/Locks.ts"
-import { backupIndexedDb } from "./BackupIndexedDb.ts"
-import { DurableStorage } from "./DurableStorage.ts"
+import { type Backup, DurableStorage, type Entry } from "./DurableStorage.ts"
+
+const backupDatabase = "hostless-index"
+const backupTable = "entries"
+
+const openBackup = (): Promise<IDBDatabase> =>
+  new Promise((resolve, reject) => {
+    const request = indexedDB.open(backupDatabase, 1)
+    request.addEventListener("upgradeneeded", () => request.result.createObjectStore(backupTable))
+    request.addEventListener("success", () => resolve(request.result))
+    request.addEventListener("error", () => reject(request.error))
+  })
+
+const transact = async <A>(mode: IDBTransactionMode, act: (store: IDBObjectStore) => A): Promise<A> => {
+  const database = await openBackup()
+  return new Promise((resolve, reject) => {
+    const transaction = database.transaction(backupTable, mode, { durability: "strict" })
+    const result = act(transaction.objectStore(backupTable))
+    transaction.addEventListener("complete", () => resolve(result))
+    transaction.addEventListener("abort", () => reject(transaction.error))
+    // A tab that is frozen with an open transaction would block the other tabs.
+    transaction.commit()
+    database.close()
+  })
+}
+
+/** A `Backup` in IndexedDB. Each transaction has its own connection, because browsers close those of background tabs. */
+const backupIndexedDb: Backup = {
+  read: async () => (await transact("readonly", (store): IDBRequest<Array<Entry>> => store.getAll())).result,
+  write: (entries, expired) =>
+    transact("readwrite", (store) => {
+      for (const key of expired) store.delete(key)
+      for (const entry of entries) store.put(entry, entry.key)
+    })
+}
 
 export interface BrowserProfile {
   readonly clock: Clock

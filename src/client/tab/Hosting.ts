@@ -8,15 +8,35 @@ import { connectIn } from "../connect.ts"
 import type { HostOptions, TabRoom } from "../HostOptions.ts"
 import { roomIn } from "../RoomLink.ts"
 import type { Announce } from "../RoomNotices.ts"
+import { absenceWords } from "./AbsenceWords.ts"
 import { errorOf, joinByCode } from "./CodeJoin.ts"
 import { type CodePlace, offerWhile } from "./CodeOffer.ts"
 import * as Link from "./Link.ts"
 import { browserPage, type Page } from "./Page.ts"
-import * as PlainPrompt from "./PlainPrompt.ts"
 import { loadShell, withFaultNotice } from "./SiteFolder.ts"
 import { readSite, type SiteSettings, siteWorker } from "./SiteSettings.ts"
 import * as Tabs from "./Tabs.ts"
 import type { Absence } from "./TabStatus.ts"
+
+let dialog: HTMLDialogElement | null = null
+
+/** Asks about absent players in a page that has no shell and does not ask by itself. */
+const askInPlainDialog = (absence: Absence | null): void => {
+  dialog?.remove()
+  if (absence === null) return
+  const words = absenceWords(absence.names)
+  const part = (tag: string, textContent: string) => Object.assign(document.createElement(tag), { textContent })
+  const button = part("button", words.continue)
+  button.addEventListener("click", absence.continueWithout)
+  dialog = Object.assign(document.createElement("dialog"), { tabIndex: -1 })
+  dialog.style.cssText = "margin:auto;padding:24px;max-width:min(26em,80vw);border-radius:12px;font:16px/1.5 system-ui"
+  dialog.addEventListener("cancel", (event) => event.preventDefault())
+  dialog.append(part("h2", words.title), part("p", words.because), part("p", words.warning), button)
+  document.body.append(dialog)
+  dialog.showModal()
+  // A stray key must not make the choice.
+  dialog.focus()
+}
 
 /** What the site provides where the app's options are silent. */
 export interface Defaults extends SiteSettings {
@@ -103,11 +123,11 @@ export const hostInBrowser = async <G extends AnyGame>(
 ): Promise<TabRoom<G>> => {
   await prepare(options.game)
   const site: Defaults = folder === null
-    ? { relays: [], iceServers: [], timeouts: {}, worker: options.worker!, onAbsence: PlainPrompt.ask }
+    ? { relays: [], iceServers: [], timeouts: {}, worker: options.worker!, onAbsence: askInPlainDialog }
     : {
       ...await readSite(folder),
       worker: () => siteWorker(folder),
-      onAbsence: (absence) => void loadShell(folder).then(({ ask }) => ask(absence), () => PlainPrompt.ask(absence)),
+      onAbsence: (absence) => void loadShell(folder).then(({ ask }) => ask(absence), () => askInPlainDialog(absence)),
       announce: (rollback) => void loadShell(folder).then(({ announce }) => announce(rollback))
     }
   return withFaultNotice(await hostIn(browserPage(), options, site))

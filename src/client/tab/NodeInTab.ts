@@ -2,27 +2,97 @@
  * The page's handle on its node. It reports the node's progress, and outlasts a restart: the node starts again when the tab
  * changes to another match of its link, and when the match moves to a new link.
  */
-import { Redacted } from "effect"
+import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils.js"
+import { Either, Redacted } from "effect"
+import * as Envelope from "../../core/noise/Envelope.ts"
 import type { OwnSeat, Party } from "../../core/tab/Joining.ts"
 import type { Own } from "../../core/tab/Matches.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import type { Found, Place } from "../../protocol/InvitationLink.ts"
+import { listen, type PortMessage, postBytes } from "../../protocol/PagePorts.ts"
 import type { Visitor } from "../../protocol/Party.ts"
 import { repeat, sleep } from "../../webrtc/Clock.ts"
 import { ClientError } from "../ClientError.ts"
 import { Listeners } from "../Listeners.ts"
 import { randomToken, type StorageLike } from "../TabStore.ts"
-import type { Transport } from "../Transport.ts"
+import type { Endpoint, Transport } from "../Transport.ts"
 import * as Link from "./Link.ts"
 import type { Answer, Order } from "./Messages.ts"
-import * as Moves from "./Moves.ts"
 import { type Ending, NodeRun, type Owner } from "./NodeRun.ts"
 import type { Page } from "./Page.ts"
-import { portEndpoint } from "./PortEndpoint.ts"
 import { Progress } from "./Progress.ts"
 import type { SiteSettings } from "./SiteSettings.ts"
+import { inAnySlot, type Slot } from "./Slots.ts"
 import * as Slots from "./Slots.ts"
 import { type Absence, starting, type TabStatus } from "./TabStatus.ts"
+
+/** The new invitation is encrypted with the old one, so that this entry reveals neither. */
+const moveEntryOf = (old: Invitation.Invitation): { readonly name: string; readonly key: Uint8Array } => {
+  const { signalling, topic } = Invitation.keysOf(old)
+  return { name: `moved:${topic}`, key: Invitation.deriveKey(signalling, "moved") }
+}
+
+const rememberMove = ({ storage }: Slot, old: Invitation.Invitation, next: Invitation.Invitation): void => {
+  const { key, name } = moveEntryOf(old)
+  storage.setItem(name, bytesToHex(Envelope.seal(key, utf8ToBytes(Redacted.value(next)), randomBytes)))
+}
+
+/** Leads a player from a match's old link to its new one. Only a browser that took part in the move knows the way. */
+const followMoves = (page: Page, place: Place): Place => {
+  const { key, name } = moveEntryOf(place.invitation)
+  const sealed = inAnySlot(page, name) ?? ""
+  const text = /^(?:[0-9a-f]{2})+$/.test(sealed) ? Envelope.open(key, hexToBytes(sealed)) : null
+  const invitation = text && Either.getOrNull(Invitation.parse(new TextDecoder().decode(text)))
+  return invitation === null ? place : followMoves(page, { invitation, match: "" })
+}
+
+interface OwnNode {
+  readonly channel: () => MessageChannel
+  /** Passes a new connection's other end to the node. */
+  readonly attach: (port: MessagePort) => void
+  readonly order: (order: Order) => Promise<Answer>
+  /** Waits while the node starts. */
+  readonly isRunning: () => Promise<boolean>
+}
+
+/** The node in this tab's Worker, reached over a `MessagePort`. */
+const portEndpoint = ({ attach, channel, isRunning, order }: OwnNode): Endpoint => ({
+  address: "this tab's node",
+  open: (events) => {
+    const { port1: port, port2: other } = channel()
+    const signal = (message: PortMessage): void => port.postMessage(message, [])
+    let isSwitching = false
+    // The session restarts together with its welcome, so that the app never sees it reconnecting.
+    const receive = (body: Uint8Array): void => {
+      if (isSwitching) {
+        isSwitching = false
+        events.opened()
+        signal("switch")
+      }
+      events.message(body)
+    }
+    listen<PortMessage>(port, (message) => {
+      if (message === "open") events.opened()
+      else if (message === "switch") isSwitching = true
+      else if (message === "ping" || typeof message === "number") signal(message)
+      else if (message === "close") events.closed(false)
+      else receive(message)
+    })
+    attach(other)
+    return {
+      send: (body) => postBytes(port, body),
+      close: () => {
+        signal("close")
+        port.close()
+      }
+    }
+  },
+  probe: async () => await isRunning() ? "open" : null,
+  request: async (path, { body } = {}) => {
+    const { isDone, text } = await order({ path, body: typeof body === "string" ? body : "" })
+    return new Response(text, { status: isDone ? 200 : 409 })
+  }
+})
 
 /** Why a node starts again. `abandoned` is a change of match that leaves play behind. */
 export type Restart = "moved" | "switched" | "abandoned"
@@ -85,7 +155,7 @@ export class NodeInTab implements Owner {
   ): Promise<NodeInTab> {
     const node = new NodeInTab(page, settings, worker, found)
     await page.durable.restore()
-    await node.begin(Moves.latest(page, found), isNew ? "found" : "open", null)
+    await node.begin(followMoves(page, found), isNew ? "found" : "open", null)
     void node.ended.then(repeat(page.clock, refreshEveryMs, node.changed))
     return node
   }
@@ -224,7 +294,7 @@ export class NodeInTab implements Owner {
       await run.ended
       if (how !== "move") run.slot.update({ isLeft: true })
       await this.begin(place, how === "move" ? { keep: run.slot.name } : how, back)
-      if (how === "move") Moves.remember(this.run.slot, old, place.invitation)
+      if (how === "move") rememberMove(this.run.slot, old, place.invitation)
       this.restarts.emit(how === "move" ? "moved" : hadPlay ? "abandoned" : "switched")
     })().catch(({ message }: Error) => this.end({ failure: message })).finally(() => this.restarting = null)
   }

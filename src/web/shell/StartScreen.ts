@@ -1,6 +1,6 @@
 /** The screens before a tab has a game: start one, continue one, or join one with a code or a pasted link. */
 import { Either } from "effect"
-import { isListedByApp, savedIn } from "../../client/saved/listSavedMatches.ts"
+import { isListedByApp, savedIn, type SavedMatch } from "../../client/saved/listSavedMatches.ts"
 import { MatchIndex } from "../../client/saved/MatchIndex.ts"
 import { joinByCode } from "../../client/tab/CodeJoin.ts"
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
@@ -8,12 +8,37 @@ import type { Page } from "../../client/tab/Page.ts"
 import { linkOfSaved } from "../../client/tab/Tabs.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import { parseCode } from "../../protocol/Unlisted.ts"
+import { describeSaved } from "../SavedWords.ts"
 import { checkPictures } from "./codeCard.ts"
 import { actions, button, element, form, text } from "./elements.ts"
 import type { Overlay } from "./Overlay.ts"
 import type { PlayerName } from "./PlayerName.ts"
-import { savedMatches } from "./savedMatches.ts"
 import { words } from "./words.ts"
+
+const savedMatchRow = (match: SavedMatch, resume: (id: string) => void): HTMLElement => {
+  const words = describeSaved(match)
+  const made = element("div", { className: "saved", role: "group", ariaLabel: words.title })
+  const offer = button("secondary resume", words.title, () => resume(match.id))
+  offer.append(element("small", {}, words.detail))
+  const ask = button("secondary small", words.forget, () => {
+    const question = text(words.question)
+    const keep = button("secondary small", words.keep, () => {
+      made.replaceChildren(offer, ask)
+      ask.focus()
+    })
+    const forget = button("secondary small", words.forget, () => {
+      match.forget().then(() => made.remove(), () => question.textContent = words.closeFirst)
+    })
+    made.replaceChildren(element("div", { className: "note stack" }, question, actions(keep, forget)))
+    keep.focus()
+  })
+  made.append(offer, ask)
+  return made
+}
+
+/** The list of the matches that this browser can continue. */
+const savedMatches = (matches: ReadonlyArray<SavedMatch>, resume: (id: string) => void): HTMLElement =>
+  element("div", { className: "stack matches" }, ...matches.map((match) => savedMatchRow(match, resume)))
 
 const metaOf = (selector: string): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[${selector}]`)?.content

@@ -3,16 +3,19 @@
  * progress of joining. The built-in page and `connect` load it on demand.
  */
 import { Either, Redacted } from "effect"
+import { ClientError } from "../../client/ClientError.ts"
 import { roomIn } from "../../client/RoomLink.ts"
-import { offerWhile } from "../../client/tab/CodeOffer.ts"
+import { errorOf, joinByCode } from "../../client/tab/CodeJoin.ts"
+import { type CodePlace, offerWhile } from "../../client/tab/CodeOffer.ts"
 import * as Link from "../../client/tab/Link.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
-import { browserPage, hasWebRtc } from "../../client/tab/Page.ts"
-import { type Shell, siteFolder } from "../../client/tab/SiteFolder.ts"
+import { browserPage, hasWebRtc, type Page } from "../../client/tab/Page.ts"
+import { type Entry, type Shell, siteFolder } from "../../client/tab/SiteFolder.ts"
 import { readSite, siteWorker } from "../../client/tab/SiteSettings.ts"
 import * as Tabs from "../../client/tab/Tabs.ts"
+import { TabStore } from "../../client/TabStore.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
-import { linkOfCode } from "./AppCode.ts"
+import { parseCode } from "../../protocol/Unlisted.ts"
 import * as cards from "./cards.ts"
 import { button } from "./elements.ts"
 import { Following } from "./Following.ts"
@@ -21,6 +24,28 @@ import { type Card, Overlay } from "./Overlay.ts"
 import { PlayerName } from "./PlayerName.ts"
 import { StartScreen } from "./StartScreen.ts"
 import { words } from "./words.ts"
+
+/**
+ * Joins by a code that an app has asked for on its own screen. Resolves to the fragment of the game's link, or to null
+ * if this page has joined with that code before a reload. With `isRunning`, the page has a node already, and cannot
+ * start another.
+ */
+const linkOfCode = async (
+  place: CodePlace & { readonly page: Page },
+  { code = "", onCheck, signal }: Entry,
+  name: string | null,
+  isRunning: boolean
+): Promise<string | null> => {
+  const [memory, parsed] = [new TabStore(`hostless:code:${place.page.site}`, undefined), parseCode(String(code))]
+  if (parsed === null) throw errorOf("malformed")
+  if (memory.read("last") === parsed && Link.ofPage(place.page) !== null) return null
+  if (isRunning) throw new ClientError("invalid", "This page is in another game. Reload it to join with a code.")
+  if (typeof onCheck !== "function") throw new ClientError("invalid", "Joining by code between tabs needs onCheck.")
+  const result = await joinByCode(place, { code: parsed, name, onCheck, signal })
+  if (typeof result === "string") throw errorOf(result)
+  memory.write("last", parsed)
+  return result.fragment
+}
 
 let opened: Promise<NodeInTab> | null = null
 let following: Following | null = null

@@ -3,12 +3,175 @@
  * packet looks the same at first. So a connection that does not answer stays in use while another is opened, and the
  * first of them to answer is kept.
  */
-import { Alarm } from "../Clock.ts"
-import type { MeetingCommand, MeetingEvent, RelayStatus } from "../Driver.ts"
-import { Connection, type ConnectionEvent, type Site } from "./Connection.ts"
-import type { Problem } from "./Messages.ts"
-import { Publisher } from "./Publisher.ts"
-import { Retries } from "./Retries.ts"
+import { Alarm, type Clock } from "../Clock.ts"
+import type { MeetingCommand, MeetingEvent, Publish, RefusalKind, RelayStatus } from "../Driver.ts"
+import { authWaitMs, Connection, type ConnectionEvent, eventKind, type Site } from "./Connection.ts"
+import { kindOf, needsAuth, type Problem, refusalOf } from "./Messages.ts"
+import { blockedMs, Outbox } from "./Outbox.ts"
+import type { Signer } from "./Signer.ts"
+
+/** The delay between attempts doubles from `least`. Its cap is `soon` if the relay has just worked, and grows to `most`. */
+const retryMs = { least: 250, soon: 2_000, unknown: 15_000, most: 60_000 }
+/** The cap is this fraction of the time for which the relay has been down. */
+const capPerDowntime = 1 / 30
+/** After a refusal, the delay doubles from the first value to the second. */
+const refusedMs: Readonly<Record<RefusalKind, readonly [least: number, most: number]>> = {
+  "rate-limited": [4_000, 300_000],
+  full: [4_000, 30_000],
+  clock: [4_000, 60_000],
+  other: [1_000, 120_000],
+  blocked: [blockedMs, blockedMs]
+}
+/** A connection that lasts this long makes up for earlier ones that the relay has ended. */
+const stableMs = 60_000
+
+/** Decides when to connect to a relay again. Pure. */
+class Retries {
+  /** The relay has ended or refused a connection, so not even a change of network justifies an earlier attempt. */
+  notBeforeMs = -Infinity
+  private attempts = 0
+  private drops = 0
+  private hasWorked = false
+
+  /** `downSinceMs` is the time at which the client starts. */
+  constructor(private downSinceMs: number, private readonly random: () => number) {}
+
+  worked(nowMs: number): void {
+    this.hasWorked = true
+    this.downSinceMs = nowMs
+    this.attempts = 0
+  }
+
+  /** Counts an attempt, and returns the delay until the next. */
+  nextDelayMs(nowMs: number): number {
+    const capMs = Math.max(this.hasWorked ? retryMs.soon : retryMs.unknown, (nowMs - this.downSinceMs) * capPerDowntime)
+    return this.jittered(Math.min(retryMs.least * 2 ** this.attempts++, capMs, retryMs.most))
+  }
+
+  /** A connection has ended. `openedAtMs` is null if it never opened. */
+  ended(openedAtMs: number | null, refusal: RefusalKind | null, nowMs: number): void {
+    if (openedAtMs === null && refusal === null) return
+    if (nowMs - (openedAtMs ?? nowMs) >= stableMs) this.drops = 0
+    const [leastMs, mostMs] = refusal === null ? [retryMs.least, retryMs.most] : refusedMs[refusal]
+    this.notBeforeMs = nowMs + this.jittered(Math.min(leastMs * 2 ** this.drops++, mostMs))
+  }
+
+  private jittered(delayMs: number): number {
+    return delayMs * (0.5 + this.random() / 2)
+  }
+}
+
+interface PublisherOwner {
+  readonly clock: Clock
+  readonly signer: Signer
+  readonly topic: string
+  /** `hostless meet` checks no signatures, and signing would limit how fast a replica can answer a crowd. */
+  readonly isMeet: () => boolean
+  readonly send: (event: object) => void
+  /** `refusal` may have changed. */
+  readonly changed: () => void
+}
+
+/** How often an event is sent again because the relay asks for authentication, before that counts as a refusal. */
+const authTriesMax = 3
+
+/** Sends an `Outbox` to a relay, and acts on the relay's verdicts. */
+class Publisher {
+  private readonly outbox = new Outbox()
+  private readonly alarm: Alarm
+  private isCorrectingDate = false
+  private authDueAtMs = -Infinity
+  private authTries = 0
+  /** A notice that arrived while an event was unanswered. Some relays explain a refusal only that way. */
+  private suspicion: string | null = null
+  private isClosed = false
+
+  constructor(private readonly owner: PublisherOwner) {
+    this.alarm = new Alarm(owner.clock, () => this.ring())
+  }
+
+  get refusal(): Problem | null {
+    return this.outbox.refusal
+  }
+
+  publish({ bytes, key, purpose = "signal" }: Publish): void {
+    this.outbox.add({ bytes, key, purpose, postedAtMs: this.owner.clock.nowMs() })
+    this.flush()
+  }
+
+  /** `reason` is null if the relay has accepted or delivered the event. */
+  verdict(id: string, reason: string | null): void {
+    if (reason !== null) this.refused(id, reason)
+    else if (this.outbox.accepted(id)) {
+      this.owner.signer.accepted()
+      this.authTries = 0
+      this.suspicion = null
+    }
+    this.flush()
+  }
+
+  notice(text: string): void {
+    const isComplaint = kindOf(text) !== null || needsAuth(text) || /error|invalid|reject|too (?:large|big)/i.test(text)
+    if (isComplaint && this.outbox.unanswered(Infinity).length > 0) this.suspicion = text
+  }
+
+  authenticated(): void {
+    this.authDueAtMs = -Infinity
+    this.flush()
+  }
+
+  disconnected(): void {
+    this.outbox.clear()
+    this.authTries = 0
+    this.suspicion = null
+  }
+
+  close(): void {
+    this.isClosed = true
+    this.alarm.set(Infinity)
+  }
+
+  private ring(): void {
+    const { suspicion } = this
+    for (const id of this.outbox.unanswered(this.owner.clock.nowMs())) {
+      this.suspicion = null
+      this.verdict(id, suspicion)
+    }
+    this.flush()
+  }
+
+  private refused(id: string, reason: string): void {
+    const { clock, signer } = this.owner
+    const refusal = refusalOf(reason)
+    if (!this.outbox.refused(id, refusal.kind === "other" && !needsAuth(reason))) return
+    if (needsAuth(reason) && this.authTries++ < authTriesMax) this.authDueAtMs = clock.nowMs() + authWaitMs
+    else if (refusal.kind !== "clock") this.outbox.pause(refusal, clock.nowMs())
+    else if (!this.isCorrectingDate) {
+      this.isCorrectingDate = true
+      signer.correct(reason, (isWorthRetrying) => {
+        this.isCorrectingDate = false
+        if (!isWorthRetrying) this.outbox.pause(refusal, clock.nowMs())
+        this.flush()
+      })
+    }
+  }
+
+  private flush(): void {
+    const { outbox, owner: { changed, clock, isMeet, send, signer, topic } } = this
+    if (this.isClosed || this.isCorrectingDate) return
+    if (clock.nowMs() < this.authDueAtMs) return this.alarm.set(this.authDueAtMs)
+    while (clock.nowMs() >= signer.readyAtMs) {
+      const post = outbox.take(clock.nowMs())
+      if (post === null) break
+      const [tags, content] = [[["x", topic]], btoa(String.fromCharCode(...post.bytes))]
+      const event = isMeet() ? signer.unsigned(eventKind, tags, content) : signer.sign(eventKind, tags, content)
+      outbox.sending(event.id, post, clock.nowMs())
+      send(event)
+    }
+    this.alarm.set(Math.max(outbox.dueAtMs(), signer.readyAtMs))
+    changed()
+  }
+}
 
 /** An attempt that has taken this long may have started on a network that is gone, so another may run beside it. */
 const overlapMs = 1_000

@@ -1,10 +1,10 @@
 /** The page layout: header, field and side panels. */
-import { useAtomValue } from "@effect-atom/atom-react"
-import type { JSX } from "react"
+import { useAtom, useAtomValue } from "@effect-atom/atom-react"
+import { type JSX, lazy, Suspense, useEffect } from "react"
 import { DemoPanel } from "../demo/DemoPanel.tsx"
 import { isInSite } from "../net/Place.ts"
 import * as state from "../state.ts"
-import { Debugging } from "./Debugging.tsx"
+import { words } from "../words/words.ts"
 import { EveningPanel } from "./EveningPanel.tsx"
 import { Field } from "./Field.tsx"
 import { Header } from "./Header.tsx"
@@ -14,6 +14,32 @@ import { NodesPanel } from "./NodesPanel.tsx"
 import { ReplayBar } from "./ReplayBar.tsx"
 import { ReplayRefusal } from "./ReplayList.tsx"
 import { Scoreboard } from "./Scoreboard.tsx"
+
+const DebugPanel = lazy(() =>
+  import("../debug/DebugPanel.tsx").then(
+    (loaded) => ({ default: loaded.DebugPanel }),
+    () => ({
+      default: () => <p className="banner replay-refusal">{words.page.noDebugPanel}</p>
+    })
+  )
+)
+
+/** Toggles the lazily loaded debug panel with D, or with Shift+D while D moves the player. */
+const Debugging = (): JSX.Element => {
+  const [isOpen, setOpen] = useAtom(state.isDebugging)
+  const hands = useAtomValue(state.hands)
+  const steers = useAtomValue(state.presence).stance === "playing" && hands === "directions"
+  useEffect(() => {
+    const pressed = ({ altKey, code, ctrlKey, metaKey, repeat, shiftKey, target }: KeyboardEvent) => {
+      const isOther = altKey || ctrlKey || metaKey || repeat ||
+        (target as Element).matches("input:not([type=range]), select, textarea")
+      if (code === "KeyD" && (shiftKey || !steers) && !isOther) setOpen((was) => !was)
+    }
+    addEventListener("keydown", pressed)
+    return () => removeEventListener("keydown", pressed)
+  }, [setOpen, steers])
+  return <Suspense>{isOpen && <DebugPanel close={() => setOpen(false)} />}</Suspense>
+}
 
 /** A field that is wider than this is limited by the width of a window, so the panels go below it. */
 const wideAspect = 1.8

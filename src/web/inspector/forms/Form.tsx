@@ -2,7 +2,6 @@
 import { type ReactNode, useState } from "react"
 import { textIn } from "../ChosenFile.ts"
 import { IconButton } from "../Widgets.tsx"
-import { type InputProps, JsonInput, NumberInput } from "./Inputs.tsx"
 import {
   type Definitions,
   fits,
@@ -13,6 +12,62 @@ import {
   titleOf,
   variantsOf
 } from "./JsonSchema.ts"
+
+/** The props of an input whose text can be incomplete. Its form cannot be submitted while it is. */
+interface InputProps {
+  readonly label: string
+  readonly value: unknown
+  readonly onChange: (value: unknown) => void
+}
+
+/** The text that was typed for the value, or undefined once the value has been replaced from outside. */
+const useDraft = (
+  { onChange, value }: InputProps
+): readonly [string | undefined, (text: string, value: unknown) => void] => {
+  const [draft, setDraft] = useState<{ text: string; value: unknown }>()
+  return [draft?.value === value ? draft?.text : undefined, (text, next) => {
+    setDraft({ text, value: next })
+    onChange(next)
+  }]
+}
+
+const NumberInput = (props: InputProps & { isInteger: boolean }): ReactNode => {
+  const [text = String(props.value), type] = useDraft(props)
+  return (
+    <input
+      type="number"
+      required
+      step={props.isInteger ? 1 : "any"}
+      aria-label={props.label}
+      value={text}
+      onChange={({ target }) => type(target.value, Number(target.value))}
+    />
+  )
+}
+
+const JsonInput = (props: InputProps): ReactNode => {
+  const [draft, type] = useDraft(props)
+  const [problem, setProblem] = useState("")
+  const text = draft ?? JSON.stringify(props.value, null, 2)
+  return (
+    <textarea
+      ref={(element) => element?.setCustomValidity(draft === undefined ? "" : problem)}
+      aria-label={props.label}
+      spellCheck={false}
+      rows={text.split("\n", 14).length + 1}
+      value={text}
+      onChange={({ target }) => {
+        try {
+          type(target.value, JSON.parse(target.value))
+          setProblem("")
+        } catch (error) {
+          type(target.value, props.value)
+          setProblem((error as Error).message)
+        }
+      }}
+    />
+  )
+}
 
 interface Props extends InputProps {
   readonly schema: JsonSchema

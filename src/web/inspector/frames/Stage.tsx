@@ -1,11 +1,74 @@
 /** The developer's app, in one frame for each player. */
-import { type ReactNode, useState } from "react"
+import { type ReactNode, useRef, useState } from "react"
 import type { Inspection } from "../../../protocol/Inspection.ts"
+import type { FrameEvent } from "../../../protocol/InspectorServer.ts"
 import { control } from "../Calls.ts"
 import { useAttempt } from "../Notices.tsx"
-import { Dialog } from "../Widgets.tsx"
-import { PlayerFrame } from "./PlayerFrame.tsx"
-import type { Frames } from "./useFrames.ts"
+import { linkTo } from "../Route.ts"
+import { Badge, Dialog, IconButton, Problem } from "../Widgets.tsx"
+import type { Frame, Frames } from "./useFrames.ts"
+
+interface PlayerFrameProps {
+  readonly app: string
+  readonly frame: Frame
+  readonly frames: Frames
+  readonly inspection: Inspection | undefined
+  readonly zoom: number
+}
+
+const lagsMs = [0, 50, 100, 200, 500, 1000]
+
+const PlayerFrame = ({ app, frame: { player, report }, frames, inspection, zoom }: PlayerFrameProps): ReactNode => {
+  const element = useRef<HTMLIFrameElement>(null)
+  const { id, isOffline, lagMs } = player
+  const otherRoom = player.room === null && inspection && report?.room !== inspection.id && report?.room
+  const seated = otherRoom ? undefined : inspection?.position.seats.find(({ seat }) => seat === report?.seat)
+  const remove = (): void => {
+    element.current?.dispatchEvent(new Event("hostless-leave" satisfies FrameEvent))
+    frames.remove(id)
+  }
+  return (
+    <section className="frame" aria-label={player.name}>
+      <header>
+        {seated && <span className="seat" title={`Seat ${seated.seat}`}>{seated.seat}</span>}
+        <h3>{seated?.name ?? player.name}</h3>
+        {otherRoom && <a href={linkTo({ room: otherRoom })}>In another room</a>}
+        {report && report.status !== "connected" && <Badge text={report.status} />}
+        <select
+          aria-label="Lag"
+          value={lagMs}
+          onChange={({ target }) => frames.change(id, { lagMs: Number(target.value) })}
+        >
+          {lagsMs.map((ms) => <option key={ms} value={ms}>{ms === 0 ? "No lag" : `${ms} ms`}</option>)}
+        </select>
+        <label>
+          <input
+            type="checkbox"
+            checked={isOffline}
+            onChange={() => frames.change(id, { isOffline: !isOffline })}
+          />Offline
+        </label>
+        <IconButton
+          icon="reload"
+          label="Reload the frame"
+          onClick={() => element.current?.contentWindow?.location.reload()}
+        />
+        <IconButton icon="close" label="Remove the player" onClick={remove} />
+      </header>
+      <Problem text={report?.error} />
+      <div>
+        <iframe
+          key={player.room}
+          ref={element}
+          title={`The app of ${player.name}`}
+          src={app}
+          data-hostless={JSON.stringify(player)}
+          style={{ width: `${100 / zoom}%`, height: `${100 / zoom}%`, transform: `scale(${zoom})` }}
+        />
+      </div>
+    </section>
+  )
+}
 
 interface Props {
   readonly app: string

@@ -18,7 +18,23 @@ import { Seeds } from "./Seeds.ts"
 import { Sparks } from "./Sparks.ts"
 import { type Doing, Square } from "./Square.ts"
 import { type Look, paintAll, paintBoard } from "./textures.ts"
-import { transposed, transposedDirection } from "./transposed.ts"
+
+const transposedDirection = ({ dx, dy }: Direction): Direction => ({ dx: dy, dy: dx })
+
+/** Gather with x and y swapped, for upright phones. The rules treat both axes alike, so it plays the same. */
+const transposed = (frame: Frame<GatherView>): Frame<GatherView> => ({
+  ...frame,
+  points: Object.fromEntries(Object.entries(frame.points).map(([name, [x, y]]) => [name, [y!, x!]])),
+  view: {
+    ...frame.view,
+    gatherables: frame.view.gatherables.map((gem) => ({ ...gem, x: gem.y, y: gem.x })),
+    players: Object.fromEntries(
+      Object.entries(frame.view.players).map((
+        [seat, player]
+      ) => [seat, { ...player, ...transposedDirection(player), x: player.y, y: player.x }])
+    )
+  }
+})
 
 const half = gatherRules.square / 2
 /** A player within this Manhattan distance of a vanished gem is shown as having collected it. */

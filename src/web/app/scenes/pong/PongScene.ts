@@ -2,14 +2,41 @@
 import type Phaser from "phaser"
 import { type Board, boardOf, isAcross, type Side } from "../../../../games/pong/Board.ts"
 import type { PongInput, PongView } from "../../../../games/pong/Schemas.ts"
-import { defineScene, type Direction, type MountedScene, type Stage } from "../../../Scene.ts"
+import { defineScene, type Direction, type Frame, type MountedScene, type Stage } from "../../../Scene.ts"
 import { dark } from "../../theme.ts"
 import { mountDrawing } from "../mountDrawing.ts"
 import { aspectOf, isPortrait } from "../portrait.ts"
 import { Court } from "./Court.ts"
 import { pongDescription } from "./description.ts"
 import type { PongFrame } from "./look.ts"
-import { upright, uprightBoard } from "./upright.ts"
+
+const { height, width } = boardOf(2)
+
+const uprightBoard: Board = { width: height, height: width }
+
+/**
+ * A two-player match turned for an upright phone, with the player's own paddle at the bottom. Up in the game is always
+ * left on the screen, so a paddle's position and direction along its side keep their values.
+ */
+const upright = (frame: Frame<PongView>): Frame<PongView> => {
+  const { points, seat, view } = frame
+  const bottom: Side = seat !== null && view.paddles[seat]?.side === "left" ? "left" : "right"
+  const sideOf = (side: Side): Side => side === bottom ? "bottom" : "top"
+  const down = (x: number): number => bottom === "left" ? width - x : x
+  const { vx, vy, x, y } = view.ball
+  return {
+    ...frame,
+    points: Object.fromEntries(Object.entries(points).map(([name, [x, y]]) => [name, [y!, down(x!)]])),
+    view: {
+      ...view,
+      ball: { x: y, y: down(x), vx: vy, vy: bottom === "left" ? -vx : vx },
+      goal: view.goal && { ...view.goal, side: sideOf(view.goal.side) },
+      paddles: Object.fromEntries(
+        Object.entries(view.paddles).map(([key, paddle]) => [key, { ...paddle, side: sideOf(paddle.side) }])
+      )
+    }
+  }
+}
 
 /** Projects a direction onto a side. */
 const moveOf = ({ dx, dy }: Direction, side: Side): PongInput["move"] => isAcross(side) ? dy : dx

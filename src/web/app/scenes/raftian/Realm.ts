@@ -8,7 +8,7 @@ import {
   type RaftianView
 } from "../../../../games/raftian/Schemas.ts"
 import type { Frame, Stage } from "../../../Scene.ts"
-import { dark } from "../../theme.ts"
+import { dark, playerColors } from "../../theme.ts"
 import { words } from "../../words/words.ts"
 import type { Drawing } from "../mountDrawing.ts"
 import { lookAt, Part } from "../Part.ts"
@@ -16,13 +16,84 @@ import { Aims } from "./Aims.ts"
 import { paintBackdrop } from "./backdrop.ts"
 import { Blasts } from "./Blasts.ts"
 import { City } from "./City.ts"
-import { Crown } from "./Crown.ts"
 import { EventPanel } from "./EventPanel.ts"
 import { layoutOf, type Look, paintLights, type Place } from "./look.ts"
-import { perform } from "./perform.ts"
+import { type People, sentence, textOf } from "./sentences.ts"
 import { Shots } from "./Shots.ts"
-import { Timeline } from "./Timeline.ts"
+import { type Act, Timeline } from "./Timeline.ts"
 import { Victory } from "./Victory.ts"
+
+const above = 128
+const flightMs = 240
+
+/** The crown above the leader's city. It flies over when the leader changes. */
+class Crown extends Part<Look> {
+  private readonly shine = this.light("glow", this.look.theme.gold, 33)
+  private readonly image = this.picture("crown", 34)
+  private at: Place | null = null
+
+  override restyle(look: Look): void {
+    super.restyle(look)
+    this.at = null
+  }
+
+  update(over: Place | null, nowMs: number, passedMs: number): void {
+    for (const part of [this.image, this.shine]) part.setVisible(over !== null)
+    if (over === null) return
+    const { calm, scale } = this.look
+    const share = this.at === null || calm ? 1 : Math.min(1, passedMs / flightMs)
+    const from = this.at ?? over
+    this.at = { x: from.x + (over.x - from.x) * share, y: from.y + (over.y - from.y) * share }
+    const bob = calm ? 0 : Math.sin(nowMs / 380) * 2.5
+    this.image.setPosition(this.at.x, this.at.y - above + bob).setScale(1 / scale)
+    this.shine.setPosition(this.at.x, this.at.y - above + bob).setScale(1.5 / scale).setAlpha(0.3)
+  }
+}
+
+interface SceneParts {
+  readonly stage: Stage<RaftianInput>
+  readonly cities: ReadonlyMap<number, City>
+  readonly shots: Shots
+  readonly blasts: Blasts
+  readonly person: People
+}
+
+/** Plays the animation and the sound of a game event. */
+const perform = (
+  act: Act,
+  { nowMs, seat }: Frame<RaftianView>,
+  { blasts, cities, person, shots, stage: { announce, sound } }: SceneParts
+): void => {
+  if (act.kind === "launch") {
+    const [from, to] = [cities.get(act.by), cities.get(act.on)]
+    if (from === undefined || to === undefined) return
+    const { atMs: startsAtMs, landsAtMs } = act
+    shots.launch({ from: from.heart, to: to.heart, color: from.shown.color, startsAtMs, landsAtMs })
+    return sound.play("launch", act.by === seat ? 1.2 : 1)
+  }
+  const { happening } = act
+  const { by, kind } = happening
+  const on = "on" in happening ? happening.on : null
+  const struck = on === null ? undefined : cities.get(on)
+  if (kind === "hit") {
+    sound.play("impact", on === seat ? 0.8 : 1)
+    // A fatal hit is animated by the `fell` event that follows it.
+    if (happening.hp > 0) struck?.hit(happening.hp, nowMs)
+    if (struck !== undefined) blasts.hit(struck.heart, person(by).color, happening.damage)
+  } else if (kind === "fell") {
+    sound.play("fall")
+    struck?.fall(nowMs)
+    if (struck !== undefined) blasts.fall(struck.heart, struck.shown.color)
+  } else if (kind === "won") {
+    blasts.confetti([person(by).color, ...playerColors])
+    sound.play(by === seat || seat === null ? "victory" : "roundLost")
+  } else if (kind === "again") {
+    for (const city of cities.values()) city.set(100)
+    sound.play("go")
+  } else if (kind === "missed" && by === seat) sound.play("otherHit")
+  const concernsOwn = by === seat || (on !== null && on === seat)
+  if (concernsOwn || kind === "fell" || kind === "won") announce(`${textOf(sentence(happening, person))}.`)
+}
 
 export type RaftianFrame = Frame<RaftianView>
 

@@ -67,7 +67,10 @@ const withinLimits = (match: Match): Match => {
   const bytesMax = Math.min(undoBytesMax, statesBytesMax - match.state.length)
   const undo = newest(match.undo, bytesMax, ({ length }) => length)
   let redoBytes = sizeOf(undo)
-  const redo = match.redo.filter(({ length }) => (redoBytes += length) <= bytesMax)
+  const redo = match.redo.filter(({ length }) => {
+    redoBytes += length
+    return redoBytes <= bytesMax
+  })
   const log = newest(match.log, logBytesMax, ({ own, text }) => text.length + (own?.text.length ?? 0))
   return { ...match, undo, redo, log, logStart: match.logStart + match.log.length - log.length }
 }

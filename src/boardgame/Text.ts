@@ -58,5 +58,9 @@ export const newest = <A>(
   bytesOf: (item: A) => number
 ): ReadonlyArray<A> => {
   let bytes = 0
-  return items.slice(items.findLastIndex((item) => (bytes += bytesOf(item)) > bytesMax) + 1)
+  const lastDropped = items.findLastIndex((item) => {
+    bytes += bytesOf(item)
+    return bytes > bytesMax
+  })
+  return items.slice(lastDropped + 1)
 }

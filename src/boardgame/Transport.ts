@@ -46,7 +46,8 @@ class RoomTransport extends engine.Transport {
 
   connect(): void {
     this.disconnect()
-    const { signal } = this.session = new AbortController()
+    this.session = new AbortController()
+    const { signal } = this.session
     // React mounts a component twice in strict mode, and changes the match and the player in two calls.
     void Promise.resolve().then(() => this.open(signal, true))
   }

@@ -391,7 +391,8 @@ export class Client {
 
   private requestBots(): void {
     if (!this.isSeated) return
-    const [{ seat, subscription }, nowMs] = [this.session, this.clock.nowMs()]
+    const { seat, subscription } = this.session
+    const nowMs = this.clock.nowMs()
     const due = this.bots.due(seat!.token, subscription, nowMs)
     for (const request of due) this.connection.send(request)
     if (due.length > 0) this.ping({ _tag: "ping", at: nowMs, answer: "later" })

@@ -73,7 +73,8 @@ class SeatReporter {
 
   seated(own: OwnSeat): void {
     this.hasInput = false
-    this.node.claim(this.own = own)
+    this.own = own
+    this.node.claim(own)
   }
 
   viewed({ acks, room, seats }: RoomView, seat: number | null): void {
@@ -81,8 +82,14 @@ class SeatReporter {
     if (own?.room !== room || own.seat !== seat) return
     // The moderator may have renamed the player.
     const name = seats[seat]?.profile.name ?? own.name
-    if (name !== own.name) node.claim(this.own = { ...own, name })
-    if (!this.hasInput && (this.hasInput = (acks[seat]?.[0] ?? 0) > 0)) node.willPlay()
+    if (name !== own.name) {
+      this.own = { ...own, name }
+      node.claim(this.own)
+    }
+    if (!this.hasInput && (acks[seat]?.[0] ?? 0) > 0) {
+      this.hasInput = true
+      node.willPlay()
+    }
   }
 }
 
@@ -591,7 +598,8 @@ export class ConnectedRoom implements Room {
         confirmed.seat,
         client.play.idles
       )
-      const state = this.state = { ...confirmed, ...predicted, ...contextOf(before, this.shown, this.game) }
+      const state = { ...confirmed, ...predicted, ...contextOf(before, this.shown, this.game) }
+      this.state = state
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {
         this.changes.emit()

@@ -75,10 +75,13 @@ export class Connection {
   /** Runs until `close` is called. */
   async run(first: Endpoint): Promise<void> {
     this.events.link(this.link)
-    for (let [endpoint, openMs] = [first, times.openMsMax]; !this.isClosed;) {
+    let endpoint = first
+    let openMs = times.openMsMax
+    while (!this.isClosed) {
       const beganAtMs = this.clock.nowMs()
       this.isMovingOn = false
-      const end = await this.attempt(this.endpoint = endpoint, openMs)
+      this.endpoint = endpoint
+      const end = await this.attempt(endpoint, openMs)
       const hasTimedOut = end._tag === "failed" && this.clock.nowMs() - beganAtMs >= openMs
       if (this.isClosed) return
       this.put(end)

@@ -60,7 +60,8 @@ export class Finder {
       const arrives = (going: Promise<void>): Promise<boolean> =>
         going.then(() => true, (error: ClientError) => isPassing(error) ? false : Promise.reject(error))
       if (resumes && seats.created !== null && await arrives(go(seats.created))) return
-      return go(seats.created = await this.find({ _tag: "unlisted", options }))
+      seats.created = await this.find({ _tag: "unlisted", options })
+      return go(seats.created)
     }
     if (role !== "play") invalid("quickMatch cannot be used with spectate or autoJoin.")
     return this.quick.start(given, { ...this.defaults, ...options }, resumes)

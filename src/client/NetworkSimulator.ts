@@ -94,7 +94,8 @@ export const simulateNetwork = (
     const none = { delay: 0, jitter: 0, loss: 0 }
     const made = { conditions: none, up: new Channel(none, clock), down: new Channel(none, clock) }
     connection.cable = (direction, bytes, deliver) => made[direction].pass(bytes, deliver)
-    simulators.set(own, simulator = made)
+    simulator = made
+    simulators.set(own, made)
   }
   Object.assign(simulator.conditions, conditions)
   return simulator
@@ -125,7 +126,8 @@ export const showNetworkSliders = (room: Pick<Room | RoomSession, "close">): () 
   panel.append(Object.assign(document.createElement("summary"), { textContent: "Network" }))
   for (const [name, values, unit] of sliders()) {
     const distances = values.map((value) => Math.abs(value - (conditions[name] ?? 0)))
-    const [label, text] = [document.createElement("label"), new Text()]
+    const label = document.createElement("label")
+    const text = new Text()
     const slider = Object.assign(document.createElement("input"), {
       type: "range",
       max: `${values.length - 1}`,

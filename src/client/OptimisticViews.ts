@@ -18,15 +18,14 @@ export class OptimisticViews {
 
   /** Null if the confirmed views apply. `seat` is the player's seat in `shown`. */
   views(shown: ReceivedView, queue: ActionQueue, seat: SeatId | null, idles?: boolean): Views | null {
-    const { actions, base: { own, view: { game, match } } } = this.pending = unconfirmed(
-      this.pending,
-      shown,
-      queue,
-      idles
-    )
+    this.pending = unconfirmed(this.pending, shown, queue, idles)
+    const { actions, base: { own, view: { game, match } } } = this.pending
     // Outside a match, actions go to other rules than `onAction`.
     const plays = seat !== null && (match === null || (match.stage === "playing" && match.players.includes(seat)))
-    if (!plays || actions.length === 0) return this.last = null
+    if (!plays || actions.length === 0) {
+      this.last = null
+      return null
+    }
     const from = { view: game, privateView: own?.privateView ?? null }
     const { last } = this
     const continues = last !== null && last.from.view === game && last.from.privateView === from.privateView

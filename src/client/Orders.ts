@@ -14,7 +14,8 @@ interface Target extends Pick<Room, "connection" | "id" | "moderation" | "player
 /** The view that shows an order's effect follows the answer closely, unless a later order has undone it. */
 const shownWithinMs = 2_000
 
-const [restartAgainMs, restartTries] = [500, 20]
+const restartAgainMs = 500
+const restartTries = 20
 
 export class Orders {
   private recovering: Promise<void> | null = null
@@ -33,8 +34,10 @@ export class Orders {
     await this.moderate({ _tag: "remove", seat }, isEmpty)
   }
 
-  readonly recover = (): Promise<void> =>
+  readonly recover = (): Promise<void> => {
     this.recovering ??= this.send("api/recover").finally(() => this.recovering = null)
+    return this.recovering
+  }
 
   readonly restart = async (): Promise<void> => {
     const { room } = this

@@ -99,7 +99,7 @@ export class Play {
   private codec: ViewCodec | null = null
   /** The next ticks, extrapolated by the rules. They are drawn, but never count as confirmed. */
   private foreseen: ReadonlyArray<SharedView> = []
-  private wish: { readonly input: unknown } | null = null
+  private latestInput: { readonly input: unknown } | null = null
   /** What has happened to the connection since the seat was granted. */
   private link: "kept" | "switched" | "lost" = "lost"
   private pushedAtMs = -Infinity
@@ -284,7 +284,7 @@ export class Play {
       if (this.ledger !== null) this.ledger = InputLedger.push(this.ledger, input)[0]
       return this.flush(nowMs)
     }
-    this.wish = { input }
+    this.latestInput = { input }
     // Send at most about one input per tick.
     if (nowMs - this.pushedAtMs >= 700 / this.tickRate) this.push(nowMs)
   }
@@ -295,14 +295,18 @@ export class Play {
     const ledger = before && InputLedger.withoutRefused(before, refusal)
     if (ledger === null || ledger === before) return false
     this.ledger = ledger
-    if (this.wish !== null && InputLedger.fingerprintOf(this.wish.input) === refusal.fingerprint) this.wish = null
+    if (this.latestInput !== null && InputLedger.fingerprintOf(this.latestInput.input) === refusal.fingerprint) {
+      this.latestInput = null
+    }
     this.predictAgain(ledger, nowMs)
     return true
   }
 
   /** Sends the inputs that are due. Call it often. */
   flush(nowMs: number): void {
-    if (this.wish !== null && this.wish !== this.pushed && nowMs - this.pushedAtMs >= 700 / this.tickRate) {
+    if (
+      this.latestInput !== null && this.latestInput !== this.pushed && nowMs - this.pushedAtMs >= 700 / this.tickRate
+    ) {
       this.push(nowMs)
     }
     const { ledger, shown } = this
@@ -316,7 +320,7 @@ export class Play {
 
   /** Whether `flush` may have something to send. */
   get hasPending(): boolean {
-    return (this.wish !== null && this.wish !== this.pushed) || (this.ledger?.pending.length ?? 0) > 0
+    return (this.latestInput !== null && this.latestInput !== this.pushed) || (this.ledger?.pending.length ?? 0) > 0
   }
 
   /** What to draw now, or null before the first view. */
@@ -340,15 +344,15 @@ export class Play {
   private pushed: { readonly input: unknown } | null = null
 
   private push(nowMs: number): void {
-    const { ledger, wish } = this
-    if (ledger === null || wish === null) return
-    this.pushed = wish
+    const { ledger, latestInput } = this
+    if (ledger === null || latestInput === null) return
+    this.pushed = latestInput
     this.pushedAtMs = nowMs
-    const [pushed, number] = InputLedger.push(ledger, wish.input)
+    const [pushed, number] = InputLedger.push(ledger, latestInput.input)
     this.ledger = pushed
     if (number !== null) {
-      this.prediction?.want(number, wish.input, nowMs)
-      this.privateMotion?.prediction?.want(number, wish.input, nowMs)
+      this.prediction?.want(number, latestInput.input, nowMs)
+      this.privateMotion?.prediction?.want(number, latestInput.input, nowMs)
     }
     this.flush(nowMs)
   }

@@ -128,14 +128,15 @@ export class QuickSearch {
     onChoice?: () => void
   ): Promise<void> {
     const { find, go } = this.requests
-    const running = this.running = {}
+    const running = {}
+    this.running = running
     const token = this.seating.newToken()
     try {
-      for (let room = first;; [except, room] = [room, null]) {
-        const chosen = room ??= await find({ _tag: "quick", options: this.options, token, except })
+      for (let known = first;; known = null) {
+        const room = known ?? await find({ _tag: "quick", options: this.options, token, except })
         onChoice?.()
         const choose = (): void => {
-          this.seating.choose({ ...given, room: chosen, options: undefined }, "play", token)
+          this.seating.choose({ ...given, room, options: undefined }, "play", token)
           if (given === null) this.seating.retry = { isSearch: true }
         }
         const error = await go(choose).then(() => null, (refusal: ClientError) => refusal)
@@ -143,6 +144,7 @@ export class QuickSearch {
         if (!isPassing(error)) throw error
         if (this.running !== running) throw replaced()
         if (error.reason === "removed") this.avoid(room)
+        except = room
       }
     } finally {
       if (this.running === running) this.running = null

@@ -84,7 +84,8 @@ export class RoomNotices {
     } else if (output._tag === "welcomed") this.hasMoved = this.seen !== null
     else if (output._tag === "viewed") this.viewed(output.shown)
     else if (output._tag === "passed" && output.message._tag === "host-changed") {
-      const { cause, epoch, interregnumMs, room = this.seen?.room, to } = this.lastChange = output.message
+      this.lastChange = output.message
+      const { cause, epoch, interregnumMs, room = this.seen?.room, to } = output.message
       if (cause !== "start" && this.seen !== null && room === this.seen.room) {
         this.changed(epoch, to.name, interregnumMs)
       }
@@ -109,10 +110,15 @@ export class RoomNotices {
   }
 
   private viewed({ view: { lineage, room } }: ReceivedView): void {
-    const [before, { epoch, host }] = [this.seen, lineage.at(-1)!.reign]
+    const before = this.seen
+    const { epoch, host } = lineage.at(-1)!.reign
     if (before?.room === room && before.host === host) return
-    const seen = this.seen = { room, host }
-    if (before?.room !== room) return void (this.reportedEpoch = 0)
+    const seen = { room, host }
+    this.seen = seen
+    if (before?.room !== room) {
+      this.reportedEpoch = 0
+      return
+    }
     this.client.clock.after(reportedWithinMs, () => {
       const { cluster } = this.client
       const name = (cluster?.nodes.find(({ peerId }) => peerId === host) ?? cluster?.host)?.name ?? host.slice(0, 8)

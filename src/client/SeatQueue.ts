@@ -36,9 +36,10 @@ export class SeatQueue {
   /** `hasPlayed`: the player has just given way. A refusal that follows a lost race for a seat keeps the place. */
   enter(hasPlayed: boolean): void {
     const { play: { shown }, session: { room } } = this.client
-    const round = this.round = hasPlayed
+    const round = hasPlayed
       ? shown!.view.match!.round + 1
       : this.node?.visitor.queued?.round ?? shown?.view.match?.round ?? 0
+    this.round = round
     this.node?.introduce({ queued: room && { room, round } })
   }
 

@@ -33,7 +33,8 @@ const Wanted = Schema.Struct({
 })
 export type Wanted = typeof Wanted.Type
 
-const [isWanted, isChain] = [guard(Wanted), guard(TokenChain)]
+const isWanted = guard(Wanted)
+const isChain = guard(TokenChain)
 const isKept = guard(Schema.Array(KeptSeat))
 
 /** Up to 0.3.0, one entry held the tokens of whichever room was used. */
@@ -48,7 +49,8 @@ export class Seats {
     private readonly lasting: TabStore | null,
     private readonly index: MatchIndex | null = null
   ) {
-    const last = this.last = store.readJson("seat", isWanted) ?? this.ofOldPage()
+    const last = store.readJson("seat", isWanted) ?? this.ofOldPage()
+    this.last = last
     if (last.token === null || store.read(`seat:${last.room}`) !== null) return
     store.write(`seat:${last.room}`, JSON.stringify(last))
     store.write(tokensName(last.room), store.read("tokens") ?? "null")
@@ -106,7 +108,8 @@ export class Seats {
 
   /** Another tab of this browser may have replaced the seat's tokens since this one used them. */
   catchUp({ room, token }: Wanted): void {
-    const [own, newest] = [this.tokensOf(room), this.index?.withToken(token)?.seat?.tokens]
+    const own = this.tokensOf(room)
+    const newest = this.index?.withToken(token)?.seat?.tokens
     if (!KeptSeats.covers(own.read(), newest)) own.write(newest!)
   }
 

@@ -13,7 +13,8 @@ import type { TabStore } from "./TabStore.ts"
 /** The most rooms in the storage that outlasts the tab. Each takes up to 1 KB. */
 export const lastingMax = 100
 
-const [isPosition, isNames] = [guard(StoredPosition), guard(Schema.Array(Schema.String))]
+const isPosition = guard(StoredPosition)
+const isNames = guard(Schema.Array(Schema.String))
 
 export class StoredPositions {
   /** The shared entry that this page has last read or written. */
@@ -28,7 +29,8 @@ export class StoredPositions {
   ) {}
 
   of(room: RoomId, cluster: string): PositionStore {
-    const [name, source] = [`played:${room}`, `${cluster} ${this.address ?? ""}`]
+    const name = `played:${room}`
+    const source = `${cluster} ${this.address ?? ""}`
     return {
       read: () => {
         const stored = this.read(name)
@@ -50,7 +52,8 @@ export class StoredPositions {
   }
 
   private read(name: string): StoredPosition | null {
-    const [own, shared = null] = [this.own.readJson(name, isPosition), this.lasting?.readJson(name, isPosition)]
+    const own = this.own.readJson(name, isPosition)
+    const shared = this.lasting?.readJson(name, isPosition) ?? null
     const isSameLog = own === null || shared === null || continues(own, shared) || continues(shared, own)
     if (isSameLog) this.known = this.lasting?.read(name) ?? null
     return own ?? shared
@@ -64,7 +67,8 @@ export class StoredPositions {
 
   private share(name: string, text: string): void {
     const lasting = this.lasting!
-    lasting.write(name, this.known = text)
+    this.known = text
+    lasting.write(name, text)
     if (this.listed === name) return
     this.listed = name
     const names = [...new Set([name, ...lasting.readJson("played", isNames) ?? []])]

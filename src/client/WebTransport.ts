@@ -50,7 +50,8 @@ const urlsOfPage = async (): Promise<Urls> => {
 /** Moves the key from the page's link to the tab's storage, because URLs get seen, copied and saved in the history. */
 const keyOfLink = async (store: TabStore, timeoutMs: number): Promise<string> => {
   const hash = globalThis.location?.hash ?? ""
-  const [ticket, root] = [secretIn(hash, "ticket"), meta("hostless-node")]
+  const ticket = secretIn(hash, "ticket")
+  const root = meta("hostless-node")
   let key = secretIn(hash, "key")
   if (ticket !== null && root !== null) {
     const arrive = new URL("arrive", new URL(root, location.href))

@@ -99,7 +99,8 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       playerAt: (name) => tab.node.party.people.find(({ node }) => node === name)?.name ?? null,
       isOwn: (peerId) => ownId(tab.node.party) === peerId,
       seatsAt: (peerId) => {
-        const [person, view] = [tab.node.party.people.find(({ id }) => id === peerId), client.play.shown?.view]
+        const person = tab.node.party.people.find(({ id }) => id === peerId)
+        const view = client.play.shown?.view
         return person && view ? seatsOf(person, view) : []
       },
       get link() {

@@ -52,7 +52,8 @@ const reloadWhenServed = (): void => {
  * ```
  */
 export const reloadForUpdate = (): Reload => {
-  const [nowMs, page] = [Date.now(), performance.timeOrigin]
+  const nowMs = Date.now()
+  const page = performance.timeOrigin
   const [before, atMs, by, firstAtMs = atMs] = lastAttempt() ?? [0, -Infinity, 0]
   const count = by === page ? before : nowMs - atMs < forgottenAfterMs ? before + 1 : 0
   if (by !== page) {

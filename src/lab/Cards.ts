@@ -64,7 +64,8 @@ export const cardsAt = (tape: Tape, nowMs: number, showsInputs: boolean): Readon
   return shown.map((lane) => {
     const state = tape.stateAt(lane, nowMs) ?? { atMs: 0, lane, role: lane === clientLane ? "client" : "starting" }
     const { atMs, role } = tape.recording.roleAt(lane, nowMs)!
-    const [isStill, { log, raft }] = [role === "dead" || role === "stopped", state]
+    const isStill = role === "dead" || role === "stopped"
+    const { log, raft } = state
     return {
       lane,
       role: isStill ? role! : state.role,

@@ -38,7 +38,9 @@ const topicOf = (name: string): string => name.replace(/^\d+-/, "")
 /** A scenario in the link takes precedence over the chapter's, which may have changed since the link was shared. */
 export const destinationOf = <C extends Outline>(fragment: string, chapters: ReadonlyArray<C>): Destination<C> => {
   const fields = new URLSearchParams(fragment.replace(/^#/, ""))
-  const [name, given, at] = [fields.get("chapter"), fields.get("scenario")?.trim(), Number(fields.get("at") ?? NaN)]
+  const name = fields.get("chapter")
+  const given = fields.get("scenario")?.trim()
+  const at = Number(fields.get("at") ?? NaN)
   const atMs = at >= 0 && at <= timeMaxMs ? at : undefined
   const isGiven = ({ scenario }: Pick<Step, "scenario">): boolean => given === undefined || scenario === given
   // A visitor without a link starts at the first lesson.

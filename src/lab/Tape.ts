@@ -25,7 +25,8 @@ export class Tape {
     this.steps.push(...steps)
     this.untilMs = untilMs
     if (untilMs - this.fromMs > keptMs + forgetEveryMs) {
-      this.recording.forget(this.fromMs = untilMs - keptMs)
+      this.fromMs = untilMs - keptMs
+      this.recording.forget(this.fromMs)
       for (const own of [...this.frames, ...this.states]) own.splice(0, countUpTo(own, this.fromMs) - 1)
     }
     return this

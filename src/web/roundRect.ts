@@ -8,7 +8,8 @@ export const roundRect = (
   radius: number
 ): void => {
   const r = Math.max(0, Math.min(radius, width / 2, height / 2))
-  const [right, bottom] = [x + width, y + height]
+  const right = x + width
+  const bottom = y + height
   pen.moveTo(x + r, y)
   pen.arcTo(right, y, right, bottom, r)
   pen.arcTo(right, bottom, x, bottom, r)

@@ -70,7 +70,12 @@ export const deferred = (ready: Promise<RtcDriver>): RtcDriver => (role, emit) =
   const early: Array<RtcCommand> = []
   let control: ((command: RtcCommand) => void) | null = null
   ready.then(
-    (driver) => early.some(({ _tag }) => _tag === "close") || early.splice(0).forEach(control = driver(role, emit)),
+    (driver) => {
+      if (early.some(({ _tag }) => _tag === "close")) return
+      const commands = early.splice(0)
+      control = driver(role, emit)
+      commands.forEach(control)
+    },
     (error: Error) => emit({ _tag: "closed", detail: error.message })
   )
   return (command) => control === null ? void early.push(command) : control(command)

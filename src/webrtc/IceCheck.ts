@@ -54,7 +54,8 @@ export const checkIce = (entries: ReadonlyArray<unknown>): Checked => {
   let count = 0
   const iceServers = entries.flatMap((entry): ReadonlyArray<IceServer> => {
     const fields = Object(entry)
-    const [username, credential] = [loginOf(fields.username), loginOf(fields.credential)]
+    const username = loginOf(fields.username)
+    const credential = loginOf(fields.credential)
     const hasLogin = username !== undefined && credential !== undefined
     const given: unknown = typeof entry === "string" ? entry : fields.urls ?? fields.url
     const texts = [given].flat().flatMap((one) => typeof one === "string" ? splitIce(one) : "")

@@ -48,7 +48,8 @@ export const make = (
         problems = [...named.problems, ...fetched.problems]
         expiresAt = Date.now() + fetched.ttlMs
         credentials = { state: "ready", detail: null }
-        nextMs = Math.max(delayMs = retryMs.least, Math.min(fetched.ttlMs / 2, renewMsMax))
+        delayMs = retryMs.least
+        nextMs = Math.max(delayMs, Math.min(fetched.ttlMs / 2, renewMsMax))
       } catch (error) {
         credentials = { state: "failed", detail: (error as Error).message }
         delayMs = Math.min(2 * delayMs, retryMs.most)
@@ -60,7 +61,10 @@ export const make = (
     }
     if (turnCredentials !== undefined) {
       credentials = { state: "fetching", detail: null }
-      refresh = () => running ??= Promise.resolve(turnCredentials).then(request).finally(() => running = null)
+      refresh = () => {
+        running ??= Promise.resolve(turnCredentials).then(request).finally(() => running = null)
+        return running
+      }
     }
     queueMicrotask(report)
     void refresh?.()

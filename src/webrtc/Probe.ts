@@ -134,7 +134,9 @@ export const gather = (
 ): Promise<Gathered> =>
   new Promise((resolve) => {
     const candidates: Array<Gathered["candidates"][number]> = []
-    let [firstAtMs, isRefused, close] = [Infinity, false, (): void => {}]
+    let firstAtMs = Infinity
+    let isRefused = false
+    let close = (): void => {}
     const end = (isComplete: boolean): void => {
       clearTimeout(timer)
       resolve({ candidates: [...candidates], isComplete, isRefused })

@@ -130,7 +130,10 @@ const run = Effect.fnUntraced(
     const start = (yield* inbox.take) as Start
     const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
     if (start.codeHash !== undefined) limitRules?.(ruleTimeoutMs)
-    let [{ tab }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
+    let { tab } = start
+    let facts = noFacts
+    let isRunning = false
+    let hasChosen = false
     let directory: DirectoryService | undefined
     const learn = (news: Partial<Facts>): void => {
       facts = { ...facts, ...news }
@@ -159,8 +162,10 @@ const run = Effect.fnUntraced(
       const viewed = yield* Effect.makeLatch()
       yield* errand("engine preload", Preloading.after(viewed.await))
       for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
-        if (next._tag === "tab") directory.set({ tab: tab = next.tab })
-        else if (next._tag === "visitor") party.introduce(next.visitor)
+        if (next._tag === "tab") {
+          tab = next.tab
+          directory.set({ tab })
+        } else if (next._tag === "visitor") party.introduce(next.visitor)
         else if (next._tag === "seat") party.claim(next.seat)
         else if (next._tag === "viewed") viewed.unsafeOpen()
         else if (next._tag === "continue") hasChosen = true
@@ -184,7 +189,11 @@ const run = Effect.fnUntraced(
       game,
       invitation: Redacted.make(start.invitation),
       isConnecting: () => expectsPeers(facts),
-      takeChoice: () => hasChosen && !(hasChosen = false),
+      takeChoice: () => {
+        const hadChosen = hasChosen
+        hasChosen = false
+        return hadChosen
+      },
       onWait: learn,
       onParty: ({ standing, ...rest }) =>
         learn({ ...rest, standing: standing === "waiting" ? withoutRooms : standing }),

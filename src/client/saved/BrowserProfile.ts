@@ -48,13 +48,15 @@ export interface BrowserProfile {
 /** The shell and an app each have a copy of this module, and must see each other's writes. */
 const storageKey = Symbol.for("hostless.storage")
 
+const sharedStorage = (): DurableStorage => {
+  const shared = globalThis as { [storageKey]?: DurableStorage }
+  shared[storageKey] ??= new DurableStorage(() => localStorage, backupIndexedDb, systemClock)
+  return shared[storageKey]
+}
+
 export const browserProfile = (): BrowserProfile => ({
   clock: systemClock,
-  durable: (globalThis as { [storageKey]?: DurableStorage })[storageKey] ??= new DurableStorage(
-    () => localStorage,
-    backupIndexedDb,
-    systemClock
-  ),
+  durable: sharedStorage(),
   deleteDatabase: (name) => void indexedDB.deleteDatabase(name),
   lock: acquire,
   isLocked: isHeld

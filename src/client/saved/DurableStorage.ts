@@ -46,10 +46,11 @@ export class DurableStorage {
 
   /** Wait for this before the first read. If the backup cannot be read, it stays as it is, and the next call tries again. */
   restore(): Promise<void> {
-    return this.restored ??= this.inTime(this.backup.read().then((entries) => this.merge(entries))).catch((error) => {
+    this.restored ??= this.inTime(this.backup.read().then((entries) => this.merge(entries))).catch((error) => {
       console.warn(`hostless: cannot read the browser's database, so the latest matches may be missing. ${error}`)
       this.restored = null
     })
+    return this.restored
   }
 
   keys(): ReadonlyArray<string> {
@@ -71,7 +72,8 @@ export class DurableStorage {
 
   private entryOf(key: string): Entry {
     const [value = null, version] = [key, versionPrefix + key].map((one) => this.attempt((local) => local.getItem(one)))
-    const [stored, refused] = [{ key, value, version: Number(version) || 0 }, this.refused.get(key)]
+    const stored = { key, value, version: Number(version) || 0 }
+    const refused = this.refused.get(key)
     return refused !== undefined && refused.version > stored.version ? refused : stored
   }
 

@@ -104,7 +104,9 @@ export class MatchKeeper {
    */
   claim(given: JoinOptions & { readonly keepSeat?: boolean | undefined }, role: Role): Promise<void> | null {
     const { index, room: { seating } } = this
-    const [room, name, { wanted }] = [this.roomIn(given), given.keepSeat ? "" : nameOf(given.name ?? "", 24), seating]
+    const room = this.roomIn(given)
+    const name = given.keepSeat ? "" : nameOf(given.name ?? "", 24)
+    const { wanted } = seating
     if (room === null || role === "watch" || this.opening.tab !== null) return null
     const own = seating.seats.of(room)
     if (own !== null && (own.token !== null || role === "resume")) return null
@@ -121,7 +123,9 @@ export class MatchKeeper {
 
   /** Continues a saved seat on a server, even if another tab has it. A room that is gone is not opened again. */
   async resume(id: string, enter: (choice: JoinOptions) => Promise<void>): Promise<void> {
-    const { profile, room } = this.room.seating.inherited = this.index.get(id, "seat")
+    const seat = this.index.get(id, "seat")
+    const { profile, room } = seat
+    this.room.seating.inherited = seat
     // Otherwise a guest who has signed in since would get a second seat.
     this.room.seating.keepsSeat ??= true
     await enter({ ...profile, room, create: room === mainRoom }).catch((error: ClientError) => {
@@ -190,7 +194,8 @@ export class MatchKeeper {
     const { index, opening: { clock, key, tab }, room: { client: { session }, game, seating, state } } = this
     const { saved, wanted: { room } } = seating
     if (state?.id !== room || isShowing(room) || !/^(?:connected|suspended)$/.test(state.connection.status)) return null
-    const [node, playedAtMs] = [session.node!, clock.dateMs()]
+    const node = session.node!
+    const playedAtMs = clock.dateMs()
     const others = state.players.flatMap(({ name, self }) => self ? [] : name)
     const signedInAs = node.accounts ? state.players.find(({ self }) => self)?.name : undefined
     const shared = { game: node.game, room, name: signedInAs ?? saved?.profile.name ?? null, others, playedAtMs }

@@ -55,7 +55,8 @@ export const joinByCode = (
     if (code === null || signal?.aborted) return resolve(code === null ? "malformed" : "cancelled")
     const keyPair = keyPairOf(randomBytes(keyBytes))
     const attempt = commitmentOf(keyPair.publicKey, name)
-    let [agreement, unanswered] = [null as Agreement | null, 0]
+    let agreement = null as Agreement | null
+    let unanswered = 0
 
     const end = (result: Parameters<typeof resolve>[0]): void => {
       stopRepeating()

@@ -55,7 +55,8 @@ export const offerCode = (
   const keeper = new Doorkeeper(randomBytes, codeLifeMs)
   const age = new CodeClock(clock.dateMs())
   const ageMs = (): number => age.ageMs(clock.dateMs(), isOnline(relays, topic))
-  let [told, isClosed] = ["", false]
+  let told = ""
+  let isClosed = false
   const send = (message: CodeMessage | null): void => {
     if (message !== null) topic.send(message, message.attempt)
     const decide = (attempt: string, isAdmitted: boolean) => (): void =>
@@ -70,7 +71,11 @@ export const offerCode = (
       }
     ))
     const offer = { code, end: keeper.endAt(ageMs()), guests }
-    if (!isClosed && told !== (told = JSON.stringify(offer))) listener(offer)
+    const text = JSON.stringify(offer)
+    if (!isClosed && text !== told) {
+      told = text
+      listener(offer)
+    }
     if (offer.end === "expired") close()
   }
   const topic = Topic.join(meeting(relays), meetingOf(game, code), CodeMessage, {

@@ -68,7 +68,8 @@ export const hostIn = async <G extends AnyGame>(
     throw new ClientError("invalid", `${setting} ${problem}`)
   }
   if (signal?.aborted) throw cancelled()
-  const [name, place] = [nameOf(options.name ?? "", 24) || null, { page, relays, game: options.game.name }]
+  const name = nameOf(options.name ?? "", 24) || null
+  const place = { page, relays, game: options.game.name }
   const link = options.resume !== undefined
     ? await Tabs.linkOfSaved(page, options.resume)
     : options.code === undefined

@@ -50,9 +50,11 @@ const shareable = (url: string): string => {
 
 /** Makes a reload return to this match instead of the one `before`. Returns its link. */
 export const show = (page: Page, place: InvitationLink.Found, before: InvitationLink.Place): string => {
-  const [url, fragment] = [page.url(), InvitationLink.fragmentOf(place)]
+  const url = page.url()
+  const fragment = InvitationLink.fragmentOf(place)
   const [base, hash = ""] = url.split(/#(.*)/) as [string, string?]
-  const [old, current] = [Redacted.value(before.invitation), Redacted.value(place.invitation)]
+  const old = Redacted.value(before.invitation)
+  const current = Redacted.value(place.invitation)
   const isOurs = hash === "" || /^\/?(?:join(?:=|%3d|%253d)|h1-)/i.test(hash)
   const isShown = hash.replace(/&(?:from|hostless-room)=[\w%-]*/g, "") === fragment.slice(1)
   const next = isOurs && !isShown ? base.replaceAll(old, current) + fragment : url.replaceAll(old, current)

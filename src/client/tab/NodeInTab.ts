@@ -195,12 +195,16 @@ export class NodeInTab implements Owner {
   onAbsence(listener: (absence: Absence | null) => void): () => void {
     const continueWithout = (): void => this.run.post({ _tag: "continue" })
     let told = "null"
-    const stop = this.onStatus(({ absent = null }) => {
-      if (told !== (told = JSON.stringify(absent))) listener(absent && { names: absent, continueWithout })
-    })
+    const report = (names: TabStatus["absent"] = null): void => {
+      const text = JSON.stringify(names)
+      if (text === told) return
+      told = text
+      listener(names && { names, continueWithout })
+    }
+    const stop = this.onStatus(({ absent }) => report(absent))
     return () => {
       stop()
-      if (told !== (told = "null")) listener(null)
+      report(null)
     }
   }
 
@@ -283,11 +287,12 @@ export class NodeInTab implements Owner {
 
   private restart(place: Place, how: "found" | "switch" | "move"): Promise<void> {
     if (this.isStopping || this.run.isOver) return Promise.resolve()
-    return this.restarting ??= (async () => {
+    this.restarting ??= (async () => {
       const { progress, run } = this
       const wasWaiting = progress.own.standing === "waiting"
       const back = how === "switch" && !wasWaiting ? this.place.match : null
-      const [hadPlay, old] = [run.slot.hasPlay(), this.place.invitation]
+      const hadPlay = run.slot.hasPlay()
+      const old = this.place.invitation
       run.stop()
       await Promise.resolve()
       this.report({ ...starting, isSaved: this.status.isSaved }, noParty)
@@ -297,10 +302,11 @@ export class NodeInTab implements Owner {
       if (how === "move") rememberMove(this.run.slot, old, place.invitation)
       this.restarts.emit(how === "move" ? "moved" : hadPlay ? "abandoned" : "switched")
     })().catch(({ message }: Error) => this.end({ failure: message })).finally(() => this.restarting = null)
+    return this.restarting
   }
 
   /** `back` is the match to return to if nobody is left in this one. */
-  private async begin({ invitation, match }: Place, how: Slots.Wish, back: string | null): Promise<void> {
+  private async begin({ invitation, match }: Place, how: Slots.Choice, back: string | null): Promise<void> {
     const { page } = this
     const lost = (): void => this.run.end("Another tab has taken over this tab's seat.")
     const slot = await Slots.take(page, { topic: Invitation.keysOf(invitation).topic, match }, how, lost)
@@ -329,6 +335,7 @@ export class NodeInTab implements Owner {
   private report(status: TabStatus, party: Party): void {
     if (JSON.stringify([status, party]) === JSON.stringify([this.status, this.party])) return
     this.party = party
-    this.changes.emit(this.status = status)
+    this.status = status
+    this.changes.emit(status)
   }
 }

@@ -85,6 +85,12 @@ const withoutWebRtc: NetworkReport = {
 /** The shell and an app each have a copy of this module, and must know of each other's nodes. */
 const nodesKey = Symbol.for("hostless.nodes")
 
+const sharedNodes = (): Page["nodes"] => {
+  const shared = globalThis as { [nodesKey]?: Page["nodes"] }
+  shared[nodesKey] ??= new Map()
+  return shared[nodesKey]
+}
+
 export const browserPage = (): Page => ({
   ...browserProfile(),
   session: () => sessionStorage,
@@ -108,5 +114,5 @@ export const browserPage = (): Page => ({
   meeting: meetingAt,
   probe: async (servers) =>
     hasWebRtc() ? reportOf(await probeServers(gatherer, servers, location.href)) : withoutWebRtc,
-  nodes: (globalThis as { [nodesKey]?: Page["nodes"] })[nodesKey] ??= new Map()
+  nodes: sharedNodes()
 })

@@ -32,7 +32,8 @@ class VersionCheck {
   private ask(about: string): void {
     const atMs = this.page.clock.nowMs()
     if (about === this.asked?.about && atMs - this.asked.atMs < askEveryMs) return
-    const asked = this.asked = { about, atMs }
+    const asked = { about, atMs }
+    this.asked = asked
     void this.page.isPublished().then((answer) => {
       if (this.asked === asked) this.isPublished = answer ?? this.isPublished
     })

@@ -58,7 +58,7 @@ interface Stored {
  * - `found`: a new slot, in which the match is started.
  * - `keep`: that slot, which moves to the given topic.
  */
-export type Wish = "open" | "switch" | "found" | { readonly keep: string }
+export type Choice = "open" | "switch" | "found" | { readonly keep: string }
 
 const rankOf = ({ isLast, isSpare }: Stored): number => Number(isSpare === true && isLast !== true)
 
@@ -122,19 +122,20 @@ export const inAnySlot = (page: Page, key: string): string | null =>
 export const take = async (
   page: Page,
   place: { readonly topic: string; readonly match: string },
-  wish: Wish,
+  choice: Choice,
   lost: () => void
 ): Promise<Slot> => {
   const { match, topic } = place
   const session = sessionOf(page, topic)
   const all = storedSlots(page)
-  const kept = typeof wish === "string" ? null : wish.keep
+  const kept = typeof choice === "string" ? null : choice.keep
   const fits = (slot: Stored): boolean =>
-    slot.topic === topic && (wish === "open" ? slot.isLeft !== true : wish === "switch" && (slot.match ?? "") === match)
+    slot.topic === topic &&
+    (choice === "open" ? slot.isLeft !== true : choice === "switch" && (slot.match ?? "") === match)
   const own = all.find((slot) => kept === null ? slot.name === session.read("slot") && fits(slot) : slot.name === kept)
   const name = kept ?? `hostless-node-${randomToken()}`
-  const fresh: Stored = { name, ...place, isFounder: wish === "found", hasPlay: kept !== null, usedAtMs: 0 }
-  const waitMs = wish !== "open" || (own !== undefined && session.read("state") === "left") ? reloadMs : 0
+  const fresh: Stored = { name, ...place, isFounder: choice === "found", hasPlay: kept !== null, usedAtMs: 0 }
+  const waitMs = choice !== "open" || (own !== undefined && session.read("state") === "left") ? reloadMs : 0
   const candidates = own === undefined ? all.filter(fits).sort((a, b) => rankOf(a) - rankOf(b)) : [own]
 
   const use = (found: Stored, unlock: Release | null): Slot => {
@@ -157,9 +158,13 @@ export const take = async (
       isNew: kept === null && !candidates.includes(found),
       isSpare: () => slot.isSpare === true,
       hasPlay: () => slot.hasPlay !== false,
-      update: (change) => touch(page, slot = { ...slot, ...change }),
+      update: (change) => {
+        slot = { ...slot, ...change }
+        touch(page, slot)
+      },
       keepFor: (lifetimeMs) => {
-        touch(page, slot = { ...slot, lifetimeMs })
+        slot = { ...slot, lifetimeMs }
+        touch(page, slot)
         return keptMs(slot)
       },
       release: () => {

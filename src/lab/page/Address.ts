@@ -8,7 +8,8 @@ declare const CHAPTERS: ReadonlyArray<Chapter>
 export const chapters = CHAPTERS
 
 export const follow = (guide: Guide): void => {
-  const [{ atMs, chapter, scenario, step }, { player }] = [destinationOf(location.hash, chapters), guide]
+  const { atMs, chapter, scenario, step } = destinationOf(location.hash, chapters)
+  const { player } = guide
   guide.enter(chapter)
   if (step !== null) return guide.go(step)
   if (player.open(scenario, atMs)) return

@@ -26,7 +26,8 @@ export class Guide {
 
   /** Shows a step. It discards any faults that the reader has added. */
   go(step: number): void {
-    const [{ player }, { index, scenario }] = [this, this.chapter!.steps[step]!]
+    const { player } = this
+    const { index, scenario } = this.chapter!.steps[step]!
     const isOpen = this.step !== null && !player.isFile && player.text === scenario
     const isNext = isOpen && step === this.step! + 1
     this.step = step

@@ -17,7 +17,8 @@ import { States } from "./States.tsx"
 const GuideCard = ({ guide }: { readonly guide: Guide }): JSX.Element => {
   const card = useRef<HTMLElement>(null)
   const { chapter, current, player, step } = guide
-  const [{ length }, following] = [chapter!.steps, chapters[chapters.indexOf(chapter!) + 1]]
+  const { length } = chapter!.steps
+  const following = chapters[chapters.indexOf(chapter!) + 1]
   const go = (to: number) => () => {
     guide.go(to)
     // In a single column, this brings the states and the diagram below the card into view.
@@ -79,7 +80,8 @@ const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: 
 export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
   const { player } = guide
   useSyncExternalStore(player.subscribe, () => player.version)
-  const [{ chapter }, { outlook, tape: { recording } }] = [guide, player]
+  const { chapter } = guide
+  const { outlook, tape: { recording } } = player
   const hasControls = player.hasControls || guide.current?.scenario !== player.text || player.isFile
   const headlines = recording.story.filter(({ atMs, kind, role }) =>
     atMs <= outlook.nowMs && (role === "host" || kind === "fault" || kind === "broken")

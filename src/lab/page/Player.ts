@@ -31,7 +31,8 @@ class Engine {
   /** Starts a run that matches the previous one up to `knownMs` and reuses its tape. Pass −1 for a new tape. */
   begin(scenario: Scenario, election: ElectionName, knownMs: number): Tape {
     this.send({ _tag: "begin", id: ++this.id, scenario, election, knownMs })
-    return this.tape = knownMs < 0 ? new Tape() : this.tape.rewind(knownMs)
+    this.tape = knownMs < 0 ? new Tape() : this.tape.rewind(knownMs)
+    return this.tape
   }
 
   send(command: Command): void {
@@ -142,11 +143,12 @@ export class Player {
   private begin(toMs: number, knownMs = -1): void {
     for (const engine of this.engines) engine.send({ _tag: "advance", toMs: 0 })
     this.runs = this.scenario.elections.map((name, at) => {
-      const engine = this.engines[at] ??= new Engine(
+      const engine = this.engines[at] ?? new Engine(
         (reason) => this.set({ isPlaying: false, notice: `The simulation stopped: ${reason}. Reload the page.` }),
         (replay) =>
           replay ? download("lab.hostless-replay", replay) : this.set({ notice: "There is no replay to save yet." })
       )
+      this.engines[at] = engine
       return { name, tape: engine.begin(this.scenario, name, knownMs) }
     })
     this.askedMs = 0
@@ -199,7 +201,8 @@ export class Player {
 
   /** Goes to one of the scenario's `step` lines, counted from 0. */
   toStep(step: number, glides = false): void {
-    const [{ nowMs }, { tape }] = [this.outlook, this]
+    const { nowMs } = this.outlook
+    const { tape } = this
     const knownMs = tape.steps[step]
     this.travel(knownMs ?? tape.untilMs + stepMaxMs)
     this.goal = {
@@ -236,7 +239,8 @@ export class Player {
       const atMs = Math.min(goal.atMs, goal.find?.() ?? Infinity)
       if (untilMs >= atMs) {
         const { glide } = goal
-        const left = glide === undefined ? 0 : Math.max(0, 1 - (wallMs - (glide.wallMs ??= wallMs)) / glideMs)
+        if (glide !== undefined) glide.wallMs ??= wallMs
+        const left = glide?.wallMs === undefined ? 0 : Math.max(0, 1 - (wallMs - glide.wallMs) / glideMs)
         if (left === 0) this.goal = null
         return this.look({ nowMs: atMs - (atMs - (glide?.fromMs ?? 0)) * left ** 3 })
       }

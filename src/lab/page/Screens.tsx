@@ -23,7 +23,8 @@ const citiesIn = (
   const row = Math.min(18, (dy - 6) / (squares.length / 3))
   return Array.from({ length: squares.length / 3 }, (_, at): Array<Shape> => {
     const [health, , lane] = squares.slice(3 * at)
-    const [color, middle] = [colorOf(palette, lane!), y + dy / 2 + (at + 0.5 - squares.length / 6) * row]
+    const color = colorOf(palette, lane!)
+    const middle = y + dy / 2 + (at + 0.5 - squares.length / 6) * row
     return [
       { _tag: "text", x: x + 24, y: middle, text: `${lanes[lane!]} ${health}`, size: Math.min(11, row), color },
       {
@@ -48,14 +49,13 @@ const shapesOf = (
   const shown = tape.recording.lanesAt(nowMs)
   const each = (width - gutter) / shown.length
   const scale = Math.min((each - 8) / gatherRules.width, (height - caption - 4) / gatherRules.height)
-  const [dx, dy, side] = [
-    gatherRules.width * scale,
-    gatherRules.height * scale,
-    Math.max(4, gatherRules.square * scale * 1.5)
-  ]
+  const dx = gatherRules.width * scale
+  const dy = gatherRules.height * scale
+  const side = Math.max(4, gatherRules.square * scale * 1.5)
   const shapes: Array<Shape> = [{ _tag: "box", x: 0, y: 0, dx: width, dy: height, radius: 0, color: palette.paper }]
   for (const [column, lane] of shown.entries()) {
-    const [left, top] = [gutter + (column + 0.5) * each - dx / 2, height - caption - dy]
+    const left = gutter + (column + 0.5) * each - dx / 2
+    const top = height - caption - dy
     const { role } = tape.recording.roleAt(lane, nowMs)!
     const frame = role === "dead" ? undefined : tape.frameAt(lane, nowMs)
     if (role === "host") {

@@ -17,11 +17,9 @@ export const FaultPanel = ({ player }: WithPlayer): JSX.Element => {
   const roleOf = (name: string) => recording.roleAt(lanes.indexOf(name), nowMs)?.role
   /** The selected node if it has this role, otherwise the last node that does. */
   const who = (role: string) => [...names, chosen].findLast((name) => name !== "host" && roleOf(name) === role)
-  const [dead, stopped, fresh] = [
-    who("dead"),
-    who("stopped"),
-    lanes.slice(0, clientLane).find((name) => !names.includes(name))
-  ]
+  const dead = who("dead")
+  const stopped = who("stopped")
+  const fresh = lanes.slice(0, clientLane).find((name) => !names.includes(name))
   const act = (line: string) => () => player.act(line)
   const past = scenario.actions.filter(({ atMs }) => atMs <= nowMs).sort((a, b) => a.atMs - b.atMs)
   return (

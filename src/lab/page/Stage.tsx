@@ -11,7 +11,8 @@ import { Screens } from "./Screens.tsx"
 
 /** The time slider, coloured by host. */
 const TimeLine = ({ player }: WithPlayer): JSX.Element => {
-  const [{ goal, outlook: { nowMs }, tape: { fromMs, recording }, untilMs }, palette] = [player, usePalette()]
+  const { goal, outlook: { nowMs }, tape: { fromMs, recording }, untilMs } = player
+  const palette = usePalette()
   const share = (atMs: number) => `${(100 * (atMs - fromMs) / (untilMs - fromMs || 1)).toFixed(1)}%`
   const reigns = recording.roles.flat().filter(({ role }) => role === "host").sort((a, b) => a.atMs - b.atMs)
     .map(({ atMs, lane }, at, all) => `${colorOf(palette, lane)} ${share(atMs)} ${share(all[at + 1]?.atMs ?? untilMs)}`)
@@ -36,7 +37,8 @@ const TimeLine = ({ player }: WithPlayer): JSX.Element => {
 }
 
 const Transport = ({ player }: WithPlayer): JSX.Element => {
-  const [{ outlook }, palette] = [player, usePalette()]
+  const { outlook } = player
+  const palette = usePalette()
   return (
     <div className="transport">
       <TimeLine player={player} />

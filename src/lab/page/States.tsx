@@ -32,7 +32,8 @@ const Log = ({ cells, commit, isApart }: Card): JSX.Element => {
 }
 
 export const States = ({ player }: WithPlayer): JSX.Element => {
-  const [{ outlook, runs, side, tape }, palette] = [player, usePalette()]
+  const { outlook, runs, side, tape } = player
+  const palette = usePalette()
   const isRaft = runs[side]!.name === "raft"
   return (
     <section className="states" aria-label="The nodes' states">

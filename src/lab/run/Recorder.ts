@@ -25,7 +25,11 @@ interface Log {
 
 function* folded({ events, from }: Log): Generator<Folded> {
   let state = from
-  for (const event of events) yield { before: state, event, state: state = after(Gather, state, event) }
+  for (const event of events) {
+    const before = state
+    state = after(Gather, before, event)
+    yield { before, event, state }
+  }
 }
 
 /** Enough for the messages that pile up behind a cut before the link is given up. */
@@ -119,7 +123,10 @@ export class Recorder {
 
   readonly sent = (kind: string, from: PeerId, to: PeerId, bytes: Uint8Array) => {
     let words: Packets.Read | undefined
-    const read = () => words ??= this.read(kind, from, to, bytes)
+    const read = () => {
+      words ??= this.read(kind, from, to, bytes)
+      return words
+    }
     const place = this.note({
       lane: this.laneOf(from),
       to: this.laneOf(to),

@@ -101,7 +101,8 @@ export class Run {
     this.agenda = new Agenda(this.nowMs, this.recorder)
     const raftian = scenario.game === "raftian" ? new ScriptedRaftian() : null
     const { disturbances, fail, nowMs, recorder, time } = this
-    const chance = this.chance = new Chance(BigInt(scenario.seed))
+    const chance = new Chance(BigInt(scenario.seed))
+    this.chance = chance
     const [election, quorum, cables] = [
       by === "raft" ? by : "bully",
       by === "quorum" || by === "raft",

@@ -39,7 +39,10 @@ export class ClientScreen {
 
   played(record: BotRecord, nowMs: number): void {
     const { seat } = record
-    if (record._tag === "input") this.own?.prediction.want(this.sent = record.number, record.input, nowMs)
+    if (record._tag === "input" && this.own !== null) {
+      this.sent = record.number
+      this.own.prediction.want(record.number, record.input, nowMs)
+    }
     if (record._tag === "rebased") this.own?.prediction.restart()
     if (record._tag !== "seated") return
     const predict = (view: GatherView, inputs: ReadonlyArray<unknown>) =>

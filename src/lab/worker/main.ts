@@ -23,15 +23,17 @@ addEventListener("message", ({ data: command }: MessageEvent<Command>) => {
   switch (command._tag) {
     case "begin":
       present?.run.close()
-      return present = {
+      present = {
         id: command.id,
         run: new Run(command.scenario, command.election, command.knownMs),
         untilMs: 0,
         toMs: 0
       }
+      return
     case "advance":
       if (present!.untilMs >= present!.toMs) port2.postMessage(null)
-      return present!.toMs = command.toMs
+      present!.toMs = command.toMs
+      return
     case "act":
       return present!.run.act(command.action)
     case "replay":

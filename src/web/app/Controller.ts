@@ -54,7 +54,8 @@ export class Controller {
     this.set(state.muted, Place.isMuted())
     this.set(state.demoUrl, Place.demoUrl())
     this.set(state.evening, Evening.fromText(Place.evening()))
-    const controls = this.controls = new Controls(() => this.get(state.presence).stance === "playing")
+    const controls = new Controls(() => this.get(state.presence).stance === "playing")
+    this.controls = controls
     this.field = new SceneHost(registry, {
       input: {
         onDirection: controls.onDirection,
@@ -169,7 +170,8 @@ export class Controller {
   ask(path: string, method: "GET" | "POST" = "GET", body?: string | Blob): Promise<Response> {
     const { tab } = this.session
     if (tab !== null && path === "game") {
-      return (this.about ??= fetch(Place.beside("game.json"), { cache: "no-cache" })).then((about) => about.clone())
+      this.about ??= fetch(Place.beside("game.json"), { cache: "no-cache" })
+      return this.about.then((about) => about.clone())
     }
     if (tab !== null && path === "api/page") {
       return Promise.resolve(new Response(JSON.stringify({ pages: [tab.link], resumes: true })))
@@ -265,7 +267,10 @@ export class Controller {
   })
 
   private readonly update = (): void => {
-    const [before, now, nowMs] = [this.known, this.known = this.session.details, performance.now()]
+    const before = this.known
+    const now = this.session.details
+    this.known = now
+    const nowMs = performance.now()
     const { cluster, lastChange, link, node, view } = now
     if (link !== before?.link) {
       if (link.standing._tag !== "open") this.notices.told = false

@@ -27,12 +27,14 @@ export class Axis {
     private readonly perMs: number,
     covers: (lane: number, text: string) => ReadonlyArray<number>
   ) {
-    const placed = this.placed = story.map((one): Placed => ({ ...one, y: 0, endY: null }))
+    const placed = story.map((one): Placed => ({ ...one, y: 0, endY: null }))
+    this.placed = placed
     const ends = placed.flatMap((one) => [
       { one, atMs: one.entry.atMs, isArrival: false },
       ...(one.entry.endMs! <= now.atMs ? [{ one, atMs: one.entry.endMs!, isArrival: true }] : [])
     ])
-    const [free, said] = [new Map<number, number>(), new Map<number, Placed>()]
+    const free = new Map<number, number>()
+    const said = new Map<number, Placed>()
     for (const { atMs, isArrival, one } of ends.sort((a, b) => a.atMs - b.atMs)) {
       const { lane, to } = one.entry
       const last = said.get(lane)
@@ -62,7 +64,8 @@ export class Axis {
 
   yOf(atMs: number): number {
     const count = countUpTo(this.knots, atMs)
-    const [before, after] = [this.knots[count - 1], this.knots[count]]
+    const before = this.knots[count - 1]
+    const after = this.knots[count]
     const from = before ?? after!
     return from.y +
       (atMs - from.atMs) * (before && after ? (after.y - before.y) / (after.atMs - before.atMs) : this.perMs)
@@ -70,7 +73,8 @@ export class Axis {
 
   timeOf(y: number): number {
     const at = this.knots.findLastIndex((knot) => knot.y <= y)
-    const [before, after] = [this.knots[at], this.knots[at + 1]]
+    const before = this.knots[at]
+    const after = this.knots[at + 1]
     const from = before ?? after!
     return from.atMs +
       (y - from.y) * (before && after ? (after.atMs - before.atMs) / (after.y - before.y) : 1 / this.perMs)

@@ -37,8 +37,10 @@ export class Diagram {
   private readonly fromMs: number
 
   constructor(private readonly recording: Recording, private readonly outlook: Outlook, private readonly sheet: Sheet) {
-    const [{ nowMs, zoom }, { height, palette, translate = inEnglish, width }] = [outlook, sheet]
-    const lanes = this.lanes = recording.lanesAt(nowMs)
+    const { nowMs, zoom } = outlook
+    const { height, palette, translate = inEnglish, width } = sheet
+    const lanes = recording.lanesAt(nowMs)
+    this.lanes = lanes
     this.laneWidth = (width - gutter) / lanes.length
     this.nowY = height - foot
     const labelled = labelledIn(recording, outlook, nowMs - 1_000 * height / zoom, translate)
@@ -94,14 +96,17 @@ export class Diagram {
 
   /** Draws a node's lane, shaded in the colour of the host it follows and unshaded while it has none. */
   private life(lane: number): void {
-    const [{ palette }, { roles }, x] = [this.sheet, this.recording, this.xOf(lane)]
+    const { palette } = this.sheet
+    const { roles } = this.recording
+    const x = this.xOf(lane)
     const own = roles[lane]!.slice(
       Math.max(0, countUpTo(roles[lane]!, this.fromMs) - 1),
       countUpTo(roles[lane]!, this.outlook.nowMs)
     )
     const tops = own.map((note) => Math.max(0, this.axis.placed.find(({ entry }) => entry === note)?.y ?? 0))
     for (const [at, { host, role }] of own.entries()) {
-      const [y, dy] = [tops[at]!, (tops[at + 1] ?? this.nowY) - tops[at]!]
+      const y = tops[at]!
+      const dy = (tops[at + 1] ?? this.nowY) - tops[at]!
       const color = host === undefined ? palette.quiet : colorOf(palette, host)
       if (host !== undefined) {
         this.box(x - this.laneWidth / 2 + 1, y, this.laneWidth - 2, dy, color, { alpha: role === "host" ? 0.17 : 0.07 })
@@ -144,14 +149,16 @@ export class Diagram {
 
   /** Draws the routine messages that are not among `placed`. */
   private routine(placed: ReadonlySet<Entry>): void {
-    const [{ entries, late }, { marked, nowMs, show, zoom }] = [this.recording, this.outlook]
+    const { entries, late } = this.recording
+    const { marked, nowMs, show, zoom } = this.outlook
     const sinceMs = this.fromMs - lateMs
     const older = late.filter(({ atMs, endMs }) => atMs <= sinceMs && endMs! > this.fromMs && endMs! <= nowMs)
     const drawn = new Map<number, number>()
     for (const entry of older.concat(entries.slice(countUpTo(entries, sinceMs), countUpTo(entries, nowMs)))) {
       const { atMs, endMs = Infinity, kind, lane, to = lane } = entry
       if (!isRoutine(entry) || !show.includes(kind) || placed.has(entry)) continue
-      const [way, slot] = [show.indexOf(kind) << 16 | lane << 8 | to, Math.floor(atMs * zoom / 1_000 / routineApart)]
+      const way = show.indexOf(kind) << 16 | lane << 8 | to
+      const slot = Math.floor(atMs * zoom / 1_000 / routineApart)
       if ((drawn.get(way) === slot && !marked.includes(entry)) || !this.hasLanes(entry)) continue
       drawn.set(way, slot)
       this.arrow({
@@ -166,7 +173,8 @@ export class Diagram {
 
   /** Draws a message: a stub while in flight, dashed if late, and ending in a cross if it was lost or ignored. */
   private arrow({ copy, endY, entry, y }: Placed): void {
-    const [{ palette }, { marked, nowMs, zoom }] = [this.sheet, this.outlook]
+    const { palette } = this.sheet
+    const { marked, nowMs, zoom } = this.outlook
     const isMarked = marked.includes(entry)
     const isThin = copy === "repeat" && !isMarked
     const isLost = endY !== null && entry.isLost === true
@@ -190,7 +198,9 @@ export class Diagram {
     }
     if (isMarked) this.shapes.push({ ...line, color: palette.gold, width: 8, alpha: 0.55 })
     this.shapes.push({ ...line, entry, isDashed })
-    const [scale, tipX, tipY] = [(isThin ? 5 : 8) / Math.sqrt(dx * dx + dy * dy), x + dx, y + dy]
+    const scale = (isThin ? 5 : 8) / Math.sqrt(dx * dx + dy * dy)
+    const tipX = x + dx
+    const tipY = y + dy
     for (const side of [-0.45, 0.45]) {
       if (isLost || isIgnored) {
         this.shapes.push({
@@ -210,8 +220,10 @@ export class Diagram {
   }
 
   private label({ entry, y }: Placed, label: string): void {
-    const [{ palette }, { ignored, kind, lane, role, to }] = [this.sheet, entry]
-    const [dx, left] = [widthOf(label), this.leftOf(lane, label)]
+    const { palette } = this.sheet
+    const { ignored, kind, lane, role, to } = entry
+    const dx = widthOf(label)
+    const left = this.leftOf(lane, label)
     const isDrop = to === undefined && ignored !== undefined
     const color = role === "host" ? colorOf(palette, lane) : palette[isDrop ? "fault" : kind]
     const isLoud = role === "host" || kind === "fault" || kind === "broken"
@@ -225,7 +237,8 @@ export class Diagram {
   }
 
   private edges(): void {
-    const [{ palette, translate = inEnglish, width }, { nowMs }] = [this.sheet, this.outlook]
+    const { palette, translate = inEnglish, width } = this.sheet
+    const { nowMs } = this.outlook
     this.box(gutter, this.nowY, width, 1.5, palette.ink)
     this.text(gutter / 2, this.nowY, (nowMs / 1_000).toFixed(3), palette.ink)
     this.box(0, 0, width, head, palette.paper)

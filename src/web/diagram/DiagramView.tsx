@@ -34,7 +34,8 @@ export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JS
   const travel = useEffectEvent((event: WheelEvent) => {
     if (event.ctrlKey || Math.abs(event.deltaY) <= Math.abs(event.deltaX) || drawn.current === null) return
     event.preventDefault()
-    const [{ axis }, { nowMs }] = [drawn.current, outlook()]
+    const { axis } = drawn.current
+    const { nowMs } = outlook()
     const toMs = axis.timeOf(axis.yOf(nowMs) + event.deltaY / 2)
     onTravel(
       event.deltaY < 0
@@ -43,7 +44,8 @@ export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JS
     )
   })
   useEffect(() => {
-    const [element, turned] = [canvas.current!, (event: WheelEvent) => travel(event)]
+    const element = canvas.current!
+    const turned = (event: WheelEvent) => travel(event)
     element.addEventListener("wheel", turned, { passive: false })
     return () => element.removeEventListener("wheel", turned)
   }, [canvas])

@@ -48,7 +48,8 @@ export const labelledIn = (
   fromMs: number,
   translate: Translate
 ): ReadonlyArray<Labelled> => {
-  const [{ entries }, { marked, nowMs, show }] = [recording, outlook]
+  const { entries } = recording
+  const { marked, nowMs, show } = outlook
   const lanes = recording.lanesAt(nowMs)
   const notable = entries.slice(countUpTo(entries, fromMs), countUpTo(entries, nowMs)).filter((entry) =>
     isNotable(entry, outlook) && (isShown(entry, show) || marked.includes(entry)) &&
@@ -56,7 +57,8 @@ export const labelledIn = (
   ).slice(-labelledMax)
   const labelled = new Map<Entry, Labelled>()
   for (const repeat of collapse(notable)) {
-    const [first, last] = [repeat.entries[0]!, repeat.entries.at(-1)!]
+    const first = repeat.entries[0]!
+    const last = repeat.entries.at(-1)!
     for (const entry of repeat.entries) {
       const isFirst = entry === first || (entry.to !== first.to && entry.atMs - first.atMs <= togetherMs)
       // Routine messages show their last copy too, because the time that they span is what matters about them.

@@ -39,19 +39,25 @@ export const paint = (
   scale: number,
   shapes: ReadonlyArray<Shape>
 ): void => {
-  const [across, down] = [Math.floor(width * scale), Math.floor(height * scale)]
+  const across = Math.floor(width * scale)
+  const down = Math.floor(height * scale)
   if (canvas.width !== across || canvas.height !== down) Object.assign(canvas, { width: across, height: down })
   const pen = canvas.getContext("2d", { alpha: false })!
   pen.setTransform(scale, 0, 0, scale, 0, 0)
   Object.assign(pen, { textAlign: "center", textBaseline: "middle" })
   pen.setLineDash([])
-  let [color, size, isDashed] = ["", 0, false]
+  let color = ""
+  let size = 0
+  let isDashed = false
   for (const shape of shapes) {
     if (shape.color !== color) pen.fillStyle = pen.strokeStyle = color = shape.color
     pen.globalAlpha = shape.alpha ?? 1
     pen.beginPath()
     if (shape._tag === "text") {
-      if (shape.size !== size) pen.font = `600 ${size = shape.size}px ${letters}`
+      if (shape.size !== size) {
+        size = shape.size
+        pen.font = `600 ${size}px ${letters}`
+      }
       pen.fillText(shape.text, shape.x, shape.y, shape.widthMax)
     } else if (shape._tag === "box") {
       roundRect(pen, shape.x, shape.y, shape.dx, shape.dy, shape.radius)
@@ -69,7 +75,9 @@ export const paint = (
 
 const elementOf = (shape: Shape): string => {
   const short = (length: number) => Number(length.toFixed(1))
-  const [x, y, color] = [short(shape.x), short(shape.y), `"${shape.color}" opacity="${shape.alpha ?? 1}"`]
+  const x = short(shape.x)
+  const y = short(shape.y)
+  const color = `"${shape.color}" opacity="${shape.alpha ?? 1}"`
   switch (shape._tag) {
     case "text":
       return `<text x="${x}" y="${y}" dy=".35em" font-size="${shape.size}" fill=${color}>${
@@ -99,7 +107,9 @@ const reach = 5
 export const entryAt = (shapes: ReadonlyArray<Shape>, x: number, y: number): Entry | undefined =>
   shapes.findLast((shape) => {
     if (shape.entry === undefined || shape._tag === "text") return false
-    const [right, down, { dx, dy }] = [x - shape.x, y - shape.y, shape]
+    const right = x - shape.x
+    const down = y - shape.y
+    const { dx, dy } = shape
     if (shape._tag === "box") return right >= 0 && right <= dx && down >= 0 && down <= dy
     const along = Math.max(0, Math.min(1, (right * dx + down * dy) / (dx * dx + dy * dy)))
     return Math.hypot(right - along * dx, down - along * dy) <= reach

@@ -21,7 +21,9 @@ interface Props {
 export const Story = (
   { onPick, outlook: { marked, nowMs, show }, recording: { lanes, story } }: Props
 ): JSX.Element => {
-  const [list, palette, [picked]] = [useRef<HTMLOListElement>(null), usePalette(), marked]
+  const list = useRef<HTMLOListElement>(null)
+  const palette = usePalette()
+  const [picked] = marked
   const translate = useContext(Translation)
   const lines = picked
     ? [...marked].reverse().flatMap((entry) => collapse([entry]))

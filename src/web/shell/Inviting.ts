@@ -33,7 +33,8 @@ class PartyList {
     const { party } = this.node
     const shown = party.people.map(({ id, isModerator, isOnline, name }) => [id, isModerator, isOnline, name])
     const { list, live } = this
-    const [{ scrollTop }, focused] = [list, list.querySelector<HTMLElement>(":focus")?.dataset["member"]]
+    const { scrollTop } = list
+    const focused = list.querySelector<HTMLElement>(":focus")?.dataset["member"]
     live.show(
       [shown, party.isLocked, this.message, this.isLinkKnown, this.isBusy, this.confirming],
       () => this.content(party)
@@ -183,7 +184,8 @@ export class Inviting {
   }
 
   private readonly link = (): string => {
-    const [link, { name }] = [withRoom(this.node.link, this.room), this.node.visitor]
+    const link = withRoom(this.node.link, this.room)
+    const { name } = this.node.visitor
     return name === null ? link : withParameter(link, "from", name)
   }
 

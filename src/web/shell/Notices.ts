@@ -67,7 +67,10 @@ export class Notices {
       this.show("fault", `${words.fault[fault.kind]} ${words.fault[advice]}`, false, restart)
     }
     const update = (): void => {
-      if (shown !== (shown = JSON.stringify(room.connection.fault))) draw(false)
+      const fault = JSON.stringify(room.connection.fault)
+      if (fault === shown) return
+      shown = fault
+      draw(false)
     }
     room.subscribe(update)
     update()

@@ -71,7 +71,8 @@ export class StartScreen {
     const saved = isListedByApp() ? [] : await savedIn(await MatchIndex.open(page))
     // Another tab may have forgotten the match meanwhile.
     const resume = (id: string): void => void linkOfSaved(page, id).then(this.choose, () => this.showStart())
-    const [picture, description] = [metaOf("name=hostless-picture"), metaOf("name=hostless-description")]
+    const picture = metaOf("name=hostless-picture")
+    const description = metaOf("name=hostless-description")
     const content = form(
       () => this.choose(null),
       this.name.field(),
@@ -116,7 +117,8 @@ export class StartScreen {
       if (Either.isRight(InvitationLink.read(typed))) return this.choose(typed)
       return this.showJoin(typed, typed.trim().length > 12 ? "damaged" : "malformed")
     }
-    const cancelling = this.attempt = new AbortController()
+    const cancelling = new AbortController()
+    this.attempt = cancelling
     const cancel = actions(button("secondary", words.cancel, () => {
       cancelling.abort()
       this.showJoin(typed)

@@ -87,7 +87,8 @@ export const problem = (name: "no-relay" | "unreachable", diagnoses: ReadonlyArr
 
 export const noMajority = ({ needed, of, open }: Majority, recover: () => void): Card => {
   const [title, todo] = words["no-majority"]
-  const [advice, choices] = [text(todo), actions()]
+  const advice = text(todo)
+  const choices = actions()
   const ask = (isAsked: boolean): void => {
     advice.textContent = isAsked ? words.isItCertain : todo
     choices.replaceChildren(

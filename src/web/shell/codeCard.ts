@@ -24,7 +24,8 @@ const question = ({ admit, check, decline, name, words: names }: CodeGuest): Rea
 
 /** The code ends when the card is left. `address` is where others find the game, unless only a portal knows that. */
 export const codeCard = (place: CodePlace, link: () => string, address: string | null, leave: () => void): Card => {
-  const [shown, asked] = [new Live(), new Live()]
+  const shown = new Live()
+  const asked = new Live()
   const show = ({ code, end, guests: [guest] }: CodeOffer): void => {
     shown.show([code, end], () =>
       end === null

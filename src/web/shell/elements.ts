@@ -38,7 +38,9 @@ export class Live {
   private key: string | null = null
 
   show(key: unknown, content: () => ReadonlyArray<Child>): void {
-    if (this.key === (this.key = JSON.stringify(key))) return
+    const text = JSON.stringify(key)
+    if (text === this.key) return
+    this.key = text
     this.element.replaceChildren(...content().filter((child) => child !== false))
   }
 }

@@ -36,7 +36,8 @@ const linkOfCode = async (
   name: string | null,
   isRunning: boolean
 ): Promise<string | null> => {
-  const [memory, parsed] = [new TabStore(`hostless:code:${place.page.site}`, undefined), parseCode(String(code))]
+  const memory = new TabStore(`hostless:code:${place.page.site}`, undefined)
+  const parsed = parseCode(String(code))
   if (parsed === null) throw errorOf("malformed")
   if (memory.read("last") === parsed && Link.ofPage(place.page) !== null) return null
   if (isRunning) throw new ClientError("invalid", "This page is in another game. Reload it to join with a code.")
@@ -54,11 +55,13 @@ let offering: Shell["offerCode"] | null = null
 let joinedBy = location.href
 let created: Promise<{ readonly overlay: Overlay; readonly notices: Notices }> | null = null
 
-const parts = () =>
+const parts = () => {
   created ??= Overlay.create(`${siteFolder()!}shell.css`).then((overlay) => ({
     overlay,
     notices: new Notices(overlay)
   }))
+  return created
+}
 
 export const announce: Shell["announce"] = (rollback) => void parts().then(({ notices }) => notices.announce(rollback))
 export const showFaults: Shell["showFaults"] = (room) => void parts().then(({ notices }) => notices.showFaults(room))
@@ -71,7 +74,8 @@ export const ask: Shell["ask"] = (absence) =>
 /** Pasting another link changes only the fragment, which does not reload the page by itself. */
 const reloadForOtherLinks = (node: () => NodeInTab | null): void =>
   addEventListener("hashchange", () => {
-    const [found, current] = [InvitationLink.find(location.href), node()?.place.invitation]
+    const found = InvitationLink.find(location.href)
+    const current = node()?.place.invitation
     if (found === null) return
     const isSame = Either.isRight(found) && current !== undefined &&
       Redacted.value(found.right.invitation) === Redacted.value(current)
@@ -102,8 +106,10 @@ const start = async (
   isUnlisted: boolean,
   arrival: Promise<void> | undefined
 ): Promise<NodeInTab> => {
-  const [folder, page] = [siteFolder()!, browserPage()]
-  let [node, worker] = [null as NodeInTab | null, null as ReturnType<typeof workers> | null]
+  const folder = siteFolder()!
+  const page = browserPage()
+  let node = null as NodeInTab | null
+  let worker = null as ReturnType<typeof workers> | null
   reloadForOtherLinks(() => node)
   let failure: Card | null = null
   try {
@@ -114,7 +120,8 @@ const start = async (
     // A meeting server may be able to carry the game.
     if (!hasWebRtc() && site.relays.length === 0) throw new Error(words.unsupported[1])
     failure = cards.unusable("invalid")
-    let found = link === null ? Link.ofPage(page) : Link.parse(joinedBy = link)
+    if (link !== null) joinedBy = link
+    let found = link === null ? Link.ofPage(page) : Link.parse(link)
     failure = null
     if (found === null && !isUnlisted) {
       const leave = (isNew: boolean): void =>
@@ -124,8 +131,10 @@ const start = async (
       joinedBy = await new StartScreen(overlay, place, name).run(leave) ?? ""
       found = joinedBy === "" ? null : Link.parse(joinedBy)
     }
-    const started = node = (await Tabs.open(page, { ...site, worker: worker.take, found })).node
-    ;(name.onChange = () => started.introduce({ name: name.value }))()
+    const started = (await Tabs.open(page, { ...site, worker: worker.take, found })).node
+    node = started
+    name.onChange = () => started.introduce({ name: name.value })
+    name.onChange()
     following = new Following(node, overlay, place, name, isApp)
     if (arrival !== undefined) following.coverUntil(arrival)
     offering = offerWhile(place, node.ended)
@@ -150,13 +159,16 @@ export const open: Shell["open"] = async (isApp, name, entry = {}, arrival) => {
     entry.code === undefined
     ? null
     : await linkOfCode(placeOf(await readSite(siteFolder()!)), entry, player.value, opened !== null)
-  return opened ??= start(isApp, player, link, entry.unlisted === true, arrival).then(async (node) => {
+  opened ??= start(isApp, player, link, entry.unlisted === true, arrival).then(async (node) => {
     // The built-in page loads its scene while the node is still joining.
     await node.until((stage) => isApp ? stage === "playing" : stage !== "starting")
     return node
   })
+  return opened
 }
 export const offerCode: Shell["offerCode"] = (listener, link) => offering!(listener, link)
 export const invite: Shell["invite"] = () => following?.inviting.open()
-export const enter: Shell["enter"] = (room) => void (following && (following.inviting.room = room))
+export const enter: Shell["enter"] = (room) => {
+  if (following) following.inviting.room = room
+}
 export const invitedRoom: Shell["invitedRoom"] = () => roomIn(joinedBy)

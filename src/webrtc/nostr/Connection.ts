@@ -63,7 +63,8 @@ export class Connection {
     this.alarm = new Alarm(site.clock, () => this.onAlarm())
     this.alarm.set(site.clock.nowMs() + connectTimeoutMs)
     try {
-      this.listen(this.socket = new site.websocket(site.url))
+      this.socket = new site.websocket(site.url)
+      this.listen(this.socket)
     } catch (error) {
       // A page that is served over HTTPS may not open ws:// URLs.
       this.after(0, () => this.end({ kind: null, detail: printable((error as Error).message) }))

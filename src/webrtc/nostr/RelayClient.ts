@@ -163,7 +163,8 @@ class Publisher {
     while (clock.nowMs() >= signer.readyAtMs) {
       const post = outbox.take(clock.nowMs())
       if (post === null) break
-      const [tags, content] = [[["x", topic]], btoa(String.fromCharCode(...post.bytes))]
+      const tags = [["x", topic]]
+      const content = btoa(String.fromCharCode(...post.bytes))
       const event = isMeet() ? signer.unsigned(eventKind, tags, content) : signer.sign(eventKind, tags, content)
       outbox.sending(event.id, post, clock.nowMs())
       send(event)

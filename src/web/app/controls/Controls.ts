@@ -87,7 +87,8 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
     }
     const move = (event: PointerEvent): void => {
       if (this.touch?.id !== event.pointerId) return
-      const [x, y] = [event.clientX - this.touch.x, event.clientY - this.touch.y]
+      const x = event.clientX - this.touch.x
+      const y = event.clientY - this.touch.y
       const length = Math.hypot(x, y)
       const reach = Math.min(1, stickRadius / Math.max(1, length))
       const direction = length < stickRadius * deadZone ? still : octant(x, y)

@@ -42,7 +42,9 @@ export class Pads {
   private readonly moved = new Set<number>()
 
   read(pads: Iterable<Pad | null>, nowMs: number): Pushed {
-    let [x, y, pressed] = [0, 0, false]
+    let x = 0
+    let y = 0
+    let pressed = false
     for (const pad of pads) {
       if (pad === null) continue
       const isStandard = pad.mapping === "standard"

@@ -32,7 +32,8 @@ const Connection = (): JSX.Element => {
   const { conditions } = simulateNetwork(controller.session)
   const [gauges] = useState(() => new Gauges(controller))
   const [, redraw] = useReducer((count) => count + 1, 0)
-  const [pingMs, reigns] = [useAtomValue(state.pingMs), useAtomValue(state.reigns)]
+  const pingMs = useAtomValue(state.pingMs)
+  const reigns = useAtomValue(state.reigns)
   const sample = useEffectEvent(() => [gauges.sample(performance.now(), pingMs ?? 0), redraw()])
   useEffect(() => {
     const timer = setInterval(() => sample(), sampleEveryMs)
@@ -55,7 +56,10 @@ const Connection = (): JSX.Element => {
             type="range"
             max={max}
             value={conditions[name]}
-            onChange={({ target }) => [conditions[name] = target.valueAsNumber, redraw()]}
+            onChange={({ target }) => {
+              conditions[name] = target.valueAsNumber
+              redraw()
+            }}
             onPointerUp={({ currentTarget }) => currentTarget.blur()}
           />
         </label>

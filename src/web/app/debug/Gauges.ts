@@ -33,7 +33,9 @@ export class Gauges {
   frame(nowMs: number): void {
     this.slowestMs = Math.max(this.slowestMs, nowMs - this.framedMs)
     this.framedMs = nowMs
-    const [before, after] = [this.shown, this.shown = this.controller.session.details]
+    const before = this.shown
+    const after = this.controller.session.details
+    this.shown = after
     if (!before?.view || !after.view || before.view === after.view || before.view.room !== after.view.room) return
     const { seq } = after.view
     const told = [
@@ -44,10 +46,8 @@ export class Gauges {
   }
 
   sample(nowMs: number, pingMs: number): void {
-    const [{ down, up }, { counters, epoch, view }] = [
-      simulateNetwork(this.controller.session),
-      this.controller.session.details
-    ]
+    const { down, up } = simulateNetwork(this.controller.session)
+    const { counters, epoch, view } = this.controller.session.details
     const { prediction } = this.controller
     const totals = {
       "Ticks/s": view?.clock ?? NaN,

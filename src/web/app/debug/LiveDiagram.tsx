@@ -26,7 +26,8 @@ const recordsAt = (controller: Controller, path: string): Promise<ReadonlyArray<
 /** Pauses at the last host change if that happened after `sinceMs`. */
 const seenIn = (records: ReadonlyArray<NodeRecord>, zeroMs: number, sinceMs: number): Seen => {
   const { entries, lanes } = merge(records, zeroMs)
-  const [recording, endMs] = [new Recording(lanes, entries), records[0]!.toMs - zeroMs]
+  const recording = new Recording(lanes, entries)
+  const endMs = records[0]!.toMs - zeroMs
   const changeMs = recording.afterLastChangeMs ?? -Infinity
   const isHeld = changeMs > sinceMs && changeMs < endMs
   return {
@@ -45,7 +46,9 @@ export const LiveDiagram = (): JSX.Element => {
   const isHeld = seen !== "none" && seen?.isHeld
   useEffect(() => {
     if (isHeld) return
-    let [answers, zeroMs, isOver] = [[] as Array<ReadonlyArray<NodeRecord>>, NaN, false]
+    let answers: Array<ReadonlyArray<NodeRecord>> = []
+    let zeroMs = NaN
+    let isOver = false
     const look = async () => {
       const records = isOver ? [] : await recordsAt(controller, "api/trace/newest")
       if (isOver) return

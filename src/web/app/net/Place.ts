@@ -83,7 +83,8 @@ const isKey = (text: string | null): boolean => isSecret(text) || /^p1-[0-9a-z]{
 export const secretsIn = (
   { hash, search }: Pick<URL, "hash" | "search">
 ): { readonly key: string | null; readonly ticket: string | null } => {
-  const [key, ticket] = [secretIn(hash, "key") ?? secretIn(search, "key"), secretIn(hash, "ticket")]
+  const key = secretIn(hash, "key") ?? secretIn(search, "key")
+  const ticket = secretIn(hash, "ticket")
   return { key: isKey(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
 }
 

@@ -189,7 +189,8 @@ export const ofCluster = (
   }
   if (missing !== undefined) {
     const here = voters - missing.length
-    const [needed, names] = [majority(voters), missing.map(nameOf)]
+    const needed = majority(voters)
+    const names = missing.map(nameOf)
     return halt(
       words.halt.missing(listed(names)),
       words.halt.missingBecause(needed, voters, here),

@@ -112,8 +112,12 @@ const circle = (pen: CanvasRenderingContext2D, x: number, y: number, color: stri
 
 const prepare = (canvas: HTMLCanvasElement): CanvasRenderingContext2D => {
   const scale = Math.min(2, devicePixelRatio)
-  const [width, height] = [Math.round(canvas.clientWidth * scale), Math.round(canvas.clientWidth * scale / 2)]
-  if (canvas.width !== width) [canvas.width, canvas.height] = [width, height]
+  const width = Math.round(canvas.clientWidth * scale)
+  const height = Math.round(canvas.clientWidth * scale / 2)
+  if (canvas.width !== width) {
+    canvas.width = width
+    canvas.height = height
+  }
   const pen = canvas.getContext("2d")!
   const size = width / (field.width + 2 * radius)
   pen.setTransform(size, 0, 0, size, radius * size, (height - field.height * size) / 2)
@@ -126,7 +130,8 @@ let shown: ReadonlyArray<readonly [number, number] | null> = []
 const draw = (nowMs: number, passedMs: number): void => {
   const pens = { local: prepare(boards.local), remote: prepare(boards.remote) }
   const before = shown
-  let [sum, count] = [0, 0]
+  let sum = 0
+  let count = 0
   shown = local.map(({ object }, i) => {
     const color = playerColors[(i * 5) % playerColors.length]!
     circle(pens.local, object.x, object.y, color, false)

@@ -95,7 +95,8 @@ export abstract class Effects<Look extends FieldLook> extends Part<Look> {
   protected paper(colors: ReadonlyArray<string>, many: number, width: number, flight: Omit<Flight, "size">): void {
     if (this.look.calm) return
     for (let i = 0; i < many; i++) {
-      const [x, y] = [this.chance() * width, -10 - this.chance() * 240]
+      const x = this.chance() * width
+      const y = -10 - this.chance() * 240
       this.toss("chip", x, y, colors[i % colors.length] ?? "#ffffff", 66, {
         vx: (this.chance() - 0.5) * 90,
         vy: 90 + this.chance() * 150,

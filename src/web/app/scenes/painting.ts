@@ -132,7 +132,8 @@ export const withAlpha = (color: string, alpha: number): string => {
 
 /** Interpolates between two `#rrggbb` colours. */
 export const blend = (from: string, to: string, share: number): string => {
-  const [a, b] = [toNumber(from), toNumber(to)]
+  const a = toNumber(from)
+  const b = toNumber(to)
   const channel = (shift: number): number => {
     const start = (a >> shift) & 255
     return Math.round(start + (((b >> shift) & 255) - start) * share)

@@ -53,7 +53,8 @@ const paint = (evening: Evening, game: string, date: string): HTMLCanvasElement 
   }
   let y = edge + 56
   write(words.evening.of(game), `700 76px ${displayFonts}`, ink, edge, y)
-  write(date, `28px ${sansFonts}`, quiet, edge, y += 46)
+  y += 46
+  write(date, `28px ${sansFonts}`, quiet, edge, y)
   y += 48
   for (const [place, { color, name, won }] of players.entries()) {
     if (place === 0) box(on, gold, edge - 7, y - 7, 66)
@@ -64,7 +65,8 @@ const paint = (evening: Evening, game: string, date: string): HTMLCanvasElement 
     on.textAlign = "left"
     y += rowHeight
   }
-  write(words.evening.order, `28px ${sansFonts}`, quiet, edge, y += 40)
+  y += 40
+  write(words.evening.order, `28px ${sansFonts}`, quiet, edge, y)
   y += 22
   for (const [i, { winner }] of evening.entries()) {
     box(on, winner.color, edge + (i % perLine) * (pip + 10), y + Math.floor(i / perLine) * (pip + 10), pip)

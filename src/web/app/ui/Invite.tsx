@@ -35,7 +35,9 @@ const Code = (): JSX.Element => {
     let drawn: string | undefined
     let current = true
     void controller.ask("qr.svg").then((response) => response.blob()).then((image) => {
-      if (current) setCode(drawn = URL.createObjectURL(image))
+      if (!current) return
+      drawn = URL.createObjectURL(image)
+      setCode(drawn)
     }, () => {})
     return () => {
       current = false

@@ -158,7 +158,7 @@ const JoinForm = (): JSX.Element => {
   const [opened, setOpened] = useState("")
   const roomOptions = useAtomValue(state.roomOptions)
   const [options, setOptions] = useState<RoomOptions["defaults"]>({})
-  const wished = roomOptions === null ? null : { ...roomOptions.defaults, ...options }
+  const chosenOptions = roomOptions === null ? null : { ...roomOptions.defaults, ...options }
   const id = useId()
   const rooms = cluster?.rooms ?? []
   const room = chosen === undefined ? presence.room ?? rooms[0]?.room ?? "main" : chosen
@@ -177,7 +177,7 @@ const JoinForm = (): JSX.Element => {
     event.preventDefault()
     const plain = nameOf(name, nameMax)
     if (ready && plain !== "") {
-      controller.join(target as RoomId, { name: plain, color }, room === null ? wished : null)
+      controller.join(target as RoomId, { name: plain, color }, room === null ? chosenOptions : null)
     }
   }
   return (
@@ -211,10 +211,10 @@ const JoinForm = (): JSX.Element => {
       <div className="card-half">
         <Colors color={color} choose={setWanted} taken={taken} />
         <Rooms rooms={rooms} chosen={room} choose={setChosen} opened={opened} setOpened={setOpened}>
-          {roomOptions !== null && wished !== null && (
+          {roomOptions !== null && chosenOptions !== null && (
             <Options
               options={roomOptions}
-              chosen={wished}
+              chosen={chosenOptions}
               set={setOptions}
             />
           )}

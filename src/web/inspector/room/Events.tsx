@@ -34,7 +34,8 @@ export const describe = (entry: Entry, position: Position): string => {
     return entry.detail.slice(0, inputsMax).map(({ input, seat }) => `${nameOf(position, seat)} ${preview(input)}`)
       .join(", ")
   }
-  const [name, detail] = [entry.seat === null ? "" : nameOf(position, entry.seat), detailOf(entry)]
+  const name = entry.seat === null ? "" : nameOf(position, entry.seat)
+  const detail = detailOf(entry)
   return detail === null || detail === name ? name : `${name} ${preview(detail)}`.trim()
 }
 

@@ -12,7 +12,9 @@ const sweepMs = 320
 /** Picks dark or light text, whichever is more legible on `color`. */
 const lettersOn = (color: string): string => {
   const value = toNumber(color)
-  const [r, g, b] = [value >> 16, (value >> 8) & 255, value & 255]
+  const r = value >> 16
+  const g = (value >> 8) & 255
+  const b = value & 255
   return r * 0.299 + g * 0.587 + b * 0.114 > 150 ? "#1c1726" : "#fffdf6"
 }
 

@@ -63,7 +63,8 @@ export class Sparks extends Effects<Look> {
   confetti(colors: ReadonlyArray<string>, many: number): void {
     if (this.look.calm) return
     for (let i = 0; i < many; i++) {
-      const [x, y] = [this.chance() * this.look.width, -10 - this.chance() * 160]
+      const x = this.chance() * this.look.width
+      const y = -10 - this.chance() * 160
       this.toss("chip", x, y, colors[i % colors.length] ?? "#ffffff", this.depth, {
         livesMs: 2600,
         vx: (this.chance() - 0.5) * 60,

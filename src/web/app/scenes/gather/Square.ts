@@ -143,7 +143,8 @@ export class Square extends Part<Look> {
     const pop = popped < 1 ? 0.3 * Math.sin(popped * Math.PI) * (1 - popped * 0.4) : 0
     const size = come * (1 + pop) * (1 - gone * 0.4)
     const lean = calm ? 0 : 0.07
-    const [centreX, centreY] = [this.x + half, this.y + half]
+    const centreX = this.x + half
+    const centreY = this.y + half
     this.figure
       .setPosition(centreX, centreY)
       .setAlpha(this.alpha)

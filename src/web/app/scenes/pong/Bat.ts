@@ -70,7 +70,8 @@ export class Bat extends Part<Look> {
     const struck = (1 - since) * (1 - since)
     const [inX, inY] = inwards[this.side]
     const back = calm ? 0 : recoil * struck * Math.cos(since * 5)
-    const [x, y] = [this.x - inX * back, this.y - inY * back]
+    const x = this.x - inX * back
+    const y = this.y - inY * back
     this.alpha += ((player?.away === true ? 0.35 : 1) - this.alpha) * Math.min(1, passedMs / 120)
     const swell = calm ? 1 : 1 + 0.12 * struck
     this.body.setPosition(x, y).setAlpha(this.alpha).setScale(swell / scale)

@@ -63,7 +63,8 @@ export class Comet extends Part<Look> {
   /** Where the ball was drawn at a given time, or null if it was hidden. */
   private at(ms: number): { readonly x: number; readonly y: number } | null {
     for (let index = this.past.length - 1; index > 0; index--) {
-      const [from, to] = [this.past[index - 1]!, this.past[index]!]
+      const from = this.past[index - 1]!
+      const to = this.past[index]!
       if (from.atMs > ms) continue
       const share = to.atMs === from.atMs ? 1 : Math.min(1, (ms - from.atMs) / (to.atMs - from.atMs))
       return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }

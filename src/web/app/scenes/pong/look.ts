@@ -111,7 +111,8 @@ export const paintLights = ({ scale, scene: { textures }, theme }: Look): void =
 /** Paints the board: dark, slightly lighter in the centre, with court lines. */
 export const paintArena = ({ board, scale, scene: { textures }, theme }: Look): void => {
   const { height, width } = board
-  const [middleX, middleY] = [width / 2, height / 2]
+  const middleX = width / 2
+  const middleY = height / 2
   paint(textures, "arena", width, height, scale, (pen) => {
     const night = graded(
       pen.createRadialGradient(middleX, middleY, 20, middleX, middleY, Math.max(width, height) * 0.62),

@@ -58,7 +58,8 @@ export class Blasts extends Effects<Look> {
 
   private rubble(x: number, y: number, many: number, color: string): void {
     for (let i = 0; i < many; i++) {
-      const [fromX, fromY] = [x + (this.chance() - 0.5) * 60, y + (this.chance() - 0.5) * 30]
+      const fromX = x + (this.chance() - 0.5) * 60
+      const fromY = y + (this.chance() - 0.5) * 30
       this.toss("chip", fromX, fromY, i % 3 === 0 ? color : "#6d6478", this.depth - 1, {
         livesMs: 700 + this.chance() * 600,
         vx: (this.chance() - 0.5) * 260,
@@ -73,7 +74,8 @@ export class Blasts extends Effects<Look> {
 
   private smoke(x: number, y: number, many: number): void {
     for (let i = 0; i < many; i++) {
-      const [fromX, fromY] = [x + (this.chance() - 0.5) * 80, y + (this.chance() - 0.5) * 26]
+      const fromX = x + (this.chance() - 0.5) * 80
+      const fromY = y + (this.chance() - 0.5) * 26
       this.toss("smoke", fromX, fromY, "#8d8494", this.depth - 2, {
         livesMs: 900 + this.chance() * 1300,
         vx: (this.chance() - 0.5) * 60,

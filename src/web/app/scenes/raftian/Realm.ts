@@ -65,7 +65,8 @@ const perform = (
   { blasts, cities, person, shots, stage: { announce, sound } }: SceneParts
 ): void => {
   if (act.kind === "launch") {
-    const [from, to] = [cities.get(act.by), cities.get(act.on)]
+    const from = cities.get(act.by)
+    const to = cities.get(act.on)
     if (from === undefined || to === undefined) return
     const { atMs: startsAtMs, landsAtMs } = act
     shots.launch({ from: from.heart, to: to.heart, color: from.shown.color, startsAtMs, landsAtMs })
@@ -223,7 +224,8 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
     let best: number | null = null
     let bestDistance = 1
     for (const [seat, { ground }] of this.cities) {
-      const [dx, dy] = [(x - ground.x) / touchX, (y - (ground.y - 18)) / touchY]
+      const dx = (x - ground.x) / touchX
+      const dy = (y - (ground.y - 18)) / touchY
       const distance = dx * dx + dy * dy
       if (distance < bestDistance) {
         best = seat

@@ -25,7 +25,9 @@ const paintSky = (pen: Pen, width: number, horizon: number): void => {
   const sky = graded(pen.createLinearGradient(0, 0, 0, horizon), [0, skyTop], [1, skyLow])
   fillRect(pen, sky, 0, 0, width, horizon + 2)
   for (let i = 0; i < 130; i++) {
-    const [x, y, bright] = [noise(i * 3 + 1) * width, noise(i * 3 + 2) * horizon, noise(i * 3 + 3)]
+    const x = noise(i * 3 + 1) * width
+    const y = noise(i * 3 + 2) * horizon
+    const bright = noise(i * 3 + 3)
     const light = `rgba(255, 246, 226, ${0.12 + bright * 0.6 * (1 - y / horizon)})`
     fillCircle(pen, light, x, y, 0.5 + bright * 0.9)
   }
@@ -46,7 +48,8 @@ const paintPlain = (pen: Pen, look: Look, horizon: number): void => {
   const { height, middle, reach, width } = look.layout
   const plain = graded(pen.createLinearGradient(0, horizon, 0, height), [0, plainFar], [1, plainNear])
   fillRect(pen, plain, 0, horizon, width, height - horizon)
-  const [x, y] = [middle.x, middle.y + 14]
+  const x = middle.x
+  const y = middle.y + 14
   const light = pen.createRadialGradient(x, y, 10, x, y, reach.x * 1.35)
   graded(light, [0, "rgba(120, 104, 190, 0.2)"], [1, "rgba(120, 104, 190, 0)"])
   fillRect(pen, light, 0, horizon, width, height - horizon)

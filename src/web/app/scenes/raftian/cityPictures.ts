@@ -114,7 +114,8 @@ const merlons = 15
 
 /** Paints the wall and gate in front of the towers. It has breaches at low HP. */
 const paintWall = (pen: Pen, { color, hp, place }: CityPicture): void => {
-  const [left, right] = [picture.groundX - reachX - 9, picture.groundX + reachX + 9]
+  const left = picture.groundX - reachX - 9
+  const right = picture.groundX + reachX + 9
   const stone = hp === 0 ? "#3a3545" : blend(color, "#1a1626", 0.36)
   const top = base - wallHeight + 8
   const step = (right - left) / (merlons * 2 - 1)
@@ -129,7 +130,8 @@ const paintWall = (pen: Pen, { color, hp, place }: CityPicture): void => {
   }
   pen.fillStyle = "rgba(0, 0, 0, 0.22)"
   for (let course = 0; course < 2; course++) pen.fillRect(left, top + 8 + course * 5, right - left, 1)
-  const [x, y] = [picture.groundX, base + 13.5]
+  const x = picture.groundX
+  const y = base + 13.5
   pen.fillStyle = hp === 0 ? "#08070b" : blend(color, "#060509", 0.8)
   pen.beginPath()
   pen.moveTo(x - 7, y)
@@ -142,7 +144,8 @@ const paintWall = (pen: Pen, { color, hp, place }: CityPicture): void => {
 
 const paintFlag = (pen: Pen, { color, place }: CityPicture): void => {
   const tallest = towersOf(place, "back").reduce((a, b) => a.height > b.height ? a : b)
-  const [x, top] = [tallest.x + tallest.width / 2, base - tallest.height - 22]
+  const x = tallest.x + tallest.width / 2
+  const top = base - tallest.height - 22
   fillRect(pen, "#d9d2e6", x - 0.7, top, 1.4, 24)
   pen.fillStyle = blend(color, "#ffffff", 0.12)
   pen.beginPath()

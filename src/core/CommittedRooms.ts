@@ -2,7 +2,14 @@
  * The rooms of a committed game whose log has a format of 0.4.0 or earlier. Such a log holds only requests, so every node
  * runs the rules, and a rule that throws ends its room. Synchronous.
  */
-import type { Command, CommittedSnapshot, EndedRoom, Outcome, Wish, WishOf } from "../protocol/Committed.ts"
+import type {
+  Command,
+  CommittedRequest,
+  CommittedRequestOf,
+  CommittedSnapshot,
+  EndedRoom,
+  Outcome
+} from "../protocol/Committed.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import type { PeerId, RoomId, TokenHash } from "../protocol/Ids.ts"
 import { compare, type ReignRef } from "../protocol/Reign.ts"
@@ -24,7 +31,7 @@ export interface Unreadable {
 /** Notified of the changes that a command makes, in order. */
 export interface Observer {
   readonly folded: (state: Room.RoomState) => void
-  readonly reigned: (reign: ReignRef, cause: WishOf<"reigns">["cause"]) => void
+  readonly reigned: (reign: ReignRef, cause: CommittedRequestOf<"reigns">["cause"]) => void
   readonly ended: (end: End) => void
   /** A node has asked to open a room that exists. */
   readonly wanted?: (room: RoomId) => void
@@ -52,7 +59,7 @@ export class CommittedRooms {
   /** Applies a command and returns the outcome of each of its requests. */
   apply({ format = 1, node, wishes }: Command): ReadonlyArray<Outcome> {
     this.format = Math.max(this.format, format)
-    return wishes.map((wish) => this.admit(node, wish))
+    return wishes.map((request) => this.admit(node, request))
   }
 
   /** Rooms are sorted, so equal states produce equal snapshots. Store the `unreadable` ones with it. */
@@ -76,39 +83,41 @@ export class CommittedRooms {
     this.unreadable = unreadable
   }
 
-  private admit(node: PeerId, wish: Wish): Outcome {
-    if (wish._tag === "reigns") return this.reigns(node, wish)
-    if (this.reign === null || wish._tag === "fault") return "nothing"
-    if (wish._tag === "absent") return this.runEverywhere(node, wish)
-    if (this.unreadable.some(({ room }) => room === wish.room)) return "nothing"
-    if (wish._tag === "open") {
-      if (this.rooms.has(wish.room)) this.observer.wanted?.(wish.room)
+  private admit(node: PeerId, request: CommittedRequest): Outcome {
+    if (request._tag === "reigns") return this.reigns(node, request)
+    if (this.reign === null || request._tag === "fault") return "nothing"
+    if (request._tag === "absent") return this.runEverywhere(node, request)
+    if (this.unreadable.some(({ room }) => room === request.room)) return "nothing"
+    if (request._tag === "open") {
+      if (this.rooms.has(request.room)) this.observer.wanted?.(request.room)
       else if (this.rooms.size + this.unreadable.length >= roomsMax) return "too-many-rooms"
-      else this.moderator ??= wish.moderator
+      else this.moderator ??= request.moderator
     }
-    return this.run(wish.room, node, wish)
+    return this.run(request.room, node, request)
   }
 
-  private reigns(node: PeerId, wish: WishOf<"reigns">): Outcome {
-    if (this.reign !== null && compare(wish.reign, this.reign) <= 0) return "nothing"
-    this.reign = wish.reign
-    this.observer.reigned(wish.reign, wish.cause)
-    this.runEverywhere(node, wish)
+  private reigns(node: PeerId, request: CommittedRequestOf<"reigns">): Outcome {
+    if (this.reign !== null && compare(request.reign, this.reign) <= 0) return "nothing"
+    this.reign = request.reign
+    this.observer.reigned(request.reign, request.cause)
+    this.runEverywhere(node, request)
     return "done"
   }
 
-  private runEverywhere(node: PeerId, wish: Wish): Outcome {
-    return [...this.rooms.keys()].sort().map((room) => this.run(room, node, wish)).includes("done") ? "done" : "nothing"
+  private runEverywhere(node: PeerId, request: CommittedRequest): Outcome {
+    return [...this.rooms.keys()].sort().map((room) => this.run(room, node, request)).includes("done")
+      ? "done"
+      : "nothing"
   }
 
-  private run(room: RoomId, node: PeerId, wish: Wish): Outcome {
+  private run(room: RoomId, node: PeerId, request: CommittedRequest): Outcome {
     const { isInput, moderator, rules } = this
     const reign = this.reign!
     const slot = { room, state: this.rooms.get(room) ?? null, end: this.ends.get(room) ?? null }
     const readers = this.format >= provingFormat ? "0.4.0" : "0.2.0"
     // The releases that wrote these logs gave an absent player no time to reconnect.
     const context = { rules, isInput, reign, moderator, readers, awayMs: () => Infinity } as const
-    const drafts = draftsOf(context, slot, { node, wish })
+    const drafts = draftsOf(context, slot, { node, wish: request })
     if (typeof drafts === "string") return drafts
     let now = slot.state
     for (const draft of drafts) {

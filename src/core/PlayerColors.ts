@@ -8,12 +8,12 @@ export const playerColors: ReadonlyArray<string> = (
 ).split(" ")
 
 /** The requested colour if it is free, otherwise the next free one. If all are taken, the requested one. */
-export const unlike = (wished: string, taken: ReadonlySet<string>): string => {
-  if (!taken.has(wished)) return wished
-  const from = playerColors.indexOf(wished) + 1
+export const unlike = (preferred: string, taken: ReadonlySet<string>): string => {
+  if (!taken.has(preferred)) return preferred
+  const from = playerColors.indexOf(preferred) + 1
   for (let i = 0; i < playerColors.length; i++) {
     const color = playerColors[(from + i) % playerColors.length]!
     if (!taken.has(color)) return color
   }
-  return wished
+  return preferred
 }

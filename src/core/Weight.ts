@@ -14,5 +14,5 @@ export const compare = (a: Weight, b: Weight): number =>
  * Whether this side's stored match wins over the other's, which has only just begun (see `ColdStart.outranksUpTo`). Only
  * this side knows that, so it overrules the other's verdict.
  */
-export const outranks = (mine: Weight, other: Weight, outranksUpTo = -1): boolean =>
-  other.seq <= outranksUpTo && (other.recoveries ?? 0) <= (mine.recoveries ?? 0)
+export const outranks = (own: Weight, other: Weight, outranksUpTo = -1): boolean =>
+  other.seq <= outranksUpTo && (other.recoveries ?? 0) <= (own.recoveries ?? 0)

@@ -1,7 +1,8 @@
 /**
  * The commands in the Raft log of a game with `ordering: "committed"`. The log cannot hold room events directly,
  * because a proposer does not know what will be committed before its entry, and so cannot know which seat is free or
- * which number is next. Instead nodes submit requests ("wishes"), and verdicts with the states that result from them.
+ * which number is next. Instead nodes submit requests, and verdicts with the states that result from them. The stored
+ * fields `wish` and `wishes` hold these requests.
  */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
@@ -28,7 +29,7 @@ import { formats, formatUpTo } from "./StoredFormat.ts"
 import { Attempt, Cause } from "./Suspension.ts"
 
 /** The maximum number of requests in one command. */
-export const wishesMax = 256
+export const requestsPerCommandMax = 256
 
 /** From the first command of this format on, a request takes effect only with a `RoomVerdict`. */
 export const verdictFormat = 5
@@ -47,7 +48,7 @@ const Reigns = Schema.TaggedStruct("reigns", {
   follows: optional(Count)
 })
 
-export const Wish = Schema.Union(
+export const CommittedRequest = Schema.Union(
   /** Inputs from the node's seats. Those that are next in sequence for their seat are applied as one tick. */
   Schema.TaggedStruct("inputs", {
     room: RoomId,
@@ -101,8 +102,8 @@ export const Wish = Schema.Union(
   /** From the leader: closes a room that has been empty for too long. */
   Schema.TaggedStruct("close", { reign: ReignRef, room: RoomId })
 )
-export type Wish = typeof Wish.Type
-export type WishOf<T extends Wish["_tag"]> = Extract<Wish, { readonly _tag: T }>
+export type CommittedRequest = typeof CommittedRequest.Type
+export type CommittedRequestOf<T extends CommittedRequest["_tag"]> = Extract<CommittedRequest, { readonly _tag: T }>
 
 /**
  * The result of a request. `nothing` means that it was already satisfied or is not allowed, `waiting` that it has no
@@ -122,10 +123,10 @@ export const Outcome = Schema.Literal(
 export type Outcome = typeof Outcome.Type
 
 /** One outcome per request. Empty if the entry was not a valid command. */
-export const Outcomes = Schema.Array(Outcome).pipe(Schema.maxItems(wishesMax))
+export const Outcomes = Schema.Array(Outcome).pipe(Schema.maxItems(requestsPerCommandMax))
 
 /** A request, with the position and the node of its command. */
-const Logged = Schema.Struct({ position: Position, node: PeerId, wish: Wish })
+const Logged = Schema.Struct({ position: Position, node: PeerId, wish: CommittedRequest })
 export type Logged = typeof Logged.Type
 
 const EndedRoom = Schema.Struct({ room: RoomId, seq: Seq, ...Predecessor.fields })
@@ -158,7 +159,7 @@ const Records = Schema.Struct({
   ended: Schema.Array(EndedRoom).pipe(Schema.maxItems(roomsMax)),
   backlog: optional(Schema.Struct({
     position: Position,
-    waiting: byRoom(Schema.Array(Logged).pipe(Schema.maxItems(wishesMax))),
+    waiting: byRoom(Schema.Array(Logged).pipe(Schema.maxItems(requestsPerCommandMax))),
     changedAt: byRoom(Position),
     allChangedAt: Position
   }))
@@ -200,7 +201,7 @@ export type Fragment = typeof Fragment.Type
 export const Command = Schema.Struct({
   format: formatUpTo(formats.committed),
   node: PeerId,
-  wishes: Schema.Array(Wish).pipe(Schema.maxItems(wishesMax)),
+  wishes: Schema.Array(CommittedRequest).pipe(Schema.maxItems(requestsPerCommandMax)),
   /** The node's rules. Unless they are in force, only a `reigns` request counts. */
   rules: optional(RulesId),
   verdicts: optional(Schema.Array(RoomVerdict).pipe(Schema.maxItems(2 * roomsMax))),

@@ -154,7 +154,7 @@ const Restart = Schema.TaggedStruct("restart", {})
 
 /** Asks for `changes` in place of `cluster`. `wish` is the option `roomList` of `connect`. */
 const ListRooms = Schema.TaggedStruct("list-rooms", { wish: Schema.Literal(true, false, "lobby") })
-export type RoomListWish = boolean | "lobby"
+export type RoomListOption = boolean | "lobby"
 
 export const ScreenMessage = Schema.Union(
   Inputs,

@@ -66,8 +66,8 @@ export const strangers = (test: Test, describe: Describe): void => {
       const dialled: Array<RawConnection> = []
       const place = yield* listen(2, (raw) => dialled.push(raw))
       world.announce(idOf(2), place)
-      const mine = yield* untilSome(dialled)
-      yield* mine.until(({ received }) => received.length > 0)
+      const outgoing = yield* untilSome(dialled)
+      yield* outgoing.until(({ received }) => received.length > 0)
       const raw = yield* dial(node.links.place)
       raw.say("handshake", { _tag: "hello", me: introductionOf(2) })
       assert.strictEqual((yield* raw.awaits("refused")).reason, "direction")

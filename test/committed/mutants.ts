@@ -36,13 +36,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "ignoring the requests of other rules",
     change,
     /^diverged/,
-    edit(core, `this.isInForce(rules) ? this.admit(node, wish) : "nothing"`, "this.admit(node, wish)")
+    edit(core, `this.isInForce(rules) ? this.admit(node, request) : "nothing"`, "this.admit(node, request)")
   ),
   mutant(
     "voiding a change that was decided on outdated rules",
     "a leader that has missed a change of rules does not undo it",
     /^diverged/,
-    edit(core, "wish.follows !== reign.epoch", "false")
+    edit(core, "request.follows !== reign.epoch", "false")
   ),
   mutant(
     "remembering a failed migration",

@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
 import * as Room from "../../src/core/Room.ts"
-import type { Wish } from "../../src/protocol/Committed.ts"
+import type { CommittedRequest } from "../../src/protocol/Committed.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { reignOf, rules as tally } from "./logs.ts"
 
@@ -12,7 +12,7 @@ const step: typeof tally.step = (state, inputs) => {
 }
 
 const fold = (rooms: CommittedRooms, ...wishes: ReadonlyArray<unknown>) =>
-  rooms.apply({ node: reignOf(1).host, wishes: wishes as ReadonlyArray<Wish> })
+  rooms.apply({ node: reignOf(1).host, wishes: wishes as ReadonlyArray<CommittedRequest> })
 
 const make = () => {
   const ended: Array<string> = []

@@ -221,7 +221,7 @@ describe("a group that has permanently lost its majority", () => {
   const voters = [1, 2, 3, 4, 5].map(id)
   const holds = (...age: readonly [number, number]) => sight("a", null, { voters, age })
   const successor = (mine: Presence, others: ReadonlyArray<readonly [number, Presence]>) =>
-    Recovering.successor({ self: id(1), mine, sights: new Map(others.map(([n, one]) => [id(n), one])) })
+    Recovering.successor({ self: id(1), own: mine, sights: new Map(others.map(([n, one]) => [id(n), one])) })
 
   it("recovers from the waiting node with the newest log", () => {
     assert.strictEqual(successor(holds(3, 9), [[2, holds(3, 8)]]), id(1))
@@ -252,7 +252,7 @@ describe("a voter that has forgotten another's removal", () => {
   const stake = { reign: { ...ref, members: [id(1), id(2)], root: ref }, held: 4 }
   const forgetful = sight("a", null, { voters: [id(1), id(2)], stake })
   const removed = sight("a", null, { voters: [id(1), id(3)], stake: { ...stake, held: 3 }, age: [1, 0] })
-  const beside = (other: Presence) => ({ self: id(1), mine: forgetful, sights: new Map([[id(2), other]]) })
+  const beside = (other: Presence) => ({ self: id(1), own: forgetful, sights: new Map([[id(2), other]]) })
 
   it("invites it into a new group, since no election can succeed", () => {
     assert.deepStrictEqual(toInvite(beside(removed)), [id(2)])

@@ -9,7 +9,7 @@ import { RecordFeed, RecordReader } from "../../src/core/updates/RecordFeed.ts"
 import { wear, wornMax } from "../../src/core/Wear.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { Raftian } from "../../src/games/Raftian.ts"
-import { Command, CommittedSnapshot, type Wish } from "../../src/protocol/Committed.ts"
+import { Command, type CommittedRequest, CommittedSnapshot } from "../../src/protocol/Committed.ts"
 import { type Event, roomsMax } from "../../src/protocol/Event.ts"
 import { encodeFrame } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
@@ -143,7 +143,7 @@ const wished = [
   { _tag: "absent", reign: reignOf(2), node: idOf(1) },
   { _tag: "quit", room: mainRoom, seat: 2, for: "leave" },
   { _tag: "close", reign: reignOf(2), room: mainRoom }
-] as unknown as ReadonlyArray<Wish>
+] as unknown as ReadonlyArray<CommittedRequest>
 
 export const committed: Target = {
   name: "rooms of a committed log",

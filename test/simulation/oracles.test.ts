@@ -3,10 +3,10 @@ import { assert, describe, it } from "vitest"
 import type { RoomState } from "../../src/core/Room.ts"
 import type { ShownView } from "../../src/services/GameClient.ts"
 import { Disturbances } from "../../src/simulation/faults/Disturbances.ts"
-import { ScreenOracle } from "../../src/simulation/oracles/Clients.ts"
+import { ClientOracle } from "../../src/simulation/oracles/Clients.ts"
 import { keyOf } from "../../src/simulation/oracles/Known.ts"
 import { LogOracle } from "../../src/simulation/oracles/Logs.ts"
-import { ThinScreenOracle } from "../../src/simulation/oracles/ThinClients.ts"
+import { ThinClientOracle } from "../../src/simulation/oracles/ThinClients.ts"
 import { WayOracle } from "../../src/simulation/oracles/Ways.ts"
 import type { World } from "../../src/simulation/oracles/World.ts"
 import type { SimulatedPlayer } from "../../src/simulation/SimulatedPlayer.ts"
@@ -21,7 +21,7 @@ describe("a shown state", () => {
       const state = stateAfter({ _tag: "reigned", reign: second, cause: "heal" }, ...ticks(5))
       const follower = knownOf(1, { standing: standingIn("peer", second), reignedAtMs })
       const { broken, world } = worldOf([follower, knownOf(2, { standing: standingIn("host", second), state })])
-      new ScreenOracle(world).shown(follower, stateAfter(...ticks(2)))
+      new ClientOracle(world).shown(follower, stateAfter(...ticks(2)))
       return broken
     }
     assert.isEmpty(showsOldLog(60_000))
@@ -33,7 +33,7 @@ describe("a shown state", () => {
       const host = knownOf(1, { standing: standingIn("host", first) })
       const follower = knownOf(2, { standing: standingIn("peer", first), state: stateAfter() }, { isUp })
       const { broken, world } = worldOf([host, follower])
-      new ScreenOracle(world).shown(host, stateAfter(...ticks(1)))
+      new ClientOracle(world).shown(host, stateAfter(...ticks(1)))
       return broken
     }
     assert.isEmpty(showsAlone(false))
@@ -65,7 +65,7 @@ describe("a loss", () => {
         shownLine: first
       })
       const { at, broken, world } = worldOf([known], { quorum: true, isCommitted: true })
-      const oracle = new ScreenOracle(world)
+      const oracle = new ClientOracle(world)
       oracle.lost(known)
       oracle.shown(known, stateAfter())
       oracle.look()
@@ -86,7 +86,7 @@ describe("a loss", () => {
       const state = { ...shown, seed: 3, predecessor: { seed: predecessor }, lineage } as RoomState
       const known = knownOf(1, { shown, state })
       const { broken, world } = worldOf([known], { endedRooms: new Set([1, 2]) })
-      new ScreenOracle(world).lost(known)
+      new ClientOracle(world).lost(known)
       return broken
     }
     assert.isEmpty(reportsLoss(2, second))
@@ -105,7 +105,7 @@ it("a thin client's clock may go back if its room has ended", () => {
     let clock = 0
     const [alive, reignsOf] = [() => clock === 51 ? [] : all, () => [standing.reign!]]
     const { broken, world } = worldOf(all, { alive, endedRooms: new Set(ended), quorum: true, reignsOf })
-    const oracle = new ThinScreenOracle(world)
+    const oracle = new ThinClientOracle(world)
     for (clock of clocks) oracle.showed(player, viewAt(clock))
     return broken
   }

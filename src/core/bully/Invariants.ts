@@ -18,11 +18,11 @@ export const invariants = (state: State): ReadonlyArray<string> => {
 const inPhase = (state: State, must: (holds: boolean, what: string) => unknown): void => {
   const { accepted, highest, peers, phase, self } = state
   const knows = (id: PeerId): boolean => peers.has(id)
-  const isMine = accepted !== null && accepted.host === self
+  const isOwnReign = accepted !== null && accepted.host === self
   switch (phase._tag) {
     case "following":
       must(
-        accepted !== null && !isMine && !state.void,
+        accepted !== null && !isOwnReign && !state.void,
         "a follower has accepted another node's reign, which is still valid"
       )
       break
@@ -43,16 +43,16 @@ const inPhase = (state: State, must: (holds: boolean, what: string) => unknown):
       must([...phase.holding.keys()].every(knows), "only known peers are recorded as following other hosts")
       break
     case "hosting":
-      must(isMine, "a host has accepted its own reign")
+      must(isOwnReign, "a host has accepted its own reign")
       break
     case "handing":
-      must(isMine && knows(phase.to), "a host hands its own reign to a peer")
+      must(isOwnReign && knows(phase.to), "a host hands its own reign to a peer")
       break
     case "yielding":
-      must(isMine && knows(phase.to.host), "a host yields its own reign to a peer's")
+      must(isOwnReign && knows(phase.to.host), "a host yields its own reign to a peer's")
       break
     case "verifying":
-      must(isMine && [...phase.missing].every(knows), "a host verifies its own reign with peers")
+      must(isOwnReign && [...phase.missing].every(knows), "a host verifies its own reign with peers")
       break
     case "listening":
     case "waiting":

@@ -1,5 +1,5 @@
 /** The events that a request in a committed log gives one room. The logs of earlier releases are replayed through this. */
-import type { EndedRoom, Logged, Outcome, WishOf } from "../../protocol/Committed.ts"
+import type { CommittedRequestOf, EndedRoom, Logged, Outcome } from "../../protocol/Committed.ts"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import { isAttempt } from "../faults/Suspended.ts"
@@ -34,7 +34,7 @@ type Drafted = ReadonlyArray<Draft> | Outcome
 
 export const reignedIn = (
   room: RoomId,
-  { cause, nonce, reign, salt }: WishOf<"reigns">
+  { cause, nonce, reign, salt }: CommittedRequestOf<"reigns">
 ): Extract<Draft, { readonly _tag: "reigned" }> => ({
   _tag: "reigned",
   reign,
@@ -47,49 +47,49 @@ export const reignedIn = (
 export const draftsOf = (
   { awayMs, isInput, moderator, readers, reign, rules }: Context,
   { end, room, state }: Slot,
-  { node, wish }: NodeRequest
+  { node, wish: request }: NodeRequest
 ): Drafted => {
-  if ("reign" in wish && !equals(wish.reign, reign)) return []
+  if ("reign" in request && !equals(request.reign, reign)) return []
   if (state === null) {
-    return wish._tag === "open"
-      ? [opening(room, wish, undefined, moderator ?? wish.moderator ?? null, end ?? undefined)]
+    return request._tag === "open"
+      ? [opening(room, request, undefined, moderator ?? request.moderator ?? null, end ?? undefined)]
       : "no-room"
   }
-  const requested = (request: Request): Drafted => {
-    const decision = decide(rules, state, node, request, readers, awayMs)
+  const requested = (common: Request): Drafted => {
+    const decision = decide(rules, state, node, common, readers, awayMs)
     // A committed game has no matches, so none can have started.
     return decision === "started" ? "full" : decision
   }
-  switch (wish._tag) {
+  switch (request._tag) {
     case "reigns":
-      return [reignedIn(room, wish)]
+      return [reignedIn(room, request)]
     case "absent":
-      return state.seats.filter((record) => record.node === wish.node && record.awaySince === null)
+      return state.seats.filter((record) => record.node === request.node && record.awaySince === null)
         .map(({ seat }) => ({ _tag: "away", seat }))
     case "release": {
-      const isAway = state.seats.some(({ awaySince, seat }) => seat === wish.seat && awaySince !== null)
-      return isAway && state.suspended === undefined ? [{ _tag: "left", seat: wish.seat }] : []
+      const isAway = state.seats.some(({ awaySince, seat }) => seat === request.seat && awaySince !== null)
+      return isAway && state.suspended === undefined ? [{ _tag: "left", seat: request.seat }] : []
     }
     case "close":
       return state.seats.length > 0 || Outbox.pendingIn(state).length > 0 ? [] : [{ _tag: "ended" }]
     case "fault": {
-      const { event } = wish
+      const { event } = request
       const needsSuspension = event._tag === "resumed" || (event._tag === "ended" && event.why === "expired")
-      return !isAttempt(state, wish) || (needsSuspension && state.suspended === undefined) ? [] : [event]
+      return !isAttempt(state, request) || (needsSuspension && state.suspended === undefined) ? [] : [event]
     }
     case "inputs": {
-      const inputs = Outbox.isPaused(state) ? [] : Inputs.committable(state, node, wish.inputs, isInput)
+      const inputs = Outbox.isPaused(state) ? [] : Inputs.committable(state, node, request.inputs, isInput)
       return inputs.length === 0 ? [] : [{ _tag: "tick", inputs }]
     }
     case "take":
-      return requested({ ...wish, _tag: "take-seat", node })
+      return requested({ ...request, _tag: "take-seat", node })
     case "quit":
-      return requested({ ...wish, _tag: "quit-seat" })
+      return requested({ ...request, _tag: "quit-seat" })
     case "actions":
     case "moderate":
     case "settle":
     case "match":
-      return requested(wish)
+      return requested(request)
     case "open":
       return []
   }

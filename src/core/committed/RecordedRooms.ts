@@ -6,15 +6,15 @@
  */
 import {
   type Command,
+  type CommittedRequest,
+  type CommittedRequestOf,
   type EndedRoom,
   type Logged,
   type Outcome,
   readEvents,
   type Records,
-  type RoomVerdict,
-  type Wish,
-  wishesMax,
-  type WishOf
+  requestsPerCommandMax,
+  type RoomVerdict
 } from "../../protocol/Committed.ts"
 import { type Event, roomsMax } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, TokenHash } from "../../protocol/Ids.ts"
@@ -59,7 +59,9 @@ class Backlog {
   /** Returns false if too many are waiting. The sender then repeats the request. */
   add(room: RoomId, request: Logged): boolean {
     const before = this.of(room)
-    if (before.length >= wishesMax || (before.length === 0 && this.waiting.size >= 2 * roomsMax)) return false
+    if (before.length >= requestsPerCommandMax || (before.length === 0 && this.waiting.size >= 2 * roomsMax)) {
+      return false
+    }
     this.waiting.set(room, [...before, request])
     return true
   }
@@ -106,10 +108,12 @@ export interface RecordObserver extends Observer {
   readonly restored: () => void
 }
 
-export const isSuspension = (wish: Wish): boolean => wish._tag === "fault" && wish.event._tag === "suspended"
+export const isSuspension = (request: CommittedRequest): boolean =>
+  request._tag === "fault" && request.event._tag === "suspended"
 
 /** The room that a request is meant to change, if it names one. */
-export const roomOf = (wish: Wish): RoomId | undefined => wish._tag === "reigns" ? undefined : wish.room
+export const roomOf = (request: CommittedRequest): RoomId | undefined =>
+  request._tag === "reigns" ? undefined : request.room
 
 export class RecordedRooms {
   readonly backlog: Backlog
@@ -121,7 +125,7 @@ export class RecordedRooms {
   /** The rooms that wait for the leader to begin its epoch in them. */
   readonly behind = new Set<RoomId>()
   /** The request that began the latest epoch. */
-  epoch: WishOf<"reigns"> | null
+  epoch: CommittedRequestOf<"reigns"> | null
   inForce: RulesId | null
   /** The hash of the moderator's secret, set by the first `open` request that carries one. */
   moderator: TokenHash | undefined
@@ -158,12 +162,13 @@ export class RecordedRooms {
   apply({ node, rules, verdicts = [], wishes }: Command): ReadonlyArray<Outcome> {
     const position = ++this.backlog.position
     if (rules === undefined) return []
-    const outcomes = wishes.map((wish) =>
-      wish._tag === "reigns" ? this.reigns(wish, rules) : this.isInForce(rules) ? this.admit(node, wish) : "nothing"
-    )
-    for (const [request, outcome] of this.isInForce(rules) ? verdicts.flatMap((one) => this.enforce(node, one)) : []) {
-      if (request.position === position) outcomes[wishes.indexOf(request.wish)] = outcome
-      else this.observer.answered(request, outcome)
+    const outcomes = wishes.map((request): Outcome => {
+      if (request._tag === "reigns") return this.reigns(request, rules)
+      return this.isInForce(rules) ? this.admit(node, request) : "nothing"
+    })
+    for (const [logged, outcome] of this.isInForce(rules) ? verdicts.flatMap((one) => this.enforce(node, one)) : []) {
+      if (logged.position === position) outcomes[wishes.indexOf(logged.wish)] = outcome
+      else this.observer.answered(logged, outcome)
     }
     return outcomes
   }
@@ -179,31 +184,31 @@ export class RecordedRooms {
     return this.inForce !== null && isSame(this.inForce, rules)
   }
 
-  private reigns(wish: WishOf<"reigns">, rules: RulesId): Outcome {
+  private reigns(request: CommittedRequestOf<"reigns">, rules: RulesId): Outcome {
     const { backlog, reign } = this
     const isChange = !this.isInForce(rules)
-    if (reign !== null && compare(wish.reign, reign) <= 0) return "nothing"
+    if (reign !== null && compare(request.reign, reign) <= 0) return "nothing"
     // A deposed leader's request can arrive late, and its successor has then decided on outdated rules.
-    if (reign !== null && isChange && wish.follows !== reign.epoch) return "nothing"
-    this.epoch = wish
+    if (reign !== null && isChange && request.follows !== reign.epoch) return "nothing"
+    this.epoch = request
     this.inForce = rules
     // Waiting requests have the form of the earlier rules, and have not been acknowledged.
     for (const room of isChange ? backlog.rooms : []) backlog.drop(room)
     backlog.outdateVerdicts()
     for (const room of this.rooms.keys()) this.behind.add(room)
     if (isChange) this.observer.ruled()
-    this.observer.reigned(wish.reign, wish.cause)
+    this.observer.reigned(request.reign, request.cause)
     return "done"
   }
 
-  private admit(node: PeerId, wish: Wish): Outcome {
-    const room = roomOf(wish)
+  private admit(node: PeerId, request: CommittedRequest): Outcome {
+    const room = roomOf(request)
     if (room === undefined) return "nothing"
-    if (wish._tag === "open") this.moderator ??= wish.moderator
-    if (wish._tag === "open" && this.stored.has(room)) this.observer.wanted?.(room)
+    if (request._tag === "open") this.moderator ??= request.moderator
+    if (request._tag === "open" && this.stored.has(room)) this.observer.wanted?.(room)
     // One of the waiting requests may be the loop, which no other node must try.
-    if (isSuspension(wish)) this.backlog.drop(room)
-    return this.backlog.add(room, { position: this.backlog.position, node, wish }) ? "waiting" : "nothing"
+    if (isSuspension(request)) this.backlog.drop(room)
+    return this.backlog.add(room, { position: this.backlog.position, node, wish: request }) ? "waiting" : "nothing"
   }
 
   private enforce(judge: PeerId, verdict: RoomVerdict): ReadonlyArray<readonly [Logged, Outcome]> {

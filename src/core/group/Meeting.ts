@@ -16,17 +16,17 @@ const ranks = { founding: 0, unplayed: 1, played: 2 }
  * Where durable servers are involved, only a group without play may dissolve, and weights decide only between two of
  * those. A group whose phase is missing counts as played.
  */
-export const verdict = (mine: Phase = "played", theirs: Phase = "played"): "yield" | "weigh" | "stay" => {
-  if (mine === "played" || mine === "unknown" || theirs === "unknown") return "stay"
-  return mine === theirs ? "weigh" : ranks[mine] < ranks[theirs] ? "yield" : "stay"
+export const verdict = (own: Phase = "played", theirs: Phase = "played"): "yield" | "weigh" | "stay" => {
+  if (own === "played" || own === "unknown" || theirs === "unknown") return "stay"
+  return own === theirs ? "weigh" : ranks[own] < ranks[theirs] ? "yield" : "stay"
 }
 
 /**
- * Weights change while messages are in flight, so only the leader of the group with the higher id compares them. `mine`
+ * Weights change while messages are in flight, so only the leader of the group with the higher id compares them. `own`
  * is the weight of the group that this node leads.
  */
 export const next = (
-  mine: GroupWeight,
+  own: GroupWeight,
   sights: PeerReports,
   dissolved: ReadonlySet<GroupId>,
   outranksUpTo = -1
@@ -34,14 +34,14 @@ export const next = (
   const steps: Array<Step> = []
   for (const [peer, sight] of sights) {
     const other = sight?.leader === peer ? weightOf(sight) : null
-    if (other === null || other.group === mine.group || dissolved.has(other.group)) continue
-    const isOutranked = outranks(mine, other, outranksUpTo)
-    if (other.group > mine.group && !isOutranked) continue
-    if (heavier(other, mine) && !isOutranked) return [{ _tag: "dissolve", into: other.group }]
-    steps.push({ _tag: "tell", to: peer, lighter: other, heavier: mine })
+    if (other === null || other.group === own.group || dissolved.has(other.group)) continue
+    const isOutranked = outranks(own, other, outranksUpTo)
+    if (other.group > own.group && !isOutranked) continue
+    if (heavier(other, own) && !isOutranked) return [{ _tag: "dissolve", into: other.group }]
+    steps.push({ _tag: "tell", to: peer, lighter: other, heavier: own })
   }
   return steps
 }
 
-export const outranks = (mine: GroupWeight, other: GroupWeight, outranksUpTo?: number): boolean =>
-  Weight.outranks(gameOf(mine), gameOf(other), outranksUpTo)
+export const outranks = (own: GroupWeight, other: GroupWeight, outranksUpTo?: number): boolean =>
+  Weight.outranks(gameOf(own), gameOf(other), outranksUpTo)

@@ -11,17 +11,17 @@ import { isSameMatch, type Situation } from "./Regrouping.ts"
  * The node that must found the new group. Null if no recovery is needed, because there is a leader or a majority to
  * elect one.
  */
-export const successor = ({ mine, self, sights }: Situation): PeerId | null => {
-  if (mine.group === null) return null
-  const members = new Map([[self, mine]])
+export const successor = ({ own, self, sights }: Situation): PeerId | null => {
+  if (own.group === null) return null
+  const members = new Map([[self, own]])
   for (const [peer, sight] of sights) {
-    if (sight?.group === mine.group || isSameMatch(mine.stake, sight?.stake)) members.set(peer, sight!)
+    if (sight?.group === own.group || isSameMatch(own.stake, sight?.stake)) members.set(peer, sight!)
   }
   if ([...members.values()].some(({ leader }) => leader !== null)) return null
   const [newest, its] = [...members].reduce((best, next) => isNewer(next, best) ? next : best)
   // The node with the newest events may have missed a later change of the voters.
   const latest = [...members.values()].reduce((best, next) => epochOf(next) > epochOf(best) ? next : best, its)
-  return [mine, its, latest].some((one) => lacksVotes(one, members)) ? newest : null
+  return [own, its, latest].some((one) => lacksVotes(one, members)) ? newest : null
 }
 
 const epochOf = ({ stake }: Presence): number => stake?.reign.epoch ?? 0

@@ -19,14 +19,14 @@ export class Tenure {
   readonly claim: Claim
   grant: Grant | undefined
   /** Whether the player's own request is still to be met. */
-  private isWished: boolean
+  private isRequestPending: boolean
   /** The token that the seat had before this client's, if this node has seen it. */
   private replaced: TokenHash | undefined
 
   constructor(private readonly player: Player) {
     this.claim = new Claim(player.token, player.renewal, player.account)
     this.grant = player.retry?.grant
-    this.isWished = player.retry === undefined
+    this.isRequestPending = player.retry === undefined
   }
 
   /** Whether the account would take over the seat that its client has had as a guest. */
@@ -43,26 +43,28 @@ export class Tenure {
     const record = this.player.account && this.recordIn(state)
     if (state === null || record === undefined) return false
     if (!this.claim.owns(record)) {
-      if (this.isWished) this.replaced = record.current?.hash
+      if (this.isRequestPending) this.replaced = record.current?.hash
       return true
     }
-    this.isWished = false
+    this.isRequestPending = false
     if (this.grant?.holder === record.tokenHash && contains(state, this.grant)) return false
     this.grant = { reign: state.reign, seq: state.seq, holder: record.tokenHash }
     return true
   }
 
   isSuperseded(state: RoomState | null): boolean {
-    const { claim, grant, isWished, player, replaced } = this
+    const { claim, grant, isRequestPending, player, replaced } = this
     if (state === null || state.ended) return false
     const record = this.recordIn(state)
     if (record === undefined && player.retry?.isLeaving) return grant === undefined || contains(state, grant)
-    if (record === undefined) return !isWished && state.seats.some(({ aliases }) => aliases?.includes(claim.tokenHash))
+    if (record === undefined) {
+      return !isRequestPending && state.seats.some(({ aliases }) => aliases?.includes(claim.tokenHash))
+    }
     if (claim.owns(record)) return false
     if (player.account === undefined) return true
     if (player.retry?.isSearch && !player.retry.isLeaving && grant === undefined) return record.awaySince === null
     const isThirdToken = replaced !== undefined && replaced !== record.current?.hash
-    return !isWished && (grant === undefined || contains(state, grant) || isThirdToken)
+    return !isRequestPending && (grant === undefined || contains(state, grant) || isThirdToken)
   }
 
   /** Whether a retry would take a second seat, because its client has signed in as somebody else since it got the first. */

@@ -331,16 +331,16 @@ const ahead = (state: State, { head: own, isUnusable, restart }: Context): Ahead
   const ends = told.filter(({ head }) => head.ended === true)
   const furthest = new Map<RoomId, { readonly peer: PeerId; readonly head: Head }>()
   for (const { head, peer } of told) {
-    const mine = own(head.room)
+    const ownHead = own(head.room)
     if (head.ended === true) {
-      if (mine !== undefined && isEndOf(head, mine)) return { end: head, peer }
+      if (ownHead !== undefined && isEndOf(head, ownHead)) return { end: head, peer }
       continue
     }
-    if (mine !== undefined && isEndOf(mine, head)) continue
+    if (ownHead !== undefined && isEndOf(ownHead, head)) continue
     if (state.quorum === null && restart?.prevailsOver?.(head) === true) continue
     if (ends.some((end) => end.head.room === head.room && isEndOf(end.head, head))) continue
     if (isUnusable?.(peer, head) === true) continue
-    const before = furthest.get(head.room)?.head ?? mine
+    const before = furthest.get(head.room)?.head ?? ownHead
     if (before === undefined || compareHeads(head, before) > 0) furthest.set(head.room, { peer, head })
   }
   for (const [room, { peer }] of furthest) return { room, peer }

@@ -115,18 +115,18 @@ const escapes = (scene: Scene): ReadonlyArray<Candidate> =>
 const gains = (scene: Scene): ReadonlyArray<Candidate> => {
   const { me, rivals, view } = scene
   const found = view.gatherables.map((aim): Candidate => {
-    const mine = travelTicks(me, aim)
+    const ownTicks = travelTicks(me, aim)
     const theirs = rivalTicks(scene, aim)
-    return { aim, cost: mine < theirs ? mine : mine + ticks(lostRaceMs) + (mine - theirs) }
+    return { aim, cost: ownTicks < theirs ? ownTicks : ownTicks + ticks(lostRaceMs) + (ownTicks - theirs) }
   })
   const prey = (me.rest ?? 0) > ticks(breathlessMs) ? [] : rivals.filter(([seat]) => view.scoreboard[seat]!.held > 0)
   return [
     ...found,
     ...prey.map(([seat, place]): Candidate => {
-      const mine = travelTicks(me, place)
-      const isOthers = rivals.some(([other, rival]) => other !== seat && travelTicks(rival, place) < mine)
+      const ownTicks = travelTicks(me, place)
+      const isOthers = rivals.some(([other, rival]) => other !== seat && travelTicks(rival, place) < ownTicks)
       const bonus = view.crown === Number(seat) ? ticks(crownMs) : 0
-      const cost = mine + ticks(chaseMs) - bonus + (isOthers ? ticks(otherChasesMs) : 0)
+      const cost = ownTicks + ticks(chaseMs) - bonus + (isOthers ? ticks(otherChasesMs) : 0)
       return { aim: { x: place.x, y: place.y, prey: seat }, cost }
     })
   ]

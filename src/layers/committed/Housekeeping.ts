@@ -6,14 +6,14 @@ import { Struct } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
 import { emptyKeptMs, isAbandoned, keepsAllSeats, seatExpiry, type SeatRules } from "../../core/sequencer/Lifecycle.ts"
-import type { Wish, WishOf } from "../../protocol/Committed.ts"
+import type { CommittedRequest, CommittedRequestOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { vacantNode } from "../../protocol/Placement.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 
 /** Parameters of a new room: its seeds and, optionally, its moderator. A new reign uses the fresh seed as its nonce. */
-export type Opening = Pick<WishOf<"open">, "seed" | "secret" | "moderator" | "salt">
+export type Opening = Pick<CommittedRequestOf<"open">, "seed" | "secret" | "moderator" | "salt">
 
 /** The leader's view of the cluster. Times are monotonic milliseconds. */
 export interface LeaderView {
@@ -32,7 +32,7 @@ export interface LeaderView {
   readonly hasVerdicts: boolean
 }
 
-type Operation = Exclude<Wish, { readonly _tag: "inputs" }>
+type Operation = Exclude<CommittedRequest, { readonly _tag: "inputs" }>
 
 export class Housekeeping {
   /** When each tracked condition first became true. */

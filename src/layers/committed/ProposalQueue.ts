@@ -1,11 +1,11 @@
 /**
- * Queues the operations (`Wish`) that this node will propose. Only one command is in flight at a time, which keeps
+ * Queues the operations (`CommittedRequest`) that this node will propose. Only one command is in flight at a time, which keeps
  * operations in order; anything that arrives meanwhile is batched into the next. Synchronous.
  */
 import { setBounded } from "../../core/BoundedMap.ts"
 import { InputBuffer } from "../../core/InputBuffer.ts"
 import type { RoomState } from "../../core/Room.ts"
-import { type Logged, type Outcome, type Wish, wishesMax } from "../../protocol/Committed.ts"
+import { type CommittedRequest, type Logged, type Outcome, requestsPerCommandMax } from "../../protocol/Committed.ts"
 import type { AppliedInput } from "../../protocol/Event.ts"
 import type { InputNumber, PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
@@ -17,7 +17,7 @@ import type { Vetting } from "./Vetting.ts"
 export type Settled = (outcome: Outcome | null) => void
 
 interface Waiting {
-  readonly wish: Wish
+  readonly wish: CommittedRequest
   readonly settled: Settled | undefined
 }
 
@@ -28,10 +28,10 @@ export interface Gathered {
 }
 
 /** Leaves space for what `Vetting` adds to a command besides verdicts. */
-const [countMax, bytesMax] = [wishesMax - 1, commandBytesMax - 1_024]
+const [countMax, bytesMax] = [requestsPerCommandMax - 1, commandBytesMax - 1_024]
 
 /** An operation replaces a queued one with the same key. */
-const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
+const keyOf = (wish: Exclude<CommittedRequest, { readonly _tag: "inputs" }>): string => {
   switch (wish._tag) {
     case "take":
       return `${wish.room} ${wish.tokenHash}`
@@ -79,9 +79,9 @@ export class ProposalQueue {
   ) {}
 
   /** Queues an operation, replacing an older one with the same key. Returns false if the queue is full. */
-  add(wish: Exclude<Wish, { readonly _tag: "inputs" }>, settled?: Settled): boolean {
+  add(wish: Exclude<CommittedRequest, { readonly _tag: "inputs" }>, settled?: Settled): boolean {
     const key = keyOf(wish)
-    if (!this.waiting.has(key) && this.waiting.size >= wishesMax) return false
+    if (!this.waiting.has(key) && this.waiting.size >= requestsPerCommandMax) return false
     this.waiting.delete(key)
     this.waiting.set(key, { wish, settled })
     return true
@@ -123,7 +123,7 @@ export class ProposalQueue {
     this.inFlight.clear()
     for (const [at, { settled, wish }] of waiting.entries()) {
       if (settled === undefined || wish._tag === "inputs") continue
-      if (outcomes?.[at] === "waiting") setBounded(this.unanswered, keyOf(wish), settled, wishesMax)
+      if (outcomes?.[at] === "waiting") setBounded(this.unanswered, keyOf(wish), settled, requestsPerCommandMax)
       settled(outcomes?.[at] ?? null)
     }
   }

@@ -4,7 +4,7 @@ import { reigned, type RoomState } from "../../core/Room.ts"
 import * as Change from "../../games/Change.ts"
 import { Changes } from "../../games/Changes.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import type { WishOf } from "../../protocol/Committed.ts"
+import type { CommittedRequestOf } from "../../protocol/Committed.ts"
 import type { Event } from "../../protocol/Event.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
@@ -23,7 +23,7 @@ export class Renewals {
     this.changes = new Changes(game, rules)
   }
 
-  of(old: RoomState, epoch: WishOf<"reigns">, atMs: number): Renewal {
+  of(old: RoomState, epoch: CommittedRequestOf<"reigns">, atMs: number): Renewal {
     const [{ changes, rules }, seq] = [this, old.seq + 1 as Seq]
     // A lower version comes into force only if the operator wants the undo.
     const change = changes.of(old, atMs, () => true)

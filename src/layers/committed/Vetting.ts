@@ -18,7 +18,13 @@ import type { Draft, RoomState } from "../../core/Room.ts"
 import { AwayTimes } from "../../core/sequencer/AwayTimes.ts"
 import type { Change } from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { type Command, type RoomVerdict, verdictFormat, type Wish, type WishOf } from "../../protocol/Committed.ts"
+import {
+  type Command,
+  type CommittedRequest,
+  type CommittedRequestOf,
+  type RoomVerdict,
+  verdictFormat
+} from "../../protocol/Committed.ts"
 import { type Event, roomsMax } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -53,11 +59,11 @@ const eventsOf = ({ events, state }: Decision, areAllWanted: boolean): Pick<Room
   return bytes && bytes.length <= eventBytesMax ? { events: bytes } : {}
 }
 
-const isFaultEvent = (draft: Draft): draft is WishOf<"fault">["event"] =>
+const isFaultEvent = (draft: Draft): draft is CommittedRequestOf<"fault">["event"] =>
   draft._tag === "suspended" || draft._tag === "resumed" || draft._tag === "restarted" || draft._tag === "ended"
 
 /** The requests that log the supervisor's events. */
-export const faultsOf = (state: RoomState, drafts: ReadonlyArray<Draft>): ReadonlyArray<WishOf<"fault">> =>
+export const faultsOf = (state: RoomState, drafts: ReadonlyArray<Draft>): ReadonlyArray<CommittedRequestOf<"fault">> =>
   drafts.filter(isFaultEvent).map((event) => ({ _tag: "fault", room: state.room, ...attemptOf(state), event }))
 
 /** Whether nothing in the room waits for the leader, so that any node can give a verdict. */
@@ -127,7 +133,7 @@ export class Vetting {
     return { format: verdictFormat, node: this.group.self, wishes: [], ...base }
   }
 
-  allows(wish: Wish): boolean {
+  allows(wish: CommittedRequest): boolean {
     const [{ blocked, hasRules, records }, room] = [this.rooms.log()!, roomOf(wish)]
     if (room === undefined) return true
     // Without this node's verdict, a retry would run under the leader's rules and keep the next retry from having one.
@@ -137,7 +143,7 @@ export class Vetting {
   }
 
   /** The command for these requests, with verdicts and possibly one more request. */
-  command(wishes: ReadonlyArray<Wish>): Command {
+  command(wishes: ReadonlyArray<CommittedRequest>): Command {
     const [log, node] = [this.rooms.log()!.records, this.group.self]
     if (log === null) return { node, wishes }
     const verdicts: Array<RoomVerdict> = []
@@ -167,7 +173,7 @@ export class Vetting {
   }
 
   /** Every node runs the rules, so each retries the rooms that were suspended before it started. */
-  due(): ReadonlyArray<WishOf<"fault">> {
+  due(): ReadonlyArray<CommittedRequestOf<"fault">> {
     const [{ game, supervisor }, isLeader] = [this, this.group.isLeader()]
     const [states, revision] = [[...this.rooms.present().values()], revisionOf(game)]
     if (this.rooms.log()?.records == null) return []
@@ -176,7 +182,7 @@ export class Vetting {
     return states.flatMap((state) => this.dueIn(state, isLeader))
   }
 
-  private dueIn(state: RoomState, mayEnd: boolean): ReadonlyArray<WishOf<"fault">> {
+  private dueIn(state: RoomState, mayEnd: boolean): ReadonlyArray<CommittedRequestOf<"fault">> {
     if ((state.suspended?.atMs ?? 0) > this.started.atMs) this.supervisor.retries.record(state)
     if (!mayEnd && state.suspended === undefined) return []
     return faultsOf(state, this.supervisor.due(state).filter(({ _tag }) => mayEnd || _tag === "resumed"))
@@ -187,7 +193,7 @@ export class Vetting {
   }
 
   /** Followers leave a backlog to the leader, so that a loop in it stalls only one node. */
-  private roomsToJudge(log: RecordedRooms, wishes: ReadonlyArray<Wish>): ReadonlyArray<RoomId> {
+  private roomsToJudge(log: RecordedRooms, wishes: ReadonlyArray<CommittedRequest>): ReadonlyArray<RoomId> {
     const { backlog, behind, reign } = log
     if (reign === null || wishes.some(({ _tag }) => _tag === "reigns")) return []
     const own = wishes.flatMap((wish) => roomOf(wish) ?? [])
@@ -209,7 +215,7 @@ export class Vetting {
   }
 
   /** Any other node's request can void a verdict on new ones. A leader's duties must not depend on that. */
-  private decisionOn(log: RecordedRooms, room: RoomId, wishes: ReadonlyArray<Wish>): Decision {
+  private decisionOn(log: RecordedRooms, room: RoomId, wishes: ReadonlyArray<CommittedRequest>): Decision {
     const [{ game, isInput }, slot, waiting] = [this, log.slotOf(room), log.backlog.of(room)]
     const renewal = log.behind.has(room)
       ? this.renewals.of(slot.state!, log.epoch!, this.supervisor.policy().atMs)
@@ -259,7 +265,7 @@ export class Vetting {
   }
 
   /** The log has moved on during a loop, so a verdict would be void. A suspension replaces the waiting requests. */
-  private ifLooping(trial: Verdict): WishOf<"fault"> | null {
+  private ifLooping(trial: Verdict): CommittedRequestOf<"fault"> | null {
     const [loop, { room, state }] = [loopIn(trial), trial.proposal]
     if (loop === undefined) return null
     const [loopsIn, { atMs }] = [revisionOf(this.game), this.supervisor.policy()]

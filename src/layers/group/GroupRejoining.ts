@@ -19,7 +19,7 @@ export const make = (state: GroupState, { freshId, join, leave, resume }: GroupL
     const { regroup, welcome } = peers
     peers.regroup = peers.welcome = null
     const { situation } = state
-    const { stake } = situation.mine
+    const { stake } = situation.own
     if (stake === undefined) return false
     if (regroup !== null && regroup.group !== mine.group && Regrouping.accepts(stake, regroup.stake)) {
       // The old host's events can arrive until this node has left, and may make its log newer than the inviter's.

@@ -185,7 +185,7 @@ export class GroupState {
 
   get situation(): Situation {
     const sights = new Map([...this.peers.sights].filter(([peer]) => this.isHere(peer)))
-    return { self: this.self, mine: this.presence(), sights }
+    return { self: this.self, own: this.presence(), sights }
   }
 
   /** The node that would recover the group without its missing members, or null if no recovery is needed. */

@@ -5,7 +5,7 @@
 import { Effect, Iterable } from "effect"
 import { isOpen } from "../../core/Match.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
-import type { RoomListWish } from "../../protocol/SessionRequests.ts"
+import type { RoomListOption } from "../../protocol/SessionRequests.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
 import { NearbyPages } from "../../services/NearbyPages.ts"
 import { runner } from "../../services/Organs.ts"
@@ -22,7 +22,7 @@ const longList = 32
 
 interface Reader {
   /** Null until the client has asked for changes. */
-  wish: RoomListWish | null
+  wish: RoomListOption | null
   /** Of the latest form, which may still be waiting for a slow client. */
   news: string | null
   sent: Form | null
@@ -33,7 +33,7 @@ const isPlaying = ({ feed, seating }: Screen): boolean => {
   return seating !== null && (match === null || !isOpen(match))
 }
 
-const sightOf = (screen: Screen, wish: RoomListWish | null, edition: Edition): Sight => {
+const sightOf = (screen: Screen, wish: RoomListOption | null, edition: Edition): Sight => {
   const { awaitsAdmission, isNearby, room } = screen
   const hasList = wish === "lobby" ? !isPlaying(screen) : wish !== false
   const isExtra = room !== null && !awaitsAdmission && (!hasList || edition.omits(room))
@@ -121,7 +121,7 @@ export const make = Effect.fnUntraced(
       /** Call when a client's room, seat or stage has changed. */
       update,
       /** A client asks again if it has lost track, and then gets the whole view. */
-      subscribe: (screen: Screen, wish: RoomListWish): void => {
+      subscribe: (screen: Screen, wish: RoomListOption): void => {
         const reader = readerOf(screen)
         if (reader.wish !== null) reader.news = reader.sent = null
         reader.wish = wish

@@ -22,7 +22,7 @@ interface Loss {
   readonly saw: string | null
 }
 
-export class ScreenOracle {
+export class ClientOracle {
   readonly setbacks = new Setbacks(() => this.world.nowMs())
   /** Losses in committed rooms, held until it is clear whether two groups have merged. */
   private losses: Array<Loss> = []

@@ -29,7 +29,7 @@ export class LogOracle {
     const dropped = quorum &&
       (known.shown === null || Room.contains(state, known.shown) || !isLossless(this.world, known))
     // A committed room that replaces an ended one restarts its numbering. A node that joins another Raft group starts
-    // with no rooms, and applies that log from its snapshot. `ScreenOracle` checks that it shows nothing older meanwhile.
+    // with no rooms, and applies that log from its snapshot. `ClientOracle` checks that it shows nothing older meanwhile.
     const isAnother = this.world.isCommitted && (before?.seed !== state.seed || known.wasEmpty)
     // The winning side of a partition may have ordered nothing since the split. Its log still replaces the other
     // side's.

@@ -13,7 +13,7 @@ import type { SimulatedNode } from "../SimulatedNode.ts"
 import { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
 import { ActionOracle } from "./Actions.ts"
-import { ScreenOracle } from "./Clients.ts"
+import { ClientOracle } from "./Clients.ts"
 import { CommonPlayOracle } from "./CommonPlay.ts"
 import { EffectOracle } from "./Effects.ts"
 import { InputOracle } from "./Inputs.ts"
@@ -25,7 +25,7 @@ import { ReignOracle } from "./Reigns.ts"
 import { Splits } from "./Splits.ts"
 import { SurvivalOracle } from "./Survival.ts"
 import { Syncs } from "./Syncs.ts"
-import { ThinScreenOracle } from "./ThinClients.ts"
+import { ThinClientOracle } from "./ThinClients.ts"
 import { WayOracle } from "./Ways.ts"
 import type { World } from "./World.ts"
 
@@ -41,10 +41,10 @@ export class Oracles {
   readonly splits: Splits
   private readonly reigns: ReignOracle
   private readonly logs: LogOracle
-  private readonly screens: ScreenOracle
+  private readonly clients: ClientOracle
   private readonly inputs: InputOracle
   private readonly actions: ActionOracle
-  private readonly thinScreens: ThinScreenOracle
+  private readonly thinClients: ThinClientOracle
   private readonly ways: WayOracle
   private readonly order: OrderOracle
   private readonly survival: SurvivalOracle
@@ -73,11 +73,11 @@ export class Oracles {
     }
     this.reigns = new ReignOracle(all)
     this.logs = new LogOracle(all)
-    this.screens = new ScreenOracle(all)
+    this.clients = new ClientOracle(all)
     this.inputs = new InputOracle(all)
     this.actions = new ActionOracle(all)
     this.effects = new EffectOracle(all)
-    this.thinScreens = new ThinScreenOracle(all)
+    this.thinClients = new ThinClientOracle(all)
     this.ways = new WayOracle(all)
     this.order = new OrderOracle(all)
     this.survival = new SurvivalOracle(all)
@@ -143,20 +143,20 @@ export class Oracles {
   noticed(process: SimulatedProcess, notice: Notice): void {
     if ("ended" in notice) return this.ended(process)
     if (!("lost" in notice)) return
-    if (process instanceof SimulatedPlayer) return this.thinScreens.setbacks.lost(process)
+    if (process instanceof SimulatedPlayer) return this.thinClients.setbacks.lost(process)
     const known = this.of(process)
-    if (known !== null) this.screens.lost(known)
+    if (known !== null) this.clients.lost(known)
   }
 
   private ended(process: SimulatedProcess): void {
     this.inputs.ended(process)
     const known = this.of(process)
-    if (process instanceof SimulatedPlayer) this.thinScreens.setbacks.ended(process)
-    else if (known !== null) this.screens.end(known)
+    if (process instanceof SimulatedPlayer) this.thinClients.setbacks.ended(process)
+    else if (known !== null) this.clients.end(known)
   }
 
   showed(player: SimulatedPlayer, shown: ShownView): void {
-    this.thinScreens.showed(player, shown)
+    this.thinClients.showed(player, shown)
   }
 
   played(process: SimulatedProcess, bot: number, record: BotRecord): void {
@@ -194,11 +194,11 @@ export class Oracles {
     this.clocksDueAtMs = this.world.nowMs() + clocksEveryMs
     this.splits.look()
     if (!this.world.quorum) this.commonPlay.look()
-    this.screens.look()
+    this.clients.look()
     // A committed room does not tick without inputs.
     if (!this.world.isCommitted) this.ways.look()
     // Rollbacks that were not reported to the client in time.
-    for (const { setbacks } of [this.screens, this.thinScreens]) {
+    for (const { setbacks } of [this.clients, this.thinClients]) {
       for (const overdue of setbacks.overdue()) this.world.fail("2", overdue)
     }
     if (!this.world.quorum) { for (const known of this.alive()) this.reigns.waits(known) }
@@ -216,7 +216,7 @@ export class Oracles {
       }
       this.onState(state)
       this.logs.folded(known, state)
-      this.screens.folded(known, state)
+      this.clients.folded(known, state)
       this.inputs.folded(known, state)
       this.actions.folded(known, state)
       this.order.folded(known, state)
@@ -230,7 +230,7 @@ export class Oracles {
     if (shown === null || shown === known.shown) return
     this.effects.shown(shown)
     if (isMissed(shown, known.shown)) return
-    this.screens.shown(known, shown)
+    this.clients.shown(known, shown)
     // A node and its copy can each complete a majority (see `Twins`). The loss that follows must still be reported.
     if (this.world.quorum && !this.isImpersonating()) this.survival.shown(known, shown)
     known.shown = shown

@@ -217,11 +217,11 @@ export class ReignOracle {
   private heal(known: Known, over: ReadonlyArray<ReignRef>): void {
     const { world } = this
     if (!world.disturbances.hasJustHealed(countedMs)) return
-    const mine = over.find((ended) => ended.host === known.node.peerId)
+    const ownReign = over.find((ended) => ended.host === known.node.peerId)
     const other = over.find((ended) => ended.host !== known.node.peerId)
-    if (mine === undefined || other === undefined) return
+    if (ownReign === undefined || other === undefined) return
     const followers = (ended: ReignRef) => world.alive().filter((one) => equals(one.standing?.reign ?? null, ended))
-    const ours = followers(mine)
+    const ours = followers(ownReign)
     const theirs = followers(other)
     const all = [...ours, ...theirs]
     if (all.some((one) => world.nowMs() - one.reignedAtMs < countedMs)) return

@@ -27,7 +27,7 @@ const isKept = (
 ): boolean =>
   quorum ? line !== null && memory.holds(line, atMs) : !splits.since(atMs) && holders.some(({ node }) => node.isUp)
 
-export class ThinScreenOracle {
+export class ThinClientOracle {
   private readonly sights = new Map<SimulatedPlayer, Sight>()
   readonly setbacks = new Setbacks(() => this.world.nowMs())
 

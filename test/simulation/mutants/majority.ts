@@ -49,7 +49,7 @@ export const majority: ReadonlyArray<Mutant<Rule>> = [
   },
   {
     lacks: "refusing a new group whose members come from an older log",
-    edits: [edit("core/group/Regrouping.ts", "compareLogs(theirs, mine!) >= 0", "true")],
+    edits: [edit("core/group/Regrouping.ts", "compareLogs(theirs, own!) >= 0", "true")],
     scenario: { rule: "invitation" },
     caughtBy: /^majority: .*outdated/
   },

@@ -48,7 +48,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a stored match outranking a larger new cluster",
-    edits: [edit("core/bully/Healing.ts", "Weight.outranks(mine, weight, draft.moment.weight.outranksUpTo)", "false")],
+    edits: [edit("core/bully/Healing.ts", "Weight.outranks(own, weight, draft.moment.weight.outranksUpTo)", "false")],
     scenario: storedMeetsLarger,
     caughtBy: /^stored:/
   },

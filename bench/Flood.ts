@@ -9,8 +9,8 @@ import { spawn } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
+import * as ThinPlayer from "../src/programs/bench/FailoverServers.ts"
 import * as NodeProcess from "../src/programs/bench/NodeProcess.ts"
-import * as ThinPlayer from "../src/programs/bench/ThinPlayer.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
 import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
@@ -197,7 +197,7 @@ const against = Effect.fnUntraced(function*(
   yield* cluster.settle
   const [node] = cluster.nodes()
   const host = cluster.ground.address(0)
-  const player = yield* ThinPlayer.start({
+  const player = yield* ThinPlayer.startPlayer({
     name: "Ada",
     room: mainRoom,
     address: cluster.ground.address(1),

@@ -1,17 +1,56 @@
 /** `hostless meet`: the server at which tabs find each other. */
 import { Args, Command, Options } from "@effect/cli"
-import { Console, Effect, Option } from "effect"
+import { Console, Effect, Either, Option, Redacted } from "effect"
 import { existsSync } from "node:fs"
 import { join, resolve } from "node:path"
 import * as MeetServer from "../layers/meet/MeetServer.ts"
 import * as OwnAddress from "../layers/node/OwnAddress.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
+import { iceUrl } from "../webrtc/IceCheck.ts"
 import * as ExitCode from "./ExitCode.ts"
-import * as MeetIceOptions from "./MeetIceOptions.ts"
+import * as IceOptions from "./IceOptions.ts"
 import * as NodeOptions from "./NodeOptions.ts"
+import { StartError } from "./NodeProgram.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as ProxyOptions from "./ProxyOptions.ts"
+import * as SecretOption from "./SecretOption.ts"
+
+/** Anybody can fetch credentials, and test guesses of the secret against them. */
+const secretForm = /^[!-~]{16,512}$/
+
+/** The flags with which `hostless meet` names STUN and TURN servers to its players. */
+const iceOptions = {
+  stun: IceOptions.ice("stun", "a STUN server for the folder's page"),
+  turn: IceOptions.ice("turn", "a TURN server whose credentials are handed out at /turn; needs its secret"),
+  turnSecret: SecretOption.fileOnly({
+    name: "turn-secret",
+    variable: "GAME_TURN_SECRET",
+    noun: "TURN secret",
+    description: "a file that holds coturn's static-auth-secret",
+    parse: (text, source) =>
+      secretForm.test(text) ? Either.right(Redacted.make(text)) : Either.left(
+        `The TURN secret in ${source} must have 16 to 512 ASCII characters, without spaces. `
+          + "Create one with \"openssl rand -hex 32\"."
+      )
+  })
+}
+
+const repaired = (urls: ReadonlyArray<string>): ReadonlyArray<string> => urls.flatMap((url) => iceUrl(url) ?? [])
+
+const iceServersOf = (
+  { stun, turn, turnSecret: secret }: Command.Command.ParseConfig<typeof iceOptions>
+): Effect.Effect<Pick<MeetServer.Options, "stun" | "turn">, StartError> => {
+  if (turn.length > 0 && secret === undefined) {
+    return new StartError({
+      detail: "--turn needs coturn's static-auth-secret. Set GAME_TURN_SECRET, or give --turn-secret-file."
+    })
+  }
+  if (turn.length === 0 && secret !== undefined) {
+    return new StartError({ detail: "A TURN secret is set, but no server. Add --turn turn:HOST:3478." })
+  }
+  return Effect.succeed({ stun: repaired(stun), turn: secret && { urls: repaired(turn), secret } })
+}
 
 const { defaults } = MeetServer
 
@@ -61,7 +100,7 @@ const options = {
     defaults.signalMegabytes,
     "the megabytes of signalling that are sent per hour; one address may cause a quarter"
   ),
-  ...MeetIceOptions.all,
+  ...iceOptions,
   allowEmbed: NodeOptions.allowEmbed(
     "lets only the named sites show the folder's page in a frame; repeatable (default: any site may)"
   ),
@@ -89,7 +128,7 @@ const meet = Effect.fnUntraced(function*(given: Given) {
   if (detail !== null) return yield* new NodeProgram.StartError({ detail })
   const address = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
   const port = yield* MeetServer.serve({
-    ...yield* MeetIceOptions.serversOf(given),
+    ...yield* iceServersOf(given),
     address,
     port: given.port,
     directory: directory === undefined ? undefined : resolve(directory),

@@ -1,7 +1,9 @@
 /** The options shared by all commands that run a node. */
 import { Args, type Command, HelpDoc, Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
+import { further } from "../core/admission/Allowances.ts"
 import { originOf } from "../core/eventrelay/Origins.ts"
+import { plainSpelling } from "../core/text/Typed.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
 import { parse as parseBroker } from "../layers/broker/BrokerUrl.ts"
@@ -9,15 +11,46 @@ import * as Embedding from "../layers/http/Embedding.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import { shardedRoomsMax } from "../protocol/Limits.ts"
+import { type PerAddress, usual } from "../services/AddressLimits.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
 import * as BackendToken from "./BackendToken.ts"
 import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
-import * as PerAddress from "./PerAddress.ts"
 import * as ProxyOptions from "./ProxyOptions.ts"
 import { didYouMean } from "./Suggestions.ts"
+
+const quotaMax = 10_000
+const defaultQuotas = { ...usual, ...further }
+const quotaNames = Object.keys(defaultQuotas) as ReadonlyArray<keyof PerAddress>
+
+const parseQuota = (text: string): readonly [keyof PerAddress, number] | null => {
+  const [, name, digits] = /^([a-z]+)=(\d{1,5})$/.exec(plainSpelling(text)) ?? []
+  const known = quotaNames.find((one) => one === name)
+  const count = Number(digits)
+  return known === undefined || count < 1 || count > quotaMax ? null : [known, count]
+}
+
+/** `--per-address WHAT=N`: a node's quotas for each remote address. */
+const perAddressOption: Options.Options<Partial<PerAddress>> = OptionChecks.parsedOption(
+  Options.repeated(Options.text("per-address")).pipe(
+    Options.withPseudoName("WHAT=N"),
+    Options.withDescription(
+      `a quota for each remote address and account; repeatable (default: ${
+        quotaNames.map((name) => `${name}=${defaultQuotas[name]}`).join(", ")
+      })`
+    )
+  ),
+  (texts) => {
+    const given = texts.map(parseQuota).filter((one) => one !== null)
+    return given.length === texts.length ? Object.fromEntries(given) : null
+  },
+  (texts) =>
+    `--per-address takes one of ${quotaNames.join(", ")} and a number up to ${quotaMax}, such as seats=30, not ${
+      JSON.stringify(texts.find((text) => parseQuota(text) === null)!.slice(0, 60))
+    }.`
+)
 
 export const portMax = 65_535
 
@@ -143,7 +176,7 @@ export const all = {
   ...ProxyOptions.trust,
   operatorToken: OperatorToken.ofNode,
   backendToken: BackendToken.ofNode,
-  perAddress: PerAddress.option,
+  perAddress: perAddressOption,
   screensMax: OptionChecks.optional(
     OptionChecks.integer("max-screens", 1, 65_536),
     "N",

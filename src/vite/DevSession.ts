@@ -1,13 +1,41 @@
 /** Keeps a dev server's nodes running the current code, and makes their rooms wait while it is broken. */
 import { randomBytes } from "node:crypto"
-import { mkdirSync, rmSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { setTimeout as sleep } from "node:timers/promises"
 import { normalizePath, type ViteDevServer } from "vite"
-import { AppErrors } from "./AppErrors.ts"
 import { DevCluster, type DevNode } from "./DevCluster.ts"
 import { DevCompiler } from "./DevCompiler.ts"
 import { DevOutput, LoadError } from "./DevOutput.ts"
+
+/** Tracks the app's own modules that do not compile. A page that reloads meanwhile cannot return to its seat. */
+class AppErrors {
+  /** For each broken file, whether another module imported it. It stops counting once none does. */
+  private readonly broken = new Map<string, boolean>()
+
+  constructor(private readonly server: ViteDevServer) {}
+
+  get files(): ReadonlyArray<string> {
+    return [...this.broken.keys()]
+  }
+
+  /** Checks the changed files and the broken ones. Vite shows their errors itself. */
+  async check(changed: ReadonlyArray<string>): Promise<void> {
+    const { broken, server } = this
+    // Vite 5 has no environments.
+    const client = server.environments?.client ?? server
+    for (const file of new Set([...changed, ...broken.keys()])) {
+      const module = client.moduleGraph.getModuleById(file)
+      const isImported = module !== undefined && module.importers.size > 0
+      const isUsed = module?.type === "js" && !file.endsWith(".html") && existsSync(file) &&
+        (isImported || broken.get(file) !== true)
+      // Other errors have no place in a file, such as those while Vite prepares a new dependency.
+      const isBroken = isUsed && await client.transformRequest(module.url).then(() => false, (error) => !!error?.loc)
+      if (isBroken) broken.set(file, isImported)
+      else broken.delete(file)
+    }
+  }
+}
 
 interface DevSessionOptions {
   readonly nodes: number

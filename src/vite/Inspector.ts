@@ -4,6 +4,7 @@ import type { IncomingMessage, RequestListener } from "node:http"
 import { extname, relative } from "node:path"
 import { setTimeout as sleep } from "node:timers/promises"
 import { fileURLToPath } from "node:url"
+import type * as Library from "qrcode"
 import { type Connect, normalizePath, type ViteDevServer } from "vite"
 import { type Answer, type Backing, failure, post, serve } from "../layers/assets/InspectorRoutes.ts"
 import { passFor } from "../layers/backend/FrameAccounts.ts"
@@ -12,7 +13,27 @@ import type { Measures } from "../protocol/Inspection.ts"
 import type { About, SourceExcerpt } from "../protocol/InspectorServer.ts"
 import type { DevNode } from "./DevCluster.ts"
 import type { DevSession } from "./DevSession.ts"
-import * as QrCode from "./QrCode.ts"
+
+/** QR codes, from the copy of `qrcode` that built sites use. A project need not have installed that package. */
+const loadQrLibrary = async (): Promise<typeof Library> =>
+  (await import(/* @vite-ignore */ new URL("../../dist/tab/qr/qrcode.js", import.meta.url).href)).default
+
+const qrMargin = 2
+
+const qrDataUrl = async (text: string): Promise<string> =>
+  `data:image/svg+xml,${
+    encodeURIComponent(await (await loadQrLibrary()).toString(text, { type: "svg", margin: qrMargin }))
+  }`
+
+/** Two rows in each line, black on white whatever the terminal's theme. */
+const qrForTerminal = async (text: string): Promise<string> => {
+  const { data, size } = (await loadQrLibrary()).create(text).modules
+  const at = (x: number, y: number): number => x >= 0 && x < size && data[y * size + x] ? 1 : 0
+  const places = Array.from({ length: size + 2 * qrMargin }, (_, index) => index - qrMargin)
+  return places.filter((y) => y % 2 === 0)
+    .map((y) => `  \x1b[107;30m${places.map((x) => " ▀▄█"[at(x, y) + 2 * at(x, y + 1)]).join("")}\x1b[0m`)
+    .join("\n")
+}
 
 export const path = "/@hostless/inspector"
 
@@ -53,7 +74,7 @@ const about = async ({ config, resolvedUrls }: ViteDevServer, { cluster }: DevSe
     mode: "dev",
     app: config.base,
     nodes: cluster.nodes.map(({ name }) => ({ name, isHost: name === host?.name })),
-    phone: url === undefined ? null : { url, qrCode: await QrCode.asDataUrl(url) }
+    phone: url === undefined ? null : { url, qrCode: await qrDataUrl(url) }
   }
 }
 
@@ -103,5 +124,5 @@ export const printUrls = async ({ config: { logger }, resolvedUrls }: ViteDevSer
   const [local, network] = [resolvedUrls?.local[0], resolvedUrls?.network[0]]
   const link = local === undefined ? "needs localhost, so use --host without an address" : new URL(`${path}/`, local)
   logger.info(`  ➜  Inspector: ${link}`)
-  if (network !== undefined) logger.info(`\n${await QrCode.forTerminal(network)}\n  Scan to play at ${network}\n`)
+  if (network !== undefined) logger.info(`\n${await qrForTerminal(network)}\n  Scan to play at ${network}\n`)
 }

@@ -3,16 +3,51 @@ import { existsSync } from "node:fs"
 import type { IncomingMessage } from "node:http"
 import type { AddressInfo } from "node:net"
 import { resolve } from "node:path"
+import * as Vite from "vite"
 import { loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
 import * as HashedOutput from "./HashedOutput.ts"
 import * as Inspector from "./Inspector.ts"
-import * as Outputs from "./Outputs.ts"
 import * as PrivatePaths from "./PrivatePaths.ts"
 import * as ProjectEffect from "./ProjectEffect.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
 import * as Routes from "./Routes.ts"
+import * as Rules from "./Rules.ts"
+
+type Paths = Readonly<Partial<Record<"game" | "server" | "rulesOutput" | "serverOutput", string | undefined>>>
+
+/**
+ * What the plugin adds to a build: `rulesOutput`, `serverOutput` and the list of hashed names. They are compiled before
+ * the app, because another plugin's `buildStart` may delete the app's output.
+ */
+const outputHooks = (
+  paths: Paths,
+  configOf: () => Vite.ResolvedConfig,
+  hashed: HashedOutput.Recorder
+): Pick<Vite.Plugin, "buildStart" | "writeBundle"> => {
+  const modules = new Map<string, Rules.NodeModule>()
+  return {
+    buildStart: {
+      order: "pre",
+      sequential: true,
+      async handler() {
+        const config = configOf()
+        const wanted = [["rules", paths.game, paths.rulesOutput], ["server", paths.server, paths.serverOutput]] as const
+        for (const [role, source, output] of wanted) {
+          if (config.command !== "build" || !source || !output) continue
+          const module = await Rules.forNode(Vite, config, resolve(config.root, source), "portable", role)
+          modules.set(resolve(config.root, output), module)
+          for (const file of module.sources) this.addWatchFile(file)
+        }
+      }
+    },
+    writeBundle: (options, bundle) => {
+      hashed.write(options, bundle)
+      for (const [output, module] of modules) Rules.write(output, module)
+    }
+  }
+}
 
 /** The options of the Vite plugin. */
 export interface HostlessOptions {
@@ -163,6 +198,6 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       await session.update()
       return []
     },
-    ...Outputs.hooks(options, () => config, hashed)
+    ...outputHooks(options, () => config, hashed)
   }
 }

@@ -2,24 +2,24 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { lacksData, verified } from "../../src/core/SignIn.ts"
-import { problemOf, problemOfGame } from "../../src/programs/MisplacedHooks.ts"
+import { misplacedHook, misplacedHookInGame } from "../../src/programs/ServerOption.ts"
 import { shop } from "./shop.ts"
 
 const hook = () => ({ id: "ada" })
 
 it("refuses a hook that would never run", () => {
   for (const name of ["onAuth", "OnAuth", "on_auth", "onAuht", "onAuthenticate", "onLogin", "onMatchend"]) {
-    assert.include(problemOf({ [name]: hook }, { onEffect: hook }), `the export ${name} would never run`)
+    assert.include(misplacedHook({ [name]: hook }, { onEffect: hook }), `the export ${name} would never run`)
   }
-  assert.include(problemOf({ server: { onAuth: hook } }, { onEffect: hook }), "server.onAuth")
-  assert.include(problemOf({}, Object.create({ onauth: hook })), "the method onauth")
-  assert.include(problemOfGame(Object.assign({ onAuth: hook }, shop)), "--server")
+  assert.include(misplacedHook({ server: { onAuth: hook } }, { onEffect: hook }), "server.onAuth")
+  assert.include(misplacedHook({}, Object.create({ onauth: hook })), "the method onauth")
+  assert.include(misplacedHookInGame(Object.assign({ onAuth: hook }, shop)), "--server")
 })
 
 it("accepts other exports, and a hook that is also exported", () => {
-  assert.isNull(problemOf({ oauth: hook, onShutdown: hook, pool: null }, { onEffect: hook }))
-  assert.isNull(problemOf({ onAuth: hook }, { onAuth: () => hook() }))
-  assert.isNull(problemOfGame(Object.assign({ onSignIn: hook }, shop)))
+  assert.isNull(misplacedHook({ oauth: hook, onShutdown: hook, pool: null }, { onEffect: hook }))
+  assert.isNull(misplacedHook({ onAuth: hook }, { onAuth: () => hook() }))
+  assert.isNull(misplacedHookInGame(Object.assign({ onSignIn: hook }, shop)))
 })
 
 it("fills in omitted data, or names it as the cause", () => {

@@ -53,7 +53,7 @@ describe("the help of play", () => {
   it("groups the options by subject, starting with those that a player needs", () => {
     assert.includeMembers(sections[0]!.options, ["--name", "--bots", "--share"])
     for (const { options, title } of sections) {
-      assert.notStrictEqual(title, "Other options", `add ${options} to src/programs/OptionGroups.ts`)
+      assert.notStrictEqual(title, "Other options", `add ${options} to src/programs/Help.ts`)
       assert.isAtMost(options.length, 12, title)
     }
   })

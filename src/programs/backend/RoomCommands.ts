@@ -4,16 +4,90 @@ import { Effect } from "effect"
 import { randomUUID } from "node:crypto"
 import { writeFile } from "node:fs/promises"
 import type { Answers } from "../../protocol/BackupCalls.ts"
-import { type RoomId, seatIdMax } from "../../protocol/Ids.ts"
+import { readable, type RoomId, seatIdMax } from "../../protocol/Ids.ts"
 import { RoomStatus } from "../../protocol/Listing.ts"
 import type { Discarded } from "../../protocol/Operation.ts"
+import { idOfRoom } from "../../protocol/Unlisted.ts"
 import type { RoomsClient } from "../../server/RoomsClient.ts"
-import type { Player } from "../../services/BackendCalls.ts"
+import type { Erasure, Player, RecordingList, RoomChanged, RoomInfo, RoomPage } from "../../services/BackendCalls.ts"
 import * as ExitCode from "../ExitCode.ts"
+import * as Ink from "../Ink.ts"
 import * as OptionChecks from "../OptionChecks.ts"
 import * as OutputFile from "../OutputFile.ts"
+import * as Table from "../Table.ts"
 import { flag, jsonOption, oneOf, optional, printed, run, target, textOf } from "./Calling.ts"
-import * as Reports from "./Reports.ts"
+
+const dateOf = (atMs: number | null): string => atMs === null ? "" : new Date(atMs).toISOString()
+
+const changeText = (what: string) => ({ id, isRepeat }: RoomChanged): string =>
+  isRepeat ? `Room ${id} already has this change.` : `${what} room ${id}.`
+
+const roomColumns: ReadonlyArray<Table.Column<RoomInfo>> = [
+  { title: "id", cell: ({ id }) => id },
+  { title: "status", cell: ({ status }) => status },
+  { title: "deadline", cell: ({ deadlineAtMs }) => dateOf(deadlineAtMs) },
+  { title: "players", cell: ({ players }) => players.map(({ account, name }) => account ?? name).join(", ") }
+]
+
+const roomPageText = ({ next, rooms }: RoomPage): string =>
+  [
+    ...rooms.length === 0 ? ["No rooms found."] : Table.format(roomColumns, rooms, Ink.ofOutput()),
+    ...next === null ? [] : [`For the next roomPageText, add --after ${next}`]
+  ].join("\n")
+
+const discardedColumns: ReadonlyArray<Table.Column<Discarded>> = [
+  { title: "key", cell: ({ key }) => key },
+  { title: "room", cell: ({ room }) => idOfRoom(room) },
+  { title: "version", cell: ({ version }) => String(version) },
+  { title: "events", cell: ({ events }) => String(events), align: "right" },
+  { title: "players", cell: ({ players }) => readable(players.join(", ")) }
+]
+
+const discardedText = (histories: ReadonlyArray<Discarded>): string =>
+  histories.length === 0 ? "No discarded histories found." : [
+    ...Table.format(discardedColumns, histories, Ink.ofOutput()),
+    "To open one as a new room, run: hostless rooms recover KEY"
+  ].join("\n")
+
+const messageLengthMax = 80
+
+const recordingColumns: ReadonlyArray<Table.Column<RecordingList["recordings"][number]>> = [
+  { title: "id", cell: ({ id }) => id },
+  { title: "key", cell: ({ key }) => key },
+  { title: "recorded", cell: ({ atMs }) => dateOf(atMs) },
+  { title: "result", cell: ({ result }) => result },
+  { title: "count", cell: ({ count }) => String(count) },
+  { title: "rule", cell: ({ rule }) => rule },
+  { title: "error", cell: ({ message }) => readable(message.split("\n")[0]!.slice(0, messageLengthMax)) }
+]
+
+const recordingsText = (list: RecordingList): string =>
+  list.recordings.length === 0 ? "No recordings found." : [
+    ...Table.format(recordingColumns, list.recordings, Ink.ofOutput()),
+    ...list.next === undefined ? [] : [`For the next roomPageText, add --after ${list.next}`],
+    "To save one, run: hostless rooms recording ID --key KEY --out bug.hostless-recording"
+  ].join("\n")
+
+const erasedColumns: ReadonlyArray<Table.Column<Erasure["rooms"][number]>> = [
+  { title: "id", cell: ({ id }) => id },
+  { title: "status", cell: ({ status }) => status },
+  { title: "needs --force", cell: ({ needsForce }) => needsForce.join(", ").replaceAll("-", " ") }
+]
+
+const erasureText = ({ goneAtMs, outOfReach, rooms }: Erasure): string => {
+  const kept = rooms.filter(({ isKept }) => isKept).map(({ id }) => id)
+  const deleted = rooms.length - kept.length
+  const count = `${deleted} ${deleted === 1 ? "room" : "rooms"}`
+  return [
+    ...Table.format(erasedColumns, rooms, Ink.ofOutput()),
+    goneAtMs === null
+      ? `Dry run: ${count} would be deleted.`
+      : `Deleted ${count}. The data will be gone from all running servers by ${dateOf(goneAtMs)}.`,
+    ...kept.length > 0 ? [`Kept, without the account: ${kept.join(", ")}.`] : [],
+    "Out of reach:",
+    ...outOfReach.map((place) => `- ${readable(place)}`)
+  ].join("\n")
+}
 
 const argument = (name: string, description: string) => Args.withDescription(Args.text({ name }), description)
 const text = (name: string, placeholder: string, description: string) =>
@@ -48,7 +122,7 @@ const create = Command.make(
     target
   },
   ({ seats = [], target, ...rest }) =>
-    run(target, (rooms) => rooms.create({ ...rest, seats } as never), Reports.changed("Created"))
+    run(target, (rooms) => rooms.create({ ...rest, seats } as never), changeText("Created"))
 ).pipe(
   Command.withDescription("Creates an unlisted room with seats for accounts.")
 )
@@ -59,7 +133,7 @@ const list = Command.make("list", {
   limit: optional(OptionChecks.integer("limit", 1, 1_000), "N", "the number of rooms on a page (default: 100)"),
   after: text("after", "NAME", "continues after the previous page"),
   target
-}, ({ target, ...request }) => run(target, (rooms) => rooms.list(request), Reports.page)).pipe(
+}, ({ target, ...request }) => run(target, (rooms) => rooms.list(request), roomPageText)).pipe(
   Command.withDescription("Lists all rooms in pages, including unlisted and sleeping ones.")
 )
 
@@ -79,7 +153,7 @@ const send = Command.make("send", {
   run(
     target,
     (rooms) => rooms.send(id, command === undefined ? missing("--command") : command, { key: key ?? missing("--key") }),
-    Reports.changed("Applied the command to")
+    changeText("Applied the command to")
   )).pipe(Command.withDescription("Sends a trusted command to a room's rules."))
 
 const remove = Command.make(
@@ -89,7 +163,7 @@ const remove = Command.make(
     run(
       target,
       (rooms) => rooms.remove(id, player ?? missing("--account or --seat")),
-      Reports.changed("Removed the player from")
+      changeText("Removed the player from")
     )
 ).pipe(Command.withDescription("Removes a player from a room."))
 
@@ -107,7 +181,7 @@ const end = Command.make(
     target
   },
   ({ id, target, ...options }) =>
-    run(target, (rooms) => rooms.end(id, options as never), Reports.changed("Ended the match in"))
+    run(target, (rooms) => rooms.end(id, options as never), changeText("Ended the match in"))
 ).pipe(
   Command.withDescription("Ends a room's match with a result.")
 )
@@ -122,7 +196,7 @@ const deleteRoom = Command.make("delete", { id: roomId, target }, (given) =>
 const resume = Command.make(
   "resume",
   { id: roomId, state: jsonOption("state", "a repaired state of the game"), key, target },
-  ({ id, target, ...options }) => run(target, (rooms) => rooms.resume(id, options), Reports.changed("Resumed"))
+  ({ id, target, ...options }) => run(target, (rooms) => rooms.resume(id, options), changeText("Resumed"))
 ).pipe(Command.withDescription("Retries a suspended room, or restores an expired one."))
 
 const roomFile: OutputFile.Kind = {
@@ -171,7 +245,7 @@ const recordings = Command.make(
     after: text("after", "NAME", "continues after the previous page"),
     target
   },
-  ({ target, ...request }) => run(target, (rooms) => rooms.recordings(request), Reports.recordings)
+  ({ target, ...request }) => run(target, (rooms) => rooms.recordings(request), recordingsText)
 ).pipe(Command.withDescription("Lists the failures of rules that have a recording."))
 
 const recording = Command.make(
@@ -192,7 +266,7 @@ const importRoom = Command.make(
     run(
       target,
       async (rooms) => rooms.import(await Effect.runPromise(textOf(file)), { id }),
-      Reports.changed("Imported")
+      changeText("Imported")
     )
 ).pipe(Command.withDescription("Creates a room from an exported file."))
 
@@ -201,7 +275,7 @@ const erase = Command.make("erase", {
   dryRun: flag("dry-run", "lists the rooms, and deletes nothing"),
   force: flag("force", "also deletes unfinished rooms with other players, and rooms with waiting effects"),
   target
-}, ({ account, target, ...options }) => run(target, (rooms) => rooms.erase(account, options), Reports.erasure)).pipe(
+}, ({ account, target, ...options }) => run(target, (rooms) => rooms.erase(account, options), erasureText)).pipe(
   Command.withDescription("Deletes all rooms in which an account has had a seat.")
 )
 
@@ -215,7 +289,7 @@ const discarded = Command.make("discarded", { target }, ({ target }) =>
       after = page.next
     } while (after !== null)
     return histories
-  }, Reports.discarded)).pipe(
+  }, discardedText)).pipe(
     Command.withDescription("Lists the histories that have lost to another of the same name.")
   )
 
@@ -223,7 +297,7 @@ const recover = Command.make(
   "recover",
   { key: argument("key", "a discarded history"), id: text("id", "ID", "a UUID (default: a random one)"), target },
   ({ id = randomUUID(), key, target }) =>
-    run(target, (_, ask) => ask("recover", { key, id }), Reports.changed("Recovered the history as"))
+    run(target, (_, ask) => ask("recover", { key, id }), changeText("Recovered the history as"))
 ).pipe(Command.withDescription("Opens a discarded history as a new room."))
 
 export const all = [

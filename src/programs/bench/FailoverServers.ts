@@ -2,17 +2,87 @@
  * `hostless bench failover --shape cluster`: how long thin clients go without a view when the leading server is killed.
  * Clients of the killed server are reported separately.
  */
-import { Duration, Effect, Random } from "effect"
+import { Duration, Effect, Layer, Random, type Scope, Stream } from "effect"
+import type { AnyGame } from "../../games/Game.ts"
+import { games } from "../../games/index.ts"
 import { Pong } from "../../games/Pong.ts"
 import type { PongView } from "../../games/pong/Schemas.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
+import * as GameClientRemote from "../../layers/clients/GameClientRemote.ts"
+import * as ServerListUdp from "../../layers/discovery/ServerListUdp.ts"
+import type { PeerId, Profile, RoomId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
+import { GameClient } from "../../services/GameClient.ts"
 import * as Figures from "../Figures.ts"
 import type { Chosen } from "../OwnGame.ts"
 import * as BenchCluster from "./BenchCluster.ts"
 import * as NodeProcess from "./NodeProcess.ts"
-import * as ThinPlayer from "./ThinPlayer.ts"
 import type * as Transport from "./Transport.ts"
+
+interface ThinPlayer {
+  readonly name: string
+  readonly newest: () => RoomView | null
+  readonly viewedAtMs: () => number
+  /** The node that serves it according to the newest view, or null. */
+  readonly node: () => PeerId | null
+  /** Starts measuring the longest gap between views. */
+  readonly measure: () => void
+  /** The longest gap since `measure`, in milliseconds. */
+  readonly longestGapMs: () => number
+  /** The number of views whose clock went backwards. */
+  readonly setbacks: () => number
+  readonly disputed: Effect.Effect<number>
+}
+
+interface PlayerOptions {
+  /** Needed only for a game that is not built in. */
+  readonly game?: AnyGame
+  readonly name: string
+  readonly room: RoomId
+  readonly address: string
+  readonly cluster: string
+  readonly discoveryPort: number
+}
+
+/** A bot on a thin client in this process. It records when its views arrive. Plays until the scope closes. */
+export const startPlayer = Effect.fnUntraced(
+  function*(options: PlayerOptions): Effect.fn.Return<ThinPlayer, never, Scope.Scope> {
+    const { address, cluster, discoveryPort, game, name, room } = options
+    const context = yield* Layer.build(
+      GameClientRemote.layer({ address, games: game === undefined ? games : { [game.name]: game } }).pipe(
+        Layer.provide(ServerListUdp.layer({ address, cluster, port: discoveryPort })),
+        Layer.orDie
+      )
+    )
+    const client = yield* Effect.provide(GameClient, context)
+    let view: RoomView | null = null
+    let viewedAtMs = performance.now()
+    let longestMs = 0
+    let setbacks = 0
+    yield* Effect.forkScoped(Stream.runForEach(client.watch(room), (shown) =>
+      Effect.sync(() => {
+        const nowMs = performance.now()
+        longestMs = Math.max(longestMs, nowMs - viewedAtMs)
+        viewedAtMs = nowMs
+        if (view !== null && shown.view.clock < view.clock) setbacks += 1
+        view = shown.view
+      })))
+    const profile: Profile = { name, color: "#4a63d8" }
+    yield* Effect.forkScoped(Effect.provide(BotsPlaying.play({ room, profile }), context))
+    return {
+      name,
+      newest: () => view,
+      viewedAtMs: () => viewedAtMs,
+      node: () => Object.values(view?.seats ?? {}).find((seat) => seat.profile.name === name)?.node ?? null,
+      measure: () => {
+        longestMs = 0
+      },
+      longestGapMs: () => Math.max(longestMs, performance.now() - viewedAtMs),
+      setbacks: () => setbacks,
+      disputed: client.disputed
+    }
+  }
+)
 
 const roomsPerServer = 2
 /** Longer than any client goes without a view. */
@@ -39,7 +109,7 @@ export const run = Effect.fnUntraced(
     const players = yield* Effect.forEach(
       Array.from({ length: servers * roomsPerServer * perRoom }, (_, i) => i),
       (i) =>
-        ThinPlayer.start({
+        startPlayer({
           game,
           name: `player ${i + 1}`,
           room: `bench-${Math.floor(i / perRoom)}` as RoomId,

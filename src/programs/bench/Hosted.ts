@@ -11,7 +11,6 @@ import * as Figures from "../Figures.ts"
 import * as OptionChecks from "../OptionChecks.ts"
 import * as OutputFile from "../OutputFile.ts"
 import * as Against from "./Against.ts"
-import { chart } from "./hosted/Chart.ts"
 import type { Load } from "./hosted/Contender.ts"
 import * as Hostless from "./hosted/Hostless.ts"
 import { measure, type Measured } from "./hosted/Measuring.ts"
@@ -19,6 +18,42 @@ import * as Others from "./hosted/Others.ts"
 import { BenchError } from "./NodeProcess.ts"
 import * as Rows from "./world/Rows.ts"
 import * as World from "./world/World.ts"
+
+const panels = [
+  ["bytesPerClientPerSecond", "bytes per second per player"],
+  ["messagesPerClientPerSecond", "messages per second per player"],
+  ["cpuCores", "CPU, cores"]
+] as const
+
+/** In pixels. */
+const [left, top, panelWidth, barWidth, rowHeight] = [90, 64, 230, 170, 28]
+
+/** A bar chart that compares servers, for the docs. Returns SVG, with the first server highlighted. */
+const chart = (title: string, servers: ReadonlyArray<Measured & { readonly name: string }>): string => {
+  const text = (x: number, y: number, words: string | number) => `<text x="${x}" y="${y}">${words}</text>`
+  const bars = panels.flatMap(([figure, name], panel) => {
+    const x = left + panel * panelWidth
+    const values = servers.map((server) => server[figure] ?? 0)
+    return [
+      text(x, top - 8, name),
+      ...values.map((value, row) => {
+        const [y, width] = [top + row * rowHeight, Math.round(barWidth * value / (Math.max(...values) || 1))]
+        return `<rect x="${x}" y="${y}" width="${width}" height="20" rx="3" fill="${
+          row === 0 ? "#f0a91b" : "#a79eb5"
+        }"/>`
+          + text(x + width + 6, y + 15, value)
+      })
+    ]
+  })
+  const size = `${left + panels.length * panelWidth} ${top + servers.length * rowHeight + 8}`
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size}" font-family="sans-serif" font-size="13" fill="#241f31">`,
+    `<rect width="100%" height="100%" rx="8" fill="#fbf6ea"/><g font-weight="bold">${text(16, 26, title)}</g>`,
+    ...servers.map(({ name }, row) => text(16, top + row * rowHeight + 15, name)),
+    ...bars,
+    "</svg>\n"
+  ].join("\n")
+}
 
 const [usualRooms, usualHz] = [28, 60]
 

@@ -16,11 +16,66 @@ import * as HostGone from "./lan/HostGone.ts"
 import * as LanCluster from "./lan/LanCluster.ts"
 import * as LanNetwork from "./lan/LanNetwork.ts"
 import * as Moves from "./lan/Moves.ts"
-import * as Report from "./lan/Report.ts"
 import * as SmallPackets from "./lan/SmallPackets.ts"
 import * as Starved from "./lan/Starved.ts"
 import * as Watch from "./lan/Watch.ts"
 import { BenchError } from "./NodeProcess.ts"
+
+export interface Report {
+  readonly nodes: number
+  readonly quorum: boolean
+  readonly findings: ReadonlyArray<Finding>
+}
+
+const times = (findings: ReadonlyArray<Finding>): ReadonlyArray<ReadonlyArray<string>> =>
+  findings.flatMap(({ distributions, scenario }) =>
+    Object.entries(distributions).map(([name, measured]) =>
+      Figures.row(`${scenario}: ${name.replace(/Ms$/, "")}`, measured)
+    )
+  )
+
+const goals = (findings: ReadonlyArray<Finding>): ReadonlyArray<ReadonlyArray<string>> =>
+  findings.flatMap((finding) =>
+    finding.goals.map(({ atMost, measured, met, name }) => [
+      `${finding.scenario}: ${name}`,
+      `${atMost}`,
+      Figures.cell(measured),
+      met ? "reached" : "missed"
+    ])
+  )
+
+const counts = (findings: ReadonlyArray<Finding>): ReadonlyArray<string> =>
+  findings.map(({ counts, inputs, rounds, scenario }) =>
+    [
+      `${scenario}, ${rounds} ${
+        rounds === 1 ? "round" : "rounds"
+      }: inputs checked ${inputs.checked}, lost ${inputs.lost}, `
+      + `duplicated ${inputs.doubled}, undone on a losing side ${inputs.undone}`,
+      ...Object.entries(counts).map(([name, value]) => `${words(name)} ${value}`)
+    ].join("; ")
+  )
+
+/** Turns `falseTakeovers` into "false takeovers". */
+const words = (name: string): string => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+
+const lines = (title: string, findings: ReadonlyArray<Finding>, of: (finding: Finding) => ReadonlyArray<string>) => {
+  const texts = findings.flatMap((finding) => of(finding).map((text) => `  ${finding.scenario}: ${text}`))
+  return texts.length === 0 ? [] : ["", title, ...texts]
+}
+
+const table = (title: ReadonlyArray<string>, rows: ReadonlyArray<ReadonlyArray<string>>): ReadonlyArray<string> =>
+  rows.length === 0 ? [] : ["", Figures.table([title, ...rows])]
+
+const describe = ({ findings, nodes, quorum }: Report): string =>
+  [
+    `${nodes} nodes on a LAN of network namespaces${quorum ? ", with --quorum" : ""}`,
+    ...table(Figures.titles("ms"), times(findings)),
+    ...table(["goal", "at most", "measured", ""], goals(findings)),
+    "",
+    ...counts(findings),
+    ...lines("Details", findings, ({ notes }) => notes),
+    ...lines("Violated guarantees", findings, ({ broken }) => broken)
+  ].join("\n")
 
 /** Every scenario, in the order in which they run. */
 const scenarios = [
@@ -78,7 +133,7 @@ export const command = Command.make(
       Effect.flatMap(
         Figures.printReport(
           given,
-          Report.describe,
+          describe,
           ({ findings }) => findings.every(({ broken }) => broken.length === 0)
         )
       ),
@@ -96,7 +151,7 @@ const run = Effect.fnUntraced(function*(given: Given) {
     : scenarios.filter((scenario) => given.scenario.includes(scenario))
   const cluster = yield* LanCluster.make(given.nodes, given.quorum)
   const findings = yield* Effect.all(wanted.flatMap((scenario) => runsOf(cluster, scenario, given)))
-  return { nodes: given.nodes, quorum: given.quorum, findings } satisfies Report.Report
+  return { nodes: given.nodes, quorum: given.quorum, findings } satisfies Report
 })
 
 const runsOf = (

@@ -1,24 +1,148 @@
 /** Turns `hostless play` into a node of a dev server (see `protocol/DevChannel.ts`). */
-import { Effect, type Layer, type Queue, Schedule, type Scope } from "effect"
+import { Effect, type Layer, type Queue, Schedule, Schema, type Scope } from "effect"
+import { readFileSync, realpathSync } from "node:fs"
+import { pathToFileURL } from "node:url"
 import { writtenName } from "../../core/context/RuleNames.ts"
 import { type Development, withDevelopment } from "../../core/faults/Development.ts"
 import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { isVacant } from "../../core/timeline/Vacancies.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import * as RuleWarnings from "../../games/RuleWarnings.ts"
 import { DevRooms } from "../../layers/inspection/DevRooms.ts"
-import type { Answer, Heads, Problem, Request } from "../../protocol/DevChannel.ts"
+import type { Answer, Checkpoint, Heads, Problem, Request } from "../../protocol/DevChannel.ts"
 import { stateGuard } from "../../protocol/Validation.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { Replica } from "../../services/Replica.ts"
+import * as OwnGame from "../OwnGame.ts"
+import * as MutationWatch from "../rules/MutationWatch.ts"
+import * as Reloading from "../rules/Reloading.ts"
 import * as RunningNodes from "../RunningNodes.ts"
+import { deliver, report } from "./Channel.ts"
 import * as Channel from "./Channel.ts"
-import * as Checkpoints from "./Checkpoints.ts"
-import { DevRules, type Edition, following, needingRestart } from "./DevRules.ts"
-import { moveOf, problemOf } from "./Problems.ts"
+import { definitionOf, moveOf, problemOf } from "./Problems.ts"
 import { RuleLogs } from "./RuleLogs.ts"
+
+const checkpointEveryMs = 250
+/** A long timeline is saved less often, so that saving takes at most this share of the time. */
+const timeShareMax = 0.02
+
+const isSame = (a: RoomState | undefined, b: RoomState): boolean =>
+  a !== undefined && a.game === b.game && a.seats === b.seats && a.match === b.match && a.outbox === b.outbox &&
+  a.paused === b.paused
+
+/** Keeps a copy of each room at the dev server, which outlives a node that is restarted, stuck or killed. */
+const makeCheckpoints = (rooms: DevRooms, hosted: () => ReadonlyArray<RoomState>) => {
+  let saved = new Map<string, RoomState>()
+  let costMs = 0
+
+  const saveRoom = ({ paused, room }: RoomState): Effect.Effect<void> =>
+    rooms.control("save", { id: room }).pipe(
+      Effect.flatMap(({ file }) => deliver({ _tag: "checkpoint", room, file, isPaused: paused !== undefined })),
+      Effect.catchAll(({ detail, reason }) =>
+        Effect.sync(() => {
+          if (reason === "unavailable") saved.delete(room)
+          else report({ _tag: "shared", text: `Cannot keep room "${room}" for a restart. ${detail}`, isError: true })
+        })
+      )
+    )
+
+  const saveChanged = Effect.gen(function*() {
+    const [before, states, since] = [saved, hosted(), process.cpuUsage()]
+    saved = new Map(states.map((state) => [state.room, state]))
+    yield* Effect.forEach(states.filter((state) => !isSame(before.get(state.room), state)), saveRoom)
+    costMs = process.cpuUsage(since).user / 1_000
+  })
+
+  const restore = Effect.fnUntraced(
+    function*({ file, isPaused, room }: Checkpoint) {
+      const { notice } = yield* rooms.control("load", { id: room, file })
+      if (!isPaused) yield* rooms.control("play", { id: room })
+      if (notice !== undefined) report({ _tag: "notice", text: `Restored room "${room}". ${notice}` })
+    },
+    (restoring, { room }) =>
+      Effect.catchAll(
+        restoring,
+        ({ detail }) =>
+          deliver({ _tag: "notice", text: `Cannot restore room "${room}", so it begins again. ${detail}` })
+      )
+  )
+
+  return {
+    restore,
+    saveAll: Effect.suspend(() => Effect.forEach(hosted(), saveRoom, { discard: true })),
+    keepSaving: Effect.forever(
+      Effect.flatMap(saveChanged, () => Effect.sleep(Math.max(checkpointEveryMs, costMs / timeShareMax)))
+    )
+  }
+}
+
+/** The rules after one save. */
+interface Edition {
+  readonly game: AnyGame
+  readonly problemIn: (rule: string, thrown: unknown) => Problem
+}
+
+const framesMax = 30
+
+/** The rules of a dev node, which change when its dev server says so. */
+class DevRules {
+  private imports = 0
+  private isLoading = false
+
+  /** Takes over the output of the process, which covers every method of `console`. */
+  constructor(private readonly file: string, private readonly logs: RuleLogs) {
+    process.setSourceMapsEnabled(true)
+    // The developer's line may be below many frames of a library.
+    Error.stackTraceLimit = framesMax
+    for (const stream of [process.stdout, process.stderr]) {
+      const write = stream.write.bind(stream)
+      stream.write = (chunk: unknown, ...rest: Array<unknown>): boolean => {
+        const isTaken = typeof chunk === "string" && this.take(chunk.replace(/\n$/, ""), stream === process.stderr)
+        if (!isTaken) return Reflect.apply(write, null, [chunk, ...rest])
+        for (const done of rest) if (typeof done === "function") done(null)
+        return true
+      }
+    }
+  }
+
+  async load(): Promise<Edition> {
+    const again = this.imports++
+    const url = pathToFileURL(realpathSync(this.file)).href + (again === 0 ? "" : `?again=${again}`)
+    const module = { url, text: readFileSync(this.file, "utf8") }
+    this.isLoading = true
+    const { game } = await OwnGame.read(this.file, again).finally(() => this.isLoading = false)
+    const warn = (text: string): void => report({ _tag: "shared", text, isError: true })
+    return {
+      game: this.logs.watching(game, (own) => MutationWatch.watching(RuleWarnings.warning(own, warn))),
+      problemIn: (rule, thrown) => {
+        const { frames, message } = problemOf(thrown)
+        const definition = definitionOf(rule === "bot" ? game.bot?.think : Reflect.get(game, rule), module)
+        return { message, frames, ...definition !== null && { definition } }
+      }
+    }
+  }
+
+  private take(text: string, isError: boolean): boolean {
+    if (this.logs.take(text, isError)) return true
+    if (this.isLoading) report({ _tag: "shared", text, isError })
+    return this.isLoading
+  }
+}
+
+/**
+ * The game for the node. Its `State` follows the saves too, so that nodes link and accept each other's snapshots whenever
+ * they were started. A game with `prediction` needs the real schema, from which its codec is made.
+ */
+const following = (first: AnyGame, now: () => AnyGame): AnyGame => ({
+  ...Reloading.following(first, now, Error),
+  ...!first.prediction && { State: Schema.Unknown.pipe(Schema.filter((state) => Schema.is(now().State)(state))) }
+})
+
+const needingRestart = (first: AnyGame, next: AnyGame): ReadonlyArray<string> =>
+  Reloading.needingRestart(first, next, first.prediction ? ["State"] : [])
 
 const botsEveryMs = 500
 const loadMsMax = 30_000
@@ -53,7 +177,7 @@ export class DevNode {
   /** Goes underneath the node's layers. */
   readonly layer: Layer.Layer<never>
   private readonly timelines: DevRooms
-  private readonly checkpoints: ReturnType<typeof Checkpoints.make>
+  private readonly checkpoints: ReturnType<typeof makeCheckpoints>
   private readonly needsRerun = Effect.unsafeMakeLatch()
   /** The rooms that have been rerun since the last save. */
   private readonly misfits = new Set<string>()
@@ -72,7 +196,7 @@ export class DevNode {
     const { quietly, showing, trying } = logs
     this.current = this.prepared = first
     this.timelines = new DevRooms({ quietly })
-    this.checkpoints = Checkpoints.make(this.timelines, () => rooms.hosted())
+    this.checkpoints = makeCheckpoints(this.timelines, () => rooms.hosted())
     this.layer = this.timelines.layer
     const hooks: Development = { status: () => this.status, trying, showing, failed: this.failed }
     this.game = this.timelines.measured(withDevelopment(following(first.game, () => this.current.game), hooks))

@@ -2,20 +2,114 @@
 import { JSONSchema, Option } from "effect"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
-import { basename, dirname, join, parse, relative, resolve, sep } from "node:path"
+import { basename, dirname, join, parse, posix, relative, resolve, sep } from "node:path"
+import { setTimeout as sleep } from "node:timers/promises"
 import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as HashedNames from "../../layers/assets/HashedNames.ts"
+import * as Html from "../../layers/assets/Html.ts"
 import * as PageFiles from "../../layers/assets/PageFiles.ts"
 import * as PublicFiles from "../../layers/assets/PublicFiles.ts"
 import { shapesViews } from "../../layers/assets/RulesFiles.ts"
 import * as ProjectVite from "../../vite/ProjectVite.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
 import * as AppBuild from "./AppBuild.ts"
-import * as Installing from "./Installing.ts"
-import { markPages } from "./Marking.ts"
 import * as NodeFolder from "./NodeFolder.ts"
+import { readPage } from "./PageText.ts"
 import * as Preview from "./Preview.ts"
+
+const lockName = ".hostless-building"
+const retryMs = 50
+
+const tryLock = (lock: string): boolean => {
+  try {
+    Fs.mkdirSync(lock)
+    return true
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EEXIST") return false
+    throw error
+  }
+}
+
+/** Puts a finished site in place of an earlier one. Builds take turns, so that the folder never mixes two of them. */
+export const install = async (site: string, out: string, patienceMs = 10_000): Promise<void> => {
+  const lock = join(out, lockName)
+  Fs.mkdirSync(out, { recursive: true })
+  for (let waitedMs = 0; !tryLock(lock); waitedMs += retryMs) {
+    if (waitedMs >= patienceMs) throw new Error(`Another build is writing to ${out}. If none is, delete ${lock}.`)
+    await sleep(retryMs)
+  }
+  try {
+    const names = Fs.readdirSync(site)
+    for (const name of [...names, ...Fs.readdirSync(out).filter(NodeFolder.isNodeFolder)]) {
+      Fs.rmSync(join(out, name), { recursive: true, force: true })
+    }
+    for (const name of names) Fs.cpSync(join(site, name), join(out, name), { recursive: true })
+  } finally {
+    Fs.rmdirSync(lock)
+  }
+}
+
+/** Whether a build is replacing the folder's contents, or was killed while it did. */
+const isBusy = (out: string): boolean => Fs.existsSync(join(out, lockName))
+
+/** These modules and all that they import statically. The Worker's entry also needs its dynamic import, the rules. */
+const closureOf = async (site: string, entries: ReadonlyArray<string>): Promise<ReadonlySet<string>> => {
+  const { init, parse } = await import("es-module-lexer")
+  await init
+  const paths = new Set(entries)
+  for (const path of paths) {
+    for (const { d, n: name } of parse(Fs.readFileSync(join(site, path), "utf8"))[0]) {
+      if (name?.startsWith(".") && (d === -1 || path.endsWith("/node.js"))) paths.add(posix.join(path, "..", name))
+    }
+  }
+  return paths
+}
+
+/** The URLs of a page's scripts and `link` elements. */
+const resourcesOf = (html: string): ReadonlyArray<string> =>
+  Html.elementsOf(html).filter(({ tagName }) => tagName === "script" || tagName === "link")
+    .flatMap((element) => Html.attributeOf(element, element.tagName === "script" ? "src" : "href")?.trim() ?? [])
+
+/**
+ * Marks a site's pages as part of it, and lets them load in parallel the modules that they will need. `later` has the
+ * modules that the page itself loads on demand, but always needs. Returns warnings.
+ */
+const markPages = async (
+  site: string,
+  { codeHash, engine, fingerprint, name: folder }: NodeFolder.NodeFolder,
+  later: ReadonlyArray<string>
+): Promise<ReadonlyArray<string>> => {
+  const needed = [...await closureOf(site, [`${folder}/shell.js`, `${folder}/node.js`, ...later])]
+  const ofEngine = [...await closureOf(site, engine === null ? [] : [posix.join(folder, engine)])]
+  const forFounders = JSON.stringify(ofEngine.filter((one) => !needed.includes(one)).map((one) => `./${one}`))
+  return Fs.readdirSync(site, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html")).flatMap(
+    (path) => {
+      const html = readPage(join(site, path))
+      const top = "../".repeat(path.split(sep).length - 1) || "./"
+      const resources = resourcesOf(html)
+      // Any other page may never start a node.
+      const preloads = (path === "index.html" ? needed : needed.slice(0, 1))
+        .filter((one) => !resources.some((url) => `/${url}`.endsWith(`/${one}`)))
+        .map((one) => `<link rel="modulepreload" fetchpriority="low" href="${Html.escaped(top + one)}">`)
+      const rules = Object.entries({ rules: codeHash, fingerprint })
+        .map(([name, hash]) => hash === null ? "" : `<meta name="hostless-${name}" content="${hash}">`).join("")
+      const data = path === "index.html" ? ` data-engine="${Html.escaped(forFounders)}"` : ""
+      const loading = Html.withHeadTags(
+        html,
+        "end",
+        `${rules}<script async src="${top}${folder}/loading.js"${data}></script>${preloads.join("")}`
+      )
+      Fs.writeFileSync(
+        join(site, path),
+        Html.withHeadTags(loading, "start", `<meta name="hostless-site" content="${top}${folder}/">`)
+      )
+      return resources.some((url) => /^\/(?!\/)/.test(url))
+        ? [`${path} has absolute URLs, so the site works only at a fixed path. With Vite, build the app with --base ./`]
+        : []
+    }
+  )
+}
 
 export interface Plan {
   readonly game: AnyGame
@@ -40,7 +134,7 @@ const checkOut = ({ app, out }: Plan): void => {
     throw new Error(`${out} ${why}. Choose another directory with --out.`)
   }
   if (app !== undefined && (isWithin(out, app) || isWithin(app, out))) refuse("overlaps with the app")
-  if (!Fs.existsSync(out) || Installing.isBusy(out)) return
+  if (!Fs.existsSync(out) || isBusy(out)) return
   if (!Fs.statSync(out).isDirectory()) refuse("is a file")
   const names = Fs.readdirSync(out).filter((name) => !name.startsWith("."))
   if (names.includes("package.json")) refuse("is a project")
@@ -190,7 +284,7 @@ export const write = async (given: Plan): Promise<Pick<Page, "name" | "warnings"
     const ofPages = await markPages(site, node, later)
     const settings = { game: game.name, ...servers, replicas }
     Fs.writeFileSync(join(site, settingsName), `${JSON.stringify(settings, null, 2)}\n`)
-    await Installing.install(site, out)
+    await install(site, out)
     return { name, warnings: [...warnings, ...ofPages] }
   } finally {
     Fs.rmSync(site, { recursive: true, force: true })

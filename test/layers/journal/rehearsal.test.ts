@@ -7,7 +7,7 @@ import type { Disk } from "../../../src/layers/journal/Disk.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import * as SleeperFile from "../../../src/layers/sleeping/SleeperFile.ts"
 import { describe, judgeOf } from "../../../src/programs/rehearsal/Report.ts"
-import { rehearse } from "../../../src/programs/rehearsal/TickingRooms.ts"
+import { rehearseTickingRooms } from "../../../src/programs/Rehearse.ts"
 import { RoomId, type Seq } from "../../../src/protocol/Ids.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyAt, tallyOf } from "../../cluster/tally.ts"
@@ -31,7 +31,9 @@ const stored = () => ({
 })
 
 const outcomes = (disks: Record<"journal" | "sleeping", Disk>, game: AnyGame): string =>
-  VirtualTime.runSync(rehearse(disks, game, false, judgeOf(game, 0))).map((one) => `${one.room} ${one.outcome}`).join(
+  VirtualTime.runSync(rehearseTickingRooms(disks, game, false, judgeOf(game, 0))).map((one) =>
+    `${one.room} ${one.outcome}`
+  ).join(
     ", "
   )
 

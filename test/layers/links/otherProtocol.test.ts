@@ -7,7 +7,7 @@ import { assert, describe, onTestFinished, test } from "vitest"
 import { Gather } from "../../../src/games/Gather.ts"
 import * as LanNode from "../../../src/layers/node/LanNode.ts"
 import { plain } from "../../../src/programs/Ink.ts"
-import * as StatusText from "../../../src/programs/StatusText.ts"
+import * as StatusText from "../../../src/programs/Status.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { encodeFrame } from "../../../src/protocol/Frame.ts"
 import { NodeStatus } from "../../../src/services/NodeStatus.ts"
@@ -79,7 +79,7 @@ describe.each([[protocolVersion - 1, "there"], [protocolVersion + 1, "here"]])("
     assert.lengthOf(warnings, 3)
     for (const warning of warnings) {
       assert.match(warning, new RegExp(`uses protocol version ${protocol} .* Upgrade hostless ${where}\\.$`))
-      assert.include(StatusText.format(status, plain), warning)
+      assert.include(StatusText.formatStatus(status, plain), warning)
     }
   })
 })

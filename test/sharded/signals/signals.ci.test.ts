@@ -11,7 +11,7 @@ import * as OperatorLog from "../../../src/layers/cluster/OperatorLog.ts"
 import { publicName } from "../../../src/layers/gateway/GatewayView.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
 import * as Ink from "../../../src/programs/Ink.ts"
-import * as StatusText from "../../../src/programs/StatusText.ts"
+import * as StatusText from "../../../src/programs/Status.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
 import type { Applicant, Command } from "../../../src/protocol/Registry.ts"
 import { GameClient } from "../../../src/services/GameClient.ts"
@@ -31,7 +31,7 @@ it("the status, readiness and players' view follow the loss of voters", () =>
     const { gateway, runner } = yield* fleet(raftOf(3))
     const [runners, door] = [yield* Effect.replicateEffect(runner(), 3), yield* gateway()]
     const view = Effect.flatten(Stream.runHead(Context.get(door.services, GameClient).cluster))
-    const text = Effect.map(door.status, (status) => StatusText.format(status, Ink.plain))
+    const text = Effect.map(door.status, (status) => StatusText.formatStatus(status, Ink.plain))
     yield* settle(runners)
     const names = ["east", "north", "south", "west"]
     for (const name of names) yield* Context.get(door.services, RoomPlacement).open(RoomId.make(name), null)

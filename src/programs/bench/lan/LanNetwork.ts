@@ -3,11 +3,33 @@
  * touched. Everything is removed when the scope closes.
  */
 import { Effect, Exit, Random, type Scope } from "effect"
+import { execFile } from "node:child_process"
 import { everywhere } from "../../../layers/sockets/Networks.ts"
-import type { BenchError, NodePlacement, Read } from "../NodeProcess.ts"
-import * as Commands from "./Commands.ts"
+import { BenchError, type NodePlacement, type Read } from "../NodeProcess.ts"
 import * as Faults from "./Faults.ts"
 import * as NamespaceProxy from "./NamespaceProxy.ts"
+
+/**
+ * Runs system commands, such as `ip`, to completion. Passes `input` on stdin. A failure includes the command's error
+ * output.
+ */
+const runCommand = (line: ReadonlyArray<string>, input = ""): Effect.Effect<void, BenchError> =>
+  Effect.async((resume) => {
+    const [command, ...args] = line
+    const child = execFile(command!, args, (error, _stdout, stderr) => {
+      if (error === null) return resume(Effect.void)
+      const why = error.code === "ENOENT"
+        ? `${command} is not installed`
+        : stderr || (typeof error.code === "string" ? error.message : `${error.signal ?? `code ${error.code}`}`)
+      resume(new BenchError({ detail: `"${line.join(" ")}" failed: ${why.trim()}` }))
+    })
+    // The command may exit before it reads its input.
+    child.stdin!.on("error", () => {}).end(input)
+  })
+
+/** Runs the commands in order and stops at the first failure. */
+const runCommands = (lines: ReadonlyArray<string>): Effect.Effect<void, BenchError> =>
+  Effect.forEach(lines, (line) => runCommand(line.split(" ")), { discard: true })
 
 export interface LanNetwork {
   readonly ground: NodePlacement
@@ -35,14 +57,14 @@ const freshName: Effect.Effect<string> = Effect.map(
 
 const namespace = (name: string): Effect.Effect<void, BenchError, Scope.Scope> =>
   Effect.asVoid(Effect.acquireRelease(
-    Commands.run(["ip", "netns", "add", name]),
-    () => Effect.ignore(Commands.run(["ip", "netns", "delete", name]))
+    runCommand(["ip", "netns", "add", name]),
+    () => Effect.ignore(runCommand(["ip", "netns", "delete", name]))
   ))
 
 const enter = (name: string): ReadonlyArray<string> => ["ip", "netns", "exec", name]
 
 const restore = (name: string, table: string): Effect.Effect<void, BenchError> =>
-  Commands.run([...enter(name), "iptables-restore"], table)
+  runCommand([...enter(name), "iptables-restore"], table)
 
 /** Creates `places` namespaces, each with a link to the bridge, an address and an HTTP proxy process. */
 export const make = Effect.fnUntraced(function*(places: number) {
@@ -59,11 +81,11 @@ export const make = Effect.fnUntraced(function*(places: number) {
   const withdraw = (place: number) => `ip -n ${placeOf(place)} address flush dev eth0`
 
   yield* namespace(hub)
-  yield* Commands.runAll([`ip -n ${hub} link add bridge type bridge`, `ip -n ${hub} link set bridge up`])
+  yield* runCommands([`ip -n ${hub} link add bridge type bridge`, `ip -n ${hub} link set bridge up`])
   const proxies: Array<Read> = []
   for (let place = 0; place < places; place++) {
     yield* namespace(placeOf(place))
-    yield* Commands.runAll([
+    yield* runCommands([
       `ip -n ${hub} link add ${cable(place)} type veth peer name eth0 netns ${placeOf(place)}`,
       `ip -n ${hub} link set ${cable(place)} master bridge up`,
       `ip -n ${placeOf(place)} link set lo up`,
@@ -74,7 +96,7 @@ export const make = Effect.fnUntraced(function*(places: number) {
   }
 
   const tables = Array.from({ length: places }, (_, place) => Faults.table(Faults.none, place, addressOf))
-  const turn = (place: number, way: "up" | "down") => Commands.run(["ip", "-n", hub, "link", "set", cable(place), way])
+  const turn = (place: number, way: "up" | "down") => runCommand(["ip", "-n", hub, "link", "set", cable(place), way])
   return {
     ground: {
       // The default of a node started without --ip.
@@ -92,21 +114,21 @@ export const make = Effect.fnUntraced(function*(places: number) {
     lossOnLoopback: (place, share) => restore(placeOf(place), Faults.loopbackTable(share)),
     unplug: (place) => turn(place, "down"),
     plug: (place) => turn(place, "up"),
-    withdraw: (place) => Commands.runAll([withdraw(place)]),
+    withdraw: (place) => runCommands([withdraw(place)]),
     readdress: (place) =>
       Effect.suspend(() => {
         addresses[place] = lastAddress = lastAddress < 254 ? lastAddress + 1 : places + 1
-        return Commands.runAll([withdraw(place), addressed(place)])
+        return runCommands([withdraw(place), addressed(place)])
       }),
     tunnel: (place) =>
-      Commands.runAll([
+      runCommands([
         `ip -n ${hub} link add vpn${place + 1} type veth peer name vpn netns ${placeOf(place)}`,
         `ip -n ${hub} link set vpn${place + 1} up`,
         `ip -n ${placeOf(place)} address add 10.78.0.${place + 1}/24 broadcast + dev vpn`,
         `ip -n ${placeOf(place)} link set vpn up`,
         `ip -n ${placeOf(place)} route add default dev vpn`
       ]),
-    closeTunnel: (place) => Commands.runAll([`ip -n ${placeOf(place)} link delete vpn`])
+    closeTunnel: (place) => runCommands([`ip -n ${placeOf(place)} link delete vpn`])
   } satisfies LanNetwork as LanNetwork
 })
 

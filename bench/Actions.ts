@@ -48,7 +48,9 @@ const temporary = Effect.orDie(
 
 /** Writes the game into a project that uses this build, and returns its file. */
 const gameFor = Effect.fnUntraced(function*(program: string) {
-  const [files, directory, root] = [yield* FileSystem.FileSystem, yield* temporary, resolve(program, "../..")]
+  const files = yield* FileSystem.FileSystem
+  const directory = yield* temporary
+  const root = resolve(program, "../..")
   yield* files.makeDirectory(join(directory, "node_modules"))
   yield* files.symlink(root, join(directory, "node_modules/hostless"))
   yield* files.symlink(join(root, "node_modules/effect"), join(directory, "node_modules/effect"))

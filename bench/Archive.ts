@@ -57,7 +57,8 @@ type Project = Effect.Effect.Success<typeof makeProject>
 
 /** Writes the files and their index, as a server leaves them. */
 const fill = Effect.fnUntraced(function*({ directory, game }: Project, count: number) {
-  const [place, index] = [join(directory, `${count}`, "sleeping", game.name), new SleeperIndex(game.version)]
+  const place = join(directory, `${count}`, "sleeping", game.name)
+  const index = new SleeperIndex(game.version)
   mkdirSync(place, { recursive: true, mode: 0o700 })
   const segments = new IndexFiles(yield* diskAt(place), index)
   for (const { bytes, name, sleeper } of sleepers(game, count, Date.now())) {

@@ -14,7 +14,9 @@ import { writeForNode } from "../src/vite/Rules.ts"
 import * as Hosting from "./arena/Hosting.ts"
 import * as Players from "./arena/Players.ts"
 
-const [clients, warmUpMs, measuredMs] = [16, 12_000, 20_000]
+const clients = 16
+const warmUpMs = 12_000
+const measuredMs = 20_000
 
 /** Served in place of the game. It measures `step` and the whole process with one clock, and logs both every second. */
 const timedGame = `
@@ -49,7 +51,8 @@ const project = Effect.gen(function*() {
   yield* files.writeFileString(join(directory, "package.json"), JSON.stringify({ type: "module" }))
   yield* files.remove(join(directory, "vite.config.ts"))
   yield* Effect.promise(async () => {
-    const [file, output] = [join(directory, "game.ts"), join(directory, "game.js")]
+    const file = join(directory, "game.ts")
+    const output = join(directory, "game.js")
     const found = { ...ProjectVite.find(resolve("package.json")), directory }
     await ProjectVite.using(found, (vite, config) => writeForNode(vite, config, file, output, "portable"))
   })
@@ -64,7 +67,8 @@ const served = Effect.fnUntraced(function*(directory: string, game: AnyGame) {
     isSettled: () => true
   })
   yield* cluster.settle
-  const [codec, traffic] = [viewCodec(game), { bytes: 0, inputs: 0 }]
+  const codec = viewCodec(game)
+  const traffic = { bytes: 0, inputs: 0 }
   for (let index = 0; index < clients; index++) {
     yield* Players.start(cluster.nodes()[0]!.page, game, codec, index, traffic)
   }
@@ -72,7 +76,8 @@ const served = Effect.fnUntraced(function*(directory: string, game: AnyGame) {
     Effect.orDie(files.readFileString(join(directory, "totals.jsonl"))),
     (text) => ({ ...JSON.parse(text.trim().split("\n").at(-1)!) as Totals, ...traffic })
   )
-  const [from, to] = [yield* Effect.delay(look, warmUpMs), yield* Effect.delay(look, measuredMs)]
+  const from = yield* Effect.delay(look, warmUpMs)
+  const to = yield* Effect.delay(look, measuredMs)
   const [stepMicros, hostMicros] = (["stepMicros", "hostMicros"] as const).map((name) =>
     (to[name] - from[name]) / (to.ticks - from.ticks)
   ) as [number, number]

@@ -67,7 +67,8 @@ const measureWay = (
 
 /** Heap allocation per write. It is the median of short batches, because a garbage collection would distort a batch. */
 const garbageOf = (act: (at: number) => void): number => {
-  const [batches, size] = [101, 100]
+  const batches = 101
+  const size = 100
   const left = Array.from({ length: batches }, () => {
     const before = process.memoryUsage().heapUsed
     for (let at = 0; at < size; at++) act(at)

@@ -43,7 +43,8 @@ const measure = (players: number, seconds: number) =>
   ["gather", "pong"].map((name) => {
     const played = Played.play(games[name]!, players, seconds)
     const { tickRate } = played.game
-    const [ticks, periodMs] = [seconds * tickRate, 1_000 / tickRate]
+    const ticks = seconds * tickRate
+    const periodMs = 1_000 / tickRate
     return {
       game: name,
       players,

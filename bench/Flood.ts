@@ -137,7 +137,8 @@ const againstRelay = Effect.fnUntraced(function*(
   perSecond: number,
   seconds: number
 ) {
-  const [host, from] = ["127.251.0.1", "127.251.0.99"]
+  const host = "127.251.0.1"
+  const from = "127.251.0.99"
   const relay = yield* RelayMembers.start(host, ports.relay)
   const rows: Array<Flooded> = []
   const undisturbed: Array<number> = []

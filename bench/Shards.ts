@@ -23,7 +23,8 @@ export const command = Command.make(
   options,
   ({ deploys, seconds, seed, seeds, trace }) =>
     Effect.gen(function*() {
-      let [hours, findings] = [0, 0]
+      let hours = 0
+      let findings = 0
       for (let done = 0; done < seeds; done++) {
         const lines: Array<string> = []
         const outcome = (deploys ? Runs.runWithDeploys : Runs.run)(

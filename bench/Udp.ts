@@ -215,7 +215,8 @@ const measure = Effect.fnUntraced(function*(
   yield* arrived
 
   const pad = "x".repeat(largeBytes)
-  const [ticks, began] = [sent, performance.now()]
+  const ticks = sent
+  const began = performance.now()
   const fill = Effect.gen(function*() {
     while (true) {
       while ((sent - ticks) * largeBytes - receipts.bytes < underWayMax) yield* send(pad)

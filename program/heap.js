@@ -11,9 +11,11 @@ const startMs = 400
 /** With more collections than this, the young generation may double. */
 const perSecondMax = 10
 /** How much the old generation may grow between two collections. The maximum is V8's own. */
-const [percentMin, percentMax] = [50, 300]
+const percentMin = 50
+const percentMax = 300
 /** That allowance doubles or halves if the time between two collections is outside this range. */
-const [apartMsMin, apartMsMax] = [10_000, 40_000]
+const apartMsMin = 10_000
+const apartMsMax = 40_000
 /** The collections during start-up say nothing about the load. */
 const settledMs = 10_000
 
@@ -21,7 +23,8 @@ const youngBytes = () => getHeapSpaceStatistics().find((space) => space.space_na
 
 /** Returns a function to call after each collection of the young generation. */
 const youngSizer = () => {
-  let [collections, sinceMs] = [0, performance.now()]
+  let collections = 0
+  let sinceMs = performance.now()
   /** Its size when it was allowed to grow, or null. @type {number | null} */
   let growsFrom = null
   const decide = (/** @type {boolean} */ mayGrow) => {
@@ -40,7 +43,8 @@ const youngSizer = () => {
 
 /** The same for the old generation. */
 const oldSizer = () => {
-  let [percent, lastMs] = [percentMin, 0]
+  let percent = percentMin
+  let lastMs = 0
   setFlag(`--heap-growing-percent=${percent}`)
   return () => {
     const apartMs = performance.now() - lastMs
@@ -52,7 +56,8 @@ const oldSizer = () => {
 }
 
 const watch = () => {
-  const [afterYoung, afterOld] = [youngSizer(), oldSizer()]
+  const afterYoung = youngSizer()
+  const afterOld = oldSizer()
   new PerformanceObserver((list) => {
     for (const entry of list.getEntries()) {
       const { flags, kind } = Reflect.get(entry, "detail")

@@ -86,7 +86,8 @@ export const problemWith = (file) => {
       + `or create a project that has it with "hostless new".`
   }
   const library = dirname(dirname(index))
-  const [theirs, ours] = [version(library), version(dirname(fileURLToPath(import.meta.url)))]
+  const theirs = version(library)
+  const ours = version(dirname(fileURLToPath(import.meta.url)))
   if (theirs !== ours) {
     return `This program is hostless ${ours}, but the game's project has ${theirs}. Run "npx hostless" in that project instead.`
   }

@@ -50,7 +50,8 @@ const chapterOf = (file) => {
       },
       // The lab contains only these pages, so other links become plain text.
       link({ href, tokens }) {
-        const [page, words] = [resolve(file, "..", href.replace(/#.*/, "")), this.parser.parseInline(tokens)]
+        const page = resolve(file, "..", href.replace(/#.*/, ""))
+        const words = this.parser.parseInline(tokens)
         return pages.includes(page) ? `<a href="#chapter=${basename(page, ".md")}">${words}</a>` : words
       },
       image: () => ""

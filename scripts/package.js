@@ -53,7 +53,8 @@ const install = (directory) => {
 
 /** Builds one file in `scratch` and returns its path. @param {string} kind @param {string} scratch @param {string | undefined} givenNode */
 const make = async (kind, scratch, givenNode) => {
-  const [program, file] = [join(scratch, "program"), join(scratch, names[kind])]
+  const program = join(scratch, "program")
+  const file = join(scratch, names[kind])
   install(program)
   if (kind === "script") {
     writeScript(archiveOf(program), file)
@@ -86,7 +87,8 @@ await main(help, async () => {
   mkdirSync(out, { recursive: true })
   for (const kind of positionals.length > 0 ? positionals : ["script", "executable"]) {
     console.error(`Building the ${kind}…`)
-    const [scratch, file] = [mkdtempSync(join(tmpdir(), "hostless-package-")), resolve(out, names[kind])]
+    const scratch = mkdtempSync(join(tmpdir(), "hostless-package-"))
+    const file = resolve(out, names[kind])
     try {
       cpSync(await make(kind, scratch, node), file)
     } finally {

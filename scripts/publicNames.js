@@ -61,7 +61,8 @@ export const checkPublicNames = (root, sources) => {
     exportsOf(source).map(({ index, name }) => ({ entry: `${source.path} ${name}`, index, name, source }))
   )
   const lines = (read(root, list) ?? "").split("\n")
-  const [listed, found] = [new Set(lines), new Set(exported.map(({ entry }) => entry))]
+  const listed = new Set(lines)
+  const found = new Set(exported.map(({ entry }) => entry))
   return [
     ...targets.filter((target) => target.includes("*")).map((target) =>
       violation(

@@ -64,7 +64,8 @@ await main(help, () => {
     allowPositionals: true,
     options: { "dry-run": { type: "boolean" }, notes: { type: "boolean" } }
   })
-  const [version, present] = [positionals.join(" "), readJson("package.json").version]
+  const version = positionals.join(" ")
+  const present = readJson("package.json").version
   if (values.notes) return console.log(Findings.sectionOf(read("CHANGELOG.md"), version))
   if (!/^\d+\.\d+\.\d+$/.test(version) || version.localeCompare(present, "en", { numeric: true }) < 0) {
     throw new Error(`Give a version of the form X.Y.Z, ${present} or higher: npm run release -- VERSION --dry-run`)

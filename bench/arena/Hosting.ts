@@ -23,7 +23,8 @@ const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: 
   const isInput = guard(game.Input)
   const feed = new RoomFeed(codec, game.tickRate, { encoded: 0 })
   const senders = new Map<number, ViewSender>()
-  let [state, bytes] = [opened, 0]
+  let state = opened
+  let bytes = 0
   let previous: Parameters<typeof Room.view>[2]
   for (const event of events) {
     if (event._tag === "seated") {
@@ -49,7 +50,8 @@ const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: 
 export const measure = (game: AnyGame, clients: number, seconds: number) => {
   const ticks = seconds * game.tickRate
   const played = [...history(game, clients, ticks)]
-  const [codec, events] = [viewCodec(game), played.map(({ event }) => event)]
+  const codec = viewCodec(game)
+  const events = played.map(({ event }) => event)
   const all = Array.from({ length: rounds + 1 }, () => {
     const { bytes, ms: { apply, step, ...others } } = host(game, codec, played[0]!.before, events)
     const parts = { step, apply: apply - step, ...others }

@@ -30,7 +30,8 @@ export const start = (page: string, game: AnyGame, codec: ViewCodec, index: numb
     const send = (message: object): void => socket.send(encodeBody(message, "msgpack"))
     const chance = source(index + 1)
     let session = Session.initial({ version: protocolVersion, isView, foresees: true })
-    let [memory, number]: [unknown, number] = [game.bot!.start, 0]
+    let memory: unknown = game.bot!.start
+    let number = 0
     const play = ({ epoch, view }: ReceivedView): void => {
       const seat = Session.seatIn(session, view)
       if (seat === null) return

@@ -82,7 +82,8 @@ const ticks = Effect.fnUntraced(function*(channel: Channel, account: Account, ms
 /** Messages received per second, with `underWayMax` in flight. */
 const throughput = (channel: Channel, account: Account, ms: number): Effect.Effect<number> =>
   Effect.gen(function*() {
-    const [began, before] = [performance.now(), account.received]
+    const began = performance.now()
+    const before = account.received
     const first = account.sentAtMs.length
     while (performance.now() - began < ms) {
       const room = underWayMax - (account.sentAtMs.length - first - (account.received - before))

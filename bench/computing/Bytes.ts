@@ -13,11 +13,17 @@ import { history } from "../../src/simulation/BotMatch.ts"
 
 /** Bytes per second to and from the first player, and through the busiest node. */
 export const bytes = (game: AnyGame, players: number, seconds: number) => {
-  const [codec, out, own] = [logsCodec(game.Input), new BitWriter(), SeatId.make(1)]
+  const codec = logsCodec(game.Input)
+  const out = new BitWriter()
+  const own = SeatId.make(1)
   const feed = new RoomFeed(viewCodec(game), game.tickRate, { encoded: 0 })
   const screen = Object.assign(new ViewSender(false), { readsBits: true, foresees: true })
   const sizeOf = (message: unknown): number => encodeBody(message, "msgpack").length
-  let [views, events, wishes, answers, shares] = [0, 0, 0, 0, 0]
+  let views = 0
+  let events = 0
+  let wishes = 0
+  let answers = 0
+  let shares = 0
   for (const { event, state } of history(game, players, seconds * game.tickRate)) {
     const { reign, reign: { epoch }, room, seq } = state
     feed.show({ epoch, view: Room.view(game, state) })

@@ -27,7 +27,8 @@ export const play = (game: AnyGame, players: number, seconds: number): Played =>
   const bot = game.bot!
   const memories = Array.from({ length: players }, (): unknown => bot.start)
   let state = begin(game, players)
-  const [inputs, states]: [Array<ReadonlyArray<SeatInput<unknown>>>, Array<unknown>] = [[], []]
+  const inputs: Array<ReadonlyArray<SeatInput<unknown>>> = []
+  const states: Array<unknown> = []
   for (let tick = 0; tick < seconds * game.tickRate; tick++) {
     const view: unknown = game.view(state)
     const now: Array<SeatInput<unknown>> = []

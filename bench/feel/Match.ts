@@ -16,7 +16,9 @@ import * as Player from "./Player.ts"
 import { gameOf, type Method, motion } from "./Rules.ts"
 
 /** Two players are measured. The other bots play at the server. */
-const [measured, others, warmUpMs] = [2, 14, 8_000]
+const measured = 2
+const others = 14
+const warmUpMs = 8_000
 
 /** Each message takes half the round trip, plus or minus half the jitter. */
 export interface Path {
@@ -98,7 +100,8 @@ const figuresOf = (players: ReadonlyArray<{ seat: number; recording: Player.Reco
     frames.flatMap((frame) => frame[whose]).filter((far) => far <= motion.snapBeyond)
   const total = (of: (recording: Player.Recording) => number): number =>
     sum(players.map(({ recording }) => of(recording)))
-  const [all, rules] = [total(({ micros }) => micros.all), total(({ micros }) => micros.rules)]
+  const all = total(({ micros }) => micros.all)
+  const rules = total(({ micros }) => micros.rules)
   const predicted = total(({ events }) => events.predicted)
   return {
     inputs: presses.length,

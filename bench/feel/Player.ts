@@ -30,9 +30,11 @@ const cpuMicros = ({ system, user } = process.cpuUsage()): number => system + us
 /** Replace `recording` to start a new one. */
 export const join = async (method: Method, endpoint: Endpoint, conditions: NetworkConditions, clock: Clock) => {
   const player = { recording: new Recording() }
-  let [isPredicting, unshown] = [false, [] as ReadonlyArray<Press>]
+  let isPredicting = false
+  let unshown = [] as ReadonlyArray<Press>
   const timed = <A>(part: "all" | "rules", compute: () => A): A => {
-    const [before, result] = [cpuMicros(), compute()]
+    const before = cpuMicros()
+    const result = compute()
     player.recording.micros[part] += cpuMicros() - before
     return result
   }

@@ -18,7 +18,8 @@ export interface PagePlayer {
   readonly waits: () => ReadonlyArray<number>
 }
 
-const [read, isView] = [bodyReader(NodeMessage), guard(RoomView)]
+const read = bodyReader(NodeMessage)
+const isView = guard(RoomView)
 
 /** Plays Gather until the scope closes, moving back and forth with one input pending at a time. */
 export const start = Effect.fnUntraced(function*(page: string): Effect.fn.Return<PagePlayer, never, Scope.Scope> {

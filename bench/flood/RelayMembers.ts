@@ -41,7 +41,8 @@ export const start = Effect.fnUntraced(function*(
       }),
       (socket) => Effect.sync(() => socket.destroy())
     )
-  const [speaker, listener] = [yield* member("Ada"), yield* member("Bea")]
+  const speaker = yield* member("Ada")
+  const listener = yield* member("Bea")
   let all: Array<number> = []
   let heardAtMs = performance.now()
   let gapMs = 0

@@ -70,7 +70,8 @@ export const draw = (panels: ReadonlyArray<Panel>): string => {
   const names = [...new Set(panels.flatMap(({ lines }) => lines.map(({ name }) => name)))]
   const colorOf = (name: string): string => colors[names.indexOf(name) % colors.length]!
   const rows = Math.ceil(panels.length / perRow)
-  const [allWidth, allHeight] = [width * perRow, height * rows + legendHeight]
+  const allWidth = width * perRow
+  const allHeight = height * rows + legendHeight
   const legend = names.map((name, i) => {
     const at = 24 + i * (allWidth - 24) / names.length
     return `<circle cx="${at}" cy="${height * rows + 14}" r="5" fill="${colorOf(name)}"/>${

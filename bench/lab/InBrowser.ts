@@ -50,7 +50,8 @@ const measure = async (browser: Playwright.Browser, address: string) => {
   await browser.startTracing(page, {
     categories: ["devtools.timeline", "disabled-by-default-devtools.timeline", "v8.execute"]
   })
-  const [fromMs, beganMs] = [await shownMs(), performance.now()]
+  const fromMs = await shownMs()
+  const beganMs = performance.now()
   await page.waitForTimeout(playMs)
   const pace = (await shownMs() - fromMs) / (performance.now() - beganMs)
   const frames = scriptByFrame(JSON.parse(`${await browser.stopTracing()}`).traceEvents).toSorted((a, b) => a - b)

@@ -94,7 +94,9 @@ const nats = async (): Promise<Running> => {
 const rabbitProgram = "/usr/lib/rabbitmq/bin/rabbitmq-server"
 
 const rabbit = async (): Promise<Running> => {
-  const [port, epmdPort, distPort] = [await freePort(), await freePort(), await freePort()]
+  const port = await freePort()
+  const epmdPort = await freePort()
+  const distPort = await freePort()
   const home = mkdtempSync(join(tmpdir(), "hostless-bench-rabbit-"))
   mkdirSync(join(home, "log"))
   writeFileSync(join(home, "plugins"), "[].\n")

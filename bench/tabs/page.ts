@@ -19,7 +19,8 @@ void host({ game, onStatus: (status) => isLight = Reflect.get(status, "role") ==
       return room.players.filter(({ away }) => !away).length
     }
   }
-  let [shownTick, turns] = [-1, 0]
+  let shownTick = -1
+  let turns = 0
   room.onView(({ tick }) => {
     if (tick !== shownTick) probe.views.push({ atMs: Date.now(), epoch: room.connection.epoch })
     shownTick = tick

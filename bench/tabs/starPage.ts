@@ -5,7 +5,8 @@
 import type { Probe } from "./Pace.ts"
 
 const query = new URLSearchParams(location.search)
-const [rate, isHub] = [Number(query.get("rate")), query.has("hub")]
+const rate = Number(query.get("rate"))
+const isHub = query.has("hub")
 const channels: Array<RTCDataChannel> = []
 const probe: Pick<Probe, "role" | "views"> = { role: isHub ? "host" : "light", views: [] }
 let state = { tick: 0, dots: [{ x: 0, speed: 1 }] }

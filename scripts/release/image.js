@@ -62,7 +62,9 @@ export const writeImage = (program, file, { node, scratch }) => {
     throw new Error("The image includes this machine's shared libraries, so it must be built on Linux.")
   }
   const { description, license, version } = readJson("program/package.json")
-  const [layout, bundle, tag] = [join(scratch, "image"), join(scratch, "bundle"), "hostless:latest"]
+  const layout = join(scratch, "image")
+  const bundle = join(scratch, "bundle")
+  const tag = "hostless:latest"
   const image = `--image=${layout}:${tag}`
   run("umoci", "init", "--layout", layout)
   run("umoci", "new", image)

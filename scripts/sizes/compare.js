@@ -22,7 +22,8 @@ export const compare = (recorded, measured) => {
   const row = (name, ...cells) =>
     name.padEnd(width) + cells.map((cell = "-") => cell.toLocaleString("en").padStart(12)).join("")
   const rows = names.map((name) => {
-    const [before, now] = [recorded[name], measured[name]]
+    const before = recorded[name]
+    const now = measured[name]
     return row(name, before, now, before && now && percent.format(now / before - 1))
   })
   const problems = names.flatMap((name) => {

@@ -41,7 +41,8 @@ const measureSites = () => {
       execFileSync(process.execPath, [join(root, "bin/hostless.js"), "build", game, "--out", site], { stdio: "pipe" })
       return (/** @type {RegExp} */ pattern) => gzippedBytes(textsIn(site, pattern))
     })
-    const [code, worker] = [/\.(?:js|css|html)$/, /^hostless-\w+[\\/](?!shell).*\.js$/]
+    const code = /\.(?:js|css|html)$/
+    const worker = /^hostless-\w+[\\/](?!shell).*\.js$/
     return {
       "site of the arena, gzipped bytes": arena(code),
       "site of the arena without the engine, gzipped bytes": arena(code) - arena(/^assets[\\/]engine-.*\.js$/),

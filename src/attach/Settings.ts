@@ -112,7 +112,8 @@ const completed = (given: Readonly<Record<string, unknown>>): AttachOptions => {
     throw new TypeError(`attach has no option ${unknown}. ${advice}.`)
   }
   return Object.fromEntries(names.map((name) => {
-    const [[expected, test], [variable, read] = []] = [checks[name], variables[name]]
+    const [expected, test] = checks[name]
+    const [variable, read] = variables[name] ?? []
     const value = given[name] ?? read?.(variable!)
     if ((value === undefined && name !== "game") || test(value)) return [name, value]
     throw new TypeError(`The option ${name}${variable === undefined ? "" : ` (or ${variable})`} takes ${expected}.`)

@@ -118,7 +118,8 @@ const writeRules = async (game: string | undefined, output: string): Promise<voi
   if (existsSync(output) && textOf(output)?.startsWith(compiledMark) !== true) {
     throw new Error(`${output} exists, and holds no compiled rules. Choose another file with --rules.`)
   }
-  const [file, path] = [resolve(game), resolve(output)]
+  const file = resolve(game)
+  const path = resolve(output)
   await ProjectVite.using(ProjectVite.find(file), (vite, config) => writeForNode(vite, config, file, path, "portable"))
 }
 

@@ -200,7 +200,10 @@ export const drain = Command.make("drain", drainOptions, ({ noWait, operatorToke
       if (status.sharding!.isDrained) return yield* Console.log(`${status.name} is drained. You can stop it now.`)
       const progress = status.waitsFor ??
         `${status.rooms.length} rooms with ${status.players.length} players are still on this runner`
-      if (progress !== previous) yield* Console.error(previous = progress)
+      if (progress !== previous) {
+        previous = progress
+        yield* Console.error(progress)
+      }
     }
   }).pipe(OperatorToken.using({ operatorToken }), Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription(

@@ -34,7 +34,8 @@ export const waitsForCommands = (script: string): boolean => {
 /** The commands of a shell with these arguments, or null if they are unknown. */
 const scriptOf = (pid: number, args: ReadonlyArray<string>): string | null => {
   const at = args.findIndex((arg, index) => !/^[-+]/.test(arg) && !/^[-+]\w*o$/i.test(args[index - 1] ?? ""))
-  const [operand, flags] = [args[at], args.slice(0, at).filter((arg) => /^-\w/.test(arg)).join("")]
+  const operand = args[at]
+  const flags = args.slice(0, at).filter((arg) => /^-\w/.test(arg)).join("")
   if (operand === undefined || /[is]/.test(flags)) return null
   if (flags.includes("c")) return operand
   const path = isAbsolute(operand) ? operand : `/proc/${pid}/cwd/${operand}`

@@ -117,7 +117,8 @@ const printCode = ([page, ...others]: readonly [string, ...ReadonlyArray<string>
 /** Lets other commands find this node. Returns the link for players on this machine. */
 const register = Effect.gen(function*() {
   const { page } = yield* WebGateway
-  const [{ peerId }, { key }] = [yield* NodeIdentity, yield* PageServer]
+  const { peerId } = yield* NodeIdentity
+  const { key } = yield* PageServer
   const playersPage = new URL(`#key=${key}`, page).href
   yield* RunningNodes.register({ page, peerId, playersPage })
   return playersPage

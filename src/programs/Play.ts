@@ -187,13 +187,13 @@ const openBotLog = (file: string) =>
 const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.BotOptions["record"], owner?: string) {
   const replica = yield* Replica
   const { peerId } = yield* NodeIdentity
-  const mine: Array<Profile> = []
+  const botProfiles: Array<Profile> = []
   for (let i = 0; i < many; i++) {
     // The room exists once there is a host.
     yield* Stream.runHead(replica.shown(mainRoom))
     const seats = (yield* replica.state(mainRoom))?.seats ?? []
-    const profile = BotProfiles.choose(peerId, [...seats.map((seat) => seat.profile), ...mine])
-    mine.push(profile)
+    const profile = BotProfiles.choose(peerId, [...seats.map((seat) => seat.profile), ...botProfiles])
+    botProfiles.push(profile)
     // Derived from the node's id so that a restarted node reclaims its bots' seats, and from a secret so that clients
     // cannot guess it.
     const token = createHash("sha256").update(`${yield* Moderator} ${owner ?? peerId} ${i}`).digest("hex").slice(

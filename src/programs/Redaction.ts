@@ -56,11 +56,13 @@ const sharedLength = (text: string, from: number, spelling: string): number => {
 }
 
 const without = (text: string, { lead, value }: Secret): string => {
-  const [least, spellings] = [Math.min(value.length, lead === "" ? bareLengthMin : ledLengthMin), spellingsOf(value)]
+  const least = Math.min(value.length, lead === "" ? bareLengthMin : ledLengthMin)
+  const spellings = spellingsOf(value)
   // Every log line passes through here, and the search below is slow.
   const upper = text.toUpperCase()
   if (!spellings.some((spelling) => upper.includes((lead + spelling.slice(0, least)).toUpperCase()))) return text
-  let [shown, from] = ["", 0]
+  let shown = ""
+  let from = 0
   for (let at = 0; at < text.length; at++) {
     if (sharedLength(text, at, lead) < lead.length) continue
     const start = at + lead.length

@@ -58,7 +58,8 @@ export const rehearseTickingRooms = Effect.fnUntraced(function*(
 ): Effect.fn.Return<ReadonlyArray<Result>, JournalError> {
   // The journal comes first, because a room leaves it only once its file is complete.
   const { blocked, damaged, log } = yield* recover(readOnly(disks.journal), game, hasQuorum)
-  const [{ ends, rooms }, outranks] = [log.held, outranksIn(game.tickRate, hasQuorum)]
+  const { ends, rooms } = log.held
+  const outranks = outranksIn(game.tickRate, hasQuorum)
   const journaled = new Set([...rooms, ...ends].map(({ room }) => SleeperFile.keyOf(room)))
   const results = new Map(rooms.map((state) => [SleeperFile.keyOf(state.room), judge(state)]))
 
@@ -69,7 +70,9 @@ export const rehearseTickingRooms = Effect.fnUntraced(function*(
     else results.set(key, judge(withRules(state, sleeper.version)))
   }
 
-  const [disk, done, unreadable] = [readOnly(disks.sleeping), new Set<string>(), new Set<string>()]
+  const disk = readOnly(disks.sleeping)
+  const done = new Set<string>()
+  const unreadable = new Set<string>()
   for (let left = attempts; left > 0; left--) {
     const all = yield* disk.list
     const keyOf = ({ name }: FileInfo): string => SleeperFile.parseName(name)?.key ?? ""
@@ -137,7 +140,9 @@ const inDirectory = Effect.fnUntraced(function*(directory: string, game: AnyGame
 
 export const command = Command.make("rehearse", options, (given) =>
   Effect.gen(function*() {
-    const [{ cluster }, dataDir, storage] = [given, Option.getOrNull(given.dataDir), Option.getOrNull(given.storage)]
+    const { cluster } = given
+    const dataDir = Option.getOrNull(given.dataDir)
+    const storage = Option.getOrNull(given.storage)
     const url = storage !== null && "url" in storage ? storage.url : null
     if (dataDir === null && url === null) {
       return yield* new RehearsalError({

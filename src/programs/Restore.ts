@@ -66,7 +66,8 @@ const problems = {
 export const command = Command.make("restore", options, (given) =>
   Effect.gen(function*() {
     const roomsThat = yield* restore(given)
-    const [restored, present] = [roomsThat("restored").length + roomsThat("closed").length, roomsThat("present").length]
+    const restored = roomsThat("restored").length + roomsThat("closed").length
+    const present = roomsThat("present").length
     yield* Console.log(`Restored ${Progress.count(restored)} from ${given.file}.`)
     if (present > 0) yield* Console.log(`The servers already had ${Progress.count(present)} of this backup.`)
     for (const [result, problem] of Object.entries(problems)) {

@@ -88,7 +88,8 @@ const describe = (
 }
 
 const atPage = Effect.fnUntraced(function*(page: string, json: boolean) {
-  const [{ rooms, unanswered }, ink] = [yield* NodePage.rooms(page), Ink.ofOutput()]
+  const { rooms, unanswered } = yield* NodePage.rooms(page)
+  const ink = Ink.ofOutput()
   const table = Table.format<RoomList["rooms"][number]>(
     [...columnsOf(ink), { title: "runner", cell: ({ runner }) => runner }],
     rooms,

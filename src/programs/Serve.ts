@@ -146,14 +146,12 @@ const serve = (asked: Asked) =>
     const hooks = yield* ServerOption.layerOf(given.server, game, site === null ? "host" : "tabs")
     const address = yield* NodeProgram.ownAddress(given)
     const privacy = yield* NodeOptions.invitationOf(given, game)
-    const [node, setup] = [
-      {
-        ...NodeOptions.layerOptions(given, { address, game, privacy }),
-        ...yield* Hosting.pageOptions(given),
-        key: yield* ClusterOptions.key
-      },
-      setupOf(given, address, privacy)
-    ]
+    const node = {
+      ...NodeOptions.layerOptions(given, { address, game, privacy }),
+      ...yield* Hosting.pageOptions(given),
+      key: yield* ClusterOptions.key
+    }
+    const setup = setupOf(given, address, privacy)
     const archive = yield* Hosting.archiveOf(node, Option.getOrUndefined(given.storage))
     if (Option.isSome(given.storage)) return yield* Effect.provide(sharded(given, node, setup), [hooks, archive])
     const server = LanNode.serverLayer(

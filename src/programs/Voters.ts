@@ -63,7 +63,8 @@ const change = (
   wanted: VoterChange
 ) =>
   Effect.gen(function*() {
-    const [page, { _tag, ...names }] = [Option.getOrUndefined(given.url), wanted]
+    const page = Option.getOrUndefined(given.url)
+    const { _tag, ...names } = wanted
     yield* votersAt(page)
     yield* NodePage.decide(page, `api/voters/${_tag}?${new URLSearchParams(names)}`)
     if (given.noWait) return
@@ -74,7 +75,10 @@ const change = (
       const progress = voters.leader === null
         ? "Waiting for a leader."
         : learners.map(({ isUp, name }) => `Waiting for ${name} to ${isUp ? "catch up" : "return"}.`).join(" ")
-      if (progress !== previous && progress !== "") yield* Console.error(previous = progress)
+      if (progress !== previous && progress !== "") {
+        previous = progress
+        yield* Console.error(progress)
+      }
     }
   }).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))
 

@@ -54,7 +54,8 @@ const parsed = (text: string): Request | null => {
 const post = async (url: URL, request: RequestInit): Promise<Request | RoomsFailure> => {
   try {
     const response = await fetch(url, { ...request, method: "POST", redirect: "manual" })
-    const [{ status }, answer] = [response, parsed(await response.text())]
+    const { status } = response
+    const answer = parsed(await response.text())
     if (status === 200 && answer !== null) return answer
     if (answer?.["_tag"] === "RoomsError") return new RoomsFailure(answer as never)
     const detail = `${url} has answered with HTTP status ${status}`
@@ -81,7 +82,8 @@ export const callerOf = ({ retryForMs = 30_000, token, url }: ConnectRoomsOption
   const headers = { "authorization": `Bearer ${token.trim()}`, "content-type": "application/json" }
   let preferred = 0
   return async (name, body, withinMs) => {
-    const [first, untilMs] = [preferred, performance.now() + retryForMs]
+    const first = preferred
+    const untilMs = performance.now() + retryForMs
     for (let attempt = 0;; attempt++) {
       const at = (first + attempt) % bases.length
       const answer = await post(new URL(name, bases[at]), { body, headers, signal: AbortSignal.timeout(withinMs) })

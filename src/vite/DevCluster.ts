@@ -83,7 +83,8 @@ export class DevCluster {
     const port = await freePort()
     if (this.isClosed) throw new Error("The dev server has stopped.")
     const { args, bots, isDebugged, launcher, output } = this.options
-    const [name, isFirst] = [`node-${++this.started}`, this.running.length === 0]
+    const name = `node-${++this.started}`
+    const isFirst = this.running.length === 0
     // The logs begin again. In a cluster of the same name, pages would take that for lost play.
     if (isFirst) this.name = `dev-${randomBytes(4).toString("hex")}`
     const flags = isDebugged ? [isFirst ? "--inspect" : "--inspect=0"] : []

@@ -11,7 +11,8 @@ type Place = Required<NonNullable<ErrorPayload["err"]["loc"]>>
 
 /** A linked copy of hostless is not in node_modules. */
 const library = fileURLToPath(new URL("..", import.meta.url))
-const [linesAround, widthMax] = [2, 200]
+const linesAround = 2
+const widthMax = 200
 
 const placeOf = (frame: string): Place | null => {
   const [, name = "", line, column] = /^at .*? \((.+):(\d+):(\d+)\)$/.exec(frame)

@@ -101,7 +101,8 @@ export class DevSession {
     if (hooks !== null) args.push("--server", pathOf("server"))
     this.size = nodes
     this.app = new AppErrors(server)
-    const output = this.output = new DevOutput(server)
+    const output = new DevOutput(server)
+    this.output = output
     const isDebugged = /^(?:1|true)$/i.test(process.env["HOSTLESS_DEBUG"]?.trim() ?? "")
     const isAwaited = (): boolean => this.awaiting > 0
     this.cluster = new DevCluster({ launcher: pathOf("node"), args, bots, backendToken, isDebugged, output, isAwaited })
@@ -148,7 +149,8 @@ export class DevSession {
   crash(): Promise<string> {
     const { cluster } = this
     return this.inTurn(async () => {
-      const [host, size] = [await cluster.host(), cluster.nodes.length]
+      const host = await cluster.host()
+      const size = cluster.nodes.length
       if (host === undefined) throw new Error("No node is the host.")
       this.awaiting++
       await cluster.ask({ _tag: "save" }).finally(() => this.awaiting--)
@@ -247,7 +249,8 @@ export class DevSession {
     if (output.isClosed) return
     if (modules.some(({ compiler }) => events.some((event) => compiler.isAffectedBy(...event)))) void this.update(false)
     await this.inTurn(async () => {
-      const [before, { sources }] = [app.files.join(", "), this]
+      const before = app.files.join(", ")
+      const { sources } = this
       await app.check(events.map(([, file]) => normalizePath(file)).filter((file) => !sources.has(file)))
       if (app.files.join(", ") === before) return
       if (app.files.length > 0) output.info(`The rooms wait until you fix ${app.files.join(", ")}.`)

@@ -38,7 +38,8 @@ const qrForTerminal = async (text: string): Promise<string> => {
 export const path = "/@hostless/inspector"
 
 const linesAround = 4
-const [hostWithinMs, lookEveryMs] = [10_000, 100]
+const hostWithinMs = 10_000
+const lookEveryMs = 100
 
 /** Vite's client runs before the app in every page, also if a framework has written the HTML. */
 export const withFrameModule = (code: string, id: string): { readonly code: string; readonly map: null } | null => {
@@ -69,7 +70,8 @@ const forward = async (session: DevSession, call: string, body: string): Promise
 }
 
 const about = async ({ config, resolvedUrls }: ViteDevServer, { cluster }: DevSession): Promise<About> => {
-  const [url, host] = [resolvedUrls?.network[0], await cluster.host()]
+  const url = resolvedUrls?.network[0]
+  const host = await cluster.host()
   return {
     mode: "dev",
     app: config.base,
@@ -121,7 +123,8 @@ export const make =
 
 /** Follows Vite's own addresses in the terminal. */
 export const printUrls = async ({ config: { logger }, resolvedUrls }: ViteDevServer): Promise<void> => {
-  const [local, network] = [resolvedUrls?.local[0], resolvedUrls?.network[0]]
+  const local = resolvedUrls?.local[0]
+  const network = resolvedUrls?.network[0]
   const link = local === undefined ? "needs localhost, so use --host without an address" : new URL(`${path}/`, local)
   logger.info(`  ➜  Inspector: ${link}`)
   if (network !== undefined) logger.info(`\n${await qrForTerminal(network)}\n  Scan to play at ${network}\n`)

@@ -5,7 +5,8 @@ import { createInterface } from "node:readline"
 import { type Answer, devVariable, Report, type Request } from "../protocol/DevChannel.ts"
 
 /** Silence is counted in checks, so that a machine that has slept does not take its nodes for stuck. */
-const [checkEveryMs, silentChecksMax] = [500, 10]
+const checkEveryMs = 500
+const silentChecksMax = 10
 const lastLinesMax = 20
 
 export interface NodeListener {
@@ -38,12 +39,13 @@ export class NodeProcess {
   private readonly listening: Promise<unknown>
 
   constructor(readonly name: string, args: ReadonlyArray<string>, backendToken: string, listener: NodeListener) {
-    const child = this.child = spawn(process.execPath, args, {
+    const child = spawn(process.execPath, args, {
       env: environment(backendToken),
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       serialization: "advanced",
       windowsHide: true
     })
+    this.child = child
     this.listening = new Promise((resolve) => child.once("message", resolve))
     let silentChecks = -Infinity
     const timer = setInterval(() => {

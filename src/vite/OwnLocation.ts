@@ -26,7 +26,8 @@ interface Edit {
 }
 
 /** As long as `import.meta` and `import`, which they replace, so that the source map stays valid. */
-const [ownMeta, ownImport] = ["$sourceMeta", "$load$"]
+const ownMeta = "$sourceMeta"
+const ownImport = "$load$"
 const prefix = "\0hostless-location:"
 
 const isImportMeta = (node: SyntaxNode | undefined): boolean => node?.meta?.name === "import"

@@ -55,7 +55,9 @@ export const using = async <A>(
   if (project.vite === null) {
     throw new Error(`Vite is not installed in ${project.directory}. Run "npm install --save-dev vite" there.`)
   }
-  const [directory, { NODE_ENV }, mode] = [process.cwd(), process.env, modeOf(process.env)]
+  const directory = process.cwd()
+  const { NODE_ENV } = process.env
+  const mode = modeOf(process.env)
   process.chdir(project.directory)
   // It decides `import.meta.env.DEV`, which must not differ between a node and the page.
   process.env["NODE_ENV"] = mode === "development" ? mode : "production"

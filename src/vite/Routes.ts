@@ -28,7 +28,8 @@ export const add = (
     // These contain the owner's keys.
     if (isLocalUser(request)) return nodes.map(({ url }) => url)
     const listener: Server & { [upgradeKey]?: typeof upgrade } = server.httpServer ?? Object(request.socket).server
-    listener.off("upgrade", listener[upgradeKey] ?? upgrade).on("upgrade", listener[upgradeKey] = upgrade)
+    listener.off("upgrade", listener[upgradeKey] ?? upgrade).on("upgrade", upgrade)
+    listener[upgradeKey] = upgrade
     return targets(request).map(Guests.urlAt)
   }
 

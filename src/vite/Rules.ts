@@ -75,7 +75,8 @@ export const forNode = async (
   kind: Kind,
   role: Role = "rules"
 ): Promise<NodeModule> => {
-  const [hashes, used] = [new Set<string>(), [] as Array<string>]
+  const hashes = new Set<string>()
+  const used = [] as Array<string>
   const plugins: ReadonlyArray<Vite.Plugin> = [
     {
       name: "hostless:sources",

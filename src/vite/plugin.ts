@@ -162,7 +162,8 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       const backendToken = options.backendToken ??
         (loadEnv(config.mode, config.envDir, tokenVariable)[tokenVariable] || undefined)
       const begin = (origins: ReadonlyArray<string>): void => {
-        const own = session = new DevSession(server, game, { nodes, bots, origins, hooks, backendToken })
+        const own = new DevSession(server, game, { nodes, bots, origins, hooks, backendToken })
+        session = own
         const { close } = server
         server.close = async () => void await Promise.all([own.close(), close()])
         server.httpServer?.once("close", () => void own.close())

@@ -109,7 +109,10 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string>
     } else if (isRoom(line)) {
       rooms++
       bytes += 0.75 * (line.length - line.indexOf("\"snapshot\":"))
-    } else if ((trailer = Option.getOrNull(parseTrailer(line))) !== null) continue
+    } else {
+      trailer = Option.getOrNull(parseTrailer(line))
+      if (trailer !== null) continue
+    }
     hash.update(`${line}\n`)
   }
   if (header === null || trailer === null) return "is incomplete: its end is missing."

@@ -59,7 +59,8 @@ const ofCommit = Effect.fnUntraced(function*(ref: string) {
     ["git", "rev-parse", "--quiet", "--verify", "--end-of-options", `${ref}^{commit}`],
     `--against takes a commit of ${clone} or a folder, but ${JSON.stringify(ref)} is neither.`
   )
-  const [name, folder] = [commit.slice(0, 7), join(clone, ".cache", "against", commit)]
+  const name = commit.slice(0, 7)
+  const folder = join(clone, ".cache", "against", commit)
   if (!existsSync(folder)) {
     yield* Console.error(`Building ${name} in ${folder}. This takes a few minutes, once.`)
     // An interrupted build must not be taken for a finished one.
@@ -122,7 +123,8 @@ export interface Comparison {
 type Turns = ReadonlyArray<ReadonlyArray<number>>
 
 const ratios = (above: Turns, below: Turns): Ratios => {
-  const [a, b] = [Figures.distribution(above.flat(), 3), Figures.distribution(below.flat(), 3)]
+  const a = Figures.distribution(above.flat(), 3)
+  const b = Figures.distribution(below.flat(), 3)
   const at = (key: keyof Ratios) => a[key] === null || !b[key] ? null : Math.round(100 * a[key] / b[key]) / 100
   return { p50: at("p50"), p90: at("p90"), p99: at("p99") }
 }

@@ -99,7 +99,8 @@ const measure = Effect.fnUntraced(
 )
 
 const run = Effect.fnUntraced(function*(given: Given) {
-  const [hasDatabase, isBoth] = [Option.isSome(given.storage), given.mode === "both"]
+  const hasDatabase = Option.isSome(given.storage)
+  const isBoth = given.mode === "both"
   if (given.kill > 0 && (given.runners < (hasDatabase && !isBoth ? 2 : 3) || (isBoth && !hasDatabase))) {
     return yield* new BenchError({
       detail:

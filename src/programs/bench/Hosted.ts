@@ -26,7 +26,11 @@ const panels = [
 ] as const
 
 /** In pixels. */
-const [left, top, panelWidth, barWidth, rowHeight] = [90, 64, 230, 170, 28]
+const left = 90
+const top = 64
+const panelWidth = 230
+const barWidth = 170
+const rowHeight = 28
 
 /** A bar chart that compares servers, for the docs. Returns SVG, with the first server highlighted. */
 const chart = (title: string, servers: ReadonlyArray<Measured & { readonly name: string }>): string => {
@@ -37,7 +41,8 @@ const chart = (title: string, servers: ReadonlyArray<Measured & { readonly name:
     return [
       text(x, top - 8, name),
       ...values.map((value, row) => {
-        const [y, width] = [top + row * rowHeight, Math.round(barWidth * value / (Math.max(...values) || 1))]
+        const y = top + row * rowHeight
+        const width = Math.round(barWidth * value / (Math.max(...values) || 1))
         return `<rect x="${x}" y="${y}" width="${width}" height="20" rx="3" fill="${
           row === 0 ? "#f0a91b" : "#a79eb5"
         }"/>`
@@ -55,7 +60,8 @@ const chart = (title: string, servers: ReadonlyArray<Measured & { readonly name:
   ].join("\n")
 }
 
-const [usualRooms, usualHz] = [28, 60]
+const usualRooms = 28
+const usualHz = 60
 
 const options = {
   game: Options.choice("game", ["gather", "pong", "world"] as const).pipe(

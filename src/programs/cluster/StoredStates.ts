@@ -26,7 +26,9 @@ export type StoredState = { readonly room: RoomId } & ({ readonly state: RoomSta
 type Journals = ReadonlyArray<readonly [group: string, rows: ReadonlyArray<JournalRow>]>
 
 const statesOf = (game: AnyGame, journals: Journals): ReadonlyArray<StoredState> => {
-  const [rules, own, byName] = [rulesOf(game), groupOf(game), new Map<RoomId, ReadonlyArray<Namesakes.Namesake>>()]
+  const rules = rulesOf(game)
+  const own = groupOf(game)
+  const byName = new Map<RoomId, ReadonlyArray<Namesakes.Namesake>>()
   for (const [group, rows] of journals) {
     const { room } = rows[0]!
     if (isReserved(room) || versionOf(group) < rules.oldest) continue

@@ -50,7 +50,9 @@ const makeCheckpoints = (rooms: DevRooms, hosted: () => ReadonlyArray<RoomState>
     )
 
   const saveChanged = Effect.gen(function*() {
-    const [before, states, since] = [saved, hosted(), process.cpuUsage()]
+    const before = saved
+    const states = hosted()
+    const since = process.cpuUsage()
     saved = new Map(states.map((state) => [state.room, state]))
     yield* Effect.forEach(states.filter((state) => !isSame(before.get(state.room), state)), saveRoom)
     costMs = process.cpuUsage(since).user / 1_000
@@ -146,7 +148,8 @@ const needingRestart = (first: AnyGame, next: AnyGame): ReadonlyArray<string> =>
 
 const botsEveryMs = 500
 const loadMsMax = 30_000
-const [startMsMax, catchUpMsMax] = [20_000, 1_000]
+const startMsMax = 20_000
+const catchUpMsMax = 1_000
 const done: Answer = { _tag: "done" }
 
 const until = (holds: () => boolean, withinMs: number): Effect.Effect<void> =>
@@ -206,7 +209,9 @@ export class DevNode {
   readonly serve: Effect.Effect<void, never, NodeIdentity | PageServer | Replica | Scope.Scope> = Effect.gen(
     this,
     function*() {
-      const [{ peerId }, { key, page }, replica] = [yield* NodeIdentity, yield* PageServer, yield* Replica]
+      const { peerId } = yield* NodeIdentity
+      const { key, page } = yield* PageServer
+      const replica = yield* Replica
       const { checkpoints, needsRerun, requests, rooms } = this
       let listed: ReadonlyArray<RoomState> = []
       rooms.all = () => listed = Effect.runSync(replica.rooms).filter(({ ended }) => !ended)
@@ -294,7 +299,8 @@ export class DevNode {
   }
 
   private readonly report: Development["failed"] = ({ event, result, room, rule, thrown }, state) => {
-    const [tick, move] = [state?.clock ?? 0, event && moveOf(event)]
+    const tick = state?.clock ?? 0
+    const move = event && moveOf(event)
     const isLasting = result !== "refused" || event?._tag === "seated" || event?._tag === "opened"
     const problem = this.current.problemIn(rule, thrown)
     Channel.report({

@@ -19,7 +19,8 @@ const throughTurn = (unconfined: RtcDriver): Effect.Effect<number | null> =>
     const ends: Array<(command: RtcCommand) => void> = []
     yield* Effect.addFinalizer(() => Effect.sync(() => ends.forEach((end) => end({ _tag: "close" }))))
     const arrival = Effect.async<number | null>((resume) => {
-      let [opened, sentAtMs] = [0, 0]
+      let opened = 0
+      let sentAtMs = 0
       const onEvent = (other: number) => (event: RtcEvent): void => {
         if (event._tag === "description" || event._tag === "candidate") ends[other]!(event)
         else if (event._tag === "message") resume(Effect.succeed(performance.now() - sentAtMs))
@@ -51,7 +52,8 @@ export const run = (
   origin: string | null
 ): Effect.Effect<NetworkResult & Pick<Checked, "problems"> | string> =>
   Effect.gen(function*() {
-    const [gatherer, driverFor] = [yield* NodeProbe.gatherer(address), yield* NodeRtc.drivers(address)]
+    const gatherer = yield* NodeProbe.gatherer(address)
+    const driverFor = yield* NodeRtc.drivers(address)
     const [{ credentialsFailure, iceServers, problems }, corsProblem] = yield* Effect.promise(() =>
       Promise.all([iceServersOf(servers), corsProblemOf(servers.turnCredentials, origin)])
     )

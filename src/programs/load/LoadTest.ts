@@ -148,10 +148,13 @@ const seatAll = async (
   const { bot, endpoint, game, options, players, roomSize, tokens } = plan
   const prefix = `load-${Math.floor(clock.random() * 36 ** 6).toString(36)}`
   const seated = new Map<Player, Bytes>()
-  let [next, hasFailed] = [0, false]
+  let next = 0
+  let hasFailed = false
   const seatSome = async (end: number): Promise<void> => {
     while (next < end && !hasFailed && !isStopped()) {
-      const [index, startMs, bytes] = [next++, clock.nowMs(), { received: 0, sent: 0 }]
+      const index = next++
+      const startMs = clock.nowMs()
+      const bytes = { received: 0, sent: 0 }
       const endpoints = [counting(endpoint, bytes)]
       const room = `${prefix}-${index % Math.ceil(players / roomSize) + 1}`
       const own = { name: `Load ${index + 1}`, token: tokens[index], transport: { endpoints: async () => endpoints } }
@@ -171,12 +174,14 @@ const seatAll = async (
 }
 
 export const run = async (plan: Plan, clock: Clock, isStopped = (): boolean => false): Promise<Report> => {
-  const [tally, lag] = [new Tally(), new Durations()]
+  const tally = new Tally()
+  const lag = new Durations()
   const seated = await seatAll(plan, clock, tally, isStopped)
   const players = [...seated.keys()]
   for (const bytes of seated.values()) bytes.received = bytes.sent = 0
 
-  const [startMs, everyMs] = [clock.nowMs(), 1_000 / plan.rate]
+  const startMs = clock.nowMs()
+  const everyMs = 1_000 / plan.rate
   await Promise.all(players.map(async (player) => {
     let dueMs = startMs + clock.random() * everyMs
     while (dueMs < startMs + plan.seconds * 1_000 && !isStopped()) {

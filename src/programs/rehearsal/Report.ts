@@ -23,7 +23,8 @@ export const failed = (room: string, problem: string): Result => ({ room, outcom
 export const judgeOf = (game: AnyGame, atMs: number): Judge => {
   const rules = rulesOf(game)
   return (state) => {
-    const [{ room }, change] = [state, Change.decide(game, state, { rules, atMs, mayUndo: () => true })]
+    const { room } = state
+    const change = Change.decide(game, state, { rules, atMs, mayUndo: () => true })
     const suspension = state.suspended && { suspendedBy: state.suspended.rule }
     if (change !== null) {
       return change._tag === "stranded"

@@ -62,7 +62,8 @@ export const record = Command.make("record", recordOptions, (given) =>
     yield* Files.checkTarget(given, { exceptReplays: true })
     const room = Option.getOrElse(given.room, () => mainRoom)
     const recording = Effect.gen(function*() {
-      const [replica, journal] = [yield* Replica, yield* Journal]
+      const replica = yield* Replica
+      const journal = yield* Journal
       yield* Console.error(`Looking for room ${room} of ${game.name}…`)
       const advise = Effect.zipRight(Effect.delay(Console.error(unanswered), "5 seconds"), Effect.never)
       yield* Effect.raceFirst(Stream.runHead((yield* PeerLinks).changes), advise)

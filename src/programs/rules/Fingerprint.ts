@@ -61,7 +61,9 @@ const importsOf = async (file: string, bytes: string): Promise<ReadonlyArray<str
 /** `module` is the file that Node imports, which may be a compiled one. */
 export const fingerprintOf = async (module: string): Promise<string> => {
   const entry = realpathSync(module)
-  const [files, packages, hashes] = [new Set([entry]), new Set<string>(), [] as Array<string>]
+  const files = new Set([entry])
+  const packages = new Set<string>()
+  const hashes = [] as Array<string>
   for (const file of files) {
     const text = textOf(file) ?? ""
     hashes.push(...hashesIn(text) ?? [hashOfSource(file === entry ? "" : basename(file), text)])

@@ -17,7 +17,8 @@ const errorAt = (mutation: string, frames: ReadonlyArray<string>): TypeError => 
 }
 
 export const watching = (game: AnyGame, now: () => number = () => performance.now()): AnyGame => {
-  let [savedMs, savedAtMs] = [savedMsMax, now()]
+  let savedMs = savedMsMax
+  let savedAtMs = now()
   let lastFrozen: unknown
 
   const call = (name: string, run: (state: unknown) => unknown, state: unknown): unknown => {

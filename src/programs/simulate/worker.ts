@@ -25,7 +25,8 @@ const linesMax = 60
 const keptEntries = 20_000
 const shrinkRunsMax = 120
 /** In simulated time. The interval doubles from the first to the longest. */
-const [firstProgressMs, progressEveryMsMax] = [5_000, 60_000]
+const firstProgressMs = 5_000
+const progressEveryMsMax = 60_000
 const flushBytes = 64 * 1024
 
 const send = (answer: Answer): void => {

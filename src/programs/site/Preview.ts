@@ -107,10 +107,8 @@ export const write = (site: string, preview: Preview): void => {
   const original = readPage(page)
   const html = Html.without(original, ...replacedBy(preview))
   const kept = Html.elementsOf(html)
-  const [ownTitle, ownDescription] = [
-    Html.elementsOf(original).find(isTitle),
-    kept.find(metaWith("name", "description"))
-  ]
+  const ownTitle = Html.elementsOf(original).find(isTitle)
+  const ownDescription = kept.find(metaWith("name", "description"))
   const title = preview.title ?? ((ownTitle && Html.textOf(ownTitle)) || preview.defaultTitle)
   const description = preview.description ?? (ownDescription && Html.attributeOf(ownDescription, "content"))
   const [icon, picture] = (["icon", "picture"] as const).map((name) => {

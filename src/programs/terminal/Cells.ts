@@ -31,7 +31,9 @@ export const paletteIndex = (color: number): number => {
   const level = (at: number): number => at === 0 ? 0 : 55 + at * 40
   const distance = (other: ReadonlyArray<number>): number =>
     channels.reduce((sum, value, i) => sum + (value - other[i]!) ** 2, 0)
-  const [red, green, blue] = [step(channels[0]), step(channels[1]), step(channels[2])]
+  const red = step(channels[0])
+  const green = step(channels[1])
+  const blue = step(channels[2])
   const grey = Math.max(0, Math.min(23, Math.round((channels[0] + channels[1] + channels[2]) / 30 - 0.8)))
   const greyLevel = 8 + grey * 10
   return distance([greyLevel, greyLevel, greyLevel]) < distance([level(red), level(green), level(blue)])
@@ -93,11 +95,13 @@ export class Cells {
   pixels(column: number, row: number, upper: Rgb, lower: Rgb): void {
     const cell = row * this.columns + column
     if (this.depth === "none") {
-      const [high, low] = [brightness(packed(upper)) > 0.4, brightness(packed(lower)) > 0.4]
+      const high = brightness(packed(upper)) > 0.4
+      const low = brightness(packed(lower)) > 0.4
       this.codes[cell] = high ? (low ? 0x2588 : halfBlock) : low ? 0x2584 : 32
       return
     }
-    const [ink, paper] = [packed(upper), packed(lower)]
+    const ink = packed(upper)
+    const paper = packed(lower)
     this.codes[cell] = ink === paper ? 32 : halfBlock
     this.inks[cell] = ink === paper ? plain : ink
     this.papers[cell] = paper
@@ -110,15 +114,19 @@ export class Cells {
     let paper: number | null = null
     let next = -1
     for (let cell = 0; cell < this.codes.length; cell++) {
-      const [code, wantInk, wantPaper] = [this.codes[cell]!, this.inks[cell]!, this.papers[cell]!]
+      const code = this.codes[cell]!
+      const wantInk = this.inks[cell]!
+      const wantPaper = this.papers[cell]!
       const isShown = this.shownCodes[cell] === code && this.shownInks[cell] === wantInk &&
         this.shownPapers[cell] === wantPaper
       if (isShown) continue
       if (cell !== next || cell % this.columns === 0) {
         out += `\u001b[${Math.floor(cell / this.columns) + 1};${(cell % this.columns) + 1}H`
       }
-      if (wantInk !== ink) out += this.color(ink = wantInk, 38)
-      if (wantPaper !== paper) out += this.color(paper = wantPaper, 48)
+      if (wantInk !== ink) out += this.color(wantInk, 38)
+      if (wantPaper !== paper) out += this.color(wantPaper, 48)
+      ink = wantInk
+      paper = wantPaper
       out += String.fromCodePoint(code)
       next = cell + 1
       this.shownCodes[cell] = code

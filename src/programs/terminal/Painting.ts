@@ -38,7 +38,8 @@ export class Painting {
 
   /** Draws a rectangle given in field units, at least one pixel wide and high. */
   rectangle(x: number, y: number, width: number, height: number, color: Rgb, opacity = 1): void {
-    const [thick, tall] = [Math.max(width * this.scale, 1), Math.max(height * this.scale, 1)]
+    const thick = Math.max(width * this.scale, 1)
+    const tall = Math.max(height * this.scale, 1)
     const left = (x + width / 2) * this.scale - thick / 2
     const top = (y + height / 2) * this.scale - tall / 2
     for (let row = Math.max(0, Math.floor(top)); row < Math.min(this.height, top + tall); row++) {

@@ -61,8 +61,10 @@ const pong: TerminalScene<PongInput, PongView> = {
       const [across, along] = isAcross(side) ? [x, y] : [y, x]
       const [face, thickness] = painting.crisp(across - paddleThickness / 2, paddleThickness)
       const bar = (opacity: number, more: number): void => {
-        const [at, length] = [along - paddleLength / 2 - more, paddleLength + 2 * more]
-        const [start, thick] = [face - more, thickness + 2 * more]
+        const at = along - paddleLength / 2 - more
+        const length = paddleLength + 2 * more
+        const start = face - more
+        const thick = thickness + 2 * more
         const color = colorOf(Number(key))
         if (isAcross(side)) painting.rectangle(start, at, thick, length, color, opacity)
         else painting.rectangle(at, start, length, thick, color, opacity)

@@ -48,10 +48,11 @@ export const measure = Effect.fnUntraced(
     const servers = yield* Effect.replicateEffect(start, runners)
     const open = Effect.fnUntraced(function*(port: number) {
       const room = { heardAtMs: 0, scope: yield* Scope.fork(yield* Effect.scope, { _tag: "Sequential" }) }
-      const [connect, listener] = [playersAt(port), {
+      const connect = playersAt(port)
+      const listener = {
         took: () => room.heardAtMs = performance.now(),
         applied: () => {}
-      }]
+      }
       yield* Scope.extend(Effect.replicateEffect(seat(() => connect(0, 0, listener)), players), room.scope)
       return room
     })
@@ -63,11 +64,12 @@ export const measure = Effect.fnUntraced(
       const victim = servers[turn % runners]!
       counts.roomsOfKilled += (yield* victim.ask).rooms
       process.kill(victim.pid, "SIGKILL")
-      const { port } = servers[turn % runners] = yield* Effect.delay(start, goneAfterMs)
+      const replacement = yield* Effect.delay(start, goneAfterMs)
+      servers[turn % runners] = replacement
       for (const room of all.filter(({ heardAtMs }) => performance.now() - heardAtMs > goneAfterMs)) {
         counts.roomsGone++
         yield* Scope.close(room.scope, Exit.void)
-        all[all.indexOf(room)] = yield* open(port)
+        all[all.indexOf(room)] = yield* open(replacement.port)
       }
     }
     return { cpuCores, ...counts }

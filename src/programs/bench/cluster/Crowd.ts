@@ -61,7 +61,8 @@ const connect = (
       headers: { "hostless-key": page.hash.slice("#key=".length) }
     })
     const post = (message: typeof ScreenMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
-    let [ledger, epoch] = [InputLedger.make(inputsPerMessageMax), 0]
+    let ledger = InputLedger.make(inputsPerMessageMax)
+    let epoch = 0
     const sendDue = (): void => {
       const inputs = InputLedger.due(ledger, performance.now())
       if (inputs === null) return
@@ -125,11 +126,14 @@ export type Crowd = Effect.Effect.Success<ReturnType<typeof make>>
 
 /** Spreads each room's players over all gateways, which is the most expensive layout. */
 export const make = Effect.fnUntraced(function*(pages: ReadonlyArray<string>, rooms: number, players: number) {
-  const [account, { hash }] = [noAccount(), viewCodec(Gather)]
+  const account = noAccount()
+  const { hash } = viewCodec(Gather)
   const witnesses = Array.from({ length: rooms }, (_, at) => new Witness(`room-${at}`))
   yield* Effect.forEach(Array(rooms * players).keys(), (number) => {
-    const [room, place] = [Math.floor(number / players), number % players]
-    const [page, witness] = [new URL(pages[(room + place) % pages.length]!), witnesses[room]!]
+    const room = Math.floor(number / players)
+    const place = number % players
+    const page = new URL(pages[(room + place) % pages.length]!)
+    const witness = witnesses[room]!
     return seat(() => connect(page, witness.room, number, place === 0 ? witness : null, account, hash))
   }, { concurrency: 16 })
   return { account, witnesses, forget: Effect.sync(() => witnesses.forEach((witness) => witness.forget())) }

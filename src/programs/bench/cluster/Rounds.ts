@@ -14,7 +14,8 @@ const windowMs = 500
 /** The CPU cores that these processes use together over the next `seconds`. */
 export const cores = Effect.fnUntraced(function*(pids: ReadonlyArray<number>, seconds: number) {
   const spent = () => pids.reduce((sum, pid) => sum + (processorSeconds(pid) ?? NaN), 0)
-  const [before, beganMs] = [spent(), performance.now()]
+  const before = spent()
+  const beganMs = performance.now()
   yield* Effect.sleep(seconds * 1_000)
   return rounded((spent() - before) * 1_000 / (performance.now() - beganMs), 3)
 })

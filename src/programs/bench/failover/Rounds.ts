@@ -141,7 +141,8 @@ export const run = (options: Options, { env, name }: Linked, builds: ReadonlyArr
   const turnsMin = builds.length > 1 ? Math.min(2, kills) : 1
   const turns = isBrisk || builds.length > 1 ? Math.max(turnsMin, Math.ceil(kills / killsPerTurn)) : 1
   const killsOf = (turn: number): ReadonlyArray<number> => {
-    const [from, to] = [Math.floor(turn * kills / turns), Math.floor((turn + 1) * kills / turns)]
+    const from = Math.floor(turn * kills / turns)
+    const to = Math.floor((turn + 1) * kills / turns)
     return Array.from({ length: to - from }, (_, i) => from + i + 1)
   }
   let done = 0

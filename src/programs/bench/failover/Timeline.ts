@@ -41,7 +41,8 @@ export const of = (
       messages: record === undefined ? [] : [...messagesOf(record)].filter(({ atMs }) => atMs >= failedAtMs)
     }
   }
-  const [host, other] = [since(newHost), since(follower)]
+  const host = since(newHost)
+  const other = since(follower)
   const shownAt = other.notes.find(({ label }) => label === "first tick")?.atMs
   const electedAt = host.notes.find(({ role }) => role === "host")?.atMs
   if (shownAt === undefined || electedAt === undefined) return null

@@ -84,9 +84,11 @@ export const measure = Effect.fnUntraced(function*({ connect, health, pid }: Con
   // The first answer is slow, and would distort the measurement.
   yield* Effect.all([health, Effect.sleep(200), health, waited])
   sent = nothingSent()
-  const [beganMs, spentBefore] = [performance.now(), processorSeconds(pid)]
+  const beganMs = performance.now()
+  const spentBefore = processorSeconds(pid)
   yield* Effect.sleep(load.seconds * 1_000)
-  const [seconds, spent] = [(performance.now() - beganMs) / 1_000, processorSeconds(pid)]
+  const seconds = (performance.now() - beganMs) / 1_000
+  const spent = processorSeconds(pid)
   const { bytes, latencyMs, messages } = sent
   sent = nothingSent()
   const { lateMs: { p50, p99 }, rssMb } = yield* health

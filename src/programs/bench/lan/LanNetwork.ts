@@ -117,7 +117,8 @@ export const make = Effect.fnUntraced(function*(places: number) {
     withdraw: (place) => runCommands([withdraw(place)]),
     readdress: (place) =>
       Effect.suspend(() => {
-        addresses[place] = lastAddress = lastAddress < 254 ? lastAddress + 1 : places + 1
+        lastAddress = lastAddress < 254 ? lastAddress + 1 : places + 1
+        addresses[place] = lastAddress
         return runCommands([withdraw(place), addressed(place)])
       }),
     tunnel: (place) =>

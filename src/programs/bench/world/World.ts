@@ -91,7 +91,8 @@ const measure = Effect.fnUntraced(function*(server: Server, row: Row, pace: Pace
   if (wrong !== undefined) {
     return yield* new BenchError({ detail: `In ${row.name}, ${server.name} sent a wrong view of tick ${wrong.tick}.` })
   }
-  const [seconds, ticks] = [after.seconds - before.seconds, after.ticks - before.ticks]
+  const seconds = after.seconds - before.seconds
+  const ticks = after.ticks - before.ticks
   if (ticks === 0) return yield* new BenchError({ detail: `In ${row.name}, no tick arrived from ${server.name}.` })
   const cpuMs = (of: "host" | "follower"): number | null =>
     after[of] === null || before[of] === null ? null : rounded(1_000 * (after[of] - before[of]) / ticks, 2)
@@ -131,7 +132,8 @@ export const run = Effect.fnUntraced(
       Figures.progress(results.length, rows.length, row.name)
       const measured = (start: typeof Servers.hostless) =>
         Effect.scoped(Effect.flatMap(start(row), (server) => measure(server, row, pace)))
-      const [ours, theirs]: [Array<Measured>, Array<Measured>] = [[], []]
+      const ours: Array<Measured> = []
+      const theirs: Array<Measured> = []
       for (let round = 0; round < pace.rounds; round++) {
         ours.push(yield* measured(Servers.hostless))
         if (isCompared) theirs.push(yield* measured(Servers.colyseus))
@@ -154,7 +156,8 @@ const columns: ReadonlyArray<readonly [title: string, figure: keyof Measured, ha
 
 const cellsOf = ({ colyseus, hostless }: Result): ReadonlyArray<string> =>
   columns.map(([, figure, hasRatio]) => {
-    const [ours, theirs] = [hostless[figure], colyseus?.[figure] ?? null]
+    const ours = hostless[figure]
+    const theirs = colyseus?.[figure] ?? null
     if (ours === null || theirs === null) return Figures.cell(ours)
     return `${ours} / ${theirs}${hasRatio ? ` = ${(ours / theirs).toFixed(2)}` : ""}`
   })

@@ -1,7 +1,6 @@
 /** `--against REF`: finds or builds another version of hostless, and interleaves its measurements with this one's. */
 import { Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
-import { spawn } from "node:child_process"
 import { existsSync, mkdirSync, renameSync, rmSync, statSync } from "node:fs"
 import { basename, join, resolve } from "node:path"
 import * as ChildNode from "../ChildNode.ts"
@@ -25,17 +24,16 @@ export interface Build {
 const thisBuild = (): Build => ({ name: "this build", program: ChildNode.ownFile("hostless.js") })
 
 /** Runs a command and returns its standard output. Fails with `problem` and the end of its error output. */
-const output = (cwd: string, [command, ...args]: ReadonlyArray<string>, problem: string) =>
-  Effect.async<string, BenchError>((resume) => {
-    const child = spawn(command!, args, { cwd, shell: command === "npm" && process.platform === "win32" })
-    const texts = { out: "", error: "" }
-    const fail = (why: string) => resume(new BenchError({ detail: `${problem}\n${why.slice(-2_000)}`.trim() }))
-    child.stdout.on("data", (chunk: Buffer) => texts.out += chunk)
-    child.stderr.on("data", (chunk: Buffer) => texts.error += chunk)
-    child.once("error", (error) => fail(error.message))
-    child.once("close", (code) => code === 0 ? resume(Effect.succeed(texts.out.trim())) : fail(texts.error))
-    return Effect.sync(() => child.kill())
-  })
+const output = (cwd: string, line: ChildNode.Line, problem: string): Effect.Effect<string, BenchError> => {
+  const failure = (why: string): BenchError => new BenchError({ detail: `${problem}\n${why.slice(-2_000)}`.trim() })
+  return Effect.matchEffect(
+    ChildNode.complete(line, { cwd, shell: line[0] === "npm" && process.platform === "win32" }),
+    {
+      onFailure: ({ message }) => failure(message),
+      onSuccess: ({ code, errorOutput, output }) => code === 0 ? Effect.succeed(output.trim()) : failure(errorOutput)
+    }
+  )
+}
 
 const inFolder = (folder: string, name: string): Effect.Effect<Build, BenchError> => {
   const program = ["program", "bin"].map((each) => join(folder, each, "hostless.js")).find(existsSync)

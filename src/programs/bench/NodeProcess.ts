@@ -1,6 +1,6 @@
 /** Real node processes for benchmarks: starts them, polls their status and signals them. */
 import { Duration, Effect, Schedule, Schema, type Scope } from "effect"
-import { type ChildProcess, spawn } from "node:child_process"
+import type { ChildProcess } from "node:child_process"
 import { recordsIn } from "../../core/trace/Merge.ts"
 import { Status } from "../../protocol/Status.ts"
 import type { NodeRecord } from "../../protocol/Trace.ts"
@@ -76,8 +76,7 @@ const commandOf = (
   }
   return [
     ...ground.runner(index),
-    process.execPath,
-    ...ChildNode.argsOf(...flags, program ?? ChildNode.ownFile("hostless.js")),
+    ...ChildNode.lineOf(...flags, program ?? ChildNode.ownFile("hostless.js")),
     ...(command ?? ["play", game ?? "gather", "--headless", "--bots", "1", "--bot-log", botLog]),
     ...Object.entries(options).flat(),
     ...more
@@ -88,25 +87,14 @@ const commandOf = (
 export const start = Effect.fnUntraced(
   function*(options: StartOptions): Effect.fn.Return<NodeProcess, BenchError, Scope.Scope> {
     const { botLog, env, ground, index } = options
-    const child = yield* Effect.acquireRelease(
-      Effect.sync(() => {
-        const [command, ...args] = commandOf(options)
-        return spawn(command!, args, {
-          stdio: ["ignore", "pipe", "inherit"],
-          env: { ...process.env, GAME_QUIET: "1", ...withoutSecrets, ...env }
-        })
-      }),
-      (child) =>
-        Effect.sync(() => {
-          // Windows cannot suspend processes and has no SIGCONT.
-          if (process.platform !== "win32") child.kill("SIGCONT")
-          child.kill("SIGKILL")
-        })
-    )
+    const child = yield* ChildNode.start(commandOf(options), {
+      stdio: ["ignore", "pipe", "inherit"],
+      env: { ...process.env, GAME_QUIET: "1", ...withoutSecrets, ...env }
+    })
     const page = yield* Effect.async<string, BenchError>((resume) => {
       let text = ""
       const fail = (detail: string) => resume(new BenchError({ detail }))
-      child.stdout.on("data", (chunk: Buffer) => {
+      child.stdout!.on("data", (chunk: Buffer) => {
         text += chunk.toString()
         const line = /^(http\S+)\s/.exec(text)
         if (line !== null) resume(Effect.succeed(line[1]!))

@@ -1,6 +1,5 @@
 /** The worker processes of the `simulate` command. */
 import { Effect, Queue, type Scope } from "effect"
-import { spawn } from "node:child_process"
 import { createInterface } from "node:readline"
 import { fileURLToPath } from "node:url"
 import * as ChildNode from "../ChildNode.ts"
@@ -22,14 +21,9 @@ const flags = ["--max-semi-space-size=64", "--heap-growing-percent=100", "--enab
 /** Starts a worker, which is killed when the scope closes. `script` defaults to the built worker. */
 export const start = (setup: Setup, script = built): Effect.Effect<Worker, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const child = yield* Effect.acquireRelease(
-      Effect.sync(() =>
-        spawn(process.execPath, ChildNode.argsOf(...flags, script, JSON.stringify(setup)), {
-          stdio: ["pipe", "pipe", 2]
-        })
-      ),
-      (child) => Effect.sync(() => child.kill("SIGKILL"))
-    )
+    const child = yield* ChildNode.start(ChildNode.lineOf(...flags, script, JSON.stringify(setup)), {
+      stdio: ["pipe", "pipe", 2]
+    })
     const answers = yield* Queue.unbounded<Answer>()
     createInterface({ input: child.stdout! }).on("line", (line) => answers.unsafeOffer(JSON.parse(line)))
     child.once("exit", (code, signal) => {

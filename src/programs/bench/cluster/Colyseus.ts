@@ -1,7 +1,7 @@
 /** Runs the same load and kills against Colyseus, with its Redis presence and driver. */
 import { Effect, Exit, Random, Scope } from "effect"
-import { spawn } from "node:child_process"
 import { fileURLToPath } from "node:url"
+import * as ChildNode from "../../ChildNode.ts"
 import * as Figures from "../../Figures.ts"
 import * as AskedProcess from "../hosted/AskedProcess.ts"
 import * as Others from "../hosted/Others.ts"
@@ -14,14 +14,11 @@ const goneAfterMs = 3_000
 
 const redis = Effect.gen(function*() {
   const port = yield* Random.nextIntBetween(20_000, 30_000)
-  const child = yield* Effect.acquireRelease(
-    Effect.sync(() => spawn("redis-server", ["--bind", "127.0.0.1", "--port", `${port}`, "--save", ""])),
-    (child) => Effect.sync(() => child.kill("SIGKILL"))
-  )
+  const child = yield* ChildNode.start(["redis-server", "--bind", "127.0.0.1", "--port", `${port}`, "--save", ""])
   yield* Effect.async<void, BenchError>((resume) => {
     const fail = () =>
       resume(new BenchError({ detail: "--beside colyseus needs Redis, which did not start. Install redis-server." }))
-    child.once("error", fail).once("exit", fail).stdout.on(
+    child.once("error", fail).once("exit", fail).stdout!.on(
       "data",
       (said) => /Ready to accept/.test(said) && resume(Effect.void)
     )

@@ -1,6 +1,5 @@
 /** A Node process that answers any input on stdin with a line of JSON. */
 import { Effect } from "effect"
-import { spawn } from "node:child_process"
 import { createInterface } from "node:readline"
 import * as ChildNode from "../../ChildNode.ts"
 import { BenchError } from "../NodeProcess.ts"
@@ -8,17 +7,14 @@ import { BenchError } from "../NodeProcess.ts"
 /** The process runs until the scope closes. */
 export const start = <Answer>(name: string, args: ReadonlyArray<string>) =>
   Effect.map(
-    Effect.acquireRelease(
-      Effect.sync(() => spawn(process.execPath, ChildNode.argsOf(...args), { stdio: ["pipe", "pipe", "inherit"] })),
-      (child) => Effect.sync(() => child.kill("SIGKILL"))
-    ),
+    ChildNode.start(ChildNode.lineOf(...args), { stdio: ["pipe", "pipe", "inherit"] }),
     (child) => {
-      const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
+      const lines = createInterface({ input: child.stdout! })[Symbol.asyncIterator]()
       // If the process has exited, the missing answer reports it.
-      child.stdin.on("error", () => {})
+      child.stdin!.on("error", () => {})
       const ask = Effect.tryPromise({
         try: async () => {
-          child.stdin.write("?")
+          child.stdin!.write("?")
           return JSON.parse((await lines.next()).value) as Answer
         },
         catch: () => new BenchError({ detail: `No answer from ${name}.` })

@@ -3,29 +3,21 @@
  * touched. Everything is removed when the scope closes.
  */
 import { Effect, Exit, Random, type Scope } from "effect"
-import { execFile } from "node:child_process"
 import { everywhere } from "../../../layers/sockets/Networks.ts"
+import * as ChildNode from "../../ChildNode.ts"
 import { BenchError, type NodePlacement, type Read } from "../NodeProcess.ts"
 import * as Faults from "./Faults.ts"
 import * as NamespaceProxy from "./NamespaceProxy.ts"
 
-/**
- * Runs system commands, such as `ip`, to completion. Passes `input` on stdin. A failure includes the command's error
- * output.
- */
-const runCommand = (line: ReadonlyArray<string>, input = ""): Effect.Effect<void, BenchError> =>
-  Effect.async((resume) => {
-    const [command, ...args] = line
-    const child = execFile(command!, args, (error, _stdout, stderr) => {
-      if (error === null) return resume(Effect.void)
-      const why = error.code === "ENOENT"
-        ? `${command} is not installed`
-        : stderr || (typeof error.code === "string" ? error.message : `${error.signal ?? `code ${error.code}`}`)
-      resume(new BenchError({ detail: `"${line.join(" ")}" failed: ${why.trim()}` }))
-    })
-    // The command may exit before it reads its input.
-    child.stdin!.on("error", () => {}).end(input)
+/** Runs a system command, such as `ip`, with `input` on stdin. A failure includes the command's error output. */
+const runCommand = (line: ChildNode.Line, input = ""): Effect.Effect<void, BenchError> => {
+  const failure = (why: string): BenchError => new BenchError({ detail: `"${line.join(" ")}" failed: ${why.trim()}` })
+  return Effect.matchEffect(ChildNode.complete(line, { input }), {
+    onFailure: ({ code, message }) => failure(code === "ENOENT" ? `${line[0]} is not installed` : message),
+    onSuccess: ({ code, errorOutput, signal }) =>
+      code === 0 ? Effect.void : failure(errorOutput || (signal ?? `code ${code}`))
   })
+}
 
 /** Runs the commands in order and stops at the first failure. */
 const runCommands = (lines: ReadonlyArray<string>): Effect.Effect<void, BenchError> =>

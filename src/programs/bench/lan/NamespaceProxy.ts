@@ -3,7 +3,6 @@
  * node statuses whatever faults the network has.
  */
 import { Duration, Effect, type Scope } from "effect"
-import { spawn } from "node:child_process"
 import * as ChildNode from "../../ChildNode.ts"
 import type { Read } from "../NodeProcess.ts"
 
@@ -25,13 +24,9 @@ interface Answer {
 /** `enter` is the command prefix that runs a program in the namespace. */
 export const open = (enter: ReadonlyArray<string>): Effect.Effect<Read, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const child = yield* Effect.acquireRelease(
-      Effect.sync(() => {
-        const [command, ...args] = [...enter, process.execPath, ...ChildNode.argsOf("-e", reader)]
-        return spawn(command!, args, { stdio: ["ignore", "ignore", "ignore", "ipc"] })
-      }),
-      (child) => Effect.sync(() => child.kill("SIGKILL"))
-    )
+    const child = yield* ChildNode.start([...enter, ...ChildNode.lineOf("-e", reader)], {
+      stdio: ["ignore", "ignore", "ignore", "ipc"]
+    })
     const asked = new Map<number, (text: string | null) => void>()
     let asks = 0
     child.on("message", ({ id, text }: Answer) => asked.get(id)?.(text))

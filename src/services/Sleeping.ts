@@ -13,8 +13,8 @@ export interface SleepingService {
   readonly copying: () => CopyStatus | null
   /** Whether the room exists in the storage. It may also be awake. */
   readonly has: (room: RoomId) => boolean
-  /** The highest version that has saved one of the rooms. @internal */
-  readonly highestVersion?: () => number
+  /** The highest version that has saved one of the rooms. */
+  readonly highestVersion: () => number
   /** The stored rooms, including those that are awake again or wait for a migration. */
   readonly all: () => Iterable<Pick<Sleeper, "isUnplayed" | "listing" | "room">>
 }

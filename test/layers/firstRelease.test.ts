@@ -3,7 +3,6 @@ import { Context, Deferred, Effect, Layer, Struct } from "effect"
 import { assert, describe, it } from "vitest"
 import { games } from "../../src/games/index.ts"
 import * as GameClientLocal from "../../src/layers/clients/GameClientLocal.ts"
-import * as ServiceDefaults from "../../src/layers/clients/ServiceDefaults.ts"
 import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as ReplicaFolding from "../../src/layers/ticking/ReplicaFolding.ts"
@@ -13,6 +12,7 @@ import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { wholeCable } from "../../src/layers/virtual/VirtualPaths.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import * as Complete from "../../src/services/Complete.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
 import { RaftGroupStorage } from "../../src/services/RaftGroupStorage.ts"
 import { Replica } from "../../src/services/Replica.ts"
@@ -53,7 +53,7 @@ describe("a program written for the first release", () => {
       const node = yield* tickingNode
       const replica = Struct.omit(Context.get(node, Replica), "follow", "now") as Replica["Type"]
       const own = yield* Effect.provide(Layer.build(GameClientLocal.layer), Context.add(node, Replica, replica))
-      const client = ServiceDefaults.ofClient(Struct.omit(Context.get(own, GameClient), "follow", "moderate"))
+      const client = Complete.ofClient(Struct.omit(Context.get(own, GameClient), "follow", "moderate"))
       const held = yield* client.take(mainRoom, player)
       const seen = yield* Deferred.make<unknown>()
       yield* client.follow(mainRoom, (shown) => {

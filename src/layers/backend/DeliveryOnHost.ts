@@ -4,12 +4,12 @@ import { pendingIn } from "../../core/Outbox.ts"
 import * as Room from "../../core/Room.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
 import { Election } from "../../services/Election.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
-import { Replica } from "../../services/Replica.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { select } from "../queues/Select.ts"
 import * as Delivery from "./Delivery.ts"
@@ -26,7 +26,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     if (isCommitted && game.Effect !== undefined) yield* Effect.logWarning(unhandled)
     return
   }
-  const [election, replica, server] = yield* Effect.all([Election, Replica, GameServer])
+  const [election, replica, server] = yield* Effect.all([Election, Complete.Replica, GameServer])
   const isStored = (yield* Journal) !== noJournal
   const store = isCommitted ? null : Option.getOrThrow(yield* Effect.serviceOption(RoomOrdering)).store
   if (!isCommitted && !(yield* ClusterConfig).quorum) yield* Effect.logWarning(withoutQuorum)

@@ -1,6 +1,7 @@
 /** Refuses the players of a stranded room, and this node's own programs once a newer version is in force. */
 import { Effect } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
+import type * as Complete from "../../services/Complete.ts"
 import { type ClusterView, SeatError } from "../../services/GameClient.ts"
 import type { Rooms } from "./RoomAccess.ts"
 
@@ -16,7 +17,7 @@ interface Waiter {
 export class BarredByRules {
   private readonly waiters = new Set<Waiter>()
 
-  constructor(private readonly replica: Rooms) {}
+  constructor(private readonly replica: Complete.Replica & Pick<Rooms, "barred">) {}
 
   readonly barred = (room: RoomId): Effect.Effect<SeatError> => {
     const own = Effect.async<SeatError>((resume) => {
@@ -30,7 +31,7 @@ export class BarredByRules {
   /** Call it with each new view. */
   look({ deploy, host }: ClusterView, nowMs: number): void {
     const isOutdated = deploy?.inForce !== undefined && deploy.inForce > deploy.version
-    const update = host === null ? undefined : this.replica.update?.()
+    const update = host === null ? undefined : this.replica.update()
     for (const waiter of this.waiters) {
       const explanation = update?.problemOf(waiter.room) ?? null
       waiter.sinceMs = isOutdated || explanation !== null ? waiter.sinceMs ?? nowMs : null

@@ -15,11 +15,11 @@ import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, type HeldSeat, type SeatError, type ShownView } from "../../services/GameClient.ts"
 import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
-import * as ServiceDefaults from "./ServiceDefaults.ts"
 import { freshToken, tokenFor, tokensInMemory } from "./Tokens.ts"
 
 export { freshToken, tokenFor }
@@ -104,12 +104,12 @@ interface Seen {
 }
 
 /** Sends a bot's actions one at a time. After each, the bot must not think until it sees a view with the result. */
-const turnOf = Effect.fnUntraced(function*(held: HeldSeat, failure: (detail: string) => BotFailedError) {
+const turnOf = Effect.fnUntraced(function*(held: Complete.HeldSeat, failure: (detail: string) => BotFailedError) {
   const actions = yield* Mailbox.make<unknown>()
   let [latestSeq, neededSeq, isActing] = [0, 0, false]
   const actOnce = Effect.gen(function*() {
     const action = yield* Effect.orDie(actions.take)
-    const result = yield* Effect.either(held.action?.(action) ?? Effect.void)
+    const result = yield* Effect.either(held.action(action))
     if (result._tag === "Left" && result.left.reason === "invalid") return yield* failure(result.left.detail)
     neededSeq = latestSeq
     isActing = false
@@ -160,7 +160,7 @@ export const play = (
   options: BotOptions
 ): Effect.Effect<never, NoBotError | BotFailedError | SeatError, GameClient | CurrentGame> =>
   Effect.scoped(Effect.gen(function*() {
-    const client = ServiceDefaults.ofClient(yield* GameClient)
+    const client = yield* Complete.GameClient
     const { Action, bot, Input, name, ordering, privateView, tickRate } = yield* CurrentGame
     const isCommitted = ordering === "committed"
     if (bot === undefined) return yield* new NoBotError({ game: name })
@@ -169,9 +169,10 @@ export const play = (
     // Each bot has its own random sequence, so that bots on one node behave differently.
     const chance = source(yield* Random.nextIntBetween(1, 0x7fffffff))
 
-    const held = yield* client.take(options.room, playerOf(options, yield* freshToken))
+    const taken = yield* client.take(options.room, playerOf(options, yield* freshToken))
+    const held = Complete.ofSeat(taken)
     yield* Effect.addFinalizer(() => held.leave)
-    options.onSeat?.(held)
+    options.onSeat?.(taken)
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
@@ -209,7 +210,7 @@ export const play = (
         options.record?.({ _tag: "acknowledged", epoch: shown.epoch, seat, number, hash, verdict })
       }
       if (verdict === "disputed") yield* client.dispute(options.room, seat, `number ${number} with hash ${hash}`)
-      const { paused, placed } = client.placement?.(shown) ?? {}
+      const { paused, placed } = client.placement(shown) ?? {}
       // The bot's memory is of play that the inspector may have undone.
       if (placed?.seq !== placedAt) [placedAt, memory, newest, coming] = [placed?.seq, bot.start, null, []]
       if (paused !== undefined) return
@@ -222,7 +223,7 @@ export const play = (
         // An input from before the pause may still be unacknowledged.
         if (view.match.stage !== "playing") return yield* sendDue
       }
-      coming.push({ game: view.game, own: privateView && held.privateView?.(shown), seq: view.seq, atMs: nowMs() })
+      coming.push({ game: view.game, own: privateView && held.privateView(shown), seq: view.seq, atMs: nowMs() })
       // Actions produce views between ticks. A bot that thought on each of them would act as fast as the network allows.
       const isSameTick = Action !== undefined && queue.tickOf(shown) === thoughtAtClock
       thoughtAtClock = queue.tickOf(shown)

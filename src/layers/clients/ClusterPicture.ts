@@ -10,15 +10,14 @@ import { membersMax } from "../../protocol/Reign.ts"
 import type { NodeView, RoomSummary } from "../../protocol/Session.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
-import { Journal } from "../../services/Journal.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
-import { Replica } from "../../services/Replica.ts"
+import type { Peer } from "../../services/PeerLinks.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
@@ -50,11 +49,11 @@ export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
 
 /** Returns a function that finds what a deploy means for this node's clients. */
 const deployReader = Effect.gen(function*() {
-  const [own, replica, { name }] = [rulesOf(yield* CurrentGame), yield* Replica, yield* NodeIdentity]
+  const [own, replica, { name }] = [rulesOf(yield* CurrentGame), yield* Complete.Replica, yield* NodeIdentity]
   const deploys = new Deploys(own, (yield* ClusterConfig).undoVersion)
   const rulesAt = (peer?: Peer) => peer?.rules ?? own
   return (hostId: PeerId | null, peers: ReadonlyArray<Peer>, rooms: ReadonlyArray<RoomState>) => {
-    const { hasRules = true, inForce = null, waitsFor = [] } = replica.update?.() ?? {}
+    const { hasRules, inForce, waitsFor } = replica.update()
     const host = hostId === null ? null : rulesAt(peers.find(({ peerId }) => peerId === hostId))
     const awaited = hasRules || waitsFor.length > 0 ? waitsFor : [name]
     return {
@@ -71,16 +70,16 @@ export const make = Effect.gen(function*() {
   const game = yield* CurrentGame
   const identity = yield* NodeIdentity
   const election = yield* Election
-  const links = yield* PeerLinks
+  const links = yield* Complete.PeerLinks
   const detector = yield* FailureDetector
-  const replica = yield* Replica
+  const replica = yield* Complete.Replica
   const waitedFor = yield* NoHostReason.make
   const nodeStates = yield* NodeStates.make
   const page = yield* SharedPage
   const clientPort = yield* ClientPort
   const moderator = yield* Moderator
   const readDeploy = yield* deployReader
-  const journal = yield* Journal
+  const journal = yield* Complete.Journal
   const storageWait = yield* StorageWait.make
   const undoneRooms = select(replica, (state) => state.undo === undefined ? undefined : state)
   const summaries = select(replica, (state): RoomSummary => ({
@@ -97,8 +96,8 @@ export const make = Effect.gen(function*() {
     const tooSlow = yield* detector.tooSlow
     // Clients move to these nodes when this one fails.
     const peers = (yield* links.peers).filter(({ peerId }) => election.servers?.isRival(peerId) !== true)
-    const unanswered = links.unanswered === undefined ? [] : yield* links.unanswered
-    const routes = yield* links.routes ?? Effect.succeed(null)
+    const unanswered = yield* links.unanswered
+    const routes = yield* links.routes
     const diagnoses = relevant(routes?.diagnoses ?? [], reign !== null)
     const host = role === "electing" || reign === null ? null : reign.host
     const rooms = yield* summaries
@@ -136,7 +135,7 @@ export const make = Effect.gen(function*() {
       epoch: reign?.epoch ?? null
     })
     nodes.sort((a, b) => a.peerId < b.peerId ? 1 : -1)
-    const trouble = replica.trouble?.()
+    const trouble = replica.trouble()
     const clusterId = election.servers?.voters()?.cluster
     const wait = storageWait()
     const unavailableRooms = wait === null ? [] : rooms.map(({ room }) => room).filter(wait.holds)
@@ -158,7 +157,7 @@ export const make = Effect.gen(function*() {
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),
       ...behindOf(states.behind),
       ...(trouble && { trouble: trouble.what }),
-      ...((wait !== null || journal.isSaving?.() === false) && { isStorageFailing: true }),
+      ...((wait !== null || !journal.isSaving()) && { isStorageFailing: true }),
       ...(wait !== null && wait.relief.length > 0 && { isRelieved: true }),
       ...(unavailableRooms.length > 0 && { unavailableRooms }),
       nodes,

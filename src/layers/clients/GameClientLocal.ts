@@ -2,18 +2,17 @@
 import { Duration, Effect, Layer, SubscriptionRef } from "effect"
 import { mainRoom } from "../../protocol/Ids.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type ClusterView, GameClient } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { every, organ } from "../../services/Organs.ts"
-import { Replica } from "../../services/Replica.ts"
 import { inline } from "../queues/Subscribers.ts"
 import { BarredByRules } from "./BarredByRules.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
-import * as ServiceDefaults from "./ServiceDefaults.ts"
 
 export { hashToken } from "./Tokens.ts"
 
@@ -35,7 +34,7 @@ export const layer = Layer.scoped(
     const game = yield* CurrentGame
     const election = yield* Election
     const detector = yield* FailureDetector
-    const replica = ServiceDefaults.ofReplica(yield* Replica)
+    const replica = yield* Complete.Replica
     const server = yield* GameServer
     const { lookAround, nameOf } = yield* ClusterPicture.make
     const [bars, clock] = [new BarredByRules(replica), yield* Effect.clock]
@@ -59,7 +58,9 @@ export const layer = Layer.scoped(
     }
     let rules = ""
     const checkRules = (): void => {
-      if (rules !== (rules = JSON.stringify(replica.update?.() ?? null))) changed.unsafeOpen()
+      const before = rules
+      rules = JSON.stringify(replica.update())
+      if (rules !== before) changed.unsafeOpen()
     }
     yield* organ("deploy watcher", every(rulesEveryMs, Effect.map(deploying.await, checkRules)))
     yield* organ("cluster view timer", paced(clusterEveryMs, idleMs, changed.open))

@@ -2,10 +2,10 @@
 import { Effect, Layer } from "effect"
 import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
 import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
-import { Replica } from "../../services/Replica.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import { heldRooms } from "./HeldRooms.ts"
 
@@ -14,7 +14,7 @@ const lookEveryMs = 50
 export const layer = Layer.effect(
   OwnRooms,
   Effect.gen(function*() {
-    const [game, election, replica, sleeping] = yield* Effect.all([CurrentGame, Election, Replica, Sleeping])
+    const [game, election, replica, sleeping] = yield* Effect.all([CurrentGame, Election, Complete.Replica, Sleeping])
     /** A node that has neither a room nor a host has only just started. */
     const held = Effect.gen(function*() {
       for (;; yield* Effect.sleep(lookEveryMs)) {

@@ -1,14 +1,14 @@
 /** What a client needs of its node or gateway: the rooms, and a way to their host. */
 import type { Stream } from "effect"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
+import type * as Complete from "../../services/Complete.ts"
 import type { Client, SeatError } from "../../services/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
-import type { Replica } from "../../services/Replica.ts"
 
 /** Read access to rooms, on a node or a gateway. */
-export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
+export interface Rooms extends Omit<Complete.Replica, "counters" | "reigns" | "trouble" | "update"> {
   /** A stream with at least the notices of rooms ending. Provide it if `notices` is busy enough to drop some. */
-  readonly ends?: Replica["Type"]["notices"]
+  readonly ends?: Complete.Replica["notices"]
   readonly barred?: Client["barred"]
 }
 

@@ -3,18 +3,17 @@ import { Duration, Effect, Layer, Option, Schedule } from "effect"
 import { emptyRoomMs } from "../../core/sequencer/Lifecycle.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { createCode, isQuickRoom, roomOfCode } from "../../protocol/Unlisted.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Election } from "../../services/Election.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { errand } from "../../services/Organs.ts"
-import { Replica } from "../../services/Replica.ts"
 import { RoomFinder, type RoomFinderService } from "../../services/RoomFinder.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import { Rooms as CommittedRooms } from "../committed/Rooms.ts"
 import * as QuickMatching from "./QuickMatching.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
-import * as ServiceDefaults from "./ServiceDefaults.ts"
 import { randomBytes } from "./Tokens.ts"
 
 const lookEveryMs = 50
@@ -45,12 +44,12 @@ export const layer = Layer.scoped(
   RoomFinder,
   Effect.gen(function*() {
     const [client, election, server] = yield* Effect.all([GameClient, Election, GameServer])
-    const replica = ServiceDefaults.ofReplica(yield* Replica)
+    const replica = yield* Complete.Replica
     const sleeping = yield* Sleeping
     const ticking = Option.getOrNull(yield* Effect.serviceOption(RoomOrdering))
     const committed = Option.getOrNull(yield* Effect.serviceOption(CommittedRooms))
     const isBlocked = (room: RoomId): boolean =>
-      replica.update?.().opaque?.().some((state) => state.room === room) === true ||
+      replica.update().opaque?.().some((state) => state.room === room) === true ||
       (ticking?.blocking?.rooms.isClosed(room) ?? committed?.log()?.blocked.has(room) ?? false)
     const isThere = (room: RoomId): boolean =>
       replica.now(room)?.ended === false || sleeping?.has(room) === true || isBlocked(room)
@@ -59,7 +58,7 @@ export const layer = Layer.scoped(
     const exists = Effect.fnUntraced(function*(room: RoomId) {
       for (let waitedMs = 0; !isThere(room); yield* pause) {
         const { reign, role } = election.now()
-        const isCurrent = role !== "electing" && replica.update?.().hasRules !== false &&
+        const isCurrent = role !== "electing" && replica.update().hasRules &&
           (isBlocked(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
         waitedMs = isCurrent ? waitedMs + lookEveryMs : 0
         if (waitedMs > appearsWithinMs) return false

@@ -276,9 +276,9 @@ export const make = Effect.fnUntraced(
     const orphans = new Map<string, number>()
     /** The rooms that may have such a seat although they have not changed. */
     const vacated = new Set<RoomId>()
-    const changed = replica.track?.()
+    const changed = replica.track()
 
-    const monitor = new SeatMonitor((room) => replica.now(room), replica.track?.())
+    const monitor = new SeatMonitor((room) => replica.now(room), replica.track())
     yield* organ("seat monitor", paced(config.repeatMs, idleMs, Effect.zipRight(monitor.look, monitor.isNeeded.await)))
 
     /**
@@ -288,7 +288,7 @@ export const make = Effect.fnUntraced(
     const giveUpOrphans = Effect.gen(function*() {
       const nowMs = yield* Clock.currentTimeMillis
       const found = new Set<string>()
-      const rooms = changed?.() ?? null
+      const rooms = changed()
       const states = rooms === null
         ? yield* replica.rooms
         : [...new Set([...rooms, ...vacated])].flatMap((room) => replica.now(room) ?? [])

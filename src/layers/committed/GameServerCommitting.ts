@@ -9,9 +9,9 @@ import { equals, ref, type ReignRef } from "../../protocol/Reign.ts"
 import { Activity, idleMs, paced } from "../../services/Activity.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer, refusalsMax } from "../../services/GameServer.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -93,7 +93,7 @@ const startHousekeeping = Effect.fnUntraced(
     const [config, election, detector, rooms] = [
       yield* ClusterConfig,
       yield* Election,
-      yield* FailureDetector,
+      yield* Complete.FailureDetector,
       yield* Rooms
     ]
     const [{ peerId: self }, deploys, opening] = [yield* NodeIdentity, yield* Deploys, yield* openings]
@@ -162,7 +162,7 @@ export const layer = Layer.scoped(
     const game = yield* CurrentGame
     const { acceptedBefore, peerId: self } = yield* NodeIdentity
     const election = yield* Election
-    const detector = yield* FailureDetector
+    const detector = yield* Complete.FailureDetector
     const group = yield* RaftGroup
     const rooms = yield* Rooms
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -232,7 +232,7 @@ export const layer = Layer.scoped(
 
     const heirs = Effect.map(
       followers,
-      (peers) => peers.filter((peer) => group.now()?.voters.includes(peer) && detector.storers?.().get(peer) !== false)
+      (peers) => peers.filter((peer) => group.now()?.voters.includes(peer) && detector.storers().get(peer) !== false)
     )
     yield* startHousekeeping(housekeeping, vetting, heirs, queue, work, nowMs)
     /** A node with other rules would only hand the role on, unless no other is left. */

@@ -9,8 +9,9 @@ import { step } from "../../core/bully/Step.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { ref } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Election, type ElectionService, type Standing } from "../../services/Election.ts"
-import { type Detector, FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
+import type { HealthChange } from "../../services/FailureDetector.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { Invariants } from "../../services/Invariants.ts"
 import { Medium } from "../../services/Medium.ts"
@@ -49,7 +50,7 @@ const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _ta
 
 /** The failure detector's part of a `Moment`. */
 const healthOf = (
-  { cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector,
+  { cutOffMs, health, tooSlow, well }: Complete.FailureDetector,
   hasJustWoken: boolean
 ) =>
   Effect.map(Effect.all([cutOffMs, health, tooSlow, well, HeldBack]), ([waitMs, peers, tooSlow, well, isHeldBack]) => ({
@@ -107,7 +108,7 @@ export const layer = Layer.scoped(
     const [backlog, inOrder] = [yield* Backlog.make, Overtaking.make()]
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
-    const detector = yield* FailureDetector
+    const detector = yield* Complete.FailureDetector
     const [stalls, woken] = [yield* Stalls, yield* waking]
     const [medium, lightClients] = [yield* Medium, yield* LightClients]
     const { check } = yield* Invariants
@@ -125,7 +126,7 @@ export const layer = Layer.scoped(
     const timers = yield* Timers.make<Bully.TimerName>(
       (name, setting) => mailbox.offer({ input: { _tag: "timer", name }, setting }),
       // A host without peers has nobody to announce its reign to.
-      () => state.phase._tag === "hosting" && !config.quorum ? detector.restWhileAlone?.() ?? null : null
+      () => state.phase._tag === "hosting" && !config.quorum ? detector.restWhileAlone() : null
     )
     inspector?.bully(() => ({ state, timer: timers.progress("phase") }))
 

@@ -4,8 +4,9 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { PeerStatus, Status } from "../../protocol/Status.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Election } from "../../services/Election.ts"
-import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
+import type { PeerHealth } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ } from "../../services/Organs.ts"
 
@@ -27,7 +28,7 @@ export interface NodeStates {
 export const make = Effect.gen(function*() {
   const { peerId: self } = yield* NodeIdentity
   const election = yield* Election
-  const detector = yield* FailureDetector
+  const detector = yield* Complete.FailureDetector
   const clock = yield* Clock.clockWith(Effect.succeed)
   /** Since when each node has had no host, or a different host from this node, in monotonic milliseconds. */
   const apartSince = new Map<PeerId, number>()
@@ -58,7 +59,7 @@ export const make = Effect.gen(function*() {
     }
     return states
   })
-  const rest = Effect.suspend(() => detector.restWhileAlone?.() ?? Effect.void)
+  const rest = Effect.suspend(() => detector.restWhileAlone() ?? Effect.void)
   yield* organ("node state poller", paced(lookEveryMs, idleMs, Effect.zipRight(look, rest)))
   return look
 })

@@ -6,9 +6,8 @@ import type { Reach } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Election } from "../../services/Election.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
-import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ } from "../../services/Organs.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
@@ -16,7 +15,7 @@ import { TabPresence } from "../../services/TabPresence.ts"
 const lookEveryMs = 1_000
 
 export const run = Effect.gen(function*() {
-  const [election, detector, server] = [yield* Election, yield* FailureDetector, yield* GameServer]
+  const [election, detector, server] = [yield* Election, yield* Complete.FailureDetector, yield* Complete.GameServer]
   // With preemption the highest id hosts, and would take the role back.
   if ((yield* ClusterConfig).preempt && (yield* election.status).by === "bully") return
   const { peerId: self } = yield* NodeIdentity
@@ -37,10 +36,10 @@ export const run = Effect.gen(function*() {
   })
 
   const look = Effect.gen(function*() {
-    const own = election.now().role === "host" && detector.reach !== undefined ? yield* detector.reach : null
+    const own = election.now().role === "host" ? yield* detector.reach : null
     const followers = own === null ? new Map<PeerId, Reach>() : yield* eligible
     const to = placement.next(own, followers, Number(yield* Clock.currentTimeNanos) / 1e6)
-    if (to === null || server.handOver === undefined || !(yield* server.handOver(to))) return
+    if (to === null || !(yield* server.handOver(to))) return
     yield* Effect.annotateLogs(Effect.logInfo("handing over to a closer node"), {
       to: to.slice(0, 8),
       worst_rtt_ms: own?.worstMs,

@@ -11,6 +11,7 @@ import type { PeerStatus, Status } from "../../protocol/Status.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { Election } from "../../services/Election.ts"
@@ -20,7 +21,7 @@ import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { errand } from "../../services/Organs.ts"
-import { carriersOf, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
+import { carriersOf, type Peer } from "../../services/PeerLinks.ts"
 import { ProgramTimes } from "../../services/ProgramTimes.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
@@ -95,11 +96,11 @@ const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
   }
 })
 
-const describe = (reason: NoHostReason.NoHostReason, isUnanswered: boolean, update?: UpdateStatus): string | null => {
+const describe = (reason: NoHostReason.NoHostReason, isUnanswered: boolean, update: UpdateStatus): string | null => {
   const { broker, missing } = reason
   if (broker !== null) return broker
   if (missing.length > 0) return missing.join(", ")
-  if (update?.hasRules === false) {
+  if (!update.hasRules) {
     const { inForce, waitsFor } = update
     return waitsFor.length > 0
       ? `${waitsFor.join(", ")} to restart with this version`
@@ -132,12 +133,13 @@ export const layer = Layer.scoped(
     const identity = yield* NodeIdentity
     const discovery = yield* Discovery
     const beats = yield* BeatChannel
-    const { counters: linkCounters, routes: linkRoutes = Effect.succeed(null), unanswered = Effect.succeed([]) } =
-      yield* PeerLinks
+    const { counters: linkCounters, routes: linkRoutes, unanswered } = yield* Complete.PeerLinks
     const otherProtocols = yield* OtherProtocols.ofNode
     const detector = yield* FailureDetector
     const election = yield* Election
-    const replica = yield* Replica
+    const replica = yield* Complete.Replica
+    // The status names the rules only if the replica knows of them.
+    const reportsRules = (yield* Replica).update !== undefined
     const server = yield* GameServer
     const client = yield* GameClient
     const rejections = yield* Rejections
@@ -177,8 +179,10 @@ export const layer = Layer.scoped(
       const routes = linked && Struct.omit(linked, "diagnoses")
       const isUnanswered = config.guest === true && rooms.length === 0
       const diagnoses = relevant(linked?.diagnoses ?? [], reign !== null)
-      const [trouble, update] = [replica.trouble?.(), replica.update?.()]
-      const closedVersion = update?.closedVersion ?? (update?.hasRules ? sleeping?.highestVersion?.() : 0) ?? 0
+      const trouble = replica.trouble()
+      const update = replica.update()
+      const closedVersion = update.closedVersion ??
+        (reportsRules && update.hasRules ? sleeping?.highestVersion() : 0) ?? 0
       const wait = storageWait()
       const storage = wait && (wait.isOwn ? "this server's disk" : "the disks of a majority of the servers")
       const result: Status = {
@@ -186,7 +190,7 @@ export const layer = Layer.scoped(
         name: identity.name,
         cluster: config.cluster,
         game: game.name,
-        ...(update && { rules: { own: rules, inForce: update.inForce } }),
+        ...(reportsRules && { rules: { own: rules, inForce: update.inForce } }),
         shape: clientPort === null ? "mesh" : "cluster",
         role: states.role,
         behind: states.behind,
@@ -214,7 +218,7 @@ export const layer = Layer.scoped(
         ...(routes && { routes }),
         players: playersIn(game, supervisor, rooms),
         rooms: yield* Effect.forEach(
-          [...rooms, ...update?.opaque?.() ?? []],
+          [...rooms, ...update.opaque?.() ?? []],
           (state) => Effect.map(server.lag(state.room), (lag) => roomOf(game, state, lag))
         ),
         reigns: (yield* replica.reigns).map((entry) => seenBy(identity.peerId, entry)),

@@ -20,6 +20,7 @@ import {
 } from "effect"
 import { mainRoom } from "../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election, type Standing } from "../../services/Election.ts"
 import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
@@ -91,7 +92,9 @@ class Takeover {
 
 /** Creates the host's regular check of its rooms. It does nothing without a `CurrentGame`. */
 const makeAudit = Effect.gen(function*() {
-  const [game, election, replica] = [yield* Effect.serviceOption(CurrentGame), yield* Election, yield* Replica]
+  const game = yield* Effect.serviceOption(CurrentGame)
+  const election = yield* Election
+  const replica = yield* Complete.Replica
   if (Option.isNone(game)) return Effect.void
   const audit = StateAudit.make(game.value, game.value.ordering === "tick")
   const rooms = select(replica, (state) => state)

@@ -7,10 +7,10 @@ import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { DiskHealth, storageUp } from "../../services/DiskHealth.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
-import { GameServer } from "../../services/GameServer.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
@@ -36,7 +36,7 @@ export const make: Effect.Effect<() => StorageWait | null, never, Election | Fai
     const hasQuorum = config._tag === "Some" && config.value.quorum
     const { peerId: self } = yield* NodeIdentity
     const election = yield* Election
-    const detector = yield* FailureDetector
+    const detector = yield* Complete.FailureDetector
     const journal = yield* Journal
     // Without its Raft log, a node can neither follow a new host nor apply a committed game's moves.
     const isHeld = (room: RoomId): boolean =>
@@ -44,7 +44,7 @@ export const make: Effect.Effect<() => StorageWait | null, never, Election | Fai
     return () => {
       const isOwn = health.problem() !== null
       if (!isOwn && !hasQuorum) return null
-      const peers = detector.storers?.() ?? new Map<PeerId, boolean>()
+      const peers = detector.storers()
       const voters = hasQuorum ? election.now().reign?.members ?? [] : [...peers.keys()]
       const relief = voters.filter((voter) => peers.get(voter) === true)
       if (!hasQuorum) return { isOwn, relief, holds: isHeld }
@@ -65,14 +65,14 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   if ((yield* DiskHealth) === null) return
   const wait = yield* make
   const election = yield* Election
-  const server = yield* GameServer
+  const server = yield* Complete.GameServer
   const labels = yield* NodeLabels.ofMetrics
   const look = Effect.gen(function*() {
     const now = wait()
     storageUp.unsafeUpdate(Number(now?.isOwn !== true), labels)
     if (now === null || election.now().role !== "host") return
     const to = (yield* server.followers).filter((peer) => now.relief.includes(peer)).sort().at(-1)
-    if (to === undefined || server.handOver === undefined || !(yield* server.handOver(to))) return
+    if (to === undefined || !(yield* server.handOver(to))) return
     yield* Effect.annotateLogs(Effect.logWarning("handing over to a server that can store"), { to: to.slice(0, 8) })
   })
   yield* organ("storage watcher", paced(lookEveryMs, idleMs, look))

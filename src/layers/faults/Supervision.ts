@@ -4,10 +4,10 @@ import { type Halt, Supervisor } from "../../core/faults/Supervisor.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
-import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { Deployment } from "../../services/RuleErrors.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as FailureReports from "./FailureReports.ts"
@@ -17,7 +17,7 @@ export interface Supervision {
   /** Sends a request to the room's host. The layer that knows how sets it. */
   submit: (say: (reign: ReignRef) => InputMessage, halt: Halt) => Effect.Effect<unknown>
   /** The layer that orders events sets it. */
-  reportSlow: Links["reportSlow"]
+  reportSlow: Complete.PeerLinks["reportSlow"]
 }
 
 /** After a loop this node has to find the new host first, so it repeats its report for a while. */
@@ -36,7 +36,7 @@ export const ofNode = Effect.gen(function*() {
     Effect.suspend(() => supervision.submit((reign) => ({ _tag: "halt", reign, ...halt }), halt))
   const supervision: Supervision = {
     submit: () => Effect.void,
-    reportSlow: undefined,
+    reportSlow: () => {},
     supervisor: new Supervisor(yield* CurrentGame, {
       ...yield* Deployment,
       ...yield* FailureReports.make(run, nowMs),
@@ -44,7 +44,7 @@ export const ofNode = Effect.gen(function*() {
       rules: rulesOf(yield* CurrentGame),
       nowMs,
       wallMs: () => clock.unsafeCurrentTimeMillis(),
-      reportSlow: (room, isRunning) => supervision.reportSlow?.({ room, isRunning }),
+      reportSlow: (room, isRunning) => supervision.reportSlow({ room, isRunning }),
       requestHalt: (halt) => void run(Effect.schedule(report(halt), reporting))
     })
   }
@@ -57,12 +57,12 @@ export const ofNode = Effect.gen(function*() {
 export const ofHost = Effect.gen(function*() {
   const supervision = yield* ofNode
   const { supervisor } = supervision
-  const links = yield* PeerLinks
+  const links = yield* Complete.PeerLinks
   yield* links.watch(inline((change) => {
     if (change._tag === "down") supervisor.onUnlinked(change.peerId)
     else if (change.peer.eventFormat !== undefined) supervisor.olderPeers.add(change.peer.peerId)
   }))
   supervision.reportSlow = links.reportSlow
-  links.onSlow?.((from, { isRunning, room }) => supervisor.onSlow(from, room, isRunning))
+  links.onSlow((from, { isRunning, room }) => supervisor.onSlow(from, room, isRunning))
   return supervisor
 })

@@ -6,12 +6,12 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessage, ShardMessageOf } from "../../protocol/Shards.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { organ } from "../../services/Organs.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
 import { RoomPort } from "../../services/RoomPort.ts"
@@ -39,11 +39,11 @@ const lookEveryMs = 250
 const clusterEveryMs = 1_000
 
 /** Returns a function that adds the bytes which have arrived from runners since its last call to the metric. */
-const byteCounter = (links: PeerLinks["Type"], { health }: Post.Post, measure: ClusterMetrics.Measure): () => void => {
+const byteCounter = (links: Complete.PeerLinks, { health }: Post.Post, measure: ClusterMetrics.Measure): () => void => {
   let received = new Map<PeerId, number>()
   return () => {
     const before = received
-    received = new Map(Array.from(health.keys(), (peer) => [peer, links.received?.(peer) ?? 0]))
+    received = new Map(Array.from(health.keys(), (peer) => [peer, links.received(peer)]))
     measure(
       "received",
       [...received].reduce((sum, [peer, bytes]) => sum + Math.max(0, bytes - (before.get(peer) ?? 0)), 0)
@@ -52,7 +52,7 @@ const byteCounter = (links: PeerLinks["Type"], { health }: Post.Post, measure: C
 }
 
 export const layer = Layer.scopedContext(Effect.gen(function*() {
-  const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
+  const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, Complete.PeerLinks])
   const [post, measure] = yield* Effect.all([Post.make, ClusterMetrics.make])
   const group = Ring.groupOf(game)
   const greeting: ShardMessageOf<"gateway"> = {

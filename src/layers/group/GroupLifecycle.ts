@@ -6,6 +6,7 @@ import { alone } from "../../core/raft/Recovery.ts"
 import type { Welcome } from "../../protocol/Group.ts"
 import { GroupId, type PeerId } from "../../protocol/Ids.ts"
 import type { Reign } from "../../protocol/Reign.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import type { NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -51,7 +52,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     const scope = yield* Scope.make()
     const notes = new GroupNotes.GroupNotes()
     const entered: { membership: GroupMembership | null } = { membership: null }
-    const machine = options.machine(kept.group)
+    const machine = Complete.ofStateMachine(options.machine(kept.group))
     const { log, node, runs } = yield* RaftLogLinks.run({ ...options.raft, group: kept.group, voters: [] }, {
       storage: own,
       // A custom storage written for the first release ignores the second argument of `begin`.
@@ -59,7 +60,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
       machine: {
         // A command that follows the dissolution would be acknowledged and then lost.
         apply: (command) => notes.into === null ? machine.apply(command) : new Uint8Array(0),
-        wantsSnapshot: () => machine.wantsSnapshot?.() === true,
+        wantsSnapshot: () => machine.wantsSnapshot(),
         snapshot: () => machine.snapshot(),
         restore: (snapshot) => machine.restore(snapshot)
       },
@@ -99,7 +100,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     yield* drop
     // Creating the next log can take seconds, during which nobody may count on the old membership.
     yield* announce
-    yield* state.guard.left ?? Effect.void
+    yield* state.guard.left
     yield* Effect.logDebug(`left group ${left.group}`)
   })
 

@@ -21,7 +21,7 @@ export const make = (state: GroupState, announce: Effect.Effect<unknown>) => {
     const { term } = raft
     mine.pausedInTerm = term
     yield* announce
-    yield* state.guard.left ?? Effect.void
+    yield* state.guard.left
     const isUnplayed = applied.index >= raft.lastIndex && !state.hasPlay()
     if (!isUnplayed || raft.term !== term || !mine.node.note(GroupNotes.dissolved(into))) mine.pausedInTerm = null
     else if (state.cluster !== undefined) {
@@ -50,7 +50,7 @@ export const make = (state: GroupState, announce: Effect.Effect<unknown>) => {
       if (verdict === "yield" && state.isHere(peer)) return yield* dissolve(mine, sight.group!)
       if (verdict !== "weigh") rivals.delete(peer)
     }
-    const outranksUpTo = state.guard.outranksUpTo?.()
+    const outranksUpTo = state.guard.outranksUpTo()
     if (
       lighter?.message.lighter.group === mine.group && !Meeting.outranks(weight, lighter.message.heavier, outranksUpTo)
     ) {

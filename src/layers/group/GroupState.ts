@@ -11,9 +11,8 @@ import type { Members, Server } from "../../core/group/Roster.ts"
 import { longestOf } from "../../core/health/Path.ts"
 import type { Join, Phase, Presence, Stake } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
+import * as Complete from "../../services/Complete.ts"
 import type { PeerHealth } from "../../services/FailureDetector.ts"
-import type { Links } from "../../services/PeerLinks.ts"
-import type { Guard } from "../../services/RaftGroup.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import { GroupPeers } from "./GroupPeers.ts"
 import { MuteLinks } from "./MuteLinks.ts"
@@ -33,12 +32,12 @@ export class GroupState {
   hasGiven = false
   /** The cluster of the group that this node has left, if that was replaced in a recovery. */
   home: GroupId | undefined
-  guard: Guard = {
+  guard: Complete.Guard = Complete.ofGuard({
     mayChange: () => true,
     mayJoin: () => true,
     accepted: () => null,
     seq: () => this.membership?.node.applied.index ?? 0
-  }
+  })
   /** Whether this node's rooms hold an action or an input. */
   hasPlay = (): boolean => this.guard.seq() > 0
   /** Set from an operator's command until the next step. */
@@ -55,7 +54,7 @@ export class GroupState {
     /** Whether this node has deliberate membership. */
     readonly isDurable: boolean,
     readonly options: Options,
-    readonly links: Links,
+    readonly links: Complete.PeerLinks,
     readonly nowMs: () => number,
     /** Wakes the group's fiber for another step. */
     readonly look: () => void
@@ -106,7 +105,7 @@ export class GroupState {
 
   /** This node's share in a ticking match, unless it has given that match up. */
   get stake(): Stake | undefined {
-    return this.hasGiven ? undefined : this.guard.stake?.()
+    return this.hasGiven ? undefined : this.guard.stake()
   }
 
   get cluster(): GroupId | undefined {
@@ -118,7 +117,7 @@ export class GroupState {
     if (this.hasPlay()) return "played"
     const node = this.membership?.node
     const isLoading = node !== undefined && node.applied.index < node.raft.commit
-    return this.cluster === undefined && !isLoading ? "founding" : this.guard.isSynced?.() ? "unplayed" : "unknown"
+    return this.cluster === undefined && !isLoading ? "founding" : this.guard.isSynced() ? "unplayed" : "unknown"
   }
 
   /** Whether this is a durable server that knows of no cluster of its own. */
@@ -147,7 +146,7 @@ export class GroupState {
   countListed(nodes: Iterable<PeerId>): Listed.Count {
     const up = [...nodes].filter((node) => this.isHere(node))
     const addresses = new Map(up.map((node) => [node, this.serverOf(node).address ?? ""]))
-    return Listed.count(this.self, this.links.listed?.() ?? [], addresses)
+    return Listed.count(this.self, this.links.listed(), addresses)
   }
 
   readonly serverOf = (id: PeerId): Server => {
@@ -210,7 +209,7 @@ export class GroupState {
       learners: membership?.learners ?? [],
       seq: guard.seq(),
       // Stored play decides between durable servers, not a seated player.
-      seated: !isDurable && (guard.seated?.() ?? true),
+      seated: !isDurable && guard.seated(),
       phase,
       ...(cluster !== undefined && { cluster }),
       ...(isDurable && { isDurable }),

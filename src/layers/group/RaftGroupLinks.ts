@@ -8,11 +8,11 @@ import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
@@ -62,7 +62,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const options: Options = { ...defaults, ...given }
   const config = yield* ClusterConfig
   const { name, peerId: self } = yield* NodeIdentity
-  const links = yield* PeerLinks
+  const links = yield* Complete.PeerLinks
   const queues = yield* MessageQueues
   const detector = yield* FailureDetector
   const clock = yield* Clock.clockWith(Effect.succeed)
@@ -159,7 +159,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     note: (body) => state.membership?.node.note(GroupNotes.note(body)) ?? false,
     guard: (next) =>
       Effect.sync(() => {
-        state.guard = next
+        state.guard = Complete.ofGuard(next)
       }),
     recover: Effect.sync(() => {
       const isNeeded = state.successor !== null

@@ -14,13 +14,14 @@ import { equals } from "../../protocol/Reign.ts"
 import { Activity } from "../../services/Activity.ts"
 import { BeatChannel, type Beats } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { DiskHealth } from "../../services/DiskHealth.ts"
 import { FailureDetector, type HealthChange, type PeerHealth } from "../../services/FailureDetector.ts"
 import { Invariants } from "../../services/Invariants.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
-import { carriersOf, type LinkChange, type Links, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
+import { carriersOf, type LinkChange, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
@@ -82,10 +83,10 @@ const beatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): ReadonlyMap
     ...Array.from(peers).flatMap(([id, { heardNumber, suspect }]) => suspect ? [] : [[id, heardNumber] as const])
   ])
 
-const inputOf = (change: LinkChange, links: Links, now: number): Health.Input<Peer> => {
+const inputOf = (change: LinkChange, links: Complete.PeerLinks, now: number): Health.Input<Peer> => {
   if (change._tag === "down") return { _tag: "down", peerId: change.peerId, renewed: change.reason === "renewed" }
   const peer = { ...change.peer, via: carriersOf(change.peer) }
-  return { _tag: "up", now, peer, allowanceMs: links.allowanceMs?.(peer.peerId) ?? 0 }
+  return { _tag: "up", now, peer, allowanceMs: links.allowanceMs(peer.peerId) }
 }
 
 /** The changes that bring a new subscriber up to date. */
@@ -129,10 +130,10 @@ const reporter = Effect.map(
 const pacing = Effect.fnUntraced(function*(tooSlow: TooSlow) {
   const activity = yield* Activity
   const clock = yield* Effect.clock
-  const stalls = yield* Stalls
+  const stalls = yield* Complete.Stalls
   const solitude = new Solitude(stalls.ranMs)
   const restWhileAlone = activity === null ? solitude.rest : () => null
-  stalls.restWith?.(restMs, restWhileAlone)
+  stalls.restWith(restMs, restWhileAlone)
   const pause = (ms: number): Effect.Effect<void> => {
     const rest = restWhileAlone()
     if (rest !== null) tooSlow.pause()
@@ -145,7 +146,7 @@ export const layer = Layer.scoped(
   FailureDetector,
   Effect.gen(function*() {
     const [config, identity] = [yield* ClusterConfig, yield* NodeIdentity]
-    const [links, queues, channel] = [yield* PeerLinks, yield* MessageQueues, yield* usableChannel]
+    const [links, queues, channel] = [yield* Complete.PeerLinks, yield* MessageQueues, yield* usableChannel]
     const { ranMs } = yield* Stalls
     const [activity, clock] = [yield* Activity, yield* Effect.clock]
     const ownReports = yield* reporter
@@ -239,7 +240,7 @@ export const layer = Layer.scoped(
         if (state.isPatient) tooSlow.pause()
         else tooSlow.look(Number(clock.unsafeCurrentTimeNanos()) / 1e6, () => beatsOf(identity.peerId, state))
         idle = activity?.announce()
-        const beats = advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received ?? (() => 0) })
+        const beats = advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received })
         // Set afterwards: the tick that ends this node's patience still excuses the silence before it.
         state.isPatient = idle === "patient"
         return beats

@@ -7,6 +7,7 @@ import type { Duplex } from "node:stream"
 import { type WebSocket, WebSocketServer } from "ws"
 import type { Source } from "../../core/admission/Source.ts"
 import { strangerBodyBytesMax } from "../../protocol/Frame.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { GameClient } from "../../services/GameClient.ts"
@@ -17,7 +18,6 @@ import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
 import * as OwnBuild from "../assets/OwnBuild.ts"
-import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import { isForwarded, refuseUpgrade, urlOf } from "../http/RequestChecks.ts"
 import * as WebSocketWriter from "../http/WebSocketWriter.ts"
 import type { JsonNode, JsonPlayer } from "../json/JsonPlayer.ts"
@@ -140,7 +140,7 @@ const make = Effect.gen(function*() {
     socket,
     Option.getOrElse(yield* Effect.serviceOption(Election), () => ({ recover: Effect.succeed(false) })),
     screens,
-    { moderate: client?.moderate ?? ServiceDefaults.noModeration },
+    { moderate: client?.moderate ?? Complete.noModeration },
     game,
     HttpRouter.concatAll(
       yield* PageInfo.make(socket),

@@ -49,7 +49,7 @@ const drop = (parts: Parts, { end, room, seed }: Deletion): void => {
   const isIt = (match: MatchRef | undefined): boolean => match?.room === room && match.seed === seed
   const [awake, head, isKnown] = [store.get(room)?.state, store.head(room), knownAs(parts, room).some(isIt)]
   if (isIt(blockedHead(parts, room))) rooms.blocking!.lift(room)
-  else if (journal.found.blocked?.some(isIt)) parts.run(journal.keepBlocked!(room, () => blockedHead(parts, room)))
+  else if (journal.found.blocked?.some(isIt)) parts.run(journal.keepBlocked(room, () => blockedHead(parts, room)))
 
   // A node that has played on must not keep its own position, which could outrank the next room of this name.
   const position = end ?? awake?.lineage[0]

@@ -2,17 +2,17 @@
 import { Effect } from "effect"
 import { RoomIndex } from "../../core/ChangedRooms.ts"
 import type { RoomState } from "../../core/Room.ts"
-import type { ReplicaService } from "../../services/Replica.ts"
+import type * as Complete from "../../services/Complete.ts"
 
 /**
  * Returns an effect that lists what `pick` finds in the rooms. It looks only at those that have changed, and gives the same
  * array while none has. `pick` must depend on nothing but the state.
  */
 export const select = <A>(
-  replica: Pick<ReplicaService, "now" | "rooms" | "track">,
+  replica: Pick<Complete.Replica, "now" | "rooms" | "track">,
   pick: (state: RoomState) => A | undefined
 ): Effect.Effect<ReadonlyArray<A>> => {
-  const changed = replica.track?.()
+  const changed = replica.track()
   const index = new RoomIndex<A>()
   const rebuild = Effect.map(replica.rooms, (states) => {
     index.clear()
@@ -20,7 +20,7 @@ export const select = <A>(
     return index.list
   })
   return Effect.suspend(() => {
-    const rooms = changed?.() ?? null
+    const rooms = changed()
     if (rooms === null) return rebuild
     for (const room of rooms) {
       const state = replica.now(room)

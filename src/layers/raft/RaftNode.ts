@@ -10,6 +10,7 @@ import { Raft } from "../../core/raft/Raft.ts"
 import type { Random } from "../../core/Random.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { proposalsMax, type RaftMessage } from "../../protocol/Raft.ts"
+import * as Complete from "../../services/Complete.ts"
 import type { Leadership, RaftLogError } from "../../services/RaftLog.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { Applied, decodeState, type Notes } from "./Applied.ts"
@@ -65,13 +66,14 @@ export class RaftNode {
   private lastSnapshot: number
   /** Whether the next snapshot to be written may replace data that was deleted for good. */
   private scrubs = false
+  private readonly machine: Complete.StateMachine
 
   constructor(
     self: PeerId,
     stored: Stored,
     random: Random,
     firstReadId: number,
-    private readonly machine: StateMachineService,
+    machine: StateMachineService,
     private readonly options: Options,
     private readonly owner: Owner
   ) {
@@ -82,6 +84,7 @@ export class RaftNode {
     this.proposals = new ProposalWindow({ ...options, makeNonce: owner.makeNonce })
     this.reads = new ReadWindow(firstReadId, { ...options, askAgainTicks: 2 * options.core.electionTicks })
     this.committed = new CommittedWindow(options.committedMax, options.committedBytesMax)
+    this.machine = Complete.ofStateMachine(machine)
     this.applied = new Applied(machine, options.sessions, this.proposals, this.committed, owner.notes)
   }
 
@@ -301,9 +304,9 @@ export class RaftNode {
     const entries = index - this.lastSnapshot
     const isLong = entries >= options.snapshotEvery || bytes >= options.snapshotEveryBytes
     const isDue = isLong && (bytes >= raft.snapshotBytes || entries >= options.core.logEntriesMax / 4)
-    const isWanted = this.machine.wantsSnapshot?.() === true
+    const isWanted = this.machine.wantsSnapshot()
     if (!isDue && !isWanted) return
-    this.scrubs ||= isWanted || this.machine.hasDeleted?.() === true
+    this.scrubs ||= isWanted || this.machine.hasDeleted()
     raft.compact(index, applied.snapshot())
     this.lastSnapshot = index
     this.owner.wake()

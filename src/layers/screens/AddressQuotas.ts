@@ -7,8 +7,8 @@ import { suspendedMax } from "../../core/sequencer/Lifecycle.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import type { RoomSummary } from "../../protocol/Session.ts"
 import { Capacity } from "../../services/Capacity.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import * as ClientAllowances from "./ClientAllowances.ts"
@@ -19,7 +19,12 @@ const loadsWithinMs = 3_000
 
 /** `keptMs` is how long the host reserves the seat of a disconnected player. */
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
-  const [capacity, sleeping, client, { lifetime }] = yield* Effect.all([Capacity, Sleeping, GameClient, CurrentGame])
+  const [capacity, sleeping, client, { lifetime }] = yield* Effect.all([
+    Capacity,
+    Sleeping,
+    Complete.GameClient,
+    CurrentGame
+  ])
   const run = yield* runner("seat lookups")
   const clients = yield* ClientAllowances.make(now)
   const { allowances, allows } = clients
@@ -39,7 +44,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
 
   const exists = (room: RoomId): boolean =>
     room === mainRoom || awake.has(room) || rooms.has(room) || sleeping?.has(room) === true
-  const hasSeat = (room: RoomId, token: SeatToken): boolean => client.hasSeat?.(room, token) === true
+  const hasSeat = (room: RoomId, token: SeatToken): boolean => client.hasSeat(room, token)
   const mayBeElsewhere = (room: RoomId): boolean =>
     isGateway ? lifetime !== undefined || exists(room) : sleeping?.has(room) === true
 

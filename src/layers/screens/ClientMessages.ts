@@ -12,8 +12,9 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { type Ping, ScreenMessage } from "../../protocol/Session.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient, SeatError } from "../../services/GameClient.ts"
+import { SeatError } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { queued } from "../queues/HandleEach.ts"
@@ -102,7 +103,7 @@ export const make = Effect.fnUntraced(function*(
   rest: (screen: Screen) => void,
   now: () => number
 ) {
-  const client = yield* GameClient
+  const client = yield* Complete.GameClient
   const game = yield* CurrentGame
   const rejections = yield* Rejections
   const run = yield* runner("client messages")
@@ -132,8 +133,8 @@ export const make = Effect.fnUntraced(function*(
     if (explanation) return refuse(screen, subscription, new SeatError({ reason: "refused", explanation }))
     screen.views.announced(join, feeds.codec.hash)
     noteAbilities(screen, join)
-    screen.hasSeat = () => seat !== null && client.hasSeat?.(room, seat.token) === true
-    screen.findSeat = seat === null ? undefined : client.seatFinder?.(seat.token)
+    screen.hasSeat = () => seat !== null && client.hasSeat(room, seat.token)
+    screen.findSeat = seat === null ? undefined : client.seatFinder(seat.token)
     screen.isReturning = join.had !== undefined
     screen.had = join.had ?? null
     // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.

@@ -11,6 +11,7 @@ import type { SavedBot } from "../../protocol/Tunnel.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, type HeldSeat } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -61,7 +62,7 @@ const play = (bot: SavedBot, onSeat: (held: HeldSeat) => void, refused?: (detail
 }
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
-  const client = yield* GameClient
+  const client = yield* Complete.GameClient
   const { name: game } = yield* CurrentGame
   const { peerId } = yield* NodeIdentity
   const { seatKeptAfterRestartMs } = yield* ClusterConfig
@@ -71,7 +72,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const botsMax = Math.max(botsLeast, Math.floor((yield* Capacity).screens / screensPerBot))
   const [allowance, sponsors] = [quotas.allowances.bots, new WeakMap<object, Sponsor>()]
 
-  const seats = new WeakMap<SavedBot, HeldSeat>()
+  const seats = new WeakMap<SavedBot, Complete.HeldSeat>()
   const saved = new Set(store?.found.bots)
   // Bots that stop because the node does must stay in the file.
   let isStopping = false
@@ -120,7 +121,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     refused?: (detail: string) => void
   ): Fiber.RuntimeFiber<unknown, unknown> => {
     const { room } = bot
-    const fiber = run(play(bot, (held) => seats.set(bot, held), refused))
+    const fiber = run(play(bot, (held) => seats.set(bot, Complete.ofSeat(held)), refused))
     const before = byRoom.get(room)
     const inRoom = before ?? { bots: [], people: peopleIn(view) }
     inRoom.bots.push(fiber)
@@ -139,7 +140,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     // The wait for the other nodes has no limit, so the timeout starts once there is a host.
     yield* Stream.runHead(client.watch(mainRoom))
     const shown = yield* client.watch(bot.room).pipe(
-      Stream.filter(({ view }) => isExpected(client.hasSeat?.(bot.room, bot.token) === true, view, peerId)),
+      Stream.filter(({ view }) => isExpected(client.hasSeat(bot.room, bot.token), view, peerId)),
       Stream.runHead,
       Effect.timeoutOption(seatKeptAfterRestartMs),
       Effect.map(Option.flatten)
@@ -155,7 +156,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     if ([...saved].some((bot) => bot.token === token)) return
     const { feed, seating, source: holder } = screen
     const view = feed?.newest?.view
-    if (seating === null || view === undefined || client.isRemoved?.(view.room, seating.token as SeatToken)) {
+    if (seating === null || view === undefined || client.isRemoved(view.room, seating.token as SeatToken)) {
       return refuse(screen, "Only a player with a seat can add a bot.")
     }
     if (!quotas.allows("bots", holder, isFull())) {
@@ -171,5 +172,5 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     allowance.add(holder, 1)
     fiber.addObserver(() => allowance.add(sponsor.holder, -1))
   })
-  return { add, moveOn: (withinMs: number): void => saved.forEach((bot) => seats.get(bot)?.moveOn?.(withinMs)) }
+  return { add, moveOn: (withinMs: number): void => saved.forEach((bot) => seats.get(bot)?.moveOn(withinMs)) }
 })

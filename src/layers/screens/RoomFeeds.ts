@@ -10,10 +10,10 @@ import type { Fault } from "../../core/screen/State.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type Client, GameClient, SeatError, type ShownView } from "../../services/GameClient.ts"
+import { SeatError, type ShownView } from "../../services/GameClient.ts"
 import { organ, repeatedly, runner, watched } from "../../services/Organs.ts"
-import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import { encode, type Screen } from "./Screen.ts"
 
@@ -30,20 +30,20 @@ const tooLarge: Fault = { kind: "view", canRestart: false }
 const notAdmitted = new SeatError({ reason: "locked", explanation: "This room is reserved for other players." })
 
 /** Why the client must not get this view, or null. */
-const refusalOf = (client: Client, { access }: Screen, shown: ShownView): SeatError | null => {
-  if (admits(client.admitted?.(shown), access?.account.id)) return null
-  const isRemoved = access !== null && client.isRemoved?.(shown.view.room, tokenOfAccount(access.account))
+const refusalOf = (client: Complete.GameClient, { access }: Screen, shown: ShownView): SeatError | null => {
+  if (admits(client.admitted(shown), access?.account.id)) return null
+  const isRemoved = access !== null && client.isRemoved(shown.view.room, tokenOfAccount(access.account))
   return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
 }
 
 /** A client that does not know of faults is too old for this message too. */
-const sendPlacement = (client: Client, screen: Screen, shown: ShownView): void => {
-  const isPaused = client.placement?.(shown)?.paused !== undefined
+const sendPlacement = (client: Complete.GameClient, screen: Screen, shown: ShownView): void => {
+  const isPaused = client.placement(shown)?.paused !== undefined
   if (screen.knowsFaults) screen.send(encode({ _tag: "room-placed", isPaused }))
 }
 
-const sendReigns = (client: Client, screen: Screen, shown: ShownView): void => {
-  const reigns = screen.wantsReigns ? client.reigns?.(shown) : undefined
+const sendReigns = (client: Complete.GameClient, screen: Screen, shown: ShownView): void => {
+  const reigns = screen.wantsReigns ? client.reigns(shown) : undefined
   if (reigns !== undefined) screen.send(encode({ _tag: "reigns", subscription: screen.subscription, reigns }))
 }
 
@@ -79,9 +79,9 @@ const none: ReadonlyArray<Screen> = []
 const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
 
 /** Sends the messages that have to precede the view. */
-const announce = (client: Client, feed: RoomFeed, shown: ShownView): void => {
+const announce = (client: Complete.GameClient, feed: RoomFeed, shown: ShownView): void => {
   const { newest } = feed
-  if (client.placement?.(shown)?.placed !== (newest ? client.placement?.(newest)?.placed : undefined)) {
+  if (client.placement(shown)?.placed !== (newest ? client.placement(newest)?.placed : undefined)) {
     for (const screen of screensOf(feed)) sendPlacement(client, screen, shown)
   }
   if (shown.view.lineage !== newest?.view.lineage) { for (const one of screensOf(feed)) sendReigns(client, one, shown) }
@@ -96,7 +96,7 @@ export const make = Effect.fnUntraced(
   ) {
     const game = yield* CurrentGame
     const codec = viewCodec(game)
-    const client = ServiceDefaults.ofClient(yield* GameClient)
+    const client = yield* Complete.GameClient
     const run = yield* runner("room feeds")
     const feedFibers = yield* FiberMap.make<RoomId>()
     const feeds = new Map<RoomId, RoomFeed>()
@@ -118,7 +118,7 @@ export const make = Effect.fnUntraced(
     const oversized = new WeakMap<RoomFeed, OversizedViews>()
 
     const show = (shown: ShownView, feed: RoomFeed): void => {
-      const isNews = feed.newest === null || client.admitted?.(shown) !== client.admitted?.(feed.newest)
+      const isNews = feed.newest === null || client.admitted(shown) !== client.admitted(feed.newest)
       const newcomers = isNews
         ? screensOf(feed).filter((screen) => !turnsAway(screen, shown) && screen.awaitsAdmission)
         : none
@@ -170,7 +170,7 @@ export const make = Effect.fnUntraced(
       let latest: ShownView
       oversized.set(feed, views)
       feed.onOversized = (rule, bytes) => {
-        client.viewFailed?.(feed.newest!, rule, oversizedError(rule, bytes))
+        client.viewFailed(feed.newest!, rule, oversizedError(rule, bytes))
         if (rule !== "view" || !views.begin()) return
         onRuleFault(feed, ruleFaults.get(feed) ?? null)
         showSoon(latest)
@@ -186,7 +186,7 @@ export const make = Effect.fnUntraced(
 
     const follow = (room: RoomId, feed: RoomFeed, listener: (shown: ShownView) => void) =>
       client.follow(room, listener, (fault) => onRuleFault(feed, fault)).pipe(
-        Effect.zipRight(client.barred?.(room) ?? Effect.never),
+        Effect.zipRight(client.barred(room)),
         // If the room is barred already, the first client's `join` is still being handled.
         Effect.zipLeft(Effect.yieldNow()),
         Effect.map((error) => {
@@ -203,7 +203,7 @@ export const make = Effect.fnUntraced(
       let feed = feeds.get(room)
       if (feed?.newest != null && turnsAway(screen, feed.newest)) return false
       feed ??= openFeed(room)
-      if (feed.newest && client.placement?.(feed.newest)?.placed) sendPlacement(client, screen, feed.newest)
+      if (feed.newest && client.placement(feed.newest)?.placed) sendPlacement(client, screen, feed.newest)
       if (feed.newest) sendReigns(client, screen, feed.newest)
       const fault = faults.get(feed)
       if (fault && screen.knowsFaults) sendFault(screen, fault)
@@ -216,7 +216,7 @@ export const make = Effect.fnUntraced(
     /** A spectator may not give up the game of others. */
     const restart = ({ feed, room, token }: Screen): void => {
       if (feed !== null && token !== null && faults.get(feed)?.canRestart) {
-        run(client.restart?.(room as RoomId) ?? Effect.void)
+        run(client.restart(room as RoomId))
       }
     }
 

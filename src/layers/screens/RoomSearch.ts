@@ -10,8 +10,9 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import type { OwnRoomCursor } from "../../protocol/OwnRoomOrder.ts"
 import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
 import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient, SeatError } from "../../services/GameClient.ts"
+import { SeatError } from "../../services/GameClient.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
@@ -54,7 +55,7 @@ const seatErrorOf = ({ cause, detail }: Problem): SeatError =>
 
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quotas: AddressQuotas) {
   const game = yield* CurrentGame
-  const client = yield* GameClient
+  const client = yield* Complete.GameClient
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */
@@ -75,7 +76,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
 
   /** Quick match is decided in the main room. */
   const unlessBarred = <A>(finding: Effect.Effect<A, Problem>): Effect.Effect<A, Problem> =>
-    Effect.raceFirst(finding, Effect.flip(Effect.map(client.barred?.(mainRoom) ?? Effect.never, problemOf)))
+    Effect.raceFirst(finding, Effect.flip(Effect.map(client.barred(mainRoom), problemOf)))
 
   const own = ({ access }: Screen, after: OwnRoomCursor | undefined): Effect.Effect<Result, Problem> =>
     access === null

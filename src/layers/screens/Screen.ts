@@ -19,7 +19,8 @@ import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
 import { isBackendRoom } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { heartbeatMs } from "../../protocol/ViewBits.ts"
-import type { HeldSeat, ShownView } from "../../services/GameClient.ts"
+import type * as Complete from "../../services/Complete.ts"
+import type { ShownView } from "../../services/GameClient.ts"
 import type { ScreenEnd, ScreenSocket } from "../../services/Screens.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { SeatAudit } from "./SeatAudit.ts"
@@ -57,7 +58,7 @@ export const encode = (message: NodeMessage): Uint8Array => encodeBody(message, 
 
 export interface Seating {
   readonly token: string
-  readonly held: HeldSeat
+  readonly held: Complete.HeldSeat
   /** The seat number for a token can change (see `GameClient`). */
   readonly seat: SeatId
   readonly audit: SeatAudit

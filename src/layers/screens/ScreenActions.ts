@@ -9,7 +9,8 @@ import type { Result } from "../../protocol/Action.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { SendActions } from "../../protocol/Session.ts"
-import { type Client, SeatError } from "../../services/GameClient.ts"
+import type * as Complete from "../../services/Complete.ts"
+import { SeatError } from "../../services/GameClient.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 export class ScreenActions implements Watcher {
@@ -20,7 +21,7 @@ export class ScreenActions implements Watcher {
   constructor(
     private readonly screen: Screen,
     private readonly game: AnyGame,
-    private readonly client: Client,
+    private readonly client: Complete.GameClient,
     private readonly submit: (request: Effect.Effect<void>) => void
   ) {}
 
@@ -71,7 +72,7 @@ export class ScreenActions implements Watcher {
 
   private isRemoved(room: RoomId): boolean {
     const { access } = this.screen
-    return access !== null && this.client.isRemoved?.(room, tokenOfAccount(access.account)) === true
+    return access !== null && this.client.isRemoved(room, tokenOfAccount(access.account))
   }
 
   private answer(result: Result): void {

@@ -1,7 +1,8 @@
 /** Notifies clients of host changes, rollbacks, and rooms that have ended or cannot continue. */
 import { Effect, Stream } from "effect"
 import { encodeBody, withNumber } from "../../protocol/Frame.ts"
-import { type Client, endOf, type Notice, type SeatError } from "../../services/GameClient.ts"
+import type * as Complete from "../../services/Complete.ts"
+import { endOf, type Notice, type SeatError } from "../../services/GameClient.ts"
 import { errand } from "../../services/Organs.ts"
 import { refuse } from "./Refusals.ts"
 import { encode, type Screen } from "./Screen.ts"
@@ -25,9 +26,9 @@ const notify = (screens: Iterable<Screen>, notice: Notice): void => {
 }
 
 /** Sends the room's last view and the fate of the client's actions, and says why nothing more will come. */
-export const notifyBarred = (client: Client, screen: Screen, error: SeatError): void => {
+export const notifyBarred = (client: Complete.GameClient, screen: Screen, error: SeatError): void => {
   const shown = screen.feed?.newest
-  const isSealed = shown != null && client.isSealed?.(shown) === true
+  const isSealed = shown != null && client.isSealed(shown)
   screen.resync()
   screen.sendLastView()
   refuse(screen, screen.subscription, error, isSealed ? screen.actions?.result() ?? null : undefined)
@@ -40,7 +41,12 @@ interface Feeds {
 
 /** Forwards the node's notices. Returns the losses that still wait for their clients. */
 export const forward = Effect.fnUntraced(
-  function*(client: Client, admitted: ReadonlySet<Screen>, now: () => number, { screensIn, showAll }: Feeds) {
+  function*(
+    client: Complete.GameClient,
+    admitted: ReadonlySet<Screen>,
+    now: () => number,
+    { screensIn, showAll }: Feeds
+  ) {
     const storedLosses = new StoredLosses<Screen>()
     const forwardOne = (notice: Notice): void => {
       // A client ignores the views that follow its room's end.

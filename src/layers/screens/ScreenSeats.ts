@@ -8,7 +8,8 @@ import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
-import { GameClient, SeatError } from "../../services/GameClient.ts"
+import * as Complete from "../../services/Complete.ts"
+import { SeatError } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { forEachSeat } from "../clients/SeatNumbers.ts"
@@ -44,7 +45,7 @@ const areTwins = (one: SeatJoin, other: SeatJoin): boolean =>
   clientOf(one) !== clientOf(other) && one.seat.renewal?.next === other.seat.renewal?.next
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
-  const client = yield* GameClient
+  const client = yield* Complete.GameClient
   const { peerId } = yield* NodeIdentity
   const run = yield* runner("client seats")
   const seatFibers = new Map<Screen, Fiber.RuntimeFiber<void>>()
@@ -80,10 +81,11 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
 
   const holdSeat = (screen: Screen, { room, seat, subscription }: SeatJoin) =>
     client.take(room, seat).pipe(
+      Effect.map(Complete.ofSeat),
       Effect.flatMap((held) =>
         forEachSeat(held, (number) => {
           screen.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
-          const [name, grant] = [seat.account && held.name?.(), held.grant?.()]
+          const [name, grant] = [seat.account && held.name(), held.grant()]
           screen.send(
             encode({ _tag: "seated", subscription, room, seat: number, ...name && { name }, ...grant && { grant } })
           )
@@ -109,13 +111,13 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     const others = [...playing.get(token) ?? []]
     const yields = retry !== undefined && others.some((other) => areTwins(join, joined.get(other)!))
     // A replaced token must not even interrupt the client that has the seat.
-    if (yields || client.isOutdated?.(room, seat) === true) {
+    if (yields || client.isOutdated(room, seat)) {
       run(released)
       return refuse(screen, subscription, "token")
     }
     for (const other of others) {
       if (retry !== undefined && clientOf(joined.get(other)!) !== clientOf(join)) continue
-      other.seating?.held.handOver?.()
+      other.seating?.held.handOver()
       refuse(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))
     }

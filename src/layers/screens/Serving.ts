@@ -9,8 +9,9 @@ import { mayIdle } from "../../core/Stepless.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { Activity } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type Client, GameClient } from "../../services/GameClient.ts"
+import type { Client } from "../../services/GameClient.ts"
 import { errand, runner } from "../../services/Organs.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
 import { DevHooks } from "../ticking/DevHooks.ts"
@@ -65,7 +66,7 @@ const callbacksOf = (screen: Screen, { broke, gone, hear, now, receive }: Handle
     },
     drained: () => screen.drained(),
     broke,
-    moving: (withinMs) => screen.seating?.held.moveOn?.(withinMs),
+    moving: (withinMs) => screen.seating?.held.moveOn(withinMs),
     gone: () => {
       if (isGone) return
       isGone = true
@@ -75,7 +76,7 @@ const callbacksOf = (screen: Screen, { broke, gone, hear, now, receive }: Handle
 }
 
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
-  const client = yield* GameClient
+  const client = yield* Complete.GameClient
   const game = yield* CurrentGame
   const { dropAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
   const clock = yield* Effect.clock

@@ -6,8 +6,9 @@ import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Mark } from "../../protocol/Sleeper.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { Journal, type JournalService } from "../../services/Journal.ts"
+import type { JournalService } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
 import { retry } from "../queues/Retry.ts"
 import * as RetiredFiles from "./RetiredFiles.ts"
@@ -23,7 +24,7 @@ const retryEveryMs = 2_000
  */
 export const make = Effect.fnUntraced(
   function*(stored: SleepStore, mayBeStale: boolean, onEnd: (room: RoomId) => void) {
-    const [game, journal, clock] = yield* Effect.all([CurrentGame, Journal, Effect.clock])
+    const [game, journal, clock] = yield* Effect.all([CurrentGame, Complete.Journal, Effect.clock])
     const run = yield* runner("ends of sleeping rooms")
     const { index, outranks, unexpired } = stored
 
@@ -70,7 +71,7 @@ export const make = Effect.fnUntraced(
       }
       const loser = wasPlayed(state) && isDisplaced(mark, latest) && SleeperFile.ofState(game, state, latest.savedAtMs)
       if (loser) run(retry(RetiredFiles.keepLoser(stored.rest, loser), Schedule.spaced(retryEveryMs)))
-      journal.release?.(state.room)
+      journal.release(state.room)
     }
     rooms.forEach(track)
 

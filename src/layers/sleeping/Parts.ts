@@ -35,7 +35,7 @@ export const headOf = ({ reign, room, seed, seq, why }: Mark) => ({ room, reign,
 export const evict = ({ context, stored }: Parts, room: RoomId): void => {
   stored.unexpired.delete(room)
   context.rooms.evict!(room)
-  context.journal.release?.(room)
+  context.journal.release(room)
   context.hosting?.followers.forget(room)
 }
 

@@ -9,9 +9,9 @@ import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { equals, ref } from "../../protocol/Reign.ts"
 import { SleepMessage } from "../../protocol/Sleeper.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election, type ElectionService } from "../../services/Election.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Journal } from "../../services/Journal.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
@@ -127,12 +127,12 @@ const make = Effect.gen(function*() {
   let copying: Copying.Copying | null = null
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
   const { ended, journal } = yield* Journaling.make(stored, mayBeStale, (room) => copying?.changed(room))
-  const [clock, detector] = yield* Effect.all([Effect.clock, FailureDetector])
+  const [clock, detector] = yield* Effect.all([Effect.clock, Complete.FailureDetector])
   const [archive, progress] = [
     ArchiveFiles.make(stored),
     new CopyProgress(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
   ]
-  yield* detector.excuseStall?.(() => progress.isMoving) ?? Effect.void
+  yield* detector.excuseStall(() => progress.isMoving)
 
   return Context.make(Decorated, { journal, replica: (replica) => watchers.replica(replica) }).pipe(
     Context.add(Sleeping, {

@@ -1,6 +1,7 @@
 /** The rooms that this node's clients watch. A host cannot tell from a room's log that it has spectators. */
 import { Effect, type Scope, Stream } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
+import * as Complete from "../../services/Complete.ts"
 import { SeatError } from "../../services/GameClient.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import type { Rooms } from "../clients/RoomAccess.ts"
@@ -26,6 +27,7 @@ export class Watchers {
 
   /** The replica as clients use it. */
   replica(replica: ReplicaService): ReplicaService & Pick<Rooms, "barred"> {
+    const { update } = Complete.ofReplica(replica)
     return {
       ...replica,
       shown: (room) => Stream.unwrapScoped(Effect.as(this.watch(room), replica.shown(room))),
@@ -34,7 +36,7 @@ export class Watchers {
         Effect.gen(this, function*() {
           for (let wasRefused = false; replica.now(room) === null;) {
             yield* Effect.sleep(lookEveryMs)
-            const error = replica.now(room) === null && replica.update?.().hasRules !== false
+            const error = replica.now(room) === null && update().hasRules
               ? yield* this.refusalOf(room)
               : null
             // Another node may be about to supply what this one cannot open.

@@ -4,6 +4,7 @@ import { SelfPromotion, type Situation } from "../../core/roles/SelfPromotion.ts
 import { givenUpWithinMs } from "../../core/tunnel/Liveness.ts"
 import { isSame } from "../../core/updates/RulesId.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { Alarm, type Clock } from "../../webrtc/Clock.ts"
@@ -26,9 +27,9 @@ const stateOf = (relays: ReadonlyArray<RelayStatus>): Situation["meeting"] =>
 
 /** Calls `start` when this tab should start its engine although nobody has asked it to. */
 export const run = Effect.fnUntraced(function*(clock: Clock, start: () => void) {
-  const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Meeting])
+  const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Complete.Meeting])
   const [{ admits }, config] = [yield* WiderParty, yield* ClusterConfig]
-  const { crowd } = presenceAt(meeting)
+  const { crowd } = presenceAt(yield* Meeting)
   const policy = new SelfPromotion(clock.random(), config.suspectAfterMs)
   let [hasPlayed, wasLeft, unlinkedAtMs] = [false, false, -Infinity]
   let [hadSeveral, severalAtMs] = [false, -Infinity]
@@ -59,7 +60,7 @@ export const run = Effect.fnUntraced(function*(clock: Clock, start: () => void) 
     if (move !== "rest") alarm.advance(clock.nowMs() + lookEveryMs + crowd.spreadMs / 50)
     if (move === "bid" && !own.bids && hasPlayed) {
       heard.seek()
-      meeting.check?.()
+      meeting.check()
     }
     // The winner's bid keeps the others waiting until it announces itself as a replica.
     if (own.role !== "starting") directory.set({ bids: move === "bid" || undefined })

@@ -9,11 +9,9 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { compare } from "../../protocol/Reign.ts"
 import { paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Election } from "../../services/Election.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
-import { GameServer } from "../../services/GameServer.ts"
 import { organ } from "../../services/Organs.ts"
-import { Replica } from "../../services/Replica.ts"
 import { heldRooms } from "../clients/HeldRooms.ts"
 import { queued } from "../queues/HandleEach.ts"
 import { inline } from "../queues/Subscribers.ts"
@@ -25,7 +23,12 @@ const lookEveryMs = { busy: 200, idle: 500 }
 const withoutHost = { host: undefined, holdsMatch: undefined, isBehind: undefined, plan: undefined }
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
-  const [election, detector, server, replica] = yield* Effect.all([Election, FailureDetector, GameServer, Replica])
+  const [election, detector, server, replica] = yield* Effect.all([
+    Election,
+    Complete.FailureDetector,
+    Complete.GameServer,
+    Complete.Replica
+  ])
   // A promotion takes several exchanges.
   const slackMs = 4 * slackWithin((yield* ClusterConfig).suspectAfterMs)
   const [directory, links, clock] = yield* Effect.all([Directory, TabLinks, Effect.clock])
@@ -38,7 +41,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     if (host !== self && links.peer(host)?.knowsLight !== false) return null
     const all = [directory.own(), ...linkedCards(directory)]
     const wanted = wantedBy(all)
-    if (wanted === Infinity || replica.update?.().hasRules === false) return null
+    if (wanted === Infinity || !replica.update().hasRules) return null
     const cards = all.filter((card) => isSame(card.rules, rules))
     const health = [...(yield* detector.health).values()]
     const heard = new Set([self, ...health.flatMap(({ peerId, state }) => state === "up" ? peerId : [])])
@@ -56,7 +59,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     const { reign, role } = election.now()
     const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
     const holdsMatch = reign !== null && rooms.some((room) => compare(room.reign, reign) === 0)
-    lag.look(role === "peer" && holdsMatch ? detector.heldCounts?.() ?? null : null, nowMs)
+    lag.look(role === "peer" && holdsMatch ? detector.heldCounts() : null, nowMs)
     if (role === "electing" || reign === null) return directory.set(withoutHost)
     directory.set({ host: reign.host, holdsMatch, isBehind: lag.isBehind || undefined })
     const situation = yield* situationUnder(reign.host, rooms.length > 0)
@@ -66,7 +69,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     }
     const { handOverTo, ...plan } = (coordinator ??= new Coordinator(slackMs)).step(situation, nowMs)
     directory.set({ plan: plan.promoted.length + plan.demoted.length > 0 ? plan : undefined })
-    if (handOverTo === null || server.handOver === undefined || nowMs - offeredAtMs < offerAgainMs) return
+    if (handOverTo === null || nowMs - offeredAtMs < offerAgainMs) return
     if (yield* server.handOver(handOverTo)) offeredAtMs = nowMs
   })
 

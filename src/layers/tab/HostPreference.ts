@@ -3,10 +3,10 @@ import { Clock, Effect, Layer } from "effect"
 import { successorOf } from "../../core/tab/HostChoice.ts"
 import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
-import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
@@ -22,7 +22,7 @@ const standInMs = 3_000
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const election = yield* Election
   const detector = yield* FailureDetector
-  const server = yield* GameServer
+  const server = yield* Complete.GameServer
   const presence = yield* TabPresence
   const { peerId: self } = yield* NodeIdentity
   const [links, own] = [yield* PeerLinks, rulesOf(yield* CurrentGame)]
@@ -51,7 +51,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     const isStandIn = (cause === "crash" || cause === "silence") && nowMs - hosting.sinceMs < standInMs
     const host = { peerId: self, tab: presence(), isOverloaded: tooSlow.includes(self) }
     const successor = successorOf(host, followers, isStandIn)
-    if (successor !== null && (yield* server.handOver?.(successor) ?? Effect.succeed(false))) {
+    if (successor !== null && (yield* server.handOver(successor))) {
       yield* Effect.sleep(offerAgainMs)
     }
   })

@@ -8,6 +8,7 @@ import { wear, wornMax } from "../../core/Wear.ts"
 import { load } from "../../games/Load.ts"
 import type { Checkpoint } from "../../protocol/Checkpoint.ts"
 import { mainRoom } from "../../protocol/Ids.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { JournalService } from "../../services/Journal.ts"
 import { IdentityError, NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -36,20 +37,20 @@ const open = Effect.fnUntraced(function*(checkpoint: Checkpoint) {
   return blocked.some(({ room }) => room === mainRoom) ? null : { ends: contents.ends, rooms: [...rooms], blocked }
 })
 
-const takeIn = Effect.fnUntraced(function*(journal: JournalService, contents: Contents) {
+const takeIn = Effect.fnUntraced(function*(journal: Complete.Journal, contents: Contents) {
   const own: Contents = { blocked: [], ...journal.found }
   const { blocked, ends, rooms, undone } = inherit(own, contents)
   for (const state of own.rooms) {
     const [{ room }, next] = [state, rooms.find((one) => one.room === state.room)]
-    if (next === undefined) journal.release?.(room)
+    if (next === undefined) journal.release(room)
     else if (undone.includes(state)) {
-      const replay = journal.keepUndone?.(room, next.seed)
+      const replay = journal.keepUndone(room, next.seed)
       yield* Effect.annotateLogs(Effect.logWarning(undoneMessage), { room, replay })
     }
   }
   for (const end of ends) if (!own.ends.includes(end)) journal.conclude(end)
   for (const state of rooms) if (!own.rooms.includes(state)) journal.append(state, null)
-  for (const head of contents.blocked) yield* journal.keepBlocked?.(head.room, () => head) ?? Effect.void
+  for (const head of contents.blocked) yield* journal.keepBlocked(head.room, () => head)
   return { rooms, ends, blocked }
 })
 
@@ -75,7 +76,7 @@ export const prepare = Effect.gen(function*() {
       abandonedMs: company.hadLightClients() ? checkpointLagMs : 0
     }
     if (checkpoint === null || contents === null) return { ...journal, found }
-    const inherited = yield* takeIn(journal, contents)
+    const inherited = yield* takeIn(Complete.ofJournal(journal), contents)
     yield* journal.onceKept(Effect.sync(() => stored.supersede(checkpoint.position)))
     return { ...journal, found: { ...found, ...inherited } }
   })

@@ -2,9 +2,9 @@
 import { Effect, Layer, Stream } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { moderatedMax } from "../../protocol/Party.ts"
+import * as Complete from "../../services/Complete.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { errand, organ, repeatedly } from "../../services/Organs.ts"
-import { Replica } from "../../services/Replica.ts"
 import { heldRooms } from "../clients/HeldRooms.ts"
 import { Directory } from "./Directory.ts"
 import { PartyLinks } from "./PartyLinks.ts"
@@ -16,20 +16,26 @@ const hasPlay = (room: RoomState): boolean =>
   people(room).length > 1 || room.nextSeat > 2 || room.seats.some(({ lastInput }) => lastInput > 0)
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
-  const [{ cluster }, directory, party, replica] = yield* Effect.all([GameClient, Directory, PartyLinks, Replica])
+  const [{ cluster }, directory, party, replica] = yield* Effect.all([
+    GameClient,
+    Directory,
+    PartyLinks,
+    Complete.Replica
+  ])
   const changed = yield* Effect.makeLatch(true)
 
   const report = Effect.gen(function*() {
     changed.unsafeClose()
-    const [rooms, update] = [yield* heldRooms(replica), replica.update?.()]
-    const lacksRules = update?.hasRules === false
+    const rooms = yield* heldRooms(replica)
+    const update = replica.update()
+    const lacksRules = !update.hasRules
     party.setRooms({
       standing: rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting",
       moderators: rooms.flatMap(({ moderation, room }) => moderation ? { room, moderator: moderation.moderator } : [])
         .slice(0, moderatedMax),
       names: Object.fromEntries(rooms.flatMap(people).map(({ node, profile }) => [node, profile.name])),
       lacksRules,
-      migrationFailure: lacksRules ? null : rooms.flatMap(({ room }) => update?.problemOf(room) ?? [])[0] ?? null
+      migrationFailure: lacksRules ? null : rooms.flatMap(({ room }) => update.problemOf(room) ?? [])[0] ?? null
     })
   })
 

@@ -3,8 +3,8 @@ import { Effect, Layer } from "effect"
 import { BlockedRooms, staysClosed } from "../../core/replica/BlockedRooms.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import * as Complete from "../../services/Complete.ts"
 import { type Client, SeatError } from "../../services/GameClient.ts"
-import { Journal } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
@@ -17,12 +17,12 @@ type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
 const refuseAfterMs = 3_000
 
 export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boolean) {
-  const [journal, run, rooms] = [yield* Journal, yield* runner("blocked rooms"), new BlockedRooms(hasQuorum)]
+  const [journal, run, rooms] = [yield* Complete.Journal, yield* runner("blocked rooms"), new BlockedRooms(hasQuorum)]
   for (const head of journal.found.blocked ?? []) if (staysClosed(head.room, hasQuorum)) rooms.add(head)
   const backend = yield* BackendHooks
   const added = Effect.unsafeMakeLatch(false)
   const keep = (room: RoomId): Effect.Effect<void> =>
-    (staysClosed(room, hasQuorum) ? journal.keepBlocked?.(room, () => rooms.get(room)) : null) ?? Effect.void
+    staysClosed(room, hasQuorum) ? journal.keepBlocked(room, () => rooms.get(room)) : Effect.void
 
   const reservations = yield* Reservations.make((room) => folding.rooms.get(room) !== undefined)
 

@@ -49,14 +49,14 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
     const { _tag, old: { backend, nextSeat, room, seed }, state } = change
     const entry = Change.entryOf(change, yield* firstEvent(mine, state))
     const replay = (_tag === "undone" || _tag === "aside") && (nextSeat > 1 || backend)
-      ? journal.keepUndone?.(room, seed)
+      ? journal.keepUndone(room, seed)
       : null
     if (!rooms.adopt(entry, mine.reign)) return
     context.room(room)?.inputs.clear()
     mine.followers.began(room, entry.seq)
     for (const peer of mine.followers.peers) yield* sendSnapshot(mine, peer, room, "lag")
     showWhatIsHeld(mine, room)
-    yield* report(change, rules, replay ?? null)
+    yield* report(change, rules, replay)
   })
 
   /** A room of a newer version stays as it is while a node that can run it may take over. */

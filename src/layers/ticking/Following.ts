@@ -15,7 +15,7 @@ import type { Cut, Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { LogEvents, ProgressMessage, ReplicationMessage } from "../../protocol/Replication.ts"
-import type { ElectionService } from "../../services/Election.ts"
+import type * as Complete from "../../services/Complete.ts"
 import type { Links } from "../../services/PeerLinks.ts"
 import { type Deploying, received } from "./Deploying.ts"
 import type { Desyncs } from "./Desyncs.ts"
@@ -25,7 +25,7 @@ type MessageOf<T> = Extract<ReplicationMessage, { readonly _tag: T }>
 
 export interface Dependencies {
   readonly game: AnyGame
-  readonly election: ElectionService
+  readonly election: Complete.Election
   readonly links: Links
   readonly folding: Folding
   readonly stored: ReplicaJournal
@@ -146,7 +146,7 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
 
   const isFollowed = (from: PeerId, said: ReignRef): boolean => {
     const { reign, role } = election.now()
-    const follows = role === "peer" || election.awaitsHost?.() === true
+    const follows = role === "peer" || election.awaitsHost()
     return follows && from === said.host && equals(reign, said)
   }
 

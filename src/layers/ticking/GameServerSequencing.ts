@@ -186,7 +186,7 @@ export const layer = Layer.scoped(
           return Effect.void
       }
     })
-    const rest = Effect.suspend(() => (context.hosting?.running ? detector.restWhileAlone?.() : null) ?? Effect.void)
+    const rest = Effect.suspend(() => (context.hosting?.running ? detector.restWhileAlone() : null) ?? Effect.void)
     const askAgain = Effect.zipRight(alone(syncing.askAgain), rest)
     yield* organ(
       "sync retries",

@@ -14,9 +14,9 @@ import type { Syncing } from "./Syncing.ts"
 export const eligibleSuccessors = (context: HostContext): ReadonlyArray<PeerId> => {
   const { deploying: { deploy }, detector, hosting, store } = context
   const wanted = successors(context)
-  const storers = detector.storers?.()
+  const storers = detector.storers()
   const isFit = (peer: PeerId): boolean =>
-    storers?.get(peer) !== false && (!deploy.hasOtherRules(peer) || wanted.includes(peer))
+    storers.get(peer) !== false && (!deploy.hasOtherRules(peer) || wanted.includes(peer))
   return hosting?.followers.inStep(store).filter(isFit) ?? []
 }
 

@@ -22,10 +22,9 @@ import type { RulesId } from "../../protocol/RulesId.ts"
 import { Activity, type ActivityService } from "../../services/Activity.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type Detector, FailureDetector } from "../../services/FailureDetector.ts"
 import { Invariants, type InvariantsService } from "../../services/Invariants.ts"
-import { Journal, type JournalService } from "../../services/Journal.ts"
 import { MovingSeats } from "../../services/MovingSeats.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
@@ -95,9 +94,9 @@ export class HostContext {
     readonly roomsMax: number,
     readonly game: AnyGame,
     readonly links: Links,
-    readonly detector: Detector,
+    readonly detector: Complete.FailureDetector,
     readonly rooms: RoomOrderingService,
-    readonly journal: JournalService,
+    readonly journal: Complete.Journal,
     readonly invariants: InvariantsService,
     readonly activity: ActivityService | null,
     /** Monotonic milliseconds. */
@@ -218,9 +217,9 @@ export const make = Effect.gen(function*() {
     (yield* Capacity).rooms,
     yield* CurrentGame,
     yield* PeerLinks,
-    yield* FailureDetector,
+    yield* Complete.FailureDetector,
     rooms,
-    yield* Journal,
+    yield* Complete.Journal,
     yield* Invariants,
     yield* Activity,
     () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,

@@ -13,8 +13,8 @@ import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import { ref } from "../../protocol/Reign.ts"
 import { guard } from "../../protocol/Validation.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { Election } from "../../services/Election.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
@@ -65,7 +65,7 @@ class Reached {
 export const layer = Layer.scopedContext(
   Effect.gen(function*() {
     const game = yield* CurrentGame
-    const election = yield* Election
+    const election = yield* Complete.Election
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const clock = yield* Clock.clockWith(Effect.succeed)

@@ -14,6 +14,7 @@ import type { Cut, Event, Head } from "../../protocol/Event.ts"
 import type { Epoch, RoomId, Seq } from "../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { Journal } from "../../services/Journal.ts"
@@ -43,7 +44,7 @@ const showing = Effect.fnUntraced(function*(folding: Folding) {
 })
 
 export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay, deploy: Deploy) {
-  const journal = yield* Journal
+  const journal = yield* Complete.Journal
   const election = yield* Election
   const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const deleted = (yield* BackendHooks)?.deleted
@@ -92,7 +93,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const followed = (): void => {
     isAsFound = isIdle = false
     deploy.hasCaughtUp = true
-    journal.caughtUp?.()
+    journal.caughtUp()
   }
 
   return {
@@ -127,7 +128,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     vouch: quorum ? journal.onceKept : (effect: Effect.Effect<unknown>) => effect,
     /** The same for the acknowledgement of several logs. One room's sync does not delay the others. */
     vouchFor: (cuts: ReadonlyArray<Cut>, send: (cuts: ReadonlyArray<Cut>) => Effect.Effect<unknown>) =>
-      quorum ? journal.acknowledge?.(cuts, send) ?? journal.onceKept(send(cuts)) : send(cuts),
+      quorum ? journal.acknowledge(cuts, send) : send(cuts),
     folded: (state: RoomState, event: Event): void => {
       followed()
       journal.append(state, event._tag === "opened" ? null : event)

@@ -35,7 +35,7 @@ const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: Is
     const { config, detector, nowMs, store } = context
     // Record what the peer has stored before its acknowledgements are forgotten.
     if (config.quorum) context.holders(mine)
-    mine.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs ?? Effect.succeed(0))
+    mine.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs)
     mine.followers.remove(peer)
     mine.late.delete(peer)
     context.sleep?.gone(peer)

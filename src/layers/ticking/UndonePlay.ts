@@ -6,8 +6,8 @@ import type { RoomState } from "../../core/Room.ts"
 import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
+import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { Journal } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 
@@ -20,7 +20,7 @@ export type UndonePlay = Effect.Effect.Success<ReturnType<typeof make>>
 export const make = Effect.fnUntraced(
   function*(notices: PubSub.PubSub<Stream.Stream.Success<ReplicaService["notices"]>>) {
     const game = yield* CurrentGame
-    const journal = yield* Journal
+    const journal = yield* Complete.Journal
     const run = yield* runner("undone play reporter")
     const [rules, unscored] = [rulesOf(game), { tickRate: game.tickRate, outcome: () => ({ standings: [] }) }]
     const counters = { storedLosses: 0 }
@@ -33,7 +33,7 @@ export const make = Effect.fnUntraced(
     ): void => {
       // Nobody has played in a room without seats so far, such as the main room of nodes that have only just met.
       const line = nextSeat === 1 && backend === undefined ? Effect.logInfo(droppedMessage) : given
-      const replay = seed === null ? null : journal.keepUndone?.(room, seed) ?? null
+      const replay = seed === null ? null : journal.keepUndone(room, seed)
       run(Effect.annotateLogs(line, { room, ticks, ...(replay !== null && { replay }) }))
     }
 

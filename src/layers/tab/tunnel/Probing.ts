@@ -4,14 +4,14 @@ import { type Duty, Liveness } from "../../../core/tunnel/Liveness.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { Probe } from "../../../protocol/Tunnel.ts"
 import { ClusterConfig } from "../../../services/ClusterConfig.ts"
-import { PeerLinks } from "../../../services/PeerLinks.ts"
+import * as Complete from "../../../services/Complete.ts"
 import { Alarm, type Clock } from "../../../webrtc/Clock.ts"
 import { TabLinks } from "../TabLinks.ts"
 
 export type Finding = "suspect" | "recovered" | "abandon"
 
 export const make = Effect.fnUntraced(function*(clock: Clock, report: (id: PeerId, finding: Finding) => void) {
-  const [config, links, tabs] = yield* Effect.all([ClusterConfig, PeerLinks, TabLinks])
+  const [config, links, tabs] = yield* Effect.all([ClusterConfig, Complete.PeerLinks, TabLinks])
   const watched = new Map<PeerId, Liveness>()
   /** The bytes that had arrived when the open probe was sent. Its answer may be queued behind a large message. */
   const bytesAtProbe = new Map<PeerId, number | undefined>()
@@ -35,7 +35,7 @@ export const make = Effect.fnUntraced(function*(clock: Clock, report: (id: PeerI
       bytesAtProbe.delete(id)
       return void watched.delete(id)
     }
-    const liveness = watched.get(id) ?? new Liveness(config, duty, links.allowanceMs?.(id) ?? 0, clock.nowMs())
+    const liveness = watched.get(id) ?? new Liveness(config, duty, links.allowanceMs(id), clock.nowMs())
     liveness.duty = duty
     watched.set(id, liveness)
     alarm.advance(liveness.dueAtMs)
@@ -43,11 +43,11 @@ export const make = Effect.fnUntraced(function*(clock: Clock, report: (id: PeerI
 
   const alarm: Alarm = new Alarm(clock, () => {
     for (const [id, liveness] of watched) {
-      if (bytesAtProbe.has(id) && bytesAtProbe.get(id) !== links.received?.(id)) heard(id)
+      if (bytesAtProbe.has(id) && bytesAtProbe.get(id) !== links.received(id)) heard(id)
       const finding = liveness.check(clock.nowMs())
       if (finding === "abandon") watch(id, null)
       if (finding === "probe") {
-        bytesAtProbe.set(id, links.received?.(id))
+        bytesAtProbe.set(id, links.received(id))
         probes.send(id, "probe")
       } else if (finding !== null) report(id, finding)
     }

@@ -3,13 +3,13 @@ import { Effect } from "effect"
 import { majority } from "../../../core/raft/Quorum.ts"
 import type { Facts } from "../../../core/tab/Joining.ts"
 import type { Candidate } from "../../../core/tunnel/ReplicaChoice.ts"
+import * as Complete from "../../../services/Complete.ts"
 import type { ClusterView } from "../../../services/GameClient.ts"
-import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { Directory } from "../Directory.ts"
 import { TabSetup } from "../TabSetup.ts"
 
 export const make = Effect.gen(function*() {
-  const [directory, links, { facts, learn }] = yield* Effect.all([Directory, PeerLinks, TabSetup])
+  const [directory, links, { facts, learn }] = yield* Effect.all([Directory, Complete.PeerLinks, TabSetup])
   let [hasPlayed, isLost] = [false, false]
 
   /** An engine sets `isReconnecting` too, after a freeze, so only changes are reported. */
@@ -29,7 +29,7 @@ export const make = Effect.gen(function*() {
         majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
       }, true),
     ofLight: (server: Candidate | null): Effect.Effect<void> =>
-      Effect.map(links.routes ?? Effect.succeed(null), (routes) => {
+      Effect.map(links.routes, (routes) => {
         const reached = [...directory.others().values()].filter(({ via }) => via !== "meeting").length
         const hasHost = server?.host != null
         // One link reaches the whole party, so the other replicas are neither awaited nor a problem.

@@ -2,7 +2,7 @@
  * Bots that play through `GameClient` like any other client, including the check that their inputs are applied
  * correctly.
  */
-import { Clock, Effect, Mailbox, Option, Random, Schema, Stream } from "effect"
+import { Effect, Mailbox, Option, Random, Schema, Stream } from "effect"
 import { check, stripped } from "../../core/ClientValues.ts"
 import * as InputLedger from "../../core/InputLedger.ts"
 import * as Match from "../../core/Match.ts"
@@ -18,6 +18,7 @@ import type { BotLevel } from "../../protocol/Session.ts"
 import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, type HeldSeat, type SeatError, type ShownView } from "../../services/GameClient.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
 import { freshToken, tokenFor, tokensInMemory } from "./Tokens.ts"
@@ -164,8 +165,7 @@ export const play = (
     const { Action, bot, Input, name, ordering, privateView, tickRate } = yield* CurrentGame
     const isCommitted = ordering === "committed"
     if (bot === undefined) return yield* new NoBotError({ game: name })
-    const clock = yield* Clock.clockWith(Effect.succeed)
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = yield* Monotonic.reader
     // Each bot has its own random sequence, so that bots on one node behave differently.
     const chance = source(yield* Random.nextIntBetween(1, 0x7fffffff))
 

@@ -16,6 +16,7 @@ import {
   SeatError,
   type ShownView
 } from "../../services/GameClient.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { Replays, type ReplaysService } from "../../services/Replays.ts"
 
@@ -54,8 +55,7 @@ const seatIn = (playback: Playback, sequel: Sequel): HeldSeat => ({
 export const layer = Layer.scopedContext(Effect.gen(function*() {
   const live = yield* GameClient
   const game = yield* CurrentGame
-  const clock = yield* Effect.clock
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const stages = new Map<RoomId, Stage>()
   const isWatched = Effect.unsafeMakeLatch(false)
   let [opened, framedAtMs] = [0, 0]

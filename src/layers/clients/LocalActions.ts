@@ -1,5 +1,5 @@
 /** Sends the actions of a bot or program that runs on a node or gateway, and reads their results from its replica. */
-import { Clock, Effect } from "effect"
+import { Effect } from "effect"
 import * as Actions from "../../core/Actions.ts"
 import { sendAgainAfterMs } from "../../core/InputLedger.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -10,6 +10,7 @@ import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { ActionError, type Client, type RelayedBatch } from "../../services/GameClient.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { errand } from "../../services/Organs.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import { PendingActions } from "./PendingActions.ts"
@@ -109,7 +110,7 @@ export class LocalActions {
       )
       while (!this.isIdle) {
         this.changed.unsafeClose()
-        const nowMs = Number(yield* Clock.currentTimeNanos) / 1e6
+        const nowMs = Monotonic.nowMs(yield* Effect.clock)
         const [queue, batch] = shown.state === null
           ? [this.queue, null]
           : ActionQueue.due(this.queue, shown.state.seq, true, nowMs)

@@ -6,6 +6,7 @@ import { Duration, Effect, Layer } from "effect"
 import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/standby/Idleness.ts"
 import { alignedPauseMs } from "../../core/standby/WakeUps.ts"
 import { Activity, type ActivityService } from "../../services/Activity.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 
 /** A timer may fire this much too early by the wall clock. */
@@ -26,7 +27,7 @@ interface Options extends Pick<ActivityService, "isTab"> {
 
 export const make = Effect.fnUntraced(function*({ beatEveryMs, isTab }: Options) {
   const clock = yield* Effect.clock
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = () => Monotonic.nowMs(clock)
   const wallMs = () => clock.unsafeCurrentTimeMillis() + earlyMs
   const idleness = new Idleness(nowMs(), beatEveryMs)
   const conditions: Array<() => boolean> = []

@@ -8,6 +8,7 @@ import { VoterEvents } from "../../core/standby/VoterEvents.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { organ } from "../../services/Organs.ts"
@@ -41,11 +42,6 @@ const gauges = (role: Role) =>
     metrics[name].unsafeUpdate(value, [...labels, MetricLabel.make("role", role)])
   })
 
-const monotonic: Effect.Effect<() => number> = Effect.map(
-  Effect.clock,
-  (clock) => () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-)
-
 const ofCut = ({ _tag, cut: { name: peer, via } }: CutChange): RegistryEvents.LogEvent =>
   _tag === "healed"
     ? { level: "info", text: "direct link restored", notes: { peer } }
@@ -57,7 +53,7 @@ const ofCut = ({ _tag, cut: { name: peer, via } }: CutChange): RegistryEvents.Lo
 export const cluster = (role: Role) =>
   Layer.scopedDiscard(Effect.gen(function*() {
     const [detector, known, routes, voters] = yield* Effect.all([FailureDetector, KnownRegistry, Routes, KnownVoters])
-    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), monotonic])
+    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), Monotonic.reader])
 
     // Connections have their own rate limit, so a flapping peer cannot suppress the other events.
     const logLink = yield* OperatorLog.make
@@ -108,7 +104,7 @@ export const cluster = (role: Role) =>
 export const readiness = (role: Role) =>
   Layer.scopedDiscard(Effect.gen(function*() {
     const { notReady = Effect.succeed(null) } = yield* NodeStatus
-    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), monotonic])
+    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), Monotonic.reader])
     const reasons = new ConditionTimer<string>(notReadyAfterMs)
     let isLoggedReady = false
     const look = Effect.map(notReady, (now) => {

@@ -2,6 +2,7 @@
 import { Effect, Runtime } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { LogEvent } from "../../core/standby/RegistryEvents.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 
 /** The burst is enough for a full cluster to join at once. */
 const [linesPerSecond, burst] = [2, 256]
@@ -12,7 +13,7 @@ const [linesPerSecond, burst] = [2, 256]
  */
 export const make: Effect.Effect<(event: LogEvent) => void> = Effect.gen(function*() {
   const [clock, run] = [yield* Effect.clock, Runtime.runSync(yield* Effect.runtime<never>())]
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = (): number => Monotonic.nowMs(clock)
   const bucket = new TokenBucket(linesPerSecond, burst, nowMs())
   let suppressed = 0
   return ({ level, notes, text }: LogEvent): void => {

@@ -5,6 +5,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { queued } from "../queues/HandleEach.ts"
 import { shortcutOf } from "../queues/Shortcuts.ts"
@@ -36,7 +37,7 @@ export const make = Effect.gen(function*() {
     versions,
     activity,
     /** Monotonic time. */
-    nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
+    nowMs: () => Monotonic.nowMs(clock),
     /** Milliseconds since 1970. */
     wallMs: () => clock.unsafeCurrentTimeMillis(),
     /** Runs a short effect, in order with outgoing messages. */

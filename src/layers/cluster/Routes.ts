@@ -7,6 +7,7 @@ import { type CutChange, Cuts, type Sighting } from "../../core/standby/Cuts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ } from "../../services/Organs.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
@@ -35,7 +36,7 @@ const make = Effect.gen(function*() {
       const isRunner = members.some((one) => one.peerId === peerId)
       return { peerId, name, isRunner, via: link === undefined ? null : carriersOf(link).map(nameOf) }
     })
-    const changes = cuts.look(sightings, Number(clock.unsafeCurrentTimeNanos()) / 1e6, clock.unsafeCurrentTimeMillis())
+    const changes = cuts.look(sightings, Monotonic.nowMs(clock), clock.unsafeCurrentTimeMillis())
     for (const change of changes) for (const listener of listeners) listener(change)
   })
   yield* organ("cut detection", paced(lookEveryMs, idleMs, look))

@@ -11,6 +11,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import type { Peer } from "../../services/PeerLinks.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
@@ -112,7 +113,7 @@ const make = Effect.gen(function*() {
   let wasClosed = false
 
   const lead: DeploysService["lead"] = Effect.fnUntraced(function*(health, heirs) {
-    const [plan, nowMs] = [planOf(health), Number(clock.unsafeCurrentTimeNanos()) / 1e6]
+    const [plan, nowMs] = [planOf(health), Monotonic.nowMs(clock)]
     unknownSinceMs = rooms.awaiting() === null ? Infinity : Math.min(unknownSinceMs, nowMs)
     if (failure === null && nowMs - unknownSinceMs >= reportAfterMs) {
       yield* Effect.logError(failure = unknownMatch(game, rooms.origin.rules))

@@ -14,6 +14,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { GameServer, refusalsMax } from "../../services/GameServer.ts"
 import { Moderator } from "../../services/Moderator.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, repeatedly, runner } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
@@ -166,7 +167,7 @@ export const layer = Layer.scoped(
     const group = yield* RaftGroup
     const rooms = yield* Rooms
     const clock = yield* Clock.clockWith(Effect.succeed)
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = () => Monotonic.nowMs(clock)
 
     const [vetting, deploys] = [yield* makeVetting(nowMs), yield* Deploys]
     const queue = new ProposalQueue(self, config.inputsPerTick, vetting)

@@ -2,7 +2,7 @@
  * `Replica` for committed games. It applies committed entries and publishes the result immediately, because a committed
  * entry is never undone.
  */
-import { Clock, Effect, Layer, PubSub, Stream } from "effect"
+import { Effect, Layer, PubSub, Stream } from "effect"
 import * as Nonces from "../../core/Nonces.ts"
 import { CommittedReigns } from "../../core/replica/CommittedReigns.ts"
 import * as Losses from "../../core/replica/Losses.ts"
@@ -13,6 +13,7 @@ import { equals } from "../../protocol/Reign.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { runner } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
@@ -39,8 +40,7 @@ export const layer = Layer.scoped(
     const detector = yield* FailureDetector
     const group = yield* RaftGroup
     const rooms = yield* Rooms
-    const clock = yield* Clock.clockWith(Effect.succeed)
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = yield* Monotonic.reader
 
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(64)
     const reigns = new CommittedReigns()

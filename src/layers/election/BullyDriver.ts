@@ -16,6 +16,7 @@ import { Inspector } from "../../services/Inspector.ts"
 import { Invariants } from "../../services/Invariants.ts"
 import { Medium } from "../../services/Medium.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
@@ -158,7 +159,7 @@ export const layer = Layer.scoped(
 
     const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
       const health = yield* healthOf(detector, woken.isRecent())
-      const now = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+      const now = Monotonic.nowMs(clock)
       const result = step(state, input, { now, weight: weigh(), ...health, ...lightClients })
       state = result.state
       check("bully", invariants, state)

@@ -7,6 +7,7 @@ import { idleMs, paced } from "../../services/Activity.ts"
 import * as Complete from "../../services/Complete.ts"
 import { Election } from "../../services/Election.ts"
 import type { PeerHealth } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ } from "../../services/Organs.ts"
 
@@ -34,7 +35,7 @@ export const make = Effect.gen(function*() {
   const apartSince = new Map<PeerId, number>()
 
   const look = Effect.gen(function*() {
-    const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = Monotonic.nowMs(clock)
     const { reign, role } = yield* election.standing
     const health = yield* detector.health
     const behind = yield* detector.behind

@@ -6,6 +6,7 @@ import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { ElectionService, HandOverWish } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ } from "../../services/Organs.ts"
 import { inline } from "../queues/Subscribers.ts"
 
@@ -13,8 +14,7 @@ import { inline } from "../queues/Subscribers.ts"
 export const handoverTargets = Effect.fnUntraced(function*(election: Pick<ElectionService, "now" | "watch">) {
   const { preemptAfterMs, repeatMs } = yield* ClusterConfig
   const detector = yield* FailureDetector
-  const clock = yield* Effect.clock
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const wished = yield* PubSub.sliding<HandOverWish>(1)
   /** Since when each peer that preempts has been up. */
   const upSince = new Map<PeerId, number>()

@@ -2,7 +2,7 @@
  * Implements `Election` with Raft. The leader of the group's log becomes the host once its reign is committed there,
  * and stays the host while it leads. One fiber runs the steps; everything else only posts to its mailbox.
  */
-import { Clock, Deferred, Duration, Effect, FiberHandle, Mailbox, PubSub, Stream } from "effect"
+import { Deferred, Duration, Effect, FiberHandle, Mailbox, PubSub, Stream } from "effect"
 import { Electing } from "../../core/group/Electing.ts"
 import type { Declared } from "../../core/group/Reigning.ts"
 import { longestOf } from "../../core/health/Path.ts"
@@ -16,6 +16,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, watched } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
@@ -54,8 +55,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   const [links, queues, detector] = [yield* PeerLinks, yield* MessageQueues, yield* FailureDetector]
   const stalls = yield* Stalls
   const group = yield* RaftGroup
-  const clock = yield* Clock.clockWith(Effect.succeed)
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
 
   const electing = new Electing(peerId, acceptedBefore)
   const asked: Asked = { weigh: () => ({ seated: false, seq: Seq.make(0) }), holders: () => new Set() }

@@ -1,5 +1,5 @@
 /** Makes a host hand over when `Placement` finds a follower that is clearly closer to the other members. */
-import { Clock, Effect, Layer } from "effect"
+import { Effect, Layer } from "effect"
 import { Placement } from "../../core/health/Placement.ts"
 import { type Candidate, isAsFit } from "../../core/tab/HostChoice.ts"
 import type { Reach } from "../../protocol/Beat.ts"
@@ -8,6 +8,7 @@ import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import * as Complete from "../../services/Complete.ts"
 import { Election } from "../../services/Election.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ } from "../../services/Organs.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
@@ -38,7 +39,7 @@ export const run = Effect.gen(function*() {
   const look = Effect.gen(function*() {
     const own = election.now().role === "host" ? yield* detector.reach : null
     const followers = own === null ? new Map<PeerId, Reach>() : yield* eligible
-    const to = placement.next(own, followers, Number(yield* Clock.currentTimeNanos) / 1e6)
+    const to = placement.next(own, followers, Monotonic.nowMs(yield* Effect.clock))
     if (to === null || !(yield* server.handOver(to))) return
     yield* Effect.annotateLogs(Effect.logInfo("handing over to a closer node"), {
       to: to.slice(0, 8),

@@ -18,6 +18,7 @@ import { Election } from "../../services/Election.ts"
 import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { errand } from "../../services/Organs.ts"
@@ -150,7 +151,7 @@ export const layer = Layer.scoped(
     const storageWait = yield* StorageWait.make
     const nodeStates = yield* NodeStates.make
     const clock = yield* Clock.clockWith(Effect.succeed)
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = () => Monotonic.nowMs(clock)
     const startedAt = nowMs()
 
     let firstViewMs: number | null = null

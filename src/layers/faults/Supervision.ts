@@ -6,6 +6,7 @@ import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { Deployment } from "../../services/RuleErrors.ts"
@@ -31,7 +32,7 @@ export const ofNode = Effect.gen(function*() {
   const known = byNode.get(identity)
   if (known !== undefined) return known
   const [clock, run] = [yield* Effect.clock, yield* runner("rule failures")]
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = (): number => Monotonic.nowMs(clock)
   const report = (halt: Halt): Effect.Effect<unknown> =>
     Effect.suspend(() => supervision.submit((reign) => ({ _tag: "halt", reign, ...halt }), halt))
   const supervision: Supervision = {

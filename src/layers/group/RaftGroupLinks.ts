@@ -2,7 +2,7 @@
  * Implements `RaftGroup` over peer links. One fiber checks this node's membership, its peers' reports and the missing
  * members, and carries out what `core/group` decides. The group's Raft log runs alongside it.
  */
-import { Clock, Effect, Exit, Layer, Scope, Stream } from "effect"
+import { Effect, Exit, Layer, Scope, Stream } from "effect"
 import { longestOf } from "../../core/health/Path.ts"
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -11,6 +11,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import * as Complete from "../../services/Complete.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
@@ -65,8 +66,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const links = yield* Complete.PeerLinks
   const queues = yield* MessageQueues
   const detector = yield* FailureDetector
-  const clock = yield* Clock.clockWith(Effect.succeed)
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
 
   const changes = new Subscribers<GroupStanding | null>("group membership", changesMax, "sliding")
   const work = Effect.unsafeMakeLatch(true)

@@ -19,6 +19,7 @@ import { DiskHealth } from "../../services/DiskHealth.ts"
 import { FailureDetector, type HealthChange, type PeerHealth } from "../../services/FailureDetector.ts"
 import { Invariants } from "../../services/Invariants.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { carriersOf, type LinkChange, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
@@ -238,7 +239,7 @@ export const layer = Layer.scoped(
       "failure detector",
       repeatedly(Effect.suspend(() => {
         if (state.isPatient) tooSlow.pause()
-        else tooSlow.look(Number(clock.unsafeCurrentTimeNanos()) / 1e6, () => beatsOf(identity.peerId, state))
+        else tooSlow.look(Monotonic.nowMs(clock), () => beatsOf(identity.peerId, state))
         idle = activity?.announce()
         const beats = advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received })
         // Set afterwards: the tick that ends this node's patience still excuses the silence before it.

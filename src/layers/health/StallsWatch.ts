@@ -7,6 +7,7 @@ import { RunningTime } from "../../core/health/RunningTime.ts"
 import { Activity } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Medium } from "../../services/Medium.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 
@@ -23,7 +24,7 @@ export const layer = Layer.scoped(
     const [medium, activity] = [yield* Medium, yield* Activity]
     const clock = yield* Clock.clockWith(Effect.succeed)
     const everyMs = stallMs / wakesPerStall
-    const monotonicMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const monotonicMs = () => Monotonic.nowMs(clock)
     const stalled = yield* PubSub.sliding<number>(16)
 
     const running = new RunningTime(monotonicMs(), everyMs * lateFactor)

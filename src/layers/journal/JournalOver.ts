@@ -12,6 +12,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { DiskHealth } from "../../services/DiskHealth.ts"
 import { Journal, type JournalService } from "../../services/Journal.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand } from "../../services/Organs.ts"
 import type { Keep } from "./Archive.ts"
@@ -104,7 +105,7 @@ export const make = Effect.fnUntraced(function*(
     quorum: (yield* ClusterConfig).quorum,
     health: yield* DiskHealth,
     tasks: yield* Mailbox.make<Task>(1),
-    nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    nowMs: () => Monotonic.nowMs(clock)
   })
   yield* writer.begin()
   yield* Effect.addFinalizer(() => writer.finish())

@@ -3,11 +3,12 @@
  * and health changes. Code that uses links can therefore assume that, shortly after any change, all nodes of a
  * connected network are linked.
  */
-import { Clock, Effect, FiberMap, Layer } from "effect"
+import { Effect, FiberMap, Layer } from "effect"
 import { type Steps, Ways } from "../../core/Ways.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, watched } from "../../services/Organs.ts"
 import { carriersOf, type Links, PeerLinks } from "../../services/PeerLinks.ts"
@@ -38,8 +39,7 @@ export const make = Effect.gen(function*() {
   const links = yield* PeerLinks
   const queues = yield* MessageQueues
   const detector = yield* FailureDetector
-  const clock = yield* Clock.clockWith(Effect.succeed)
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
 
   const ways = new Ways(self)
   const work = Effect.unsafeMakeLatch(false)

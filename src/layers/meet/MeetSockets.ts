@@ -8,6 +8,7 @@ import type { Source } from "../../core/admission/Source.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
 import { refusals } from "../../core/MeetRelay.ts"
 import { messageBytesMax } from "../../protocol/Nostr.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
 import { Backlogs } from "./Backlogs.ts"
 import * as MeetSessions from "./MeetSessions.ts"
@@ -56,9 +57,8 @@ export const make = Effect.fnUntraced(function*(
   limits: Limits,
   warn: (text: string, notes: Readonly<Record<string, unknown>>) => void
 ): Effect.fn.Return<Accept, never, Scope.Scope> {
-  const clock = yield* Effect.clock
   const fork = yield* runner("refusal timer")
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const report = (cause: string, address: string): void => {
     if (advice[cause] !== undefined) warn(advice[cause], { address })
   }

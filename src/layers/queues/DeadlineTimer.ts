@@ -1,6 +1,7 @@
 /** Runs a queue of deadlines in one fiber, which sleeps while none is due. */
 import { Duration, Effect, type Scope } from "effect"
 import { Deadlines } from "../../core/Deadlines.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 
 export interface DeadlineTimer<K> {
@@ -21,7 +22,7 @@ export const make = <K>(
   onDue: (key: K, lagMs: number) => void
 ): Effect.Effect<DeadlineTimer<K>, never, Scope.Scope> =>
   Effect.flatMap(Effect.clock, (clock) => {
-    const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = (): number => Monotonic.nowMs(clock)
     const deadlines = new Deadlines<K>()
     const moved = Effect.unsafeMakeLatch(false)
     /** Minus infinity unless it sleeps until a deadline. */

@@ -3,13 +3,13 @@
  * Requests with the same limit expire in order, so one timer serves them all.
  */
 import { Effect, Exit, Fiber, FiberId } from "effect"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ, repeatedly, runner } from "../../services/Organs.ts"
 
 /** Returns a function that interrupts a request after `withinMs`, and then fails with `late`. */
 export const make = Effect.fnUntraced(function*<Late>(name: string, withinMs: number, late: Late) {
-  const clock = yield* Effect.clock
   const run = yield* runner(name)
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const deadlines = new Map<Fiber.RuntimeFiber<unknown, unknown>, number>()
   const expire = Effect.suspend(() => {
     for (const [fiber, atMs] of deadlines) {

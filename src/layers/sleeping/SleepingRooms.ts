@@ -13,6 +13,7 @@ import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election, type ElectionService } from "../../services/Election.ts"
 import { Journal } from "../../services/Journal.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
@@ -130,7 +131,7 @@ const make = Effect.gen(function*() {
   const [clock, detector] = yield* Effect.all([Effect.clock, Complete.FailureDetector])
   const [archive, progress] = [
     ArchiveFiles.make(stored),
-    new CopyProgress(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+    new CopyProgress(() => Monotonic.nowMs(clock))
   ]
   yield* detector.excuseStall(() => progress.isMoving)
 

@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import { ofOtherProtocol } from "../../core/Advice.ts"
 import { setBounded } from "../../core/BoundedMap.ts"
 import type { OtherProtocol } from "../../protocol/Discovery.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
 
 /** Such a node is listed for this long after it was last heard. Announcements and dials repeat every few seconds. */
@@ -42,7 +43,7 @@ const byNode = new WeakMap<Identity, OtherProtocols>()
 export const ofNode: Effect.Effect<OtherProtocols, never, NodeIdentity> = Effect.map(
   Effect.all([NodeIdentity, Effect.clock]),
   ([identity, clock]) => {
-    const table = byNode.get(identity) ?? new OtherProtocols(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+    const table = byNode.get(identity) ?? new OtherProtocols(() => Monotonic.nowMs(clock))
     byNode.set(identity, table)
     return table
   }

@@ -16,6 +16,7 @@ import { storedPartOf } from "../../protocol/Reign.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import { Election } from "../../services/Election.ts"
 import type { JournalService } from "../../services/Journal.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ, runner } from "../../services/Organs.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
 import { CheckpointLinks, type Subscriber } from "./CheckpointLinks.ts"
@@ -60,7 +61,7 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
   ])
   const [{ lastSeen }, directory, clock] = yield* Effect.all([Company, Directory, Effect.clock])
   const [{ rules }, encoder] = [directory.own(), new ContentsEncoder()]
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = (): number => Monotonic.nowMs(clock)
   const warnOfSize = yield* Effect.once(Effect.logWarning(
     `The rooms exceed ${checkpointBytesMax} bytes, so light clients get no copy of them. Set "replicas" to "all".`
   ))

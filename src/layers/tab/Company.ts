@@ -13,6 +13,7 @@ import { awaitsMax, type Card } from "../../protocol/Card.ts"
 import { PeerId } from "../../protocol/Ids.ts"
 import type { MatchPosition } from "../../protocol/MatchPosition.ts"
 import { Meeting } from "../../services/Meeting.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { inline } from "../queues/Subscribers.ts"
@@ -81,7 +82,7 @@ const make = Effect.gen(function*() {
   let hadLightClients = (yield* read(keys.hadLightClients, Schema.Boolean, true)) ?? false
   // The monotonic clock of a phone stops while it sleeps.
   const nowMs = (): number => clock.unsafeCurrentTimeMillis()
-  const monotonicMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const monotonicMs = (): number => Monotonic.nowMs(clock)
   const { id: self, rules } = directory.own()
   const lastSeen = new LastSeenPeers(self, present ?? [], nowMs())
   const [last, listeners] = [{ record: String(present), wait: "" }, [] as Array<() => void>]

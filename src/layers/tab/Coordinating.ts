@@ -11,6 +11,7 @@ import { paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import * as Complete from "../../services/Complete.ts"
 import { Election } from "../../services/Election.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ } from "../../services/Organs.ts"
 import { heldRooms } from "../clients/HeldRooms.ts"
 import { queued } from "../queues/HandleEach.ts"
@@ -57,7 +58,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const look = Effect.gen(function*() {
     const rooms = yield* heldRooms(replica)
     const { reign, role } = election.now()
-    const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = Monotonic.nowMs(clock)
     const holdsMatch = reign !== null && rooms.some((room) => compare(room.reign, reign) === 0)
     lag.look(role === "peer" && holdsMatch ? detector.heldCounts() : null, nowMs)
     if (role === "electing" || reign === null) return directory.set(withoutHost)

@@ -10,6 +10,7 @@ import { paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { organ } from "../../services/Organs.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { HeldBack } from "../election/HeldBack.ts"
@@ -35,7 +36,7 @@ export const make = Effect.gen(function*() {
   const [company, directory, heard, stored] = yield* Effect.all([Company, Directory, HeardReplicas, StoredCheckpoint])
   const [{ beatEveryMs, suspectAfterMs }, clock] = [yield* ClusterConfig, yield* Effect.clock]
   const { lastSeen, linked } = company
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = (): number => Monotonic.nowMs(clock)
   const [startedAtMs, found] = [nowMs(), stored.position()]
   const epochFloor = company.epochs.floorFrom(found)
   const heardWithinMs = Math.max(1_000, 4 * beatEveryMs)

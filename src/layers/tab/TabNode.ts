@@ -13,6 +13,7 @@ import type { Discovery } from "../../services/Discovery.ts"
 import type { Meeting } from "../../services/Meeting.ts"
 import type { MessageQueues } from "../../services/MessageQueues.ts"
 import { Moderator } from "../../services/Moderator.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { labelled } from "../../services/NodeLabels.ts"
 import { Organs } from "../../services/Organs.ts"
@@ -65,7 +66,7 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
     const isCommitted = game.ordering === "committed"
     const clock = yield* Effect.clock
     const switchboard = new Switchboard()
-    const discovery = new TabDiscovery(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+    const discovery = new TabDiscovery(() => Monotonic.nowMs(clock))
     const runs = new EngineRuns(load, (links) => Effect.zipRight(switchboard.attach(links), discovery.asReplica))
     const self = Layer.mergeAll(
       ClusterConfig.layer({

@@ -14,6 +14,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
 import { Journal } from "../../services/Journal.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type DownReason, PeerLinks } from "../../services/PeerLinks.ts"
 import type { RoomOrdering } from "../../services/RoomOrdering.ts"
@@ -77,7 +78,7 @@ const watching = Effect.fnUntraced(function*(rules: RulesId, nowMs: () => number
 export const make = Effect.fnUntraced(function*(store: HeldRooms) {
   const [game, election, clock] = [yield* CurrentGame, yield* Election, yield* Effect.clock]
   const config = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
-  const [rules, nowMs] = [rulesOf(game), (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6]
+  const [rules, nowMs] = [rulesOf(game), (): number => Monotonic.nowMs(clock)]
   const deploy = yield* Effect.provideService(watching(rules, nowMs), ClusterConfig, config)
   const changes = new Changes(game, rules)
   const problems = new WeakMap<RoomState, string | null>()

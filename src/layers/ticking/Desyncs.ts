@@ -13,6 +13,7 @@ import type { Trouble } from "../../protocol/Journal.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { DesyncReports } from "../../services/DesyncReports.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { runner } from "../../services/Organs.ts"
 
 /** Rules that diverge once diverge every second, so reports are rate-limited. */
@@ -26,9 +27,8 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
   const game = yield* CurrentGame
   const { digestEvery } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const reports = yield* DesyncReports
-  const clock = yield* Effect.clock
   const run = yield* runner("desync reporter")
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const compared = new CheckedStates(game, rooms)
   /** Kept until the host answers. */
   let history: ReadonlyArray<Folded> = []

@@ -1,5 +1,5 @@
 /** A follower's handling of replicated events: it applies them, shows them, and acknowledges them. */
-import { Clock, Effect } from "effect"
+import { Effect } from "effect"
 import { matchesDigest } from "../../core/checks/Digests.ts"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec, packHeld } from "../../core/codec/Logs.ts"
@@ -16,6 +16,7 @@ import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { LogEvents, ProgressMessage, ReplicationMessage } from "../../protocol/Replication.ts"
 import type * as Complete from "../../services/Complete.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import type { Links } from "../../services/PeerLinks.ts"
 import { type Deploying, received } from "./Deploying.ts"
 import type { Desyncs } from "./Desyncs.ts"
@@ -45,7 +46,7 @@ const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: Readonly
 /** A follower's answers about rooms that it lacks. */
 const lacking = ({ folding: { rooms }, links, stored: { blocking, vouch } }: Dependencies) => ({
   reportMissing: Effect.fnUntraced(function*(from: PeerId, reign: ReignRef, room: RoomId, needsSnapshot = false) {
-    if (!blocking.rooms.takeTurn(room, Number(yield* Clock.currentTimeNanos) / 1e6)) return
+    if (!blocking.rooms.takeTurn(room, Monotonic.nowMs(yield* Effect.clock))) return
     const state = rooms.get(room)?.state
     const head = state === undefined || needsSnapshot ? null : { reign: state.reign, seq: state.seq }
     yield* links.send(from, "progress", { _tag: "missing", reign, room, head })

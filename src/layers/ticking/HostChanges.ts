@@ -7,6 +7,7 @@ import { equals, type Reign } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 
 const rememberedMax = 8
 /** A node that failed this long before the last tick may still have been the only other one to hold a tick. */
@@ -17,7 +18,7 @@ export const checking = Effect.fnUntraced(function*(losses: () => number) {
   const [election, clock] = [yield* Election, yield* Effect.clock]
   const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
   const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = (): number => Monotonic.nowMs(clock)
   let reigns: ReadonlyArray<{ readonly reign: Reign; readonly losses: number }> = []
   let failures: ReadonlyArray<{ readonly peerId: PeerId; readonly atMs: number }> = []
 

@@ -25,6 +25,7 @@ import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfi
 import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Invariants, type InvariantsService } from "../../services/Invariants.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { MovingSeats } from "../../services/MovingSeats.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
@@ -222,7 +223,7 @@ export const make = Effect.gen(function*() {
     yield* Complete.Journal,
     yield* Invariants,
     yield* Activity,
-    () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
+    () => Monotonic.nowMs(clock),
     () => clock.unsafeCurrentTimeMillis(),
     rooms.deploying ?? (yield* Deploying.make(rooms.store)),
     yield* Supervision.ofHost

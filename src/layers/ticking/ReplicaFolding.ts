@@ -2,7 +2,7 @@
  * `Replica` for ticking games: applies what the host replicates, answers a new host's sync requests, and reports each
  * host change. `core/replica` decides what is applied and what is shown.
  */
-import { Clock, Context, Deferred, Effect, Layer, PubSub, Stream, Struct } from "effect"
+import { Context, Deferred, Effect, Layer, PubSub, Stream, Struct } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import { Folding } from "../../core/replica/Folding.ts"
 import { Interregna } from "../../core/replica/Interregna.ts"
@@ -17,6 +17,7 @@ import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
@@ -68,9 +69,8 @@ export const layer = Layer.scopedContext(
     const election = yield* Complete.Election
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
-    const clock = yield* Clock.clockWith(Effect.succeed)
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
-    const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = yield* Monotonic.reader
     let framesFenced = 0
 
     const notify = yield* queued("host change notices", noticesMax)

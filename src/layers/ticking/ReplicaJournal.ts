@@ -18,6 +18,7 @@ import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { Journal } from "../../services/Journal.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { BackendHooks } from "./BackendHooks.ts"
@@ -72,7 +73,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const clock = yield* Effect.clock
   const { ranMs } = Option.getOrElse(
     yield* Effect.serviceOption(Stalls),
-    () => ({ ranMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6 })
+    () => ({ ranMs: () => Monotonic.nowMs(clock) })
   )
   const startedMs = ranMs()
   const restart: ColdStart.Restart | null = rooms.length === 0 || isCurrent ? null : {
@@ -140,7 +141,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
       const before = folding.rooms.get(snapshot.room)?.state
       if (!folding.adopt(snapshot, reign)) return false
       if (before !== undefined && !folding.mayRun(before)) {
-        deploy.changedAtMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+        deploy.changedAtMs = Monotonic.nowMs(clock)
       }
       const now = election.now().reign
       // A recovery gives up what only the missing members held.

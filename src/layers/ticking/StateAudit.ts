@@ -7,6 +7,7 @@ import { hash } from "../../core/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 
 /**
  * How much state one call checks on average. Rooms take turns, and a large room uses up several turns, so the cost
@@ -110,7 +111,7 @@ export const refusals = (game: AnyGame) => {
   let loggedAtMs = -Infinity
   return ({ game: state, room }: RoomState): Effect.Effect<void> =>
     Effect.clockWith((clock) => {
-      const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+      const nowMs = Monotonic.nowMs(clock)
       const problem = nowMs - loggedAtMs < refusalEveryMs ? null : problemOf(state)
       if (problem === null) return Effect.void
       loggedAtMs = nowMs

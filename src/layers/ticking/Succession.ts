@@ -1,10 +1,11 @@
 /** Lets a stopping node make sure that play continues without it. */
-import { Clock, Duration, Effect, Stream } from "effect"
+import { Duration, Effect, Stream } from "effect"
 import { longestOf } from "../../core/health/Path.ts"
 import * as Timeouts from "../../core/health/Timeouts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Detector } from "../../services/FailureDetector.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { apart } from "../../services/Organs.ts"
 
 /** How often to look for a successor. */
@@ -34,7 +35,7 @@ export const handoverTimeoutMs = (detector: Detector, handoverMs: number): Effec
 export const retire = Effect.fnUntraced(function*(options: Options) {
   const { detector, election, handOver, heirs } = options
   const withinMs = yield* handoverTimeoutMs(detector, options.withinMs)
-  const nowMs = Effect.map(Clock.currentTimeNanos, (nanos) => Number(nanos) / 1e6)
+  const nowMs = Effect.map(Effect.clock, Monotonic.nowMs)
   const untilMs = (yield* nowMs) + 2 * withinMs
   // A host announces that it is leaving only after the handover, so that peers need not handle both at once.
   const tellLeaving = yield* Effect.once(detector.tellLeaving)

@@ -13,6 +13,7 @@ import type { RoutesStatus } from "../../protocol/Routes.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { DiscoveryService } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, runner } from "../../services/Organs.ts"
 import { PageThread } from "../../services/PageThread.ts"
@@ -98,8 +99,7 @@ export const make = Effect.fnUntraced(function*(
   const meeting = yield* Meeting
   const { cluster, guest } = yield* ClusterConfig
   const otherProtocols = yield* OtherProtocols.ofNode
-  const clock = yield* Effect.clock
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const probeIfStranded = yield* proberOf(probe, nowMs)
   const startedAtMs = nowMs()
   const heard = new Endpoints.Table<Heard>(() => ({ endpoint: "", report: null }))

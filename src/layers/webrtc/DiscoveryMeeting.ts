@@ -6,6 +6,7 @@ import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { Announcing } from "../../core/routes/Announcing.ts"
 import { Discovery, type DiscoveryService } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import * as DiscoveryCore from "../discovery/DiscoveryCore.ts"
 import * as Endpoints from "./Endpoints.ts"
@@ -18,8 +19,7 @@ const rollCallLimits = { perSecond: 2, burst: 4 }
 
 export const make = Effect.gen(function*() {
   const meeting = yield* Meeting
-  const clock = yield* Effect.clock
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const answers = new Endpoints.Table(() => ({ atMs: -Infinity }))
   const rollCalls = new SourceBuckets(rollCallLimits.perSecond, rollCallLimits.burst)
   const macKey = (yield* SecureRandom)(32)

@@ -1,5 +1,6 @@
 /** Runs a driver on Effect's `Clock` and `Random`, so that virtual time covers it. Timers end with the scope. */
 import { Effect, FiberId, type Scope } from "effect"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { runner } from "../../services/Organs.ts"
 import type { Clock } from "../../webrtc/Clock.ts"
 
@@ -8,7 +9,7 @@ export const make: Effect.Effect<Clock, never, Scope.Scope> = Effect.gen(functio
   const random = yield* Effect.random
   const fork = yield* runner("relay timer")
   return {
-    nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
+    nowMs: () => Monotonic.nowMs(clock),
     dateMs: () => clock.unsafeCurrentTimeMillis(),
     random: () => Effect.runSync(random.next),
     after: (delayMs, run) => {

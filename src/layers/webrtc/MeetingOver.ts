@@ -8,6 +8,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Meeting, type MeetingListener, type MeetingService } from "../../services/Meeting.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { runner } from "../../services/Organs.ts"
 import { LinkError } from "../../services/PeerLinks.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
@@ -109,7 +110,7 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const relays = new Map<string, RelayStatus>()
   const clock = yield* Effect.clock
   const warn = (message: string): void => void run(Effect.logWarning(message))
-  const warnings = new MeetingWarnings(warn, () => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+  const warnings = new MeetingWarnings(warn, () => Monotonic.nowMs(clock))
   const frames: MeetFrames = new MeetFrames({
     endpoint,
     token: Encoding.encodeHex(randomBytes(16)),

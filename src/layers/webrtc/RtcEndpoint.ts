@@ -13,6 +13,7 @@ import type { MeetingBody, Signal } from "../../protocol/Meeting.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { IceError } from "../../protocol/Routes.ts"
 import { Meeting, type MeetingService } from "../../services/Meeting.ts"
+import * as Monotonic from "../../services/Monotonic.ts"
 import { runner } from "../../services/Organs.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import type { Progress, RtcDriver, RtcRole } from "../../webrtc/Driver.ts"
@@ -286,7 +287,6 @@ export class RtcEndpoint implements SessionOwner {
 export const make = Effect.fnUntraced(
   function*(driver: RtcDriver, changed: () => void = () => {}, slackMs: number = 0) {
     const meeting = yield* Meeting
-    const clock = yield* Effect.clock
     const run = yield* runner("WebRTC connections")
 
     const after: SessionOwner["after"] = (delayMs, act) => {
@@ -297,7 +297,7 @@ export const make = Effect.fnUntraced(
         timer.unsafeInterruptAsFork(FiberId.none)
       }
     }
-    const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = yield* Monotonic.reader
     const endpoint = new RtcEndpoint(driver, meeting, after, nowMs, yield* SecureRandom, slackMs, { changed })
     meeting.listen({
       message: (from, body) => endpoint.onMessage(from, body),

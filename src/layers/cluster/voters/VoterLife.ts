@@ -10,6 +10,7 @@ import type { Origin, Runner } from "../../../protocol/Voters.ts"
 import { idleMs, paced } from "../../../services/Activity.ts"
 import type { Place } from "../../../services/Discovery.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
+import * as Monotonic from "../../../services/Monotonic.ts"
 import { NodeIdentity } from "../../../services/NodeIdentity.ts"
 import { organ } from "../../../services/Organs.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
@@ -77,7 +78,7 @@ export const make = Effect.fnUntraced(
     const { entries = () => fixedEntries(listed, options), formerId = peerId, foundAfterMs = 1_000, recover } = options
     const { address, host, port }: AdvertisedPlace = options.advertised ?? links.place
     const [scope, clock] = [yield* Effect.scope, yield* Effect.clock]
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const nowMs = () => Monotonic.nowMs(clock)
     let self: Runner = { id: yield* newId, peerId, name, place: { address, port } }
     let list = Listed.match(entries(), [])
     const unseen = (id: PeerId): Runner =>

@@ -9,6 +9,7 @@ import { bodyReader } from "../../../protocol/Reading.ts"
 import { formats, formatUpTo, refusingNewer } from "../../../protocol/StoredFormat.ts"
 import { type LogReport, Roster, type VoterChange } from "../../../protocol/Voters.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
+import * as Monotonic from "../../../services/Monotonic.ts"
 import { NodeIdentity } from "../../../services/NodeIdentity.ts"
 import { runner } from "../../../services/Organs.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
@@ -76,8 +77,7 @@ export const run = Effect.fnUntraced(function*(
   changed: () => void
 ) {
   const registry = yield* KnownRegistry
-  const clock = yield* Effect.clock
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const nowMs = yield* Monotonic.reader
   const machine = new StorageMachine(nowMs)
   const pressureIn = StoragePressure.make(nowMs)
   const run = yield* runner("storage warnings")

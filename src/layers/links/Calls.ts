@@ -1,11 +1,12 @@
 /** Request/response calls over peer links. There are no streams, so nothing is left behind when either side dies. */
-import { Context, Deferred, Effect, Layer, Random } from "effect"
+import { Context, Effect, Layer, Random } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Callee } from "../../protocol/Shards.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { handleEach } from "../queues/HandleEach.ts"
+import { PendingCalls } from "../queues/PendingCalls.ts"
 import { inline } from "../queues/Subscribers.ts"
 
 const answerWithinMs = 2_000
@@ -22,18 +23,13 @@ const make = Effect.gen(function*() {
   const links = yield* PeerLinks
   const run = yield* runner("calls")
   const handlers = new Map<typeof Callee.Type, Handler>()
-  const asked = new Map<number, { readonly to: PeerId; readonly answer: Deferred.Deferred<Answer> }>()
-  // Start at a random offset, so that a late answer to this node's previous process matches no new call.
-  let lastId = (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26
+  const pending = new PendingCalls<Answer>((yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26)
   let served = 0
 
   yield* handleEach("calls", (yield* MessageQueues).take("call"), ({ from, message }) => {
     if (message._tag === "notice") return links.reject(from, "a notice for a node that is not a tab")
     const { id } = message
-    if (message._tag === "answer") {
-      const call = asked.get(id)
-      return call?.to === from ? Deferred.succeed(call.answer, message.body) : Effect.void
-    }
+    if (message._tag === "answer") return Effect.sync(() => pending.replied(from, id, message.body))
     const reply = (body: Answer) => links.send(from, "call", { _tag: "answer", id, body })
     const handler = handlers.get(message.callee)
     if (handler === undefined || served >= servedAtOnceMax) return reply(null)
@@ -43,24 +39,18 @@ const make = Effect.gen(function*() {
     )
   })
   yield* links.watch(inline((change) => {
-    if (change._tag !== "down") return
-    for (const { answer, to } of asked.values()) {
-      if (to === change.peerId) Deferred.unsafeDone(answer, Effect.succeed(null))
-    }
+    if (change._tag === "down") pending.abandon(({ to }) => to === change.peerId, null)
   }))
 
   return {
     serve: (callee: typeof Callee.Type, handler: Handler): void => void handlers.set(callee, handler),
     /** Calls a peer. Returns null if the link goes down, the handler fails, or no answer arrives within 2 s. */
     ask: (to: PeerId, callee: typeof Callee.Type, body: Uint8Array): Effect.Effect<Answer> =>
-      Effect.flatMap(Deferred.make<Answer>(), (answer) => {
-        const id = ++lastId
-        asked.set(id, { to, answer })
-        return links.send(to, "call", { _tag: "call", id, callee, body }).pipe(
-          Effect.flatMap((isSent) => isSent ? inTime(answer) : Effect.succeed(null)),
-          Effect.ensuring(Effect.sync(() => asked.delete(id)))
-        )
-      })
+      pending.call({ to }, (id, answer) =>
+        Effect.flatMap(
+          links.send(to, "call", { _tag: "call", id, callee, body }),
+          (isSent) => isSent ? inTime(answer) : Effect.succeed(null)
+        ))
   }
 })
 

@@ -154,12 +154,12 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
     admits: (mine, peer, answer) => spreading.admits(mine, peer, answer),
     gone: (peer) => {
       spreading.gone(peer)
-      calls.abandon(({ to }) => to === peer, failed("unavailable", `Node ${peer} has gone during the call.`))
+      calls.pending.abandon(({ to }) => to === peer, failed("unavailable", `Node ${peer} has gone during the call.`))
     },
     received: (from, { body, reign }) => {
       const message = decode(body)
       if (message === null) return links.reject(from, "invalid message for a backend")
-      if (message._tag === "reply") return Effect.sync(() => calls.replied(from, message.id, message.reply))
+      if (message._tag === "reply") return Effect.sync(() => calls.pending.replied(from, message.id, message.reply))
       const { id, request } = message
       const reply = answering++ < answeringMax
         ? Effect.map(handle(request, reign, from), (result) => ({ _tag: request._tag, result }) as Reply)
@@ -190,7 +190,9 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     const run: Parts["run"] = (task) => void fork(task, { immediate: false })
     const connected = connect({ ...host, calls, deletions, run, stored: sleep?.stored ?? null }, election, places)
     yield* election.watch(({ claim, reign }) =>
-      Effect.sync(() => calls.abandon((one) => !equals(reign, one.reign) && !equals(claim, one.reign), hostChanged))
+      Effect.sync(() =>
+        calls.pending.abandon((one) => !equals(reign, one.reign) && !equals(claim, one.reign), hostChanged)
+      )
     )
     // Every call runs with the node's services, such as its effect handler.
     call = (request) =>

@@ -103,7 +103,7 @@ const hooksOf = Effect.fnUntraced(
         const message = decode(body)
         if (message === null) return context.links.reject(from, "invalid message about sleeping rooms")
         if (message._tag === "request") answer(from, reign, message.id, message.request)
-        else if (message._tag === "reply") calls.replied(from, message.id, message.reply)
+        else if (message._tag === "reply") calls.pending.replied(from, message.id, message.reply)
         else if (message.hasDamage === true) copying.compareAgain()
         else watched(message.rooms)
         return Effect.void

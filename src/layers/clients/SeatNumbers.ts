@@ -6,7 +6,8 @@ import { errand } from "../../services/Organs.ts"
 
 type Listener = (seat: SeatId) => void
 
-const sources = new WeakMap<HeldSeat["seats"], SeatNumbers>()
+/** A seat of this node, whose numbers can be followed without running its stream. */
+export type WithNumbers = HeldSeat & { readonly numbers?: SeatNumbers }
 
 export class SeatNumbers {
   private latest: SeatId | null = null
@@ -28,14 +29,12 @@ export class SeatNumbers {
   }
 
   /** See `HeldSeat.seats`. */
-  stream(): HeldSeat["seats"] {
-    const stream = Stream.unwrapScoped(Effect.flatMap(Mailbox.make<SeatId, SeatError>(), (mailbox) => {
+  readonly stream: HeldSeat["seats"] = Stream.unwrapScoped(
+    Effect.flatMap(Mailbox.make<SeatId, SeatError>(), (mailbox) => {
       const forwarding = Mailbox.into(this.listen((seat) => mailbox.unsafeOffer(seat)), mailbox)
       return Effect.as(errand("seat numbers", Effect.interruptible(forwarding)), Mailbox.toStream(mailbox))
-    }))
-    sources.set(stream, this)
-    return stream
-  }
+    })
+  )
 
   listen(listener: Listener): Effect.Effect<never, SeatError> {
     return Effect.acquireUseRelease(
@@ -50,6 +49,7 @@ export class SeatNumbers {
 }
 
 /** Calls `listener` with each of the seat's numbers. It runs the stream only if another layer has replaced it. */
-export const forEachSeat = ({ seats }: HeldSeat, listener: Listener): Effect.Effect<never, SeatError> =>
-  sources.get(seats)?.listen(listener)
-    ?? Effect.zipRight(Stream.runForEach(seats, (seat) => Effect.sync(() => listener(seat))), Effect.never)
+export const forEachSeat = ({ numbers, seats }: WithNumbers, listener: Listener): Effect.Effect<never, SeatError> =>
+  numbers?.stream === seats
+    ? numbers.listen(listener)
+    : Effect.zipRight(Stream.runForEach(seats, (seat) => Effect.sync(() => listener(seat))), Effect.never)

@@ -23,7 +23,7 @@ import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { keyOf, type RoomNotices } from "./RoomNotices.ts"
 import { SeatMonitor } from "./SeatMonitor.ts"
-import { SeatNumbers } from "./SeatNumbers.ts"
+import { SeatNumbers, type WithNumbers } from "./SeatNumbers.ts"
 import { randomToken } from "./Tokens.ts"
 
 const otherAccount = "You are now signed in as somebody else than the player in your seat. "
@@ -234,7 +234,8 @@ const take = (deps: SeatDeps): Client["take"] =>
       })
     return {
       seat,
-      seats: numbers.stream(),
+      numbers,
+      seats: numbers.stream,
       handOver: () => void (isHandedOver = true),
       moveOn: (withinMs) => void ([held, moveMs] = [HeldSeats.left(held), withinMs]),
       grant: () => tenure.grant,
@@ -252,7 +253,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         const isHere = (): boolean => record()?.node === peerId
         return deps.leaving.begin(keyOf(room, tokenHash), { room, isSeated: isHere, request: quit("leave") })
       })
-    } satisfies HeldSeat
+    } satisfies WithNumbers
   })
 
 /** `stateOf` returns the room state behind one of this node's views. */

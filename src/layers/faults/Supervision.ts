@@ -24,9 +24,13 @@ export interface Supervision {
 /** After a loop this node has to find the new host first, so it repeats its report for a while. */
 const reporting = Schedule.intersect(Schedule.spaced(200), Schedule.recurs(50))
 
+/**
+ * A node's layers share one `Supervision`, and find it through the node's identity. As a service, it would be a new
+ * requirement of released layers. As a member of `NodeIdentity`, it would be missing from a user's own identity.
+ */
 const byNode = new WeakMap<Identity, Supervision>()
 
-/** A node's layers share it. It is not a service, which existing programs would not provide. */
+/** The first layer that asks creates it, and it lasts as long as that layer. */
 export const ofNode = Effect.gen(function*() {
   const identity = yield* NodeIdentity
   const known = byNode.get(identity)

@@ -93,7 +93,7 @@ export class LinkMesh implements LinkOwner {
   ) {
     this.table = new LinkTable(me.peerId, options.perAddressMax ?? usual.links, nowNanos)
     this.links = this.table.links
-    this.inboxes = Object.values(inboxesOf.get(queues) ?? {})
+    this.inboxes = Object.values(inboxesOf(queues) ?? {})
     this.sender = new LinkSender(this.links, options, fork)
     this.renewals = new Renewals(this.table, changesMax)
     this.beats = new SealedBeats(this.links, this.table.pending)

@@ -6,8 +6,12 @@ import type { Envelope, Offered, Queues } from "../../services/MessageQueues.ts"
 
 export type Inboxes = Readonly<Record<Conversation, Inbox>>
 
+/** `MessageQueues` with direct access to its inboxes. `owner` tells the service from a copy that a wrapper has made. */
+export type WithInboxes = Queues & { readonly inboxes?: { readonly owner: Queues; readonly all: Inboxes } }
+
 /** The inboxes behind `MessageQueues`. A layer that wraps the service has none, so it is never bypassed. */
-export const inboxesOf = new WeakMap<Queues, Inboxes>()
+export const inboxesOf = (queues: WithInboxes): Inboxes | undefined =>
+  queues.inboxes?.owner === queues ? queues.inboxes.all : undefined
 
 interface Load {
   messages: number

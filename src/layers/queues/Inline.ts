@@ -15,7 +15,7 @@ export const handleInline = <C extends Conversation>(
   handle: (all: ReadonlyArray<Envelope<C>>) => void
 ): Effect.Effect<void, never, MessageQueues | Scope.Scope> =>
   Effect.flatMap(MessageQueues, (queues) => {
-    const inboxes = inboxesOf.get(queues)
+    const inboxes = inboxesOf(queues)
     if (inboxes === undefined) return organ(name, repeatedly(Effect.map(queues.take(conversation), handle)))
     const inbox = inboxes[conversation]
     const listen = Effect.async<never>((resume) => {

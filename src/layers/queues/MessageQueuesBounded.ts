@@ -3,7 +3,7 @@ import { Effect, Layer, Mailbox, Record as Rec } from "effect"
 import { type Conversation, conversations, type DeliveryClass } from "../../protocol/Conversation.ts"
 import { bodyBytesMax } from "../../protocol/Frame.ts"
 import { type Envelope, MessageQueues, type Offered, type Outbox, type Queues } from "../../services/MessageQueues.ts"
-import { Inbox, type Inboxes, inboxesOf } from "./Inbox.ts"
+import { Inbox, type Inboxes, type WithInboxes } from "./Inbox.ts"
 
 export interface Bounds {
   /** The maximum number of queued messages in one conversation. `messagesPerPeer` is the limit for one peer. */
@@ -127,8 +127,7 @@ const make = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<Que
     outbox: () => new Outward(options.outward),
     depths: Effect.sync(() => Rec.map(inward, ({ size }) => size))
   }
-  inboxesOf.set(queues, inward)
-  return queues
+  return Object.assign(queues, { inboxes: { owner: queues, all: inward } }) satisfies WithInboxes as Queues
 })
 
 /** Provides `MessageQueues` with custom bounds. Omitted options come from `defaults`. */

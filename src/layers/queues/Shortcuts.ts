@@ -9,15 +9,12 @@ type Effectful<Args extends Array<unknown>> = (...args: Args) => Effect.Effect<u
 /** Does the function's work and returns true, or does nothing and returns false. */
 export type Shortcut<Args extends Array<unknown>> = (...args: Args) => boolean
 
-const shortcuts = new WeakMap<object, unknown>()
-
 const none = (): boolean => false
 
-/** Registers a shortcut, and returns the function. */
-export const withShortcut = <F extends Effectful<Array<never>>>(effectful: F, shortcut: Shortcut<Parameters<F>>): F => {
-  shortcuts.set(effectful, shortcut)
-  return effectful
-}
+/** Attaches a shortcut to the function, and returns the function. */
+export const withShortcut = <F extends Effectful<Array<never>>>(effectful: F, shortcut: Shortcut<Parameters<F>>): F =>
+  Object.assign(effectful, { shortcut })
 
-export const shortcutOf = <Args extends Array<unknown>>(effectful: Effectful<Args>): Shortcut<Args> =>
-  shortcuts.get(effectful) as Shortcut<Args> | undefined ?? none
+export const shortcutOf = <Args extends Array<unknown>>(
+  effectful: Effectful<Args> & { readonly shortcut?: Shortcut<NoInfer<Args>> }
+): Shortcut<Args> => effectful.shortcut ?? none

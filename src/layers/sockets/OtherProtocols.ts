@@ -34,12 +34,13 @@ export class OtherProtocols {
   }
 }
 
+/**
+ * The table is found through the node's identity. As a service, it would be a new requirement of released layers. As a
+ * member of `NodeIdentity`, it would be missing from a user's own identity.
+ */
 const byNode = new WeakMap<Identity, OtherProtocols>()
 
-/**
- * The table that a node's discovery, links and status share. It is found through the node's identity because a new
- * service would be a new requirement of those layers, which existing programs do not provide.
- */
+/** The table that a node's discovery, links and status share. */
 export const ofNode: Effect.Effect<OtherProtocols, never, NodeIdentity> = Effect.map(
   Effect.all([NodeIdentity, Effect.clock]),
   ([identity, clock]) => {

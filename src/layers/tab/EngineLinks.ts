@@ -18,7 +18,7 @@ export class EngineLinks {
   private readonly inboxes: ReadonlyArray<Inbox>
 
   constructor(private readonly all: Links, private readonly queues: Queues, readonly undoes: number | undefined) {
-    this.inboxes = Object.values(inboxesOf.get(queues) ?? {})
+    this.inboxes = Object.values(inboxesOf(queues) ?? {})
   }
 
   up(peer: Peer, restarts: number): void {

@@ -18,6 +18,10 @@ interface Presence {
   slackMs: (endpoint: string) => number
 }
 
+/**
+ * As a service, this would be a new requirement of released layers. As a member of `Meeting`, it would be missing from a
+ * user's own meeting.
+ */
 const presences = new WeakMap<MeetingService, Presence>()
 
 export const presenceAt = (meeting: MeetingService): Presence => {

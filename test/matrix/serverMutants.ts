@@ -15,7 +15,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a wiped server's wait for its peers",
-    edits: [edit(state, "this.links.listed?.() ?? []", "[]")],
+    edits: [edit(state, "this.links.listed()", "[]")],
     scenario: { kind: "damage" },
     caughtBy: /^lost:/
   },

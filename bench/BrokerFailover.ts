@@ -3,8 +3,8 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
-import * as Failover from "../src/programs/bench/Failover.ts"
-import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Failover from "../src/programs/measure/bench/Failover.ts"
 import * as NatsServer from "./broker/NatsServer.ts"
 import * as RabbitServer from "./broker/RabbitServer.ts"
 

@@ -2,7 +2,7 @@
 import { Effect, type Scope } from "effect"
 import { createRequire } from "node:module"
 import type * as Playwright from "playwright-core"
-import { BenchError } from "../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../src/programs/measure/bench/NodeProcess.ts"
 
 export const launch = (...args: ReadonlyArray<string>): Effect.Effect<Playwright.Browser, BenchError, Scope.Scope> =>
   Effect.acquireRelease(

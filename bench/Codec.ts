@@ -4,8 +4,8 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 import { subjects, type View, viewsOf, type Way, waysOf } from "./codec/Ways.ts"
 
 const options = {

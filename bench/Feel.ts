@@ -1,8 +1,8 @@
 /** How the arena feels over a long path, with `predict` on views and with prediction from the rules. */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 import * as Match from "./feel/Match.ts"
 import { methods } from "./feel/Rules.ts"
 

@@ -1,9 +1,9 @@
 /** `npm run bench -- journal`: a journal's CPU and disk cost, and the speed of its replays. */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
-import * as ExitCode from "../src/programs/ExitCode.ts"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 import { manyRooms } from "./journal/Costs.ts"
 import { aMillion, anHour } from "./journal/Hours.ts"
 import { sideBySide } from "./SideBySide.ts"

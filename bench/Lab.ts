@@ -1,8 +1,8 @@
 /** `npm run bench -- lab`: the lab's speed in Chromium, and the cost of tracing on a real host. */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
-import * as ExitCode from "../src/programs/ExitCode.ts"
-import * as Figures from "../src/programs/Figures.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
 import { inBrowser } from "./lab/InBrowser.ts"
 import { sideBySide } from "./SideBySide.ts"
 

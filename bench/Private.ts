@@ -1,12 +1,12 @@
 /** `npm run bench -- private`: what encryption costs a host, and whether it slows a failover. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Random, Redacted } from "effect"
-import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
-import * as Lineage from "../src/programs/bench/Lineage.ts"
-import * as NodeProcess from "../src/programs/bench/NodeProcess.ts"
-import * as ExitCode from "../src/programs/ExitCode.ts"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
+import * as Lineage from "../src/programs/measure/bench/Lineage.ts"
+import * as NodeProcess from "../src/programs/measure/bench/NodeProcess.ts"
 import * as Invitation from "../src/protocol/Invitation.ts"
 import { spentMs } from "./SideBySide.ts"
 

@@ -8,9 +8,9 @@ import { spawn } from "node:child_process"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { BenchError } from "../src/programs/bench/NodeProcess.ts"
-import * as ExitCode from "../src/programs/ExitCode.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import { BenchError } from "../src/programs/measure/bench/NodeProcess.ts"
 import { type Name, names, type Setup } from "./relay/Setup.ts"
 
 /** Relative to the studies' build output. */

@@ -1,9 +1,9 @@
 /** Simulates hours of a runner cluster in virtual time. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
-import * as ExitCode from "../src/programs/ExitCode.ts"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 import * as Runs from "../src/simulation/sharded/Runs.ts"
 
 const options = {

@@ -2,8 +2,8 @@
 import { Effect } from "effect"
 import { readdirSync, readFileSync } from "node:fs"
 import { Gather } from "../src/games/Gather.ts"
-import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
-import * as Figures from "../src/programs/Figures.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
 
 const pairs = 60
 const pairMs = 500

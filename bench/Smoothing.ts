@@ -3,8 +3,8 @@ import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
 import * as Course from "../src/core/smoothing/Course.ts"
 import { methods } from "../src/core/smoothing/RemoteObject.ts"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 
 const networks = [
   { lagMs: 0, jitterMs: 0, loss: 0 },

@@ -5,10 +5,10 @@
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
 import { readFileSync } from "node:fs"
-import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
-import * as ExitCode from "../src/programs/ExitCode.ts"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
 
 const options = {
   nodes: OptionChecks.parsed(

@@ -5,8 +5,8 @@
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Mailbox, Queue, Schedule, type Scope } from "effect"
 import { setImmediate } from "node:timers/promises"
-import * as Figures from "../src/programs/Figures.ts"
-import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 import * as VirtualTime from "../src/simulation/time/VirtualTime.ts"
 
 const options = {

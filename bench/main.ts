@@ -1,6 +1,6 @@
 /** The studies that `npm run bench` runs. Each answers one design question. */
 import { Command } from "@effect/cli"
-import * as CommandLine from "../src/programs/CommandLine.ts"
+import * as CommandLine from "../src/programs/cli/CommandLine.ts"
 import * as Actions from "./Actions.ts"
 import * as Archive from "./Archive.ts"
 import * as Arena from "./Arena.ts"

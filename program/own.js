@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url"
 const version = (/** @type {string} */ directory) =>
   JSON.parse(readFileSync(join(directory, "package.json"), "utf8")).version
 
-/** src/programs/Build.ts has the same list. */
+/** src/programs/make/Build.ts has the same list. */
 const usualFiles = ["./game.js", "./game.ts", "./src/game.js", "./src/game.ts"]
 
 /** The program's parser expects the game as the first argument of these commands, and as `--game` for the others. */
@@ -64,7 +64,7 @@ export const gameFile = (args) => {
     ? words.find((_, at) => words[at - 1] === "--game")
     : "") ??
     ""
-  // The same clean-up as in src/programs/Arguments.ts, which is not loaded yet.
+  // The same clean-up as in src/programs/cli/Arguments.ts, which is not loaded yet.
   const path = name.replace(/^(["'])(.*)\1$/, "$2").replace(/^~(?=[/\\])/, () => existsSync("~") ? "~" : homedir())
   // A misplaced link or invitation is left to the program, whose errors hide secrets.
   const isLink = /:\/\/|[#@=]|[hp]1-\w{24}/i.test(path) && !existsSync(path) && !/\.[cm]?[jt]sx?$/.test(path)

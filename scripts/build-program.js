@@ -81,7 +81,7 @@ const program = async (dir) => {
       input: {
         main: "src/programs/main.ts",
         own: "src/programs/own.ts",
-        simulation: "src/programs/simulate/worker.ts"
+        simulation: "src/programs/measure/simulate/worker.ts"
       },
       external: externals.filter((name) => name !== addon),
       plugins: [addonChunk]
@@ -92,7 +92,9 @@ const program = async (dir) => {
       entryFileNames: "[name].cjs",
       chunkFileNames: ({ name }) => name === "play" ? "play.cjs" : "[name]-[hash].cjs",
       // `play` and all that it imports are one chunk, which `program/codeCache.js` caches and other commands share.
-      codeSplitting: { groups: [{ name: "play", test: /src[\\/]programs[\\/](?:Play|CommandLine)\.ts$/ }] }
+      codeSplitting: {
+        groups: [{ name: "play", test: /src[\\/]programs[\\/](?:play[\\/]Play|cli[\\/]CommandLine)\.ts$/ }]
+      }
     }
   )
   await bundle(dir, { input: "src/layers/raft/storageThreadMain.ts" })

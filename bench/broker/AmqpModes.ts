@@ -2,7 +2,7 @@
 import { type ChannelModel, connect, type ConsumeMessage } from "amqplib"
 import { Effect } from "effect"
 import type { Socket } from "node:net"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { type Channel, decode, encode, type Mode } from "./Mode.ts"
 
 export interface Kind {

@@ -10,7 +10,7 @@ import type { LinkOptions, LinksLayer } from "../../src/layers/links/LinkPlace.t
 import * as PeerLinksTcp from "../../src/layers/links/PeerLinksTcp.ts"
 import * as PeerLinksUdp from "../../src/layers/links/PeerLinksUdp.ts"
 import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBounded.ts"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { Application } from "../../src/services/Application.ts"
 import type { BeatChannel } from "../../src/services/BeatChannel.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"

@@ -1,7 +1,7 @@
 /** The measurements for each mode: latency, throughput, and the effect of killing the consumer or the broker. */
 import { Duration, Effect, Schedule } from "effect"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
-import * as Figures from "../../src/programs/Figures.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import type { Channel, Mode } from "./Mode.ts"
 import type { BrokerServer } from "./Server.ts"
 

@@ -1,6 +1,6 @@
 /** A common interface for sending numbered messages, so that all transports are measured in the same way. */
 import type { Effect, Scope } from "effect"
-import type { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import type { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 
 /** One publisher and one consumer, each with its own connection. */
 export interface Channel {

@@ -1,7 +1,7 @@
 /** The Core NATS and JetStream modes, using the NATS protocol directly. */
 import { connect, type Msg, type NatsConnection } from "@nats-io/transport-node"
 import { Effect } from "effect"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { type Channel, decode, encode, type Mode } from "./Mode.ts"
 
 const stream = "BENCH"

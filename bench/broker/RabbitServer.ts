@@ -3,7 +3,7 @@ import { FileSystem } from "@effect/platform"
 import { Effect, type Scope } from "effect"
 import { spawn, spawnSync } from "node:child_process"
 import { existsSync, readdirSync } from "node:fs"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import * as Server from "./Server.ts"
 
 /** Where packages install the real executable. The wrapper in PATH may switch to another user. */

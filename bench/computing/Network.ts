@@ -1,6 +1,6 @@
 /** A seeded network model that gives the input latency of each architecture. */
 import { source } from "../../src/core/Random.ts"
-import * as Figures from "../../src/programs/Figures.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
 
 export interface Network {
   /** One-way latency in milliseconds. Jitter is the mean of an exponential distribution. */

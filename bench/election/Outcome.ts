@@ -1,6 +1,6 @@
 /** The results of `npm run bench -- election` for one algorithm and scenario, and their report. */
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
-import * as Figures from "../../src/programs/Figures.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
 
 export interface Outcome {
   readonly scenario: string

@@ -1,10 +1,10 @@
 /** Kills or pauses the host in a cluster of real processes on loopback. */
 import { Duration, Effect, Random } from "effect"
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
-import * as BenchCluster from "../../src/programs/bench/BenchCluster.ts"
-import * as Lineage from "../../src/programs/bench/Lineage.ts"
-import * as NodeProcess from "../../src/programs/bench/NodeProcess.ts"
-import * as Figures from "../../src/programs/Figures.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
+import * as BenchCluster from "../../src/programs/measure/bench/BenchCluster.ts"
+import * as Lineage from "../../src/programs/measure/bench/Lineage.ts"
+import * as NodeProcess from "../../src/programs/measure/bench/NodeProcess.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { type Outcome, undoneBetween } from "./Outcome.ts"
 

@@ -4,7 +4,7 @@ import { spawn } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { connect } from "node:net"
 import { fileURLToPath } from "node:url"
-import * as NodeProcess from "../../src/programs/bench/NodeProcess.ts"
+import * as NodeProcess from "../../src/programs/measure/bench/NodeProcess.ts"
 
 const program = fileURLToPath(new URL("../../bin/hostless.js", import.meta.url))
 const everyMs = 16

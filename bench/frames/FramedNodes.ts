@@ -2,7 +2,7 @@
 import { Deferred, Effect, Random, type Scope } from "effect"
 import { type ChildProcess, fork } from "node:child_process"
 import { fileURLToPath } from "node:url"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import type { Heard, Measure, Setup } from "./Protocol.ts"
 
 /** Built next to the program itself. */

@@ -1,4 +1,4 @@
-/** Ticks forever, and answers the benchmark (src/programs/bench/hosted/Others.ts). */
+/** Ticks forever, and answers the benchmark (src/programs/measure/bench/hosted/Others.ts). */
 export const serve = (port, hz, tick, rooms) => {
   const periodMs = 1_000 / hz
   const lateMs = []

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type * as Playwright from "playwright-core"
 import * as StaticPage from "../../src/layers/assets/StaticPage.ts"
-import * as Figures from "../../src/programs/Figures.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
 import * as Chromium from "../Chromium.ts"
 
 const playMs = 15_000

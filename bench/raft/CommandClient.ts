@@ -1,7 +1,7 @@
 /** A client connection to a node, with many commands in flight at once. */
 import { Effect, type Scope } from "effect"
 import * as Net from "node:net"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { joined } from "./Joined.ts"
 import type { Propose } from "./Load.ts"
 import { answerBytes, parseAnswer, Records, requestOf } from "./Protocol.ts"

@@ -2,7 +2,7 @@
 import type { FileSystem } from "@effect/platform"
 import { Effect, Schema, type Scope } from "effect"
 import { spawn, spawnSync } from "node:child_process"
-import { type BenchError, until } from "../../src/programs/bench/NodeProcess.ts"
+import { type BenchError, until } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { directory, loopback } from "./DurableNodes.ts"
 import * as EtcdClient from "./EtcdClient.ts"
 import type { Propose } from "./Load.ts"

@@ -4,7 +4,7 @@
  */
 import { Effect, type Scope } from "effect"
 import * as Http2 from "node:http2"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { framed, putRequest } from "./Grpc.ts"
 import type { Propose } from "./Load.ts"
 

@@ -1,7 +1,7 @@
 /** A closed-loop load for any target: each proposer waits for its command to commit before sending the next. */
 import { Effect } from "effect"
-import type { BenchError } from "../../src/programs/bench/NodeProcess.ts"
-import * as Figures from "../../src/programs/Figures.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
+import type { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 
 /** The size of each command, in bytes. */
 export const payloadBytes = 64

@@ -4,7 +4,7 @@ import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.
 import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBounded.ts"
 import * as RaftLogLinks from "../../src/layers/raft/RaftLogLinks.ts"
 import * as RaftStorageMemory from "../../src/layers/raft/RaftStorageMemory.ts"
-import { BenchError, until } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError, until } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { RaftLog } from "../../src/services/RaftLog.ts"
 import { StateMachine } from "../../src/services/StateMachine.ts"
 import { Counting } from "./Counting.ts"

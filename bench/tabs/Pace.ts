@@ -1,7 +1,7 @@
 /** Measures the rate at which tabs play, and what it costs them. */
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Browser } from "playwright-core"
-import * as Figures from "../../src/programs/Figures.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
 import * as Tab from "./Tab.ts"
 
 interface View {

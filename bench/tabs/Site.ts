@@ -9,7 +9,7 @@ import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { gzipSync } from "node:zlib"
 import * as MeetServer from "../../src/layers/meet/MeetServer.ts"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 
 export interface Plan {
   /** A built clone of this repository. By default, this one. */

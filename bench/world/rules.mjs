@@ -1,6 +1,6 @@
 /**
  * The world that both servers run. Its objects do not depend on the players, so a client can compute where they must be.
- * A row is a `Row` of src/programs/bench/world/Rows.ts.
+ * A row is a `Row` of src/programs/measure/bench/world/Rows.ts.
  */
 export const tickRate = 20
 /** The radius of sight. About 100 objects are within it, whatever the world's size. */

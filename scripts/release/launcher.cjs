@@ -68,7 +68,7 @@ exports.launch = (archive) => {
   const load = modules.createRequire(join(directory, "hostless.js"))
   const args = process.argv.slice(2)
   if (process.argv[2] === "--as-node") {
-    // See src/programs/ChildNode.ts: V8 flags, then either a script's path or -e and its source.
+    // See src/programs/cli/ChildNode.ts: V8 flags, then either a script's path or -e and its source.
     args.shift()
     while (args[0]?.startsWith("--")) require("node:v8").setFlagsFromString(String(args.shift()))
     if (args[0] === "-e") return require("node:vm").compileFunction(String(args[1]), ["require"])(load)

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { lacksData, verified } from "../../src/core/SignIn.ts"
-import { misplacedHook, misplacedHookInGame } from "../../src/programs/ServerOption.ts"
+import { misplacedHook, misplacedHookInGame } from "../../src/programs/node/ServerOption.ts"
 import { shop } from "./shop.ts"
 
 const hook = () => ({ id: "ada" })

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { BrokerServer } from "../../bench/broker/Server.ts"
-import * as BotAccounts from "../../src/programs/bench/BotAccounts.ts"
+import * as BotAccounts from "../../src/programs/measure/bench/BotAccounts.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { relaxed, stopwatch } from "../process/machine.ts"
 import {

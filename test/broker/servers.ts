@@ -6,7 +6,7 @@ import { afterAll, beforeAll } from "vitest"
 import * as NatsServer from "../../bench/broker/NatsServer.ts"
 import * as RabbitServer from "../../bench/broker/RabbitServer.ts"
 import type { BrokerServer } from "../../bench/broker/Server.ts"
-import type { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import type { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 
 type Make = Effect.Effect<BrokerServer, BenchError, Scope.Scope | FileSystem.FileSystem>
 

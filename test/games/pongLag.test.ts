@@ -4,7 +4,7 @@ import { assert, describe, it } from "vitest"
 import { gameShape } from "../../src/core/Shape.ts"
 import { define } from "../../src/games/Game.ts"
 import { Pong, type PongState } from "../../src/games/index.ts"
-import * as RoomSet from "../../src/programs/RoomSet.ts"
+import * as RoomSet from "../../src/programs/rules/RoomSet.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 
 const [left, right] = [1, 2] as [SeatId, SeatId]

@@ -8,7 +8,7 @@ import { assert, describe, it, onTestFinished } from "vitest"
 import { WebSocket, WebSocketServer } from "ws"
 import { admitting, passFor } from "../../src/layers/backend/FrameAccounts.ts"
 import { isAtThisMachine, isLocalUser } from "../../src/layers/http/RequestChecks.ts"
-import * as Inspect from "../../src/programs/Inspect.ts"
+import * as Inspect from "../../src/programs/look/Inspect.ts"
 import { type AccountsService, AuthError } from "../../src/services/Accounts.ts"
 import * as Guests from "../../src/vite/Guests.ts"
 

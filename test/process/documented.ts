@@ -2,7 +2,7 @@
 import { Effect, Exit, Scope } from "effect"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import * as LanNetwork from "../../src/programs/bench/lan/LanNetwork.ts"
+import * as LanNetwork from "../../src/programs/measure/bench/lan/LanNetwork.ts"
 import { complete, root } from "./commands.ts"
 
 /** The commands under a heading, each with the machine named in its prompt. */

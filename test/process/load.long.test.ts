@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { join } from "node:path"
 import { test } from "vitest"
-import type { Report } from "../../src/programs/load/Report.ts"
+import type { Report } from "../../src/programs/measure/load/Report.ts"
 import { projectWith } from "./gameFile.ts"
 import { Lan, run } from "./nodes.ts"
 

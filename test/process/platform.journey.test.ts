@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { createServer } from "node:net"
 import { join } from "node:path"
 import { onTestFinished, test } from "vitest"
-import { waitsForCommands } from "../../src/programs/Launchers.ts"
+import { waitsForCommands } from "../../src/programs/cli/Launchers.ts"
 import { eventually, Lan, type Launcher, node, program, Run, run, sleep, temporaryDirectory } from "./nodes.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"
 

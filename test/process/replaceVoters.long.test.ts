@@ -2,7 +2,7 @@
 import { Effect, Exit, Scope } from "effect"
 import { cpSync, readdirSync } from "node:fs"
 import { assert, onTestFinished, test } from "vitest"
-import * as Crowd from "../../src/programs/bench/cluster/Crowd.ts"
+import * as Crowd from "../../src/programs/measure/bench/cluster/Crowd.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import type { VotersStatus } from "../../src/protocol/Voters.ts"
 import { relaxed } from "./machine.ts"

@@ -1,7 +1,7 @@
 /** Runners of the previous release are upgraded one at a time, while players play. */
 import { Effect, Exit, Scope } from "effect"
 import { assert, onTestFinished, test } from "vitest"
-import * as Crowd from "../../src/programs/bench/cluster/Crowd.ts"
+import * as Crowd from "../../src/programs/measure/bench/cluster/Crowd.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { previousCommand, whyNoPrevious } from "../compat/previous.ts"
 import { relaxed } from "./machine.ts"

@@ -91,9 +91,12 @@ describe("the hostless command", () => {
         existsSync(`${file}.map`) && readFileSync(`${file}.map`, "utf8").includes(source)
       )
     }
-    assert.deepEqual([await loads("status", "programs/Serve.ts"), await loads("serve", "programs/Serve.ts")], [
-      false,
-      true
-    ])
+    assert.deepEqual(
+      [await loads("status", "programs/host/Serve.ts"), await loads("serve", "programs/host/Serve.ts")],
+      [
+        false,
+        true
+      ]
+    )
   })
 })

@@ -1,7 +1,7 @@
 /** The `swarm` template with a full room, and with the default limits and quotas. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
-import type { Report } from "../../src/programs/load/Report.ts"
+import type { Report } from "../../src/programs/measure/load/Report.ts"
 import { figure, run } from "./nodes.ts"
 import { outliveHost, serveSwarm } from "./swarm.ts"
 

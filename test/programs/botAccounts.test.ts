@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { chainInput } from "../../src/core/InputLedger.ts"
-import * as BotAccounts from "../../src/programs/bench/BotAccounts.ts"
+import * as BotAccounts from "../../src/programs/measure/bench/BotAccounts.ts"
 
 /** Writes a bot log with these lines, and reads its account. */
 const accountOf = (lines: ReadonlyArray<object | string>) => {

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { audit } from "../../src/programs/demo/Failover.ts"
+import { audit } from "../../src/programs/look/demo/Failover.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 
 const status = ({ clock = 100, gamesWon = 1, lastInput = 40, lossesTold = 0, seat = 1 } = {}): Status =>

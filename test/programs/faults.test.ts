@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import * as Faults from "../../src/programs/bench/lan/Faults.ts"
+import * as Faults from "../../src/programs/measure/bench/lan/Faults.ts"
 
 const addressOf = (place: number) => `10.77.0.${place + 1}`
 const rules = (faults: Faults.Faults, place: number) =>

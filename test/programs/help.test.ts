@@ -2,10 +2,10 @@
 import { Command } from "@effect/cli"
 import { assert, describe, it } from "vitest"
 import { startOptions } from "../../scripts/startOptions.js"
-import * as Bench from "../../src/programs/Bench.ts"
-import * as Help from "../../src/programs/Help.ts"
-import * as Ink from "../../src/programs/Ink.ts"
-import { command as play } from "../../src/programs/Play.ts"
+import * as Help from "../../src/programs/cli/Help.ts"
+import * as Ink from "../../src/programs/cli/Ink.ts"
+import * as Bench from "../../src/programs/measure/Bench.ts"
+import { command as play } from "../../src/programs/play/Play.ts"
 
 const bench = await Bench.load(["bench"])
 
@@ -53,7 +53,7 @@ describe("the help of play", () => {
   it("groups the options by subject, starting with those that a player needs", () => {
     assert.includeMembers(sections[0]!.options, ["--name", "--bots", "--share"])
     for (const { options, title } of sections) {
-      assert.notStrictEqual(title, "Other options", `add ${options} to src/programs/Help.ts`)
+      assert.notStrictEqual(title, "Other options", `add ${options} to src/programs/cli/Help.ts`)
       assert.isAtMost(options.length, 12, title)
     }
   })

@@ -3,7 +3,7 @@ import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, expect, it, onTestFinished } from "vitest"
-import { install } from "../../src/programs/site/Site.ts"
+import { install } from "../../src/programs/make/site/Site.ts"
 
 const folderWith = (page: string) => {
   const folder = Fs.mkdtempSync(join(tmpdir(), "hostless-installing-"))

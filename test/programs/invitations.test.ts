@@ -3,7 +3,7 @@ import { Effect, Option, Redacted } from "effect"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { choose, type Chosen, fileName } from "../../src/programs/Invitations.ts"
+import { choose, type Chosen, fileName } from "../../src/programs/node/Invitations.ts"
 import { invitation, otherInvitation } from "../private/nodes.ts"
 
 const directory = Effect.acquireRelease(

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import * as Lineage from "../../src/programs/bench/Lineage.ts"
+import * as Lineage from "../../src/programs/measure/bench/Lineage.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 
 type Standing = readonly [score: number, gamesWon: number]

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, it, onTestFinished } from "vitest"
-import * as LogFile from "../../src/programs/LogFile.ts"
+import * as LogFile from "../../src/programs/cli/LogFile.ts"
 
 it("leaves out the contents of effects and results", async () => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-log-"))

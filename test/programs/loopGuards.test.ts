@@ -2,7 +2,7 @@
 import { assert, describe, it, onTestFinished } from "vitest"
 import { attempt, attemptEach, Failed, install, observed, RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
 import * as LoopTimer from "../../src/core/tab/LoopTimer.ts"
-import { withLoopGuards } from "../../src/programs/site/LoopGuards.ts"
+import { withLoopGuards } from "../../src/programs/make/site/LoopGuards.ts"
 
 /** The rule's code calls `spend(ms)` to move the clock. */
 const compile = async (body: string) => {

@@ -1,9 +1,9 @@
 import { Effect, Logger, Option } from "effect"
 import { assert, it } from "vitest"
 import { Pong } from "../../src/games/index.ts"
-import { failoverLine } from "../../src/programs/Commentary.ts"
-import { logfmt } from "../../src/programs/Logging.ts"
-import { check } from "../../src/programs/NodeProgram.ts"
+import { logfmt } from "../../src/programs/cli/Logging.ts"
+import { failoverLine } from "../../src/programs/node/Commentary.ts"
+import { check } from "../../src/programs/node/NodeProgram.ts"
 
 it("a log line has one message, and its details as fields", () => {
   const lines: Array<string> = []

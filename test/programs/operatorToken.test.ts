@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, assert, it } from "vitest"
-import * as OperatorToken from "../../src/programs/OperatorToken.ts"
+import * as OperatorToken from "../../src/programs/node/OperatorToken.ts"
 import { lenientProvider } from "../../src/services/LayerConfig.ts"
 
 const directory = mkdtempSync(join(tmpdir(), "token-"))

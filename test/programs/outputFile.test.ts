@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { devNull, tmpdir } from "node:os"
 import { join } from "node:path"
 import { onTestFinished } from "vitest"
-import * as OutputFile from "../../src/programs/OutputFile.ts"
+import * as OutputFile from "../../src/programs/cli/OutputFile.ts"
 
 const directoryWith = (files: Readonly<Record<string, string>>): string => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-test-"))

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { assert, describe, it } from "vitest"
 import { Gather } from "../../src/games/Gather.ts"
 import * as Html from "../../src/layers/assets/Html.ts"
-import * as Preview from "../../src/programs/site/Preview.ts"
+import * as Preview from "../../src/programs/make/site/Preview.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 
 const built = (html: string, given: Preview.Given = {}, files: Record<string, string> = {}) => {

@@ -2,8 +2,8 @@
 import { Console, Effect, Logger, Redacted } from "effect"
 import { assert, describe, it } from "vitest"
 import { gameFile } from "../../program/own.js"
-import * as Logging from "../../src/programs/Logging.ts"
-import { hiding, onStandardError } from "../../src/programs/Redaction.ts"
+import * as Logging from "../../src/programs/cli/Logging.ts"
+import { hiding, onStandardError } from "../../src/programs/cli/Redaction.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 
 const made = Invitation.create((length) => Uint8Array.from({ length }, (_, at) => 37 * at + 11))

@@ -4,8 +4,8 @@ import { once } from "node:events"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import { assert, it, onTestFinished } from "vitest"
-import * as Target from "../../src/programs/doctor/Target.ts"
-import * as WebRtcOptions from "../../src/programs/WebRtcOptions.ts"
+import * as Target from "../../src/programs/look/doctor/Target.ts"
+import * as WebRtcOptions from "../../src/programs/node/WebRtcOptions.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 
 const none = Option.none()

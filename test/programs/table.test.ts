@@ -1,6 +1,6 @@
 import { assert, describe, test } from "vitest"
-import * as Ink from "../../src/programs/Ink.ts"
-import * as Table from "../../src/programs/Table.ts"
+import * as Ink from "../../src/programs/cli/Ink.ts"
+import * as Table from "../../src/programs/cli/Table.ts"
 
 interface Row {
   readonly name: string

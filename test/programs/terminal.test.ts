@@ -1,11 +1,11 @@
 /** The terminal client's rendering, keys and texts. */
 import { assert, describe, it } from "vitest"
 import { Pong } from "../../src/games/Pong.ts"
-import { Cells, depthOf, paletteIndex, type Rgb, rgb } from "../../src/programs/terminal/Cells.ts"
-import { Direction, type Key, parse } from "../../src/programs/terminal/Keys.ts"
-import { cardOf, draw } from "../../src/programs/terminal/Layout.ts"
-import { Painting } from "../../src/programs/terminal/Painting.ts"
-import { sceneOf } from "../../src/programs/terminal/TerminalScene.ts"
+import { Cells, depthOf, paletteIndex, type Rgb, rgb } from "../../src/programs/play/terminal/Cells.ts"
+import { Direction, type Key, parse } from "../../src/programs/play/terminal/Keys.ts"
+import { cardOf, draw } from "../../src/programs/play/terminal/Layout.ts"
+import { Painting } from "../../src/programs/play/terminal/Painting.ts"
+import { sceneOf } from "../../src/programs/play/terminal/TerminalScene.ts"
 import type { MatchShown } from "../../src/web/app/play/MatchShown.ts"
 
 const red: Rgb = [255, 0, 0]

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
 import { ConfigProvider, Effect } from "effect"
-import * as Timeouts from "../../src/programs/Timeouts.ts"
+import * as Timeouts from "../../src/programs/node/Timeouts.ts"
 
 const read = (variables: Record<string, string>) =>
   Effect.withConfigProvider(Timeouts.fromEnvironment, ConfigProvider.fromMap(new Map(Object.entries(variables))))

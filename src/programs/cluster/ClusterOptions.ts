@@ -3,8 +3,8 @@ import { Options } from "@effect/cli"
 import { Config, Effect } from "effect"
 import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
 import * as StorageAddress from "../../layers/node/StorageAddress.ts"
-import { StartError } from "../NodeProgram.ts"
-import * as OptionChecks from "../OptionChecks.ts"
+import * as OptionChecks from "../cli/OptionChecks.ts"
+import { StartError } from "../node/NodeProgram.ts"
 
 /** The error does not echo the value, which may contain a password. */
 export const storage = (description: string) =>

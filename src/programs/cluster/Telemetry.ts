@@ -6,7 +6,7 @@ import * as OtlpTracer from "@effect/opentelemetry/OtlpTracer"
 import * as FetchHttpClient from "@effect/platform/FetchHttpClient"
 import { Config, Effect, Layer } from "effect"
 import { unescape } from "node:querystring"
-import { StartError } from "../NodeProgram.ts"
+import { StartError } from "../node/NodeProgram.ts"
 import { version } from "../Version.ts"
 
 const prefix = "OTEL_EXPORTER_OTLP"

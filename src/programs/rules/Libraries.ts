@@ -7,7 +7,7 @@ import module from "node:module"
 import { pathToFileURL } from "node:url"
 import * as games from "../../games/index.ts"
 import * as effect from "../../games/RulesEffect.ts"
-import { ownFile } from "../ChildNode.ts"
+import { ownFile } from "../cli/ChildNode.ts"
 
 const minorOf = (version: string): string => version.replace(/^(\d+\.\d+).*/, "$1")
 

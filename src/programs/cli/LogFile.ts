@@ -1,0 +1,93 @@
+/**
+ * Writes a node's log to a file as well as to standard error: level `info` and above, one JSON object per line. At
+ * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on). Accounts appear under pseudonyms, and effects
+ * without their contents, so that erasing an account need not rewrite these files on every machine.
+ */
+import { Effect, FiberRef, HashMap, Layer, Logger, LogLevel, Option } from "effect"
+import { appendFileSync, renameSync, statSync } from "node:fs"
+import { Pseudonyms } from "../../core/text/Pseudonyms.ts"
+import { LoggedAccounts } from "../../services/LoggedAccounts.ts"
+import { StartError } from "../node/NodeProgram.ts"
+import * as ExitCode from "./ExitCode.ts"
+import * as Logging from "./Logging.ts"
+
+/** The size at which a file is rotated, and the number of rotated files that are kept. */
+const fileBytesMax = 8 * 1024 * 1024
+const filesKept = 3
+const writeEveryMs = 250
+
+/** Renames each file to the next number, dropping the oldest. */
+const rotate = (file: string): void => {
+  const names = [file, ...Array.from({ length: filesKept }, (_, i) => `${file}.${i + 1}`)]
+  for (let i = filesKept - 1; i >= 0; i--) {
+    if (statSync(names[i]!, { throwIfNoEntry: false }) !== undefined) renameSync(names[i]!, names[i + 1]!)
+  }
+}
+
+/** Returns a function that appends whole lines and rotates the file when it is full. */
+const open = (file: string): (lines: ReadonlyArray<string>) => void => {
+  appendFileSync(file, "")
+  let bytes = statSync(file).size
+  return (lines) => {
+    let waiting = ""
+    const write = (): void => {
+      appendFileSync(file, waiting)
+      bytes += Buffer.byteLength(waiting)
+      waiting = ""
+    }
+    for (const line of lines) {
+      if (bytes + Buffer.byteLength(waiting) >= fileBytesMax) {
+        write()
+        rotate(file)
+        bytes = 0
+      }
+      waiting += `${line}\n`
+    }
+    if (waiting !== "") write()
+  }
+}
+
+/** The annotations that can quote an account, or text of the developer's own. */
+const quoting: ReadonlySet<string> = new Set(["account", "detail", "reason"])
+/** The annotations that hold players' names and data. */
+const contents: ReadonlyArray<string> = ["effect", "result"]
+
+const jsonWith = (pseudonyms: Pseudonyms): Logger.Logger<unknown, string> =>
+  Logger.mapInputOptions(Logger.jsonLogger, (options) => ({
+    ...options,
+    annotations: HashMap.map(
+      HashMap.removeMany(options.annotations, contents),
+      (value, name) => quoting.has(name) && typeof value === "string" ? pseudonyms.replaceIn(value) : value
+    )
+  }))
+
+/** Write errors are ignored, so a full disk does not stop the node. Standard error keeps its own log level. */
+const layer = (write: (lines: ReadonlyArray<string>) => void, pseudonyms: Pseudonyms): Layer.Layer<never> =>
+  Layer.unwrapEffect(Effect.map(FiberRef.get(FiberRef.currentMinimumLogLevel), (before) =>
+    Layer.mergeAll(
+      Logger.addScoped(
+        Logger.batched(jsonWith(pseudonyms), writeEveryMs, (lines) => Effect.ignore(Effect.try(() => write(lines))))
+      ),
+      Layer.succeed(LoggedAccounts, (id) => pseudonyms.add(id)),
+      Logger.replace(
+        Logging.toStandardError,
+        Logger.make((options) => {
+          if (LogLevel.greaterThanEqual(options.logLevel, before)) Logging.toStandardError.log(options)
+        })
+      ),
+      Logger.minimumLogLevel(LogLevel.lessThan(before, LogLevel.Info) ? before : LogLevel.Info)
+    )))
+
+/** An empty layer if no file is given. */
+export const layerOf = (file: Option.Option<string>): Effect.Effect<Layer.Layer<never>, StartError> =>
+  Option.match(file, {
+    onNone: () => Effect.succeed(Layer.empty),
+    onSome: (name) =>
+      Effect.map(
+        Effect.try({
+          try: () => open(name),
+          catch: (error) => new StartError({ detail: ExitCode.unwritable(name, error, "--log-file") })
+        }),
+        (write) => layer(write, new Pseudonyms())
+      )
+  })

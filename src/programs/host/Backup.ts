@@ -1,0 +1,80 @@
+/** `hostless backup`: saves all rooms of running servers in one file. */
+import { Args, Command } from "@effect/cli"
+import { Clock, Console, Effect, Exit, Random } from "effect"
+import type { Answers } from "../../protocol/BackupCalls.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import * as OutputFile from "../cli/OutputFile.ts"
+import * as BackupFile from "./backend/BackupFile.ts"
+import { complain, connect, type Connection, flag, target } from "./backend/Calling.ts"
+import * as Progress from "./backend/Progress.ts"
+
+const options = {
+  file: Args.withDescription(Args.text({ name: "file" }), "the file to write; an earlier backup is replaced"),
+  stop: flag("stop", "stops play first, until the servers restart, so that the backup has every move"),
+  url: target.url,
+  token: target.token
+}
+
+const kind: OutputFile.Kind = { kind: "a backup", option: "FILE", startsLike: BackupFile.startsLikeBackup }
+const namedMax = 20
+
+type Hold = (step: "keep" | "finish") => Effect.Effect<unknown, string>
+
+/** Play resumes if the scope fails. */
+const stopPlay = Effect.fnUntraced(function*(ask: Connection) {
+  const id = yield* Random.nextIntBetween(1, 2 ** 31)
+  const cancel = Effect.ignore(Effect.timeout(Effect.interruptible(ask("stop", { id, step: "cancel" })), 5_000))
+  yield* Effect.addFinalizer((exit) => Exit.isSuccess(exit) ? Effect.void : cancel)
+  yield* ask("stop", { id, step: "begin" })
+  const hold: Hold = (step) =>
+    Effect.filterOrFail(
+      ask("stop", { id, step }),
+      ({ isStopped }) => isStopped,
+      () => "A server has restarted or joined during the backup, or another backup has begun. Run the command again."
+    )
+  return hold
+})
+
+const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Command.ParseConfig<typeof options>) {
+  yield* OutputFile.check(file, kind)
+  const ask = yield* connect(given)
+  const writer = yield* BackupFile.create(file)
+  const show = yield* Progress.make
+  const hold: Hold = stop ? yield* stopPlay(ask) : () => Effect.void
+  const unreadable: Array<Answers["backup"]["unreadable"][number]> = []
+  let rooms = 0
+  let after: RoomId | null = null
+  do {
+    const page: Answers["backup"] = yield* ask("backup", { after })
+    const { game, version } = page
+    if (after === null) yield* writer.begin({ game, version, atMs: yield* Clock.currentTimeMillis })
+    yield* writer.add(page.rooms)
+    unreadable.push(...page.unreadable)
+    rooms += page.rooms.length
+    after = page.next
+    yield* hold("keep")
+    if (after !== null) yield* show(`Saved ${Progress.count(rooms)} so far`)
+  } while (after !== null)
+  // The earlier backup may hold the only copy of the rooms that this one lacks.
+  const path = unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
+  yield* writer.finish(path)
+  yield* hold("finish")
+  return { path, rooms, unreadable }
+}, Effect.scoped)
+
+export const command = Command.make("backup", options, (given) =>
+  Effect.gen(function*() {
+    const { path, rooms, unreadable } = yield* save(given)
+    yield* Console.log(
+      `Saved ${Progress.count(rooms)} in ${path}. It contains hidden information and account ids.`
+    )
+    if (path !== given.file) yield* Console.log(`${given.file} still holds the earlier backup.`)
+    if (given.stop) yield* Console.log("Play stays stopped until the servers restart. Shut them down now.")
+    if (unreadable.length === 0) return
+    const reasons = unreadable.slice(0, namedMax).map(({ detail, id }) => `${id}: ${detail}`)
+    yield* complain(
+      [`The backup lacks ${Progress.count(unreadable.length)} that cannot be read.`, ...reasons].join("\n")
+    )
+  }).pipe(Effect.catchAll(complain))).pipe(
+    Command.withDescription("Saves all rooms of running servers in one file, while players play.")
+  )

@@ -1,0 +1,168 @@
+/** `hostless rehearse`: tries new rules on the stored rooms. It only reads, so their servers can keep running. */
+import { Command, Options } from "@effect/cli"
+import { Clock, Effect, Logger, LogLevel, Option } from "effect"
+import { existsSync } from "node:fs"
+import { join } from "node:path"
+import { markOf, outranksIn } from "../../core/sleep/Marks.ts"
+import { withRules } from "../../core/updates/RulesId.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { expandHome } from "../../layers/identity/UserPath.ts"
+import type { Disk, FileInfo } from "../../layers/journal/Disk.ts"
+import * as JournalFiles from "../../layers/journal/JournalFiles.ts"
+import * as Owner from "../../layers/journal/Owner.ts"
+import * as Recovery from "../../layers/journal/Recovery.ts"
+import * as RuleTimeouts from "../../layers/node/RuleTimeouts.ts"
+import { scan } from "../../layers/sleeping/Scanning.ts"
+import * as SleeperFile from "../../layers/sleeping/SleeperFile.ts"
+import { JournalError } from "../../services/Journal.ts"
+import { Told } from "../../services/Told.ts"
+import * as ExitCode from "../cli/ExitCode.ts"
+import * as Figures from "../cli/Figures.ts"
+import * as OptionChecks from "../cli/OptionChecks.ts"
+import * as ClusterOptions from "../cluster/ClusterOptions.ts"
+import type { StoredState } from "../cluster/StoredStates.ts"
+import { gameOf } from "../look/replay/Files.ts"
+import * as NodeOptions from "../node/NodeOptions.ts"
+import { describe, failed, type Judge, judgeOf, type Result } from "./RehearsalReport.ts"
+
+/** A running node may replace a file between the listing and the read. */
+const attempts = 4
+
+const readOnly = ({ list, place, read }: Disk): Disk => {
+  const skip = () => Effect.void
+  return { place, list, read, append: skip, sync: skip, close: skip, remove: skip }
+}
+
+const recover = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, hasQuorum: boolean) {
+  const owner = (yield* Owner.read(disk)) ?? { cluster: "", peerId: null }
+  const once = Recovery.recover(disk, game, owner, false, hasQuorum)
+  let found = yield* once
+  for (let left = attempts; left > 1 && !found.isWhole; left--) found = yield* once
+  const { header } = found.unused[0] ?? {}
+  if (header == null) return found
+  return yield* new JournalError({
+    reason: "format",
+    detail: `The rooms in ${disk.place} were saved by version ${header.version} of ${header.game}. No migration `
+      + `connects that with version ${game.version}, which would set them aside.`
+  })
+})
+
+/**
+ * Finds the rooms in a journal and in the files of sleeping rooms as a start would, even while their node is writing.
+ */
+export const rehearseTickingRooms = Effect.fnUntraced(function*(
+  disks: Readonly<Record<"journal" | "sleeping", Disk>>,
+  game: AnyGame,
+  hasQuorum: boolean,
+  judge: Judge
+): Effect.fn.Return<ReadonlyArray<Result>, JournalError> {
+  // The journal comes first, because a room leaves it only once its file is complete.
+  const { blocked, damaged, log } = yield* recover(readOnly(disks.journal), game, hasQuorum)
+  const { ends, rooms } = log.held
+  const outranks = outranksIn(game.tickRate, hasQuorum)
+  const journaled = new Set([...rooms, ...ends].map(({ room }) => SleeperFile.keyOf(room)))
+  const results = new Map(rooms.map((state) => [SleeperFile.keyOf(state.room), judge(state)]))
+
+  const add = (key: string, { sleeper, state }: SleeperFile.SleeperFile): void => {
+    const awake = log.newestOf(sleeper.room)
+    if (awake !== undefined && outranks(markOf(game.version, awake), sleeper)) return
+    if (state === null || ends.some(({ room, seed }) => room === state.room && seed === state.seed)) results.delete(key)
+    else results.set(key, judge(withRules(state, sleeper.version)))
+  }
+
+  const disk = readOnly(disks.sleeping)
+  const done = new Set<string>()
+  const unreadable = new Set<string>()
+  for (let left = attempts; left > 0; left--) {
+    const all = yield* disk.list
+    const keyOf = ({ name }: FileInfo): string => SleeperFile.parseName(name)?.key ?? ""
+    const changed = new Set(all.filter(({ name }) => !done.has(name)).map(keyOf))
+    const list = Effect.succeed(all.filter((file) => changed.has(keyOf(file))))
+    unreadable.clear()
+    for (const [key, { name }] of (yield* scan({ ...disk, list }, game, outranks, journaled)).files) {
+      const file = SleeperFile.decode(yield* disk.read(name))
+      if (typeof file === "string") unreadable.add(name)
+      else add(key, file)
+    }
+    for (const { name } of all) if (!unreadable.has(name)) done.add(name)
+  }
+  return [
+    ...results.values(),
+    ...Array.from(blocked.reasons, ([room, reason]) => failed(room, reason)),
+    ...[...damaged, ...unreadable].map((name) => failed(name, "the file is damaged"))
+  ]
+}, Logger.withMinimumLogLevel(LogLevel.None))
+
+class RehearsalError extends Told<RehearsalError>()("RehearsalError", {}) {}
+
+const options = {
+  game: Options.text("game").pipe(
+    Options.withPseudoName("FILE"),
+    Options.withDescription("the rules that you are about to deploy, such as ./game.js")
+  ),
+  dataDir: OptionChecks.optional(
+    Options.text("data-dir"),
+    "DIR",
+    "the data directory of a server, or of a voting runner"
+  ),
+  storage: ClusterOptions.storage("without --data-dir, the runners' database, as postgres://… (or GAME_STORAGE)"),
+  cluster: NodeOptions.cluster,
+  json: Options.boolean("json").pipe(Options.withDescription("prints the result of every room as JSON"))
+}
+
+const runners = Effect.promise(() => import("../cluster/StoredStates.ts"))
+
+const judgeAll = (rooms: ReadonlyArray<StoredState> | null, judge: Judge): ReadonlyArray<Result> =>
+  (rooms ?? []).map((one) => "state" in one ? judge(one.state) : failed(one.room, one.problem))
+
+const ofTicking = Effect.fnUntraced(function*(directory: string, game: AnyGame, judge: Judge) {
+  const journal = yield* JournalFiles.diskAt(join(JournalFiles.within(directory), game.name))
+  const sleeping = yield* JournalFiles.diskAt(join(directory, "sleeping", game.name))
+  return yield* rehearseTickingRooms({ journal, sleeping }, game, existsSync(join(directory, "election")), judge)
+}, Effect.scoped)
+
+const ofCommitted = Effect.fnUntraced(function*(directory: string, game: AnyGame, judge: Judge) {
+  const { read } = yield* Effect.promise(() => import("../../layers/committed/StoredRooms.ts"))
+  const { rooms = [], unreadable = [] } = (yield* read(join(directory, "raft"), game)) ?? {}
+  return [
+    ...rooms.filter(({ ended }) => !ended).map(judge),
+    ...unreadable.map((room) => failed(room, "its state cannot be decoded"))
+  ]
+})
+
+const inDirectory = Effect.fnUntraced(function*(directory: string, game: AnyGame, cluster: string, judge: Judge) {
+  if (!existsSync(directory)) return yield* new RehearsalError({ detail: `${directory} does not exist.` })
+  const own = game.ordering === "committed"
+    ? yield* ofCommitted(directory, game, judge)
+    : yield* ofTicking(directory, game, judge)
+  return [...own, ...judgeAll(yield* (yield* runners).inDirectory(directory, game, cluster), judge)]
+})
+
+export const command = Command.make("rehearse", options, (given) =>
+  Effect.gen(function*() {
+    const { cluster } = given
+    const dataDir = Option.getOrNull(given.dataDir)
+    const storage = Option.getOrNull(given.storage)
+    const url = storage !== null && "url" in storage ? storage.url : null
+    if (dataDir === null && url === null) {
+      return yield* new RehearsalError({
+        detail: "Give --data-dir DIR or --storage postgres://…. With Raft storage, give the --data-dir of a voter."
+      })
+    }
+    const game = yield* gameOf(given.game)
+    const judge = judgeOf(game, yield* Clock.currentTimeMillis)
+    const rooms = dataDir === null
+      ? judgeAll(yield* (yield* runners).inDatabase(url!, game, cluster), judge)
+      : yield* inDirectory(expandHome(dataDir), game, cluster, judge)
+    if (rooms.length === 0) {
+      return yield* new RehearsalError({
+        detail:
+          `${dataDir ?? "The database"} holds no room that version ${game.version} of ${game.name} would continue. `
+          + "Check the location and the game's migrations, and for runners also --cluster."
+      })
+    }
+    const isSound = () => rooms.every(({ outcome }) => outcome !== "failed")
+    yield* Figures.printReport(given, () => describe(game, rooms), isSound)({ rooms })
+  }).pipe(Effect.provide(RuleTimeouts.layer), Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Tries new rules on the stored rooms without writing, and lists those that would fail.")
+  )

@@ -1,0 +1,149 @@
+/** The lines that a node prints when it starts: what is running, which address is for whom, and how to stop. */
+import { Option } from "effect"
+import * as Networks from "../../layers/sockets/Networks.ts"
+import { quoted } from "../play/List.ts"
+import type * as Invitations from "./Invitations.ts"
+import type * as NodeOptions from "./NodeOptions.ts"
+
+/** What other nodes need to know about this one in order to join it. */
+export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPort" | "election" | "quorum"> {
+  readonly command: "play" | "serve"
+  /** The name of a built-in game, or the file of the user's own. */
+  readonly gameArgument: string
+  readonly transport: "tcp" | "udp" | { readonly name: string }
+  /** The address that the node listens on. */
+  readonly address: string
+  readonly privacy: Invitations.Chosen
+  readonly join?: Invitations.Joining | undefined
+  readonly relay?: ReadonlyArray<string>
+  /** Whether the server was started with `--storage`. */
+  readonly isSharded?: boolean
+  /** Whether that is a bare `raft`, which names no other server. */
+  readonly hasOwnStorage?: boolean
+  readonly app?: Option.Option<string>
+  readonly dataDir?: Option.Option<string>
+  readonly peer?: ReadonlyArray<string>
+  readonly server?: Option.Option<string>
+}
+
+export interface Running {
+  readonly game: string
+  readonly name: string
+  readonly page: string
+  readonly isShared: boolean
+  readonly hasAccounts?: boolean
+}
+
+const isPrivate = ({ privacy }: Setup): boolean => privacy.invitation !== undefined
+const hasServerFile = ({ server = Option.none() }: Setup): boolean => Option.isSome(server)
+
+/** The options by which `play`, `serve` and `join` find each other. */
+const discoveryOptions = ({ address, cluster, discoveryPort }: Setup): ReadonlyArray<string> => [
+  ...cluster === "lan" ? [] : ["--cluster", quoted(cluster)],
+  ...discoveryPort === 50_000 ? [] : ["--discovery-port", String(discoveryPort)],
+  ...Networks.isLoopback(address) ? ["--ip", address] : []
+]
+
+/** It is shown to players, so it holds neither a broker's credentials nor the invitation. */
+const nodeCommand = (setup: Setup): string => {
+  const { command, election, gameArgument, quorum, transport } = setup
+  const link = typeof transport === "string" ? transport : quoted(transport.name)
+  return [
+    "hostless",
+    command,
+    ...command === "play" ? [] : ["--game"],
+    quoted(gameArgument),
+    ...hasServerFile(setup) ? ["--server", "SERVER_FILE"] : [],
+    ...isPrivate(setup) ? ["--join", setup.join?.link === undefined ? "INVITATION" : "LINK"] : [],
+    ...(setup.relay ?? []).flatMap((url) => ["--relay", quoted(url)]),
+    ...discoveryOptions(setup),
+    ...link === (command === "play" ? "tcp" : "udp") ? [] : ["--transport", link],
+    ...quorum ? ["--quorum"] : [],
+    ...election._tag === "Some" ? ["--election", election.value] : []
+  ].join(" ")
+}
+
+/** A server with a new disk must be given its peers, or it may found a second cluster. */
+const serverCommand = (setup: Setup): string => {
+  const { dataDir = Option.none(), peer = [], transport } = setup
+  if (Option.isNone(dataDir)) return nodeCommand(setup)
+  const peers = typeof transport === "object"
+    ? []
+    : peer.length === 0
+    ? ["EACH_SERVER"]
+    : peer.map((one) => quoted(one))
+  return [nodeCommand(setup), "--data-dir NEW_DIRECTORY", ...peers.map((one) => `--peer ${one}`)].join(" ")
+}
+
+/** The command with which another player joins. */
+export const joinCommand = (setup: Setup): string =>
+  setup.command === "play"
+    ? nodeCommand(setup)
+    : ["hostless join", ...isPrivate(setup) ? ["--player-key", "PLAYER_KEY"] : [], ...discoveryOptions(setup)].join(" ")
+
+const accessOf = (setup: Setup): string =>
+  isPrivate(setup)
+    ? "private: a node needs the invitation, and links are encrypted."
+    : `open to everybody ${
+      Networks.isLoopback(setup.address) ? "on this machine" : "on the network"
+    }, without encryption. `
+      + "To change that, add --private."
+
+export const lines = (
+  setup: Setup,
+  { game, hasAccounts = false, isShared, name, page }: Running
+): ReadonlyArray<string> => {
+  const isLocal = Networks.isLoopback(setup.address)
+  const where = isLocal ? "in another terminal on this machine" : "on another machine in this network"
+  const hasLink = setup.join?.link !== undefined
+  const browsers = hasLink
+    ? "open the game's link."
+    : isLocal
+    ? `cannot connect, because this node listens on ${setup.address} only.`
+    : isShared
+    ? "scan the QR code above, or open the address below it."
+    : "choose Invite on the page, or restart with --share."
+  const others: ReadonlyArray<readonly [string, string]> = setup.command === "play"
+    ? [["Other players", `${hasLink ? "open the game's link, or run" : `run this ${where}`}: ${joinCommand(setup)}`]]
+    : [
+      [
+        "Players",
+        hasAccounts
+          ? "sign in through your app."
+          : Option.isSome(setup.app ?? Option.none())
+          ? "open your app in a browser."
+          : `run this ${where}: ${joinCommand(setup)}`
+      ],
+      [
+        "More servers",
+        setup.hasOwnStorage === true
+          ? "need a shared storage. Give all of them --storage raft:HOST,HOST,HOST or a PostgreSQL address."
+          : setup.isSharded === true
+          ? `start them with the same --game, ${hasServerFile(setup) ? "--server, " : ""}--cluster and --storage${
+            isPrivate(setup) ? ", and --join INVITATION" : ""
+          }.`
+          : serverCommand(setup)
+      ]
+    ]
+  const rows = [
+    ["You", `open the full ${new URL(page).host} address above. Keep it private: it contains your key.`],
+    ...others,
+    ["Phones", browsers],
+    ["Access", `${hasAccounts ? "onAuth admits players. For nodes, the cluster is " : ""}${accessOf(setup)}`],
+    ["To stop", `press Ctrl-C. The game continues on any other ${setup.command === "play" ? "nodes" : "servers"}.`]
+  ]
+  const role = setup.command === "play" ? `Running ${game} on node` : `Serving ${game} as server`
+  return [
+    `${role} "${name}" in ${isPrivate(setup) ? "private " : ""}cluster "${setup.cluster}".`,
+    ...rows.map(([who, what]) => `  ${`${who}:`.padEnd(15)}${what}`)
+  ]
+}
+
+/** What follows a server's two links in a terminal. */
+export const brief = (setup: Setup, { game, hasAccounts = false, isShared }: Running): ReadonlyArray<string> => [
+  `Serving ${game}. ${isShared ? "" : "To let other machines connect, use --share. "}Press Ctrl-C to stop.`,
+  // A server with a storage logs a warning about this.
+  ...isPrivate(setup) || setup.isSharded === true || Networks.isLoopback(setup.address)
+    ? []
+    : [`${hasAccounts ? "onAuth admits players. For nodes, the" : "The"} cluster is ${accessOf(setup)}`]
+]

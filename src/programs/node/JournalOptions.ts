@@ -1,0 +1,36 @@
+/** Options for a node's journal, and the location of its desync reports. */
+import { Options } from "@effect/cli"
+import { Effect, Layer, Option } from "effect"
+import { join } from "node:path"
+import type { Keep } from "../../layers/journal/Archive.ts"
+import * as DesyncReportsFiles from "../../layers/journal/DesyncReportsFiles.ts"
+import { usualKeep } from "../../layers/journal/JournalOver.ts"
+import { stateDirectory } from "../../layers/node/StateDirectory.ts"
+import * as OptionChecks from "../cli/OptionChecks.ts"
+
+const bytesOf: Readonly<Record<string, number>> = { kb: 1e3, mb: 1e6, gb: 1e9 }
+
+const parseKeep = (text: string): Keep | null => {
+  const [, number, unit] = /^(\d{1,6}(?:\.\d+)?) ?([kmg]b|d|days?)$/.exec(text.toLowerCase()) ?? []
+  if (unit === undefined) return null
+  return unit in bytesOf ? { bytes: Number(number) * bytesOf[unit]! } : { days: Number(number) }
+}
+
+export const all = {
+  journalSync: OptionChecks.optional(
+    Options.choice("journal-sync", ["100ms", "actions", "ack", "off"]),
+    "WHEN",
+    "what waits for the storage, and so survives a power cut; actions: everything but plain ticks; ack: everything; off: nothing; 100ms: like actions, but nothing waits for PostgreSQL, and \"play\" continues unsaved on a full disk; with a majority, actions always wait (default: actions, or 100ms for \"play\")"
+  ),
+  journalKeep: OptionChecks.optional(
+    OptionChecks.parsed("journal-keep", "a size or a number of days, such as 500MB or 30d", parseKeep),
+    "SIZE|DAYS",
+    `how much match history to keep in --data-dir for replays, such as 2GB or 30d (default: ${usualKeep.bytes / 1e6}MB)`
+  )
+}
+
+/** Desync reports go in the data directory if there is one, otherwise in the state directory. */
+export const desyncReports = (dataDir: Option.Option<string>) =>
+  Layer.unwrapEffect(
+    Effect.map(stateDirectory, (own) => DesyncReportsFiles.layer(join(Option.getOrElse(dataDir, () => own), "desyncs")))
+  )

@@ -1,0 +1,42 @@
+/** Reads the settings of the site behind a game's link. */
+import { Effect } from "effect"
+import { constVoid } from "effect/Function"
+import { readSite } from "../../client/tab/SiteSettings.ts"
+import { credentialsUrl, relayUrl, splitRelays } from "../../webrtc/ServerUrls.ts"
+import { reasonAt } from "../cli/Unreachable.ts"
+
+const explain = (folder: string, { message }: Error): Effect.Effect<string> =>
+  message.endsWith("fetch failed")
+    ? Effect.map(
+      reasonAt(`${folder}hostless.json`),
+      (reason) => reason === null ? message : `Cannot read ${folder}hostless.json. ${reason.text}`
+    )
+    : Effect.succeed(message)
+
+const readIn = (folder: string) =>
+  Effect.map(
+    Effect.tryPromise({
+      try: (signal) => readSite(`${folder}node/`, signal, constVoid),
+      catch: (error) => error as Error
+    }),
+    (site) => ({
+      ...site,
+      folder,
+      relays: site.relays.flatMap(splitRelays).map((text) => relayUrl(text, folder) ?? text),
+      turnCredentials: site.turnCredentials && (credentialsUrl(site.turnCredentials, folder) ?? site.turnCredentials)
+    })
+  )
+
+/** The settings with absolute URLs, and the `folder` that has them. The caller reports `unknownKeys`. Fails with a message for the user. */
+export const read = (link: string, timeoutMs: number) => {
+  const { href, pathname } = new URL(link)
+  const parent = new URL(".", href).href
+  // A last part without a dot is either a folder whose final slash was left out, or a page or a route of the app.
+  const folder = /\/[^/.]+$/.test(pathname) ? new URL(`${pathname}/`, href).href : parent
+  return readIn(folder).pipe(
+    Effect.catchIf(() => folder !== parent, (error) => Effect.orElseFail(readIn(parent), () => error)),
+    Effect.timeoutFail({ duration: timeoutMs, onTimeout: () => new Error(`${folder} does not answer`) }),
+    Effect.flipWith(Effect.flatMap((error) => explain(folder, error))),
+    Effect.mapError((problem) => problem.replace(/\.?$/, "."))
+  )
+}

@@ -1,0 +1,163 @@
+/** Loads the user's own game from a file. */
+import { Args, HelpDoc, Options, ValidationError } from "@effect/cli"
+import { Config, Effect, Predicate } from "effect"
+import { spawnSync } from "node:child_process"
+import { statSync } from "node:fs"
+import { basename, resolve } from "node:path"
+import { pathToFileURL } from "node:url"
+import { sourceOf, withSource } from "../../core/faults/Revision.ts"
+import { type AnyGame, define } from "../../games/Game.ts"
+import { misspellings } from "../../games/Misspellings.ts"
+import { prepare } from "../../games/Prepare.ts"
+import * as RuleWarnings from "../../games/RuleWarnings.ts"
+import { schemaProblem } from "../../protocol/SchemaProblem.ts"
+import * as ProjectVite from "../../vite/ProjectVite.ts"
+import * as ChildNode from "../cli/ChildNode.ts"
+import * as Compiled from "./Compiled.ts"
+import { fingerprintOf } from "./Fingerprint.ts"
+import * as Libraries from "./Libraries.ts"
+import * as MutationWatch from "./MutationWatch.ts"
+import * as Reloading from "./Reloading.ts"
+import { addRuleFiles } from "./RuleFiles.ts"
+import * as RulesModules from "./RulesModules.ts"
+
+const isGame = (value: unknown): value is AnyGame =>
+  Predicate.isRecord(value) &&
+  ["initial", "join", "leave", "step", "view", "outcome"].every((name) => typeof value[name] === "function")
+
+/** The module's default export, or else the only game that it exports. */
+const gameOf = (file: string, module: Readonly<Record<string, unknown>>): AnyGame => {
+  if (typeof module["onAuth"] === "function") {
+    throw new Error(
+      `${file} exports onAuth, which never runs there. Move it to defineServer in a server file, and pass that with --server.`
+    )
+  }
+  if (isGame(module["default"])) return define(module["default"])
+  const [game, ...others] = Object.values(module).filter(isGame)
+  if (game !== undefined && others.length === 0) return define(game)
+  throw new Error(
+    game === undefined
+      ? `${file} does not export a game. Add "export default define({ … })" to it.`
+      : `${file} exports ${others.length + 1} games. Make the one to play the default export.`
+  )
+}
+
+/** The line of the error, as a prefix for its message. Empty if it cannot be found. */
+const lineOf = (path: string, error: Error): string => {
+  // Node reveals the position of a syntax error only when the error ends a process.
+  const report = error instanceof SyntaxError
+    ? spawnSync(process.execPath, ChildNode.argsOf(path), { encoding: "utf8", timeout: 5_000 }).stderr
+    : /^ +at .*/m.exec(error.stack ?? "")?.[0] ?? ""
+  const line = report.split(basename(path)).slice(1).map((after) => /^(?:\?again=\d+)?:(\d+)/.exec(after)?.[1]).find(
+    Boolean
+  )
+  return line === undefined ? "" : `line ${line}: `
+}
+
+/** Formats an error for the game's author. */
+const describe = (path: string, error: unknown): string =>
+  error instanceof Error ? `${lineOf(path, error)}${error.message}` : String(error)
+
+const loadFailure = (file: string, error: unknown): string => {
+  const code = Predicate.hasProperty(error, "code") ? error.code : null
+  if (
+    typeof code === "string" && /^ERR_(?:UNKNOWN_FILE_EXTENSION|IMPORT_A\w+_MISSING|UNSUPPORTED_TYPESCRIPT)/.test(code)
+  ) {
+    return /\.[cm]?[jt]sx?$/.test(file)
+      ? `Node cannot run ${file} without a bundler. Run "npm install --save-dev vite" in its project.`
+      : `${file} is not a JavaScript or TypeScript module.`
+  }
+  return error instanceof Error && error.constructor === Error
+    ? error.message
+    : `Cannot load ${file}. ${describe(resolve(file), error)}`
+}
+
+/** Imports another module of the user's, compiled like the rules. Rejects with a message for the user. */
+export const importOwn = async (file: string): Promise<Readonly<Record<string, unknown>>> => {
+  try {
+    const { module } = await Compiled.of(resolve(file), "server")
+    if (module !== resolve(file)) process.setSourceMapsEnabled(true)
+    return await import(pathToFileURL(module).href)
+  } catch (error) {
+    const failure = loadFailure(file, error)
+    throw new Error(failure.includes(basename(file)) ? failure : `Cannot load ${file}. ${failure}`, { cause: error })
+  }
+}
+
+const megabytesMax = 64
+
+export const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reloading.Loaded> => {
+  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > megabytesMax * 2 ** 20) {
+    throw new Error(`${file} is larger than ${megabytesMax} MB, the limit for a game's module.`)
+  }
+  const path = resolve(file)
+  Libraries.provide(path)
+  const compiled = await Compiled.of(path)
+  // Errors then name the lines of the source.
+  if (compiled.module !== path) process.setSourceMapsEnabled(true)
+  const game = gameOf(file, await import(pathToFileURL(compiled.module).href + (again === 0 ? "" : `?again=${again}`)))
+  await prepare(game)
+  // Released games run with such defaults, so `define` cannot refuse them.
+  const problem = game.match && schemaProblem(game.match.Options, game.match.defaults, true)
+  if (problem) console.error(`hostless: match.defaults in ${file} does not match match.Options: ${problem}`)
+  for (const warning of misspellings(game)) console.error(`hostless: in ${file}, ${warning}`)
+  const { files, ...source } = await RulesModules.digestOf(compiled.module, ProjectVite.find(path).directory)
+  addRuleFiles([path, ...files, ...compiled.sources ?? []])
+  return { ...compiled, game: withSource(game, () => source) }
+}
+
+/** Loads the game once. Fails with a message for the user. */
+export const load = (file: string): Effect.Effect<AnyGame, string> =>
+  Effect.tryPromise({
+    try: async () => {
+      const { game, module } = await read(file)
+      const source = { ...sourceOf(game)!, fingerprint: await fingerprintOf(module) }
+      return RulesModules.attach(withSource(game, () => source), module, false)
+    },
+    catch: (error) => loadFailure(file, error)
+  })
+
+/** A game, and its file if it is the user's own. */
+export interface Chosen {
+  readonly game: AnyGame
+  readonly file?: string
+}
+
+/** `--game FILE`, loaded once. */
+export const option: Options.Options<Chosen> = Options.text("game").pipe(
+  Options.withPseudoName("FILE"),
+  Options.withDescription("the module that exports your game, in a project that has hostless installed"),
+  Options.mapEffect((file) =>
+    Effect.mapBoth(load(file), {
+      onSuccess: (game) => ({ game, file }),
+      onFailure: (detail) => ValidationError.invalidValue(HelpDoc.p(detail))
+    })
+  )
+)
+
+/** `NODE_ENV=production` turns off the checks of the rules, which cost time and can make them fail. */
+const production = Effect.orDie(
+  Config.map(Config.withDefault(Config.string("NODE_ENV"), ""), (name) => name === "production")
+)
+
+/** The first argument: the game's file, which is reloaded whenever it changes. */
+export const argument = Args.text({ name: "file" }).pipe(
+  Args.withDescription("the module that exports your game, in a project that has hostless installed"),
+  Args.mapEffect((file) =>
+    Effect.flatMap(production, (isProduction) =>
+      Effect.tryPromise({
+        try: async () => {
+          const path = resolve(file)
+          const report = (message: string) => console.error(`hostless: ${message}`)
+          const watched = (again: number) =>
+            read(file, again).then((one) =>
+              isProduction ? one : { ...one, game: MutationWatch.watching(RuleWarnings.warning(one.game, report)) }
+            )
+          const first = await watched(0)
+          const followed = Reloading.follow(path, first, watched, (error) => describe(path, error), report)
+          return { file, game: await RulesModules.attach(followed, first.module, true) }
+        },
+        catch: (error) => HelpDoc.p(loadFailure(file, error))
+      }))
+  )
+)

@@ -27,7 +27,7 @@ import { type Motion, waitingAfterMs } from "./Play.ts"
 import { replaced } from "./QuickSearch.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { withRoom } from "./RoomLink.ts"
-import { gameLinkOf, mismatchOf, otherGame, PassingOver, seekerOf } from "./RoomNode.ts"
+import { gameLinkOf, mismatchOf, NodeAvoidance, otherGame, seekerOf } from "./RoomNode.ts"
 import { RoomNotices } from "./RoomNotices.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import { contextOf, stateOf } from "./RoomState.ts"
@@ -106,11 +106,11 @@ export class ConnectedRoom implements Room {
   readonly seating: Seating
   readonly client: Client
   readonly finder: Finder
-  readonly news: RoomNotices
+  readonly notices: RoomNotices
   readonly queue: SeatQueue
   readonly keeper: MatchKeeper | null
   private readonly events: Events
-  private readonly passing: PassingOver
+  private readonly avoidance: NodeAvoidance
   private readonly position: PositionWriter
   private readonly optimism: OptimisticViews | undefined
   readonly updates = new Listeners<void>()
@@ -165,12 +165,12 @@ export class ConnectedRoom implements Room {
       this.report,
       optionRulesOf(game)?.defaults
     )
-    this.news = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
+    this.notices = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
     this.position = new PositionWriter({
       ...clock,
       skipsEmptyTicks: tab !== null,
       session: () => this.client.session,
-      unreportedTicks: () => this.news.untoldTicks,
+      unreportedTicks: () => this.notices.unreportedTicks,
       // While a tab's node restarts, its storage may already be that of another match.
       store: () =>
         this.isClosed || tab?.node.status.stage === "starting"
@@ -180,7 +180,7 @@ export class ConnectedRoom implements Room {
     this.queue = new SeatQueue(this.client, tab?.node, game)
     this.reporter = tab && new SeatReporter(tab.node)
     this.keeper = opening.index && new MatchKeeper(this, opening, opening.index)
-    this.passing = new PassingOver(this.client, opening.nodes, setup.relocate !== undefined)
+    this.avoidance = new NodeAvoidance(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
     this.moves = movesOf(game?.context, (action) =>
       this.send(action).catch((error: ClientError) => {
@@ -256,8 +256,8 @@ export class ConnectedRoom implements Room {
     if (this.state !== null) listener(this.state)
     return this.changes.add(() => listener(this.state!))
   }
-  readonly onHostChange = (listener: (change: HostChange) => void): () => void => this.news.hostChanges.add(listener)
-  readonly onRollback = (listener: (rollback: Rollback) => void): () => void => this.news.onRollback(listener)
+  readonly onHostChange = (listener: (change: HostChange) => void): () => void => this.notices.hostChanges.add(listener)
+  readonly onRollback = (listener: (rollback: Rollback) => void): () => void => this.notices.onRollback(listener)
   readonly onError = (listener: (error: ClientError) => void): () => void => this.errors.add(listener)
 
   readonly onEvent: Room["onEvent"] = (listener, options) => {
@@ -388,11 +388,11 @@ export class ConnectedRoom implements Room {
     for (const stop of this.unwatchTab) stop()
     this.keeper?.close(error)
     this.queue.leave()
-    this.passing.reset()
+    this.avoidance.reset()
     // A page that is about to reload shows a notice only briefly, so the next one has to repeat it.
-    const wasOwed = this.news.isOwed
+    const wasOwed = this.notices.isOwed
     this.client.close()
-    this.news.tell()
+    this.notices.reportRollbacks()
     // The updated page finds out whether the play so far has survived the update.
     if (error?.isOutdated && this.opening.tab === null && this.shown !== null && !wasOwed) {
       this.opening.positions.handOver(this.shown.view.room, positionOf(this.client.session.played ?? this.shown.view))
@@ -435,7 +435,7 @@ export class ConnectedRoom implements Room {
     if (!this.isRequested) return
     const { room } = this.seating.wanted
     const stored = room === session.room ? null : this.positionIn(room)?.read() ?? null
-    if (room !== session.room) this.news.isContinued = stored !== null && stored.untilMs === undefined
+    if (room !== session.room) this.notices.isContinued = stored !== null && stored.untilMs === undefined
     this.seating.request(playedOf(stored, this.opening.clock.dateMs()))
   }
 
@@ -458,7 +458,7 @@ export class ConnectedRoom implements Room {
     this.errors.isEmpty ? console.error(error) : this.errors.emit(error)
 
   private readonly handle: ClientEvents["output"] = (output) => {
-    if (this.isClosed) return output._tag === "set-back" ? this.news.handle(output) : undefined
+    if (this.isClosed) return output._tag === "set-back" ? this.notices.handle(output) : undefined
     if (output._tag === "action-settled") return this.position.handle(output)
     if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
@@ -467,12 +467,12 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
-      if (this.opening.tab === null) this.passing.look()
+      if (this.opening.tab === null) this.avoidance.check()
     } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
     else if (output._tag === "passed" && output.message._tag === "room-placed") {
       this.client.play.placed(output.message.isPaused)
     } else if (output._tag === "viewed") {
-      this.news.showing(this.opening.tab?.node.place.match ?? "")
+      this.notices.showing(this.opening.tab?.node.place.match ?? "")
       const { seat, shown } = this.client.play
       if (shown !== null) this.reporter?.viewed(shown.view, seat)
       this.takeTurns(this.client.isReady)
@@ -480,7 +480,7 @@ export class ConnectedRoom implements Room {
     }
     this.refresh()
     this.seating.checkOptions()
-    this.news.handle(output)
+    this.notices.handle(output)
     this.position.handle(output)
     this.events.update(this.seating.isNew)
   }
@@ -521,7 +521,7 @@ export class ConnectedRoom implements Room {
 
   private readonly restarted = (restart: Restart): void => {
     if (restart !== "moved") {
-      this.news.switched(restart === "abandoned" && this.shown !== null ? this.shown.view.clock : null)
+      this.notices.switched(restart === "abandoned" && this.shown !== null ? this.shown.view.clock : null)
       this.client.reset()
       this.seating.restore()
       this.isRequested = false
@@ -542,7 +542,7 @@ export class ConnectedRoom implements Room {
     const mismatch = mismatchOf(node, game)
     if (mismatch !== null) return this.end(mismatch)
     this.error = null
-    this.passing.reset()
+    this.avoidance.reset()
     if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
       this.client.use({ ...this.setup, game }, node.tickRate)
     }
@@ -583,7 +583,7 @@ export class ConnectedRoom implements Room {
     const { client, error, isClosed, opening: { tab }, state: before } = this
     this.shown = client.play.shown ?? this.shown
     if (this.shown !== null) {
-      const around = {
+      const circumstances = {
         error,
         isClosed,
         isSuperseded: this.seating.superseded !== null,
@@ -591,7 +591,7 @@ export class ConnectedRoom implements Room {
         tab: tab?.node
       }
       this.countdowns.see(this.shown, client.session.fault?.kind === "suspended")
-      const confirmed = stateOf(before, client, this.shown, around)
+      const confirmed = stateOf(before, client, this.shown, circumstances)
       const predicted = this.optimism?.views(
         this.shown,
         client.session.actions,

@@ -14,7 +14,7 @@ import type { Opening, Options } from "./Opening.ts"
 const stayMs = 1_000
 
 /** Leaves a node that lacks the rules in force, or alone cannot store moves, once it has named the other nodes. */
-export class PassingOver {
+export class NodeAvoidance {
   private hasMoved = false
   private cancel: (() => void) | null = null
 
@@ -29,7 +29,7 @@ export class PassingOver {
   }
 
   /** Call it for each report on the cluster. */
-  look(): void {
+  check(): void {
     const { clock, cluster, connection, session } = this.client
     const { endpoint, hangUp } = connection
     const lacksRules = session.node?.deploy?.lacksRules === true

@@ -26,7 +26,7 @@ export class RoomNotices {
   /** Whether the page before this one handed its session over, for an update or to move to another node. */
   isContinued = false
   private readonly rollbacks = new Listeners<Rollback>()
-  private untold: Array<Rollback> = []
+  private unreported: Array<Rollback> = []
   private seen: { readonly room: string; readonly host: string } | null = null
   private reportedEpoch = 0
   private hasMoved = false
@@ -43,22 +43,22 @@ export class RoomNotices {
 
   /** Whether a rollback has been noticed but not yet reported. */
   get isOwed(): boolean {
-    return this.untold.length > 0 || this.client.session.losses.owed !== null
+    return this.unreported.length > 0 || this.client.session.losses.owed !== null
   }
 
   /** The ticks of the first rollback that is waiting for a listener. */
-  get untoldTicks(): number | undefined {
-    return this.untold[0]?.ticks
+  get unreportedTicks(): number | undefined {
+    return this.unreported[0]?.ticks
   }
 
   /** Call this when the app gets the room. It cannot listen earlier. */
   handedOver(): void {
     this.isHandedOver = true
-    if (this.untold.length > 0) this.client.clock.after(listensWithinMs, this.tell)
+    if (this.unreported.length > 0) this.client.clock.after(listensWithinMs, this.reportRollbacks)
   }
 
   onRollback(listener: (rollback: Rollback) => void): () => void {
-    if (this.untold.length > 0) this.client.clock.after(0, () => this.rollbacks.isEmpty || this.tell())
+    if (this.unreported.length > 0) this.client.clock.after(0, () => this.rollbacks.isEmpty || this.reportRollbacks())
     return this.rollbacks.add(listener)
   }
 
@@ -93,9 +93,9 @@ export class RoomNotices {
   }
 
   /** Reports the rollbacks that are still waiting for a listener. */
-  readonly tell = (): void => {
+  readonly reportRollbacks = (): void => {
     if (!this.isHandedOver) return
-    for (const rollback of this.untold.splice(0)) {
+    for (const rollback of this.unreported.splice(0)) {
       if (this.rollbacks.isEmpty) this.announce(rollback)
       else this.rollbacks.emit(rollback)
       this.onTold()
@@ -104,9 +104,9 @@ export class RoomNotices {
 
   private undone(cause: Rollback["cause"], ticks: number, scores: Rollback["scores"]): void {
     // An action can be undone without a whole tick, and apps would then report "0 s".
-    this.untold.push({ cause, ticks, seconds: Math.max(1, ticks) / this.client.session.node!.tickRate, scores })
-    if (!this.rollbacks.isEmpty) this.tell()
-    else if (this.isHandedOver) this.client.clock.after(listensWithinMs, this.tell)
+    this.unreported.push({ cause, ticks, seconds: Math.max(1, ticks) / this.client.session.node!.tickRate, scores })
+    if (!this.rollbacks.isEmpty) this.reportRollbacks()
+    else if (this.isHandedOver) this.client.clock.after(listensWithinMs, this.reportRollbacks)
   }
 
   private viewed({ view: { lineage, room } }: ReceivedView): void {

@@ -60,7 +60,7 @@ const matchOf = (
 }
 
 /** What the room knows beyond its client. `tab` is set if the node runs in this tab. */
-export interface Around {
+export interface Circumstances {
   readonly error: ClientError | null
   readonly isClosed: boolean
   readonly isSuperseded: boolean
@@ -70,7 +70,7 @@ export interface Around {
 
 const statusOf = (
   { cluster, link, session, signIn }: Client,
-  { error, isClosed, tab }: Around
+  { error, isClosed, tab }: Circumstances
 ): ConnectionState["status"] => {
   if (isClosed) return error?.isOutdated ? "outdated" : "closed"
   if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
@@ -85,11 +85,11 @@ const faultMessages = {
   view: "The game cannot be shown at the moment, because of an error."
 }
 
-const connectionOf = (client: Client, epoch: number, around: Around): ConnectionState => {
+const connectionOf = (client: Client, epoch: number, circumstances: Circumstances): ConnectionState => {
   const { cluster, pingMs, session: { fault, node, seat } } = client
   const { host, isStorageFailing, missing, servers, trouble, voters = 0 } = cluster ?? {}
-  const own = around.tab?.party.people.find(({ isSelf }) => isSelf)
-  const status = statusOf(client, around)
+  const own = circumstances.tab?.party.people.find(({ isSelf }) => isSelf)
+  const status = statusOf(client, circumstances)
   const { pieces } = client.connection
   const nowMs = client.clock.nowMs()
   const download = pieces.download(nowMs)
@@ -98,22 +98,23 @@ const connectionOf = (client: Client, epoch: number, around: Around): Connection
     ...pieces.isWeak(nowMs) && { isWeak: true },
     ...download && { download },
     ...status === "unavailable" && isStorageFailing && { waitsFor: "storage" },
-    ...fault && !around.isClosed &&
+    ...fault && !circumstances.isClosed &&
       {
         fault: { kind: fault.kind, message: faultMessages[fault.kind], canRestart: fault.canRestart && seat !== null }
       },
-    ...around.isSuperseded && !around.isClosed && { isSuperseded: true },
+    ...circumstances.isSuperseded && !circumstances.isClosed && { isSuperseded: true },
     node: node?.name ?? null,
     // Apps compare `node` with `host` to find out whether their own tab hosts.
     ...own && node && own.id !== node.peerId && { node: own.node, servedBy: node.name },
     host: host?.name ?? null,
-    ...around.tab && { hostPlayer: around.tab.party.people.find(({ id }) => id === host?.peerId)?.name ?? null },
+    ...circumstances.tab &&
+      { hostPlayer: circumstances.tab.party.people.find(({ id }) => id === host?.peerId)?.name ?? null },
     epoch,
     pingMs: pingMs === null ? null : Math.round(pingMs + (host?.rttMs ?? 0)),
     majority: missing === undefined ? null : { missing, needed: majority(voters), of: voters },
-    isSaved: around.tab?.status.isSaved ??
+    isSaved: circumstances.tab?.status.isSaved ??
       (!isStorageFailing && trouble !== "stopped" && (servers !== undefined || node?.saves === true)),
-    error: around.error
+    error: circumstances.error
   }
 }
 
@@ -122,13 +123,13 @@ export const stateOf = (
   before: RoomState | null,
   client: Client,
   shown: ReceivedView,
-  around: Around
+  circumstances: Circumstances
 ): RoomState => {
   const { cluster, play } = client
   // A seat is announced before the first view that contains it.
   const seat = play.seat !== null && shown === play.shown && play.seat in shown.view.seats ? play.seat : null
   // A node takes orders only from its owner, whose URL is on loopback.
-  const mayDecide = around.tab !== undefined ||
+  const mayDecide = circumstances.tab !== undefined ||
     /^https?:\/\/(?:localhost|127\.|\[::1)/.test(client.connection.endpoint?.link ?? "")
   return {
     id: shown.view.room,
@@ -139,15 +140,15 @@ export const stateOf = (
     match: stable(before?.match, matchOf(shown, client)),
     rooms: derived(before?.rooms, [cluster?.rooms], () => roomsOf(client)),
     hasMoreRooms: cluster?.hasMoreRooms === true,
-    connection: stable(before?.connection, connectionOf(client, shown.epoch, around)),
+    connection: stable(before?.connection, connectionOf(client, shown.epoch, circumstances)),
     moderation: stable(before?.moderation, {
       isModerator: mayDecide &&
-        seenFrom(around.tab?.party, cluster)?.rooms.some(({ isOurs, room }) =>
+        seenFrom(circumstances.tab?.party, cluster)?.rooms.some(({ isOurs, room }) =>
             isOurs === true && room === shown.view.room
           ) === true,
       isLocked: shown.view.moderation?.isLocked === true
     }),
-    link: around.link
+    link: circumstances.link
   }
 }
 

@@ -294,7 +294,7 @@ export const connectIn = async <G extends AnyGame>(
       await room.keeper.resume(resume, (saved) => room.finder.enter({ ...others, ...saved }, "play", true))
     }
     opening.useLink()
-    room.news.handedOver()
+    room.notices.handedOver()
     return room as Room as Room<G>
   })
 }

@@ -31,7 +31,7 @@ export interface SessionOptions
 }
 
 const detailsOf = (
-  { client, news: { lastChange }, queue }: ConnectedRoom,
+  { client, notices: { lastChange }, queue }: ConnectedRoom,
   party: Party | undefined
 ): SessionDetails => {
   const { clock, cluster, link, play: { ledger, mispredicted, seat, shown }, session } = client
@@ -75,7 +75,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
   const first = await nodes.first()
   if (first instanceof ClientError) throw first
   const room = new ConnectedRoom(options, opening)
-  const { client, news, seating, updates } = room
+  const { client, notices, seating, updates } = room
   const session: RoomSession = {
     ...Struct.pick(room, "join", "watch", "resume", "leave", "close", "send", "setInput", "setReady", "addBot"),
     ...Struct.pick(
@@ -142,7 +142,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
     }
   }
   internals.set(session, room)
-  news.handedOver()
+  notices.handedOver()
   const unsubscribe = room.subscribe(() => {
     unsubscribe()
     tab?.node.viewed()

@@ -55,7 +55,7 @@ export const offerCode = (
   const keeper = new Doorkeeper(randomBytes, codeLifeMs)
   const age = new CodeClock(clock.dateMs())
   const ageMs = (): number => age.ageMs(clock.dateMs(), isOnline(relays, topic))
-  let told = ""
+  let reported = ""
   let isClosed = false
   const send = (message: CodeMessage | null): void => {
     if (message !== null) topic.send(message, message.attempt)
@@ -72,8 +72,8 @@ export const offerCode = (
     ))
     const offer = { code, end: keeper.endAt(ageMs()), guests }
     const text = JSON.stringify(offer)
-    if (!isClosed && text !== told) {
-      told = text
+    if (!isClosed && text !== reported) {
+      reported = text
       listener(offer)
     }
     if (offer.end === "expired") close()

@@ -194,11 +194,11 @@ export class NodeInTab implements Owner {
   /** Calls the listener when the tab begins to wait for absent players, when they change, and with null at the end. */
   onAbsence(listener: (absence: Absence | null) => void): () => void {
     const continueWithout = (): void => this.run.post({ _tag: "continue" })
-    let told = "null"
+    let reported = "null"
     const report = (names: TabStatus["absent"] = null): void => {
       const text = JSON.stringify(names)
-      if (text === told) return
-      told = text
+      if (text === reported) return
+      reported = text
       listener(names && { names, continueWithout })
     }
     const stop = this.onStatus(({ absent }) => report(absent))
@@ -269,8 +269,8 @@ export class NodeInTab implements Owner {
   readonly changed = (): void => {
     const { facts, isOver } = this.run
     if (facts === null || isOver || this.restarting !== null) return
-    const { follow, status } = this.progress.look(facts)
-    this.run.look()
+    const { follow, status } = this.progress.assess(facts)
+    this.run.announceIfDue()
     if (follow !== null) this.switchTo(follow)
     else this.report(status, facts.party)
   }

@@ -57,7 +57,7 @@ export class NodeRun {
     const key = Invitation.deriveKey(signalling, "signposts")
     // The founder's match meets on the link's own topic, so it needs no second connection.
     this.signposts = Topic.join(place.match === "" ? shared.guest : meeting, { topic, key }, Signpost, {
-      message: (signpost) => this.tell(this.matches.hear(signpost, owner.own(), page.clock.dateMs())),
+      message: (signpost) => this.announce(this.matches.hear(signpost, owner.own(), page.clock.dateMs())),
       connected: () => this.matches.callSoon()
     })
     this.ended = new Promise((resolve) =>
@@ -85,8 +85,8 @@ export class NodeRun {
   }
 
   /** Sends the call to the other matches, if one is due. */
-  look(): void {
-    this.tell(this.matches.due(this.owner.own(), this.owner.page.clock.dateMs()))
+  announceIfDue(): void {
+    this.announce(this.matches.due(this.owner.own(), this.owner.page.clock.dateMs()))
   }
 
   order(order: Order): Promise<Answer> {
@@ -104,7 +104,7 @@ export class NodeRun {
 
   /** Hands over if this tab is the host, and stops the node. */
   stop(): void {
-    this.tell(this.matches.farewell(this.owner.own(), this.owner.page.clock.dateMs()))
+    this.announce(this.matches.farewell(this.owner.own(), this.owner.page.clock.dateMs()))
     this.isStopping = true
     this.post({ _tag: "stop" })
     this.owner.page.clock.after(stopMs, () => this.end(null))
@@ -118,7 +118,7 @@ export class NodeRun {
     if (hasHost || linked > 0) this.slot.update({ isLast: linked === 0 })
   }
 
-  private tell(signpost: Signpost | null): void {
+  private announce(signpost: Signpost | null): void {
     if (signpost !== null && !this.isStopping) this.signposts.send(signpost, `${signpost.kind} ${signpost.echo?.tab}`)
   }
 

@@ -18,7 +18,7 @@ class VersionCheck {
 
   constructor(private readonly page: Pick<Page, "clock" | "isPublished">) {}
 
-  look(facts: Pick<Facts, "diagnoses" | "lacksRules" | "otherRules">): Pick<TabStatus, "mustReload" | "outdated"> {
+  assess(facts: Pick<Facts, "diagnoses" | "lacksRules" | "otherRules">): Pick<TabStatus, "mustReload" | "outdated"> {
     const { diagnoses, lacksRules = false, otherRules = [] } = facts
     const isRefused = diagnoses.some(({ code }) => code === "other-version")
     const hasOthers = isRefused || otherRules.length > 0
@@ -71,7 +71,7 @@ export class Progress {
   }
 
   /** `follow` is the match to change to, if any. */
-  look(facts: Facts): { readonly status: TabStatus; readonly follow: string | null } {
+  assess(facts: Facts): { readonly status: TabStatus; readonly follow: string | null } {
     const { choices: { back, inviter, match, switchTo }, page: { clock, languages }, run } = this
     const waitedMs = clock.nowMs() - run.hostedAtMs
     this.dialledAtMs = facts.heard > facts.linked ? this.dialledAtMs ?? clock.nowMs() : null
@@ -95,7 +95,7 @@ export class Progress {
     const [other] = standing === "played" || stage === "unreachable" ? run.matches.others(clock.dateMs()) : []
     const wording = wordingFor(languages)
     const playerAt = (node: string): string => people.find((one) => one.node === node)?.name ?? wording.somebody
-    const version = this.version.look(facts)
+    const version = this.version.assess(facts)
     const others = online.filter(({ isSelf }) => !isSelf).map(({ name }) => name)
     const status: TabStatus = {
       stage,

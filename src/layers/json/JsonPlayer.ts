@@ -269,7 +269,7 @@ export class JsonPlayer {
       if (!(error instanceof ClientError)) throw error
       return this.failed(error)
     }
-    room.news.handedOver()
+    room.notices.handedOver()
     const waiting = this.waiting ?? []
     this.waiting = null
     this.flush(true)

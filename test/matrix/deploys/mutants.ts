@@ -72,7 +72,7 @@ const regressions: ReadonlyArray<Mutant<Title>> = [
   },
   {
     lacks: "reporting a pending rollback when the room closes",
-    edits: [edit("client/ConnectedRoom.ts", "output._tag === \"set-back\" ? this.news.handle(output) : ", "")],
+    edits: [edit("client/ConnectedRoom.ts", "output._tag === \"set-back\" ? this.notices.handle(output) : ", "")],
     scenario: "a page that closes just after a rollback reports it",
     caughtBy: /^untold:/
   },

@@ -26,7 +26,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping a replaced Raft log",
-    edits: [edit("layers/committed/UndoneLogs.ts", "names.length > 0", "false")],
+    edits: [edit("layers/committed/MatchStorage.ts", "names.length > 0", "false")],
     scenario: { way: "committed", title: recovery },
     caughtBy: /^kept: 0/
   },
@@ -38,7 +38,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "checking the claim that nothing was lost",
-    edits: [edit("layers/ticking/HostChanges.ts", "{ ...change, nothingLost }", "change")],
+    edits: [edit("layers/ticking/ReplicaFolding.ts", "{ ...change, nothingLost }", "change")],
     scenario: { way: "servers", title: "her side of a split loses" },
     caughtBy: /^claim/
   }

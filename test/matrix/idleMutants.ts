@@ -41,7 +41,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "an event for a follower that is behind",
-    edits: [edit("layers/ticking/Reminding.ts", "idle?.nudge(state)", "void state")],
+    edits: [edit("layers/ticking/Syncing.ts", "idle?.nudge(state)", "void state")],
     scenario: { way: "quorum", title: "a last move that no follower has received is sent again" },
     caughtBy: /^repair/
   },

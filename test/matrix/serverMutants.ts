@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./servers/histories.ts"
 
-const meeting = "layers/group/GroupMeeting.ts"
+const meeting = "layers/group/GroupLeading.ts"
 const state = "layers/group/GroupState.ts"
 const noMajority = edit("core/group/Listed.ts", "Math.max(0, majority(total) - (total - absent.length))", "0")
 

@@ -53,13 +53,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "admitting members that are briefly away",
     healing,
     /the removed node has links|a member was locked out/,
-    edit("layers/links/MemberDecisions.ts", "known.present(nowMs()).map(({ key }) => key)", "[by]")
+    edit("layers/links/MembersLinks.ts", "known.present(nowMs()).map(({ key }) => key)", "[by]")
   ),
   mutant(
     "the check of the moderator",
     moderating,
     /a member may lock/,
-    edit("layers/links/MemberDecisions.ts", "moderator?.key !== by", "false")
+    edit("layers/links/MembersLinks.ts", "moderator?.key !== by", "false")
   ),
   mutant(
     "a successor for a moderator that has gone",
@@ -71,7 +71,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "protecting the founder from its stand-in",
     moderating,
     /the stand-in may remove the founder/,
-    edit("layers/links/MemberDecisions.ts", "!known.isOlderThan(member)", "false")
+    edit("layers/links/MembersLinks.ts", "!known.isOlderThan(member)", "false")
   ),
   mutant(
     "the token to move a seat",

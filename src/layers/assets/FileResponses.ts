@@ -4,13 +4,69 @@
  */
 import type { Headers } from "@effect/platform/Headers"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
+import Negotiator from "negotiator"
 import { createHash } from "node:crypto"
-import * as Compression from "./Compression.ts"
+import { existsSync } from "node:fs"
+import type { Transform } from "node:stream"
+import { buffer } from "node:stream/consumers"
+import { pipeline } from "node:stream/promises"
+import { constants, createBrotliCompress, createGzip } from "node:zlib"
+import { type Contents, stream } from "./FileContents.ts"
 import * as FileContents from "./FileContents.ts"
 import * as MediaTypes from "./MediaTypes.ts"
 import * as PrivateFiles from "./PrivateFiles.ts"
 import type { File } from "./PublicFiles.ts"
 import * as Ranges from "./Ranges.ts"
+
+type Encoding = "br" | "gzip"
+
+const encoders: Readonly<Record<Encoding, () => Transform>> = {
+  // The first visitor waits for the result, and Brotli's default quality takes seconds for a bundle.
+  br: () => createBrotliCompress({ params: { [constants.BROTLI_PARAM_QUALITY]: 6 } }),
+  gzip: () => createGzip()
+}
+
+const preferred: ReadonlyArray<string> = ["br", "gzip", "identity"]
+
+/** The encoding that an `Accept-Encoding` header ranks highest, with Brotli winning a tie. Null for no compression. */
+const negotiateEncoding = (header: string | undefined): Encoding | null => {
+  // The library's published types lack the options.
+  const negotiator: { encoding(available: ReadonlyArray<string>, options: object): string | undefined } =
+    new Negotiator({ headers: { "accept-encoding": header } })
+  const best = negotiator.encoding(preferred, { preferred })
+  return best === "br" || best === "gzip" ? best : null
+}
+
+/** The total size of the files whose compressed copies one server keeps. Further files are sent as they are. */
+const compressedBytesMax = 48 * 2 ** 20
+
+interface Copies extends Partial<Record<Encoding, Promise<Uint8Array | null>>> {
+  readonly file: Contents
+}
+
+/**
+ * Compresses each version of a file once per encoding. The result is null if the file must be sent as it is. The work runs
+ * in Node's thread pool, a chunk at a time, so it never holds up a tick.
+ */
+const compressor = (): (file: Contents, encoding: Encoding) => Promise<Uint8Array | null> => {
+  const cache = new Map<string, Copies>()
+  const fits = ({ size }: Contents): boolean =>
+    Array.from(cache.values()).reduce((sum, { file }) => sum + file.size, size) <= compressedBytesMax
+  const forgetDeleted = (): void => {
+    for (const [key, { file }] of cache) if (!existsSync(file.path)) cache.delete(key)
+  }
+  return async (file, encoding) => {
+    const key = JSON.stringify([file.path, file.insertion?.text])
+    if (cache.get(key)?.file.version !== file.version) {
+      cache.delete(key)
+      if (file.size > compressedBytesMax) return null
+      if (!fits(file)) forgetDeleted()
+      if (!fits(file)) return null
+      cache.set(key, { file })
+    }
+    return cache.get(key)![encoding] ??= pipeline(stream(file), encoders[encoding](), buffer).catch(() => null)
+  }
+}
 
 interface Options {
   readonly contentType: string
@@ -62,7 +118,7 @@ const summariser = (): (file: File) => Promise<Summary | null> => {
 }
 
 /** All servers with the same contents have the same tag. Each encoding has its own, because its bytes differ. */
-const etagOf = (digest: string, { insertion }: FileContents.Contents, encoding: Compression.Encoding | null): string =>
+const etagOf = (digest: string, { insertion }: FileContents.Contents, encoding: Encoding | null): string =>
   `"${createHash("sha256").update(JSON.stringify([digest, insertion, encoding])).digest("base64url").slice(0, 22)}"`
 
 /** `If-None-Match` is a list, in which a proxy may have marked the tag as weak. */
@@ -70,7 +126,7 @@ export const isCurrent = (request: Headers, etag: string): boolean =>
   (request["if-none-match"] ?? "").split(",").some((tag) => ["*", etag, `W/${etag}`].includes(tag.trim()))
 
 export const make = (): Respond => {
-  const compressed = Compression.compressor()
+  const compressed = compressor()
   const summaryOf = summariser()
   return async (file, request, { contentType, isImmutable, mayCompress }) => {
     const summary = await summaryOf(file)
@@ -78,7 +134,7 @@ export const make = (): Respond => {
     const hasRanges = file.insertion === undefined
     const range = hasRanges ? Ranges.requested(request, file.size, etagOf(summary.digest, file, null)) : null
     const isCompressible = mayCompress && summary.isCompressible && range === null
-    const encoding = isCompressible ? Compression.negotiate(request["accept-encoding"]) : null
+    const encoding = isCompressible ? negotiateEncoding(request["accept-encoding"]) : null
     const body = encoding && await compressed(file, encoding)
     const headers = {
       "cache-control": isImmutable ? "public, max-age=31536000, immutable" : "no-cache",

@@ -3,11 +3,13 @@
  * entry is never undone.
  */
 import { Effect, Layer, PubSub, Stream } from "effect"
+import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import * as Nonces from "../../core/Nonces.ts"
 import { CommittedReigns } from "../../core/replica/CommittedReigns.ts"
 import * as Losses from "../../core/replica/Losses.ts"
 import { held, weigh } from "../../core/replica/Weighing.ts"
 import * as Room from "../../core/Room.ts"
+import { loggable } from "../../core/text/Thrown.ts"
 import { countMax, type RoomId, type Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -21,8 +23,29 @@ import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
 import { Deploys } from "./Deploys.ts"
-import * as RoomProblems from "./RoomProblems.ts"
 import { Rooms } from "./Rooms.ts"
+
+/** Logs the parts of a committed log that this node cannot use. A leader reports the rooms that it strands. */
+const reportRoomProblems = Effect.fnUntraced(function*(nowMs: () => number) {
+  const [rooms, run, limiter] = [yield* Rooms, yield* runner("blocked rooms"), new LogLimiter()]
+  const log = (line: string, details: object): void => {
+    const admitted = limiter.admit(JSON.stringify(details), nowMs())
+    if (admitted !== null) run(Effect.annotateLogs(Effect.logError(line), { ...details, ...admitted }))
+  }
+  const hidden = (room: RoomId): void => {
+    const { all, blocked } = rooms.log()!
+    const problem = blocked.get(room)
+    if (problem == null || all.rooms.get(room)?.stranded !== undefined) return
+    log("a stored room cannot be read, so it is kept and stays closed", { room, reason: loggable(problem) })
+  }
+  const restored = (): void => rooms.log()?.blocked.forEach((_, room) => hidden(room))
+  const skipped = (): void =>
+    log("an entry of the Raft log cannot be decoded, and is skipped as in earlier releases", {})
+  rooms.watch({ hidden, restored, skipped })
+  // The stored log may have been applied already.
+  restored()
+  if (rooms.log()?.hasSkipped === true) skipped()
+})
 
 /** A match whose rooms are not known yet must not lose against one that a newcomer has just begun. */
 const awaited = { seated: true, seq: countMax as Seq }
@@ -84,7 +107,7 @@ export const layer = Layer.scoped(
       if (state.ended) shown.delete(state.room)
     }
 
-    yield* RoomProblems.report(nowMs)
+    yield* reportRoomProblems(nowMs)
     rooms.watch({
       ended: reportEnd,
       folded: (state) => {

@@ -4,7 +4,7 @@
  * tries them again in the log's order.
  */
 import { setBounded } from "../../core/BoundedMap.ts"
-import { type Context, endOf } from "../../core/committed/Drafts.ts"
+import { type Context, endOf, reignedIn } from "../../core/committed/Drafts.ts"
 import { judge, type Judgement, loopIn } from "../../core/committed/Judging.ts"
 import { isSuspension, type RecordedRooms, roomOf } from "../../core/committed/RecordedRooms.ts"
 import { recordOf } from "../../core/committed/RoomBytes.ts"
@@ -14,9 +14,10 @@ import { attemptOf } from "../../core/faults/Suspended.ts"
 import { type Proposal, Trial, Verdict } from "../../core/faults/Trial.ts"
 import { storedWith } from "../../core/recording/Recorder.ts"
 import { smallBytesMax } from "../../core/recording/Stored.ts"
-import type { Draft, RoomState } from "../../core/Room.ts"
+import { type Draft, reigned, type RoomState } from "../../core/Room.ts"
 import { AwayTimes } from "../../core/sequencer/AwayTimes.ts"
-import type { Change } from "../../games/Change.ts"
+import * as Change from "../../games/Change.ts"
+import { Changes } from "../../games/Changes.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import {
   type Command,
@@ -27,11 +28,40 @@ import {
 } from "../../protocol/Committed.ts"
 import { type Event, roomsMax } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 import { guard } from "../../protocol/Validation.ts"
 import type { Order } from "../ticking/DevHooks.ts"
-import { Renewals } from "./Renewals.ts"
 import type { RoomsService } from "./Rooms.ts"
+
+interface Renewal {
+  readonly state: RoomState
+  readonly change: Change.Change | null
+  /** The event that leads to `state`, unless the rules have changed. */
+  readonly event: Event
+}
+
+/** Begins a leader's epoch in a room. If other rules have run the room, that is also their change (see `games/Change`). */
+class Renewals {
+  private readonly changes: Changes
+
+  constructor(game: AnyGame, private readonly rules: RulesId) {
+    this.changes = new Changes(game, rules)
+  }
+
+  of(old: RoomState, epoch: CommittedRequestOf<"reigns">, atMs: number): Renewal {
+    const [{ changes, rules }, seq] = [this, old.seq + 1 as Seq]
+    // A lower version comes into force only if the operator wants the undo.
+    const change = changes.of(old, atMs, () => true)
+    const first = reignedIn(old.room, epoch)
+    const event = { ...first, seq, rules }
+    return {
+      change,
+      event,
+      state: change ? Change.entryOf(change, first) : reigned({ ...old, seq }, event)
+    }
+  }
+}
 
 export interface Membership {
   readonly self: PeerId
@@ -41,7 +71,7 @@ export interface Membership {
 }
 
 interface Decision extends Judgement {
-  readonly change: Change | null
+  readonly change: Change.Change | null
   /** Empty if the state does not follow from events alone. */
   readonly events: ReadonlyArray<Event>
   readonly order?: Order

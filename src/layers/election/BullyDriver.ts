@@ -4,10 +4,11 @@
  */
 import { Clock, Deferred, Effect, Layer, Mailbox, PubSub, Stream } from "effect"
 import { invariants } from "../../core/bully/Invariants.ts"
+import type { Input } from "../../core/bully/State.ts"
 import * as Bully from "../../core/bully/State.ts"
 import { step } from "../../core/bully/Step.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { ref } from "../../protocol/Reign.ts"
+import { equals, ref, type Reign } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import * as Complete from "../../services/Complete.ts"
 import { Election, type ElectionService, type Standing } from "../../services/Election.ts"
@@ -21,13 +22,49 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
-import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import { HeldBack, waking } from "./HeldBack.ts"
 import { LightClients } from "./LightClients.ts"
 import * as Overtaking from "./Overtaking.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
+
+/**
+ * The election is blocked while it stores a reign. If the disk hangs, the inputs that pile up describe a cluster that
+ * no longer exists: acting on a host's death seconds ago would depose the host that has replaced it since.
+ */
+const makeBacklog = Effect.gen(function*() {
+  const { coordinatorMs } = yield* ClusterConfig
+  const identity = yield* NodeIdentity
+  const clock = yield* Effect.clock
+  let storing: Reign | null = null
+  let hasChanged = false
+  let isBehind = false
+
+  return {
+    note: (change: HealthChange): void => {
+      if (change._tag === "reported") hasChanged ||= change.reign !== null && !equals(change.reign, storing)
+      else if (change._tag === "down") hasChanged ||= change.peerId === storing?.host && change.reason !== "renewed"
+    },
+    /**
+     * Stores the reign. Returns false if that was slow and, meanwhile, its host went or a peer moved to another reign; slowness alone is not enough,
+     * or a node with a slow disk could never host. A node that cannot store a reign must stop, because it would forget
+     * its promise after a restart.
+     */
+    store: Effect.fnUntraced(function*(reign: Reign) {
+      const startNanos = clock.unsafeCurrentTimeNanos()
+      ;[storing, hasChanged] = [reign, false]
+      yield* Effect.orDie(identity.accept(reign))
+      isBehind = hasChanged && Number(clock.unsafeCurrentTimeNanos() - startNanos) / 1e6 > coordinatorMs
+      return !isBehind
+    }),
+    /** Whether to apply an input. Until `caught-up`, messages and timeouts are dropped; peers repeat what matters. */
+    admits: ({ _tag }: Input): boolean => {
+      if (_tag === "caught-up") isBehind = false
+      return !isBehind || (_tag !== "received" && _tag !== "timer" && _tag !== "recover")
+    }
+  }
+})
 
 /** An entry in the election fiber's mailbox. */
 interface Mail {
@@ -106,7 +143,7 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const config = yield* ClusterConfig
     const { acceptedBefore, peerId } = yield* NodeIdentity
-    const [backlog, inOrder] = [yield* Backlog.make, Overtaking.make()]
+    const [backlog, inOrder] = [yield* makeBacklog, Overtaking.make()]
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const detector = yield* Complete.FailureDetector

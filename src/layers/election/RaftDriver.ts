@@ -7,13 +7,14 @@ import { Electing } from "../../core/group/Electing.ts"
 import type { Declared } from "../../core/group/Reigning.ts"
 import { longestOf } from "../../core/health/Path.ts"
 import * as Timeouts from "../../core/health/Timeouts.ts"
+import { preemptor } from "../../core/Preemption.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import { type PeerId, Seq } from "../../protocol/Ids.ts"
 import { ref, type ReignRef } from "../../protocol/Reign.ts"
 import type { ElectionStatus } from "../../protocol/Status.ts"
-import { paced, tabIdleMs } from "../../services/Activity.ts"
+import { idleMs, paced, tabIdleMs } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import type { ElectionService } from "../../services/Election.ts"
+import type { ElectionService, HandOverWish } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import * as Monotonic from "../../services/Monotonic.ts"
@@ -23,9 +24,48 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, type Guard, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as ReignNotes from "../group/ReignNotes.ts"
+import { inline } from "../queues/Subscribers.ts"
 import { takeEach } from "./ElectionMailbox.ts"
-import * as Preempting from "./Preempting.ts"
 import { Standings } from "./Standings.ts"
+
+/**
+ * Preemption for a host that a Raft group has elected.
+ *
+ * Emits the member that this node should hand over to, for as long as there is one.
+ */
+const handoverTargets = Effect.fnUntraced(function*(election: Pick<ElectionService, "now" | "watch">) {
+  const { preemptAfterMs, repeatMs } = yield* ClusterConfig
+  const detector = yield* FailureDetector
+  const nowMs = yield* Monotonic.reader
+  const wished = yield* PubSub.sliding<HandOverWish>(1)
+  /** Since when each peer that preempts has been up. */
+  const upSince = new Map<PeerId, number>()
+  const restart = (peer: PeerId): void => void (upSince.has(peer) && upSince.set(peer, nowMs()))
+
+  yield* detector.watch(inline((change) => {
+    if (change._tag === "up" && change.peer.preempts) upSince.set(change.peer.peerId, nowMs())
+    else if (change._tag === "down") upSince.delete(change.peerId)
+    else if (change._tag === "recovered") restart(change.peerId)
+  }))
+  // A host that hands over may be about to stop. If it stays, it must wait like a newcomer.
+  yield* election.watch(inline(({ cause, over }) => {
+    if (cause === "handover" && over[0] !== undefined) restart(over[0].host)
+  }))
+
+  const look = Effect.gen(function*() {
+    const standing = election.now()
+    if (standing.role !== "host" || standing.reign === null) return
+    const [health, tooSlow, well] = yield* Effect.all([detector.health, detector.tooSlow, detector.well])
+    const ready = standing.reign.members.filter((id) => {
+      const peer = health.get(id)
+      return peer?.state === "up" && !peer.leaving && nowMs() - (upSince.get(id) ?? Infinity) >= preemptAfterMs
+    })
+    const to = preemptor(standing.reign.host, ready, standing, { tooSlow, well })
+    if (to !== undefined) yield* PubSub.publish(wished, { to })
+  })
+  yield* organ("preemption", paced(repeatMs, idleMs, look))
+  return Stream.fromPubSub(wished)
+})
 
 type Mail =
   /** Only re-check the current state. `seen` completes once the resulting standing is published. */
@@ -163,7 +203,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   )
   yield* organ("election timer", paced(config.repeatMs, tabIdleMs, post({ _tag: "look" })))
 
-  const wishes = by === "bully" && config.preempt ? yield* Preempting.handoverTargets(standings.service) : Stream.empty
+  const wishes = by === "bully" && config.preempt ? yield* handoverTargets(standings.service) : Stream.empty
   const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost, hasNoticed }
   return serviceOf(post, standings, own, group, asked, peerId, by)
 })

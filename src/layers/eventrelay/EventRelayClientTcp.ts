@@ -1,6 +1,8 @@
 /** A TCP client for the event relay. */
 import { Deferred, Effect, Layer, Stream } from "effect"
-import { ClientLoop } from "../../core/eventrelay/ClientLoop.ts"
+import { ClientLoop, type DialEnd, type Dialled } from "../../core/eventrelay/ClientLoop.ts"
+import { relayLineBytesMax } from "../../protocol/EventRelay.ts"
+import { LineSplitter, tooLong } from "../../protocol/LineSplitter.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import {
   type ConnectOptions,
@@ -8,7 +10,42 @@ import {
   EventRelayConnectError,
   type RelayConnection
 } from "../../services/EventRelayClient.ts"
-import * as TcpDialler from "./TcpDialler.ts"
+import * as Guarded from "../sockets/Guarded.ts"
+
+const utf8 = new TextDecoder()
+
+/** The connect timeout. */
+const connectWithinMs = 5_000
+
+/** Dials an event relay over TCP. */
+const dialTcp = (host: string, port: number) => (end: DialEnd): Dialled => {
+  const socket = Guarded.connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: 5_000 })
+  const splitter = new LineSplitter(relayLineBytesMax)
+  let detail = "closed by the relay"
+  socket.setTimeout(connectWithinMs, () => socket.destroy(new Error(`no answer from ${host}:${port}`)))
+  socket.on("connect", () => {
+    socket.setTimeout(0)
+    end.opened()
+  })
+  socket.on("data", (chunk) => {
+    for (const line of splitter.push(chunk)) if (line !== tooLong) end.line(utf8.decode(line))
+  })
+  socket.on("drain", end.drained)
+  socket.on("error", (error) => {
+    detail = error.message
+  })
+  socket.on("close", () => end.closed(detail))
+  return {
+    write: (line) => socket.write(line),
+    // Keep reading, or the relay's close would never be seen.
+    end: () => {
+      socket.end()
+      socket.resume()
+      setTimeout(() => socket.destroy(), 1_000).unref()
+    },
+    destroy: () => void socket.destroy()
+  }
+}
 
 const loopOf = ({ channel, host, name, perSecondMax, port }: ConnectOptions): ClientLoop =>
   new ClientLoop({ name, channel, perSecondMax }, {
@@ -18,7 +55,7 @@ const loopOf = ({ channel, host, name, perSecondMax, port }: ConnectOptions): Cl
       const timer = setTimeout(run, ms)
       return () => clearTimeout(timer)
     },
-    dial: TcpDialler.dial(host, port ?? usualPorts.eventRelay)
+    dial: dialTcp(host, port ?? usualPorts.eventRelay)
   })
 
 const connectionOf = (loop: ClientLoop): RelayConnection => ({

@@ -8,20 +8,79 @@ import * as Fs from "node:fs/promises"
 import { join } from "node:path"
 import { openedBy } from "../../core/committed/LogUse.ts"
 import type { Stored } from "../../core/raft/Entry.ts"
+import { gameShape } from "../../core/Shape.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { Command, CommittedSnapshot } from "../../protocol/Committed.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { formatOfBody, formats, tooNew } from "../../protocol/StoredFormat.ts"
+import { guard, stateGuard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
-import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
+import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
 import { expandHome } from "../identity/UserPath.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
 import type { Keep } from "../journal/Archive.ts"
 import { usualKeep } from "../journal/JournalOver.ts"
 import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
+import { type Payloads, payloadsOf } from "../raft/StoredPayloads.ts"
 import * as AsideRetention from "./AsideRetention.ts"
 import * as GroupFile from "./GroupFile.ts"
 import * as LogsAside from "./LogsAside.ts"
-import * as StoredMatch from "./StoredMatch.ts"
+
+const recordedRulesOf = (game: AnyGame): GroupFile.Rules => ({
+  name: game.name,
+  version: game.version,
+  shape: gameShape(game)
+})
+
+const [readCommand, readSnapshot] = [bodyReader(Command), bodyReader(CommittedSnapshot)]
+
+/** Whether the game's schemas accept every stored state and input. */
+const fitsSchemas = (game: AnyGame, { commands, snapshot }: Payloads): boolean => {
+  const [isState, isInput] = [stateGuard(game.State), guard(game.Input)]
+  const inputs = commands.flatMap((body) => readCommand(body)?.wishes ?? [])
+    .flatMap((wish) => wish._tag === "inputs" ? wish.inputs : [])
+  return inputs.every(([, , input]) => isInput(input))
+    && (snapshot === null || readSnapshot(snapshot)?.rooms.every((room) => isState(room.game)) === true)
+}
+
+/**
+ * Checks the stored log of a committed game before any of it is applied.
+ *
+ * Refuses a log from a newer release. Older releases did not record the game: such a log is attributed to `game` if
+ * it fits that game's schemas, and refused otherwise.
+ */
+const checkStoredMatch = Effect.fnUntraced(function*(
+  directory: string,
+  file: GroupFile.GroupFile,
+  stored: Stored,
+  game: AnyGame
+): Effect.fn.Return<void, RaftStorageError> {
+  const payloads = payloadsOf(stored)
+  const log = `The match in ${join(directory, GroupFile.logName(file.group))}`
+  for (const body of [payloads.snapshot ?? [], payloads.commands].flat()) {
+    const detail = tooNew(log, formatOfBody(body), formats.committed)
+    if (detail !== null) return yield* new RaftStorageError({ reason: "version", detail })
+  }
+  if (file.game !== undefined) return
+
+  const running = `${game.name} version ${game.version}`
+  if (!fitsSchemas(game, payloads)) {
+    return yield* new RaftStorageError({
+      reason: "version",
+      detail: `${log} does not fit the schemas of ${running} and was left untouched. `
+        + `Start the game that saved it, or move ${directory} away to begin a new match.`
+    })
+  }
+  yield* GroupFile.write(directory, { ...file, game: recordedRulesOf(game) })
+  // Version 1 has no predecessor that could have saved the match.
+  if (game.version === 1) return
+  yield* Effect.logWarning(
+    `${log} has no recorded game version and is assumed to be from ${running}. If another version saved it, `
+      + `stop this node now, remove "game" from ${join(directory, GroupFile.fileName)} and start that version.`
+  )
+})
 
 export const fileName = GroupFile.fileName
 
@@ -66,7 +125,7 @@ const readAside = Effect.fnUntraced(function*(
   const log = yield* Layer.build(RaftStorageSqlite.layer({ directory: logOf(place, kept), thread }))
   const stored = yield* Context.get(log, RaftStorage).load
   if (stored === null) return []
-  yield* StoredMatch.check(place, file, stored, game)
+  yield* checkStoredMatch(place, file, stored, game)
   return [{ version, place, kept, stored }]
 }, Effect.scoped)
 
@@ -102,7 +161,7 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
 
   const load = Effect.fnUntraced(function*(game: AnyGame | undefined) {
     yield* close
-    const rules = game && StoredMatch.rulesOf(game)
+    const rules = game && recordedRulesOf(game)
     const file = yield* game === undefined ? GroupFile.read(directory) : LogsAside.select(directory, game)
     const before = file === null ? undefined : GroupFile.useOf(file)
     const use = game && openedBy(rulesOf(game), before)
@@ -115,7 +174,7 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
     const opened = yield* storageOf(kept)
     const stored = yield* opened.load
     if (stored === null) return { rules, use, last: null }
-    if (game !== undefined) yield* StoredMatch.check(directory, file, stored, game)
+    if (game !== undefined) yield* checkStoredMatch(directory, file, stored, game)
     if (use && (use.version !== before?.version || use.oldest !== before.oldest)) {
       yield* GroupFile.write(directory, { game: rules, ...file, use })
     }

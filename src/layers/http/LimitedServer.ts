@@ -4,13 +4,83 @@ import type { IncomingHttpHeaders, IncomingMessage, RequestListener, Server, Ser
 import type { Server as Listener, Socket } from "node:net"
 import { AddressRateLimiter, type AddressRates } from "../../core/admission/AddressRateLimiter.ts"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
+import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
 import { usual } from "../../services/AddressLimits.ts"
 import * as Gate from "../sockets/Gate.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
-import * as ConnectionLimits from "./ConnectionLimits.ts"
 import * as Proxies from "./Proxies.ts"
+
+/**
+ * The limits for all remote addresses together, and for this machine, which may open a thousand clients at once. Idle
+ * and active connections are counted separately.
+ */
+const connectionsMax = { strangers: 512, here: 2_048 } as const
+/**
+ * Active connections allowed per address, as a multiple of its idle limit. Phones behind one router may all load the
+ * page at once.
+ */
+const askingPerIdle = 8
+
+/**
+ * The maximum number of requests in flight on one connection. Browsers and proxies do not pipeline. If a connection
+ * closes with pipelined requests still queued, Node never reports them as finished, and their resources would leak.
+ */
+const requestsMax = 1
+
+/**
+ * Limits the plain HTTP connections to a port, per address and in total. At the limit, a new connection evicts
+ * the oldest, so holding connections open cannot lock others out.
+ *
+ * Applies the limits to a server. `idle` is the maximum number of idle connections per address. `evicted` is called for
+ * each eviction. `visitorOf` attributes a request, so that visitors behind a proxy cannot evict each other's downloads.
+ */
+const limitConnections = (
+  server: Server,
+  idle: number,
+  sourceOf: (remote: string) => Source,
+  visitorOf: (request: IncomingMessage) => Source,
+  evicted: (source: Source) => void
+): void => {
+  const silent = new WaitingRoom<Socket>({ each: idle, ...connectionsMax })
+  const asking = new WaitingRoom<Socket>({ each: idle * askingPerIdle, ...connectionsMax })
+  const places = new WeakMap<Socket, { readonly room: WaitingRoom<Socket>; readonly source: Source }>()
+  const leave = (socket: Socket): void => {
+    const place = places.get(socket)
+    place?.room.leave(socket, place.source)
+    places.delete(socket)
+  }
+  const enter = (socket: Socket, room: WaitingRoom<Socket>, source: Source): void => {
+    leave(socket)
+    if (socket.destroyed) return
+    places.set(socket, { room, source })
+    const other = room.enter(socket, source)
+    if (other === null) return
+    evicted(places.get(other)!.source)
+    other.destroy()
+  }
+  const rest = (socket: Socket): void => enter(socket, silent, sourceOf(socket.remoteAddress ?? ""))
+  server.prependListener("connection", (socket: Socket) => {
+    rest(socket)
+    socket.once("close", () => leave(socket))
+  })
+  const waiting = new WeakMap<Socket, number>()
+  server.prependListener("request", (request, response) => {
+    const { socket } = request
+    const before = waiting.get(socket) ?? 0
+    // Node still parses the remaining pipelined requests, but they are ignored.
+    if (before >= requestsMax) return void socket.destroy()
+    waiting.set(socket, before + 1)
+    enter(socket, asking, visitorOf(request))
+    response.once("close", () => {
+      waiting.set(socket, waiting.get(socket)! - 1)
+      if (places.has(socket)) rest(socket)
+    })
+  })
+  // After an upgrade, the connection is either counted as a client or refused.
+  server.prependListener("upgrade", ({ socket }) => leave(socket))
+}
 
 export interface Options extends Proxies.Options {
   /** Names the server in warnings, such as "the page". */
@@ -71,7 +141,7 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
   const isAllowed = (request: IncomingMessage): boolean =>
     options.isTrusted?.(request) === true || asked.passes(senderOf(request).name, performance.now())
   const server = Guarded.httpServer((request, response) => {
-    // `ConnectionLimits` closed this connection for pipelining requests.
+    // `limitConnections` closed this connection for pipelining requests.
     if (request.socket.destroyed) return
     if (options.isTrusted?.(request) === true) response.once("close", Turns.exempt(request.socket))
     if (isAllowed(request)) answer(request, response)
@@ -84,7 +154,7 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
     ...(proxies?.has(remote) === true && { isHere: true })
   })
   if (options.isMounted !== true) {
-    ConnectionLimits.bound(server, idle, callerOf, senderOf, (source) => warn(tooMany, { address: source.name }))
+    limitConnections(server, idle, callerOf, senderOf, (source) => warn(tooMany, { address: source.name }))
     // Node only enforces request timeouts after "listening".
     server.emit("listening")
   }

@@ -42,7 +42,7 @@ const isBelow = (url: string, path: string): boolean => url.startsWith(path) && 
 
 const passRequest = ({ path, target }: MountPoint, request: IncomingMessage, response: ServerResponse): void => {
   const rest = request.url!.slice(path.length)
-  // A pipelined request would leak if its connection closed (see `ConnectionLimits`).
+  // A pipelined request would leak if its connection closed (see `LimitedServer`).
   if (response.socket === null) return refuse(response, 429, "Send one request at a time on each connection.")
   if (target === null) return refuse(response, 503, unavailable)
   // The built-in page has relative links.

@@ -15,17 +15,16 @@ import { usual } from "../../services/AddressLimits.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { Offered, Queues } from "../../services/MessageQueues.ts"
 import { Organs } from "../../services/Organs.ts"
-import { carriersOf } from "../../services/PeerLinks.ts"
-import type { DownReason, LinkChange, Links } from "../../services/PeerLinks.ts"
+import { carriersOf, type DownReason, type LinkChange, type Links } from "../../services/PeerLinks.ts"
 import type { Tap } from "../../services/Tracing.ts"
 import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
-import type * as OtherProtocols from "../sockets/OtherProtocols.ts"
+import type { OtherProtocols } from "../sockets/OtherProtocols.ts"
 import type { AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
-import type { Incoming, Refusal, Role, Stage } from "./LinkProtocol.ts"
+import { type Incoming, otherProtocolOf, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
 import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
 import { LinkSender } from "./LinkSender.ts"
@@ -34,10 +33,66 @@ import type { OverlayService } from "./Overlay.ts"
 import type * as OwnIntroduction from "./OwnIntroduction.ts"
 import * as Privacy from "./Privacy.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
-import { RefusalLog } from "./RefusalLog.ts"
-import { Renewals } from "./Renewals.ts"
 import { SealedBeats } from "./SealedBeats.ts"
 import * as TwinCheck from "./TwinCheck.ts"
+
+const warningsMax = 256
+
+/** Logs refused links: as a warning, once, if the user may need to act on it, and otherwise at debug level. */
+class RefusalLog {
+  private readonly warned = new Set<string>()
+
+  constructor(private readonly otherProtocols: OtherProtocols | undefined) {}
+
+  /** `ours` is true if this node refused. */
+  add({ role, wire }: Link, refusal: Refusal, ours: boolean): Effect.Effect<void> {
+    const protocol = otherProtocolOf(refusal, ours)
+    if (protocol !== null) {
+      return this.otherProtocols?.add({ address: wire.ends?.there ?? wire.remote, name: null, protocol }) ?? Effect.void
+    }
+    const note = { remote: wire.remote, reason: refusal.reason, detail: refusal.detail, by: ours ? "us" : "them" }
+    const key = `${refusal.reason} ${refusal.detail}`
+    if (!LinkRules.isActionable(refusal, role, ours) || this.warned.has(key) || this.warned.size >= warningsMax) {
+      return Effect.logDebug("link refused", note)
+    }
+    this.warned.add(key)
+    return Effect.logWarning("link refused", note)
+  }
+}
+
+/** Asks for links to be dialled again. The old link stays up until the new one replaces it. */
+class Renewals {
+  private readonly subscribers: Subscribers<PeerId>
+
+  constructor(private readonly table: LinkTable, bufferedMax: number) {
+    this.subscribers = new Subscribers("renewed links", bufferedMax, "sliding")
+  }
+
+  watch(observer: (peerId: PeerId) => Effect.Effect<unknown>) {
+    return this.subscribers.watch(() => [], observer)
+  }
+
+  /** Renews a relayed link, or a direct one that this node dialled and that is not repairing itself. */
+  renew(peerId: PeerId): void {
+    const link = this.table.links.get(peerId)
+    if (link === undefined) return
+    if (link.via.length > 0) this.subscribers.publish(peerId)
+    else if (link.role === "dialer" && link.wire.isHealing?.() !== true) this.makeStale(peerId)
+  }
+
+  /** Renews every link that uses a local address that has gone, which only this node can know. */
+  moved(isOwn: (address: string) => boolean): void {
+    for (const [peerId, { wire: { ends } }] of this.table.links) {
+      if (ends !== null && !isOwn(ends.here)) this.makeStale(peerId)
+    }
+  }
+
+  private makeStale(peerId: PeerId): void {
+    if (this.table.stale.has(peerId)) return
+    this.table.stale.add(peerId)
+    this.subscribers.publish(peerId)
+  }
+}
 
 /** How long a link that is repairing itself is left to do so, before a relayed one is tried. */
 const healingMs = 5_000
@@ -62,7 +117,7 @@ export interface MeshOptions {
   readonly overlay?: OverlayService | null
   /** Set in a private cluster. */
   readonly privacy?: Privacy.Privacy | undefined
-  readonly otherProtocols?: OtherProtocols.OtherProtocols
+  readonly otherProtocols?: OtherProtocols
 }
 
 /** Runs an effect in a fiber of the mesh's scope. */

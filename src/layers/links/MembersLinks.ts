@@ -1,9 +1,9 @@
 /** `ClusterMembers` over the links: exchanges the moderator's decisions with every peer, and enforces them at the gate. */
 import { Context, Deferred, Effect, Layer, Schedule } from "effect"
-import { KnownMembers } from "../../core/members/KnownMembers.ts"
+import { KnownMembers, named, presentForMs, succeedAfterMs } from "../../core/members/KnownMembers.ts"
 import * as Rosters from "../../core/members/Roster.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
+import { type PeerId, readable } from "../../protocol/Ids.ts"
 import { knownMax, type Member, Report, type Roster } from "../../protocol/Members.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -15,7 +15,94 @@ import { TabPresence } from "../../services/TabPresence.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { Calls } from "./Calls.ts"
-import { decisions } from "./MemberDecisions.ts"
+
+/** How long a removed node may take to hand over and leave. If it is the host, the others then see no failover. */
+const leaveWithinMs = 1_000
+const lookEveryMs = 10
+
+interface Publisher {
+  /** Fails if this node has been removed or locked out. */
+  readonly unlessExcluded: Effect.Effect<unknown, MembersError>
+  /** Shows one member a roster that is not in force yet. */
+  readonly warn: (peer: PeerId, roster: Roster) => Effect.Effect<unknown>
+  /** Enforces, stores and sends the current roster. */
+  readonly publish: Effect.Effect<void>
+}
+
+const notModerator = (moderator: Member | undefined): MembersError =>
+  new MembersError({
+    reason: "moderator",
+    detail: moderator === undefined
+      ? "This node has not found its cluster yet."
+      : `Only the moderator can do that, on the node "${moderator.name}". If that node has gone, the oldest member `
+        + `takes over after ${succeedAfterMs / 1_000} s.`
+  })
+
+const notRemovable = (text: string, found: ReadonlyArray<Member>): MembersError =>
+  new MembersError({
+    reason: "unknown",
+    detail: found.length === 1
+      ? "The moderator cannot remove its own node. Stop the node instead."
+      : found.length === 0
+      ? `No member has the name or id "${readable(text)}". Run "hostless members list" to see them.`
+      : `"${readable(text)}" matches several members. Give one of their ids: ${
+        found.map(({ peerId }) => peerId).join(", ")
+      }.`
+  })
+
+const isOlder = ({ name }: Member): MembersError =>
+  new MembersError({
+    reason: "moderator",
+    detail:
+      `"${name}" is an older member, and moderates again if it returns. To keep it out, lock the cluster once it has `
+      + `been away for ${presentForMs / 60_000} minutes.`
+  })
+
+/** The moderator's decisions: checks that this node may make one, applies it, and has it published. */
+const makeDecisions = Effect.fnUntraced(function*(
+  known: KnownMembers,
+  nowMs: () => number,
+  { publish, unlessExcluded, warn }: Publisher
+): Effect.fn.Return<Omit<MembersService, "excluded">> {
+  const oneAtATime = (yield* Effect.makeSemaphore(1)).withPermits(1)
+  const by = known.own.key
+  const keys = (): ReadonlyArray<string> => known.present(nowMs()).map(({ key }) => key)
+
+  /** `prepare` yields the change. An interrupted caller must not leave a decision half published. */
+  const decide = (what: string, prepare: Effect.Effect<() => Roster, MembersError>) =>
+    Effect.gen(function*() {
+      yield* unlessExcluded
+      const moderator = known.moderator(nowMs())
+      if (moderator?.key !== by) return yield* notModerator(moderator)
+      known.roster = (yield* prepare)()
+      yield* publish
+      yield* Effect.logInfo(what)
+    }).pipe(Effect.uninterruptible, oneAtATime)
+
+  const removal = Effect.fnUntraced(function*(text: string) {
+    const found = named(known.present(nowMs()), text)
+    const [member] = found
+    if (member === undefined || found.length > 1 || member.key === by) return yield* notRemovable(text, found)
+    // Otherwise any member could unplug itself until it moderates, and then remove the founder.
+    if (!known.isOlderThan(member)) return yield* isOlder(member)
+    const record = { key: member.key, name: member.name, atMs: nowMs() }
+    // The keys are fixed before the warning, so that the node cannot slip in with a new one while it leaves.
+    const roster = Rosters.remove(known.roster, by, record, keys())
+    const left = Effect.repeat(Effect.sync(() => known.isOnline(member.key)), {
+      schedule: Schedule.spaced(lookEveryMs),
+      while: (isThere) => isThere
+    })
+    yield* Effect.timeoutOption(Effect.interruptible(Effect.zipRight(warn(member.peerId, roster), left)), leaveWithinMs)
+    return () => Rosters.merge(known.roster, roster)
+  })
+
+  return {
+    list: Effect.sync(() => known.list(nowMs())),
+    lock: decide("cluster locked", Effect.succeed(() => Rosters.lock(known.roster, by, keys()))),
+    unlock: decide("cluster unlocked", Effect.succeed(() => Rosters.unlock(known.roster))),
+    remove: (text) => Effect.annotateLogs(decide("member removed", removal(text)), { member: readable(text) })
+  }
+})
 
 /** A peer may have missed an unlock, so a node that it locks out first waits this long for a link to any other. */
 const turnedAwayMs = 2_000
@@ -110,7 +197,7 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
   yield* save
 
   const members = ClusterMembers.of({
-    ...yield* decisions(known, nowMs, {
+    ...yield* makeDecisions(known, nowMs, {
       unlessExcluded: Effect.whenEffect(Deferred.await(excluded), Deferred.isDone(excluded)),
       warn,
       publish: Effect.gen(function*() {

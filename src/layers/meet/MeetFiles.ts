@@ -1,7 +1,8 @@
 /** The HTTP side of the meeting server: the game's static folder, the relay's description and TURN credentials. */
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
-import { Effect, Predicate } from "effect"
+import { Clock, Effect, Predicate, Redacted } from "effect"
+import { createHmac, randomUUID } from "node:crypto"
 import { readFile } from "node:fs/promises"
 import { filtersMax, topicsMax } from "../../core/MeetRelay.ts"
 import { jsonIn, parseSite, warningOf } from "../../core/tab/SiteFile.ts"
@@ -12,7 +13,32 @@ import * as PageFiles from "../assets/PageFiles.ts"
 import * as PublicFiles from "../assets/PublicFiles.ts"
 import * as Embedding from "../http/Embedding.ts"
 import { urlOf } from "../http/RequestChecks.ts"
-import * as MeetTurn from "./MeetTurn.ts"
+
+interface Turn {
+  /** The TURN server's URLs, such as `turn:game.example:3478`. */
+  readonly urls: ReadonlyArray<string>
+  /** Its `static-auth-secret`. */
+  readonly secret: Redacted.Redacted
+}
+
+/** A connection keeps the credentials that it started with, so they must outlast an evening. */
+const ttlSeconds = 12 * 3_600
+
+/** The game's files may be hosted on another origin. */
+const headers = { "cache-control": "no-store", "access-control-allow-origin": "*" }
+
+const noTurn = HttpServerResponse.text("This meeting server has no TURN server. Start it with --turn.\n", {
+  status: 404,
+  headers
+})
+
+/** Issues TURN credentials that expire, in the form of the TURN REST API, which is coturn's `use-auth-secret`. */
+const issueCredentials = (turn: Turn | undefined): Effect.Effect<HttpServerResponse.HttpServerResponse> =>
+  turn === undefined ? Effect.succeed(noTurn) : Effect.map(Clock.currentTimeMillis, (nowMs) => {
+    const username = `${Math.floor(nowMs / 1_000) + ttlSeconds}:${randomUUID()}`
+    const password = createHmac("sha1", Redacted.value(turn.secret)).update(username).digest("base64")
+    return HttpServerResponse.unsafeJson({ username, password, ttl: ttlSeconds, uris: turn.urls }, { headers })
+  })
 
 export interface Options {
   /** A folder from `hostless build` to serve. Its page then uses this relay. */
@@ -25,7 +51,7 @@ export interface Options {
   /** STUN servers that the page uses besides its own. */
   readonly stun?: ReadonlyArray<string> | undefined
   /** A TURN server whose credentials are handed out at `/turn`. The page then fetches its credentials there. */
-  readonly turn?: MeetTurn.Turn | undefined
+  readonly turn?: Turn | undefined
 }
 
 /** Relative, so that they also hold behind a proxy that adds HTTPS or a path. */
@@ -103,7 +129,7 @@ export const answer = (
     const { headers, url } = yield* HttpServerRequest.HttpServerRequest
     if (headers["accept"]?.includes(informationType)) return information
     const { pathname } = urlOf({ url })
-    if (pathname === "/turn") return yield* MeetTurn.answer(turn)
+    if (pathname === "/turn") return yield* issueCredentials(turn)
     if (directory === undefined) return relayOnly
     const path = PageFiles.decodedPath(pathname.replace(/\/$/, "/index.html").slice(1))
     if (path === null) return PageFiles.notFound

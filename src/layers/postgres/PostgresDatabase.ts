@@ -6,13 +6,40 @@ import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
 import { codeOf, lackOf, Problem, problemOf, refused } from "./PostgresErrors.ts"
-import { revokeDefaultGrants } from "./PostgresGrants.ts"
+import { findDefaultGrants, revocationOf, revokeDefaultGrants } from "./PostgresGrants.ts"
 import { createListings, findListings, missingListingPrivileges } from "./PostgresListings.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve, type Settings } from "./PostgresSettings.ts"
 import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
 import type { Statements } from "./PostgresValues.ts"
-import { checkGrants, checkServer, type Warn } from "./PostgresWarnings.ts"
+
+type Warn = (text: string, notes: Readonly<Record<string, unknown>>) => void
+type Read = (statements: string) => Promise<Rows>
+
+const oldestVersion = 14
+
+const describeServer = `
+  SELECT current_setting('server_version_num')::integer / 10000 AS version, current_setting('server_encoding') AS encoding`
+
+const checkServer = async (read: Read, warn: Warn): Promise<void> => {
+  const { encoding, version } = (await read(describeServer))[0]!
+  if (Number(version) < oldestVersion) {
+    warn(`PostgreSQL ${version} is not supported`, { advice: `Upgrade to PostgreSQL ${oldestVersion} or later.` })
+  }
+  if (encoding !== "UTF8" && encoding !== "SQL_ASCII") {
+    warn("PostgreSQL's encoding cannot store every room's name", { encoding, advice: "Use a database in UTF8." })
+  }
+}
+
+const checkGrants = async (read: Read, warn: Warn): Promise<void> => {
+  const rows = await read(findDefaultGrants)
+  if (rows.length === 0) return
+  warn("other PostgreSQL roles have access to the rooms", {
+    advice: "The tables hold hidden state, account ids and the scripts that players run. "
+      + "Unless these roles need them, run this SQL as the tables' owner.",
+    sql: revocationOf(rows)
+  })
+}
 
 export type Run = (statements: Statements) => Effect.Effect<Rows, ClusterStorageError>
 

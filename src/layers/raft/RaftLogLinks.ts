@@ -3,8 +3,10 @@
  * storage.
  */
 import { Effect, Layer, Random, Stream } from "effect"
-import { initial } from "../../core/raft/Configuration.ts"
+import { initial, isVoter } from "../../core/raft/Configuration.ts"
+import type { Change } from "../../core/raft/ConfigurationChange.ts"
 import { fresh, type Stored } from "../../core/raft/Entry.ts"
+import type { Refusal } from "../../core/raft/Raft.ts"
 import * as CoreRandom from "../../core/Random.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { commandBytesMax, type RaftMessage } from "../../protocol/Raft.ts"
@@ -20,8 +22,97 @@ import { StateMachine, type StateMachineService } from "../../services/StateMach
 import { inOrder } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { defaults, type Options } from "./RaftLogOptions.ts"
-import * as RaftMembership from "./RaftMembership.ts"
 import { type Owner, RaftNode } from "./RaftNode.ts"
+
+const changeTimedOut = new RaftLogError({
+  reason: "unknown-outcome",
+  detail: "the change timed out but may still take effect"
+})
+
+const errorOfRefusal = (refusal: Refusal): RaftLogError =>
+  refusal.reason === "not-leader"
+    ? new RaftLogError({ reason: "not-leader", detail: "this node is not the leader", leader: refusal.leader })
+    : new RaftLogError({ reason: "refused", detail: refusal.reason })
+
+/** Transient refusals, which are retried. */
+const transientRefusals: ReadonlySet<Refusal["reason"]> = new Set(
+  ["not-established", "change-pending", "transferring", "log-full", "joint"] as const
+)
+
+/** Membership changes and leadership transfer, run on the leader (Raft paper, section 6; dissertation, chapter 4). */
+const makeMembership = (node: RaftNode, timeoutTicks: number, electionTicks: number, wake: () => void) => {
+  const { raft } = node
+
+  /** Proposes a change and waits until it is committed or overwritten. */
+  const change = Effect.fnUntraced(function*(change: Change) {
+    wake()
+    const { index, term } = yield* node.conditions.until(
+      () => {
+        const proposed = raft.change({ _tag: "simple", changes: [change] })
+        if (proposed._tag === "refused") {
+          return transientRefusals.has(proposed.reason)
+            ? undefined
+            : errorOfRefusal(proposed)
+        }
+        wake()
+        return { index: proposed.index, term: proposed.term }
+      },
+      timeoutTicks,
+      new RaftLogError({ reason: "unavailable", detail: "timed out waiting for another change to finish" })
+    )
+    yield* node.conditions.until(
+      () => {
+        const now = raft.termAt(index)
+        if (now !== undefined && now !== term) {
+          return new RaftLogError({ reason: "unavailable", detail: "another leader took over before it was committed" })
+        }
+        return raft.commit >= index || undefined
+      },
+      timeoutTicks,
+      changeTimedOut
+    )
+  })
+
+  const addMember = Effect.fn("RaftLog.addMember")(function*(peer: PeerId) {
+    if (raft.role !== "leader") return yield* errorOfRefusal({ reason: "not-leader", leader: raft.leader })
+    if (isVoter(raft.configuration, peer)) return
+    yield* change({ _tag: "learner", node: peer })
+    yield* node.conditions.until(
+      () => {
+        if (raft.role !== "leader") return errorOfRefusal({ reason: "not-leader", leader: raft.leader })
+        return node.hasCaughtUp(peer) || undefined
+      },
+      timeoutTicks,
+      new RaftLogError({
+        reason: "unavailable",
+        detail: "the new member did not catch up in time and remains a learner"
+      })
+    )
+    yield* change({ _tag: "voter", node: peer })
+  })
+
+  const removeMember = Effect.fn("RaftLog.removeMember")(function*(peer: PeerId) {
+    if (raft.role !== "leader") return yield* errorOfRefusal({ reason: "not-leader", leader: raft.leader })
+    yield* change({ _tag: "remove", node: peer })
+  })
+
+  const transfer = Effect.fn("RaftLog.transfer")(function*(to: PeerId) {
+    const { term } = raft
+    const asked = raft.transfer(to)
+    if (asked._tag === "refused") return yield* errorOfRefusal(asked)
+    wake()
+    yield* node.conditions.until(
+      () => {
+        if (raft.term === term || raft.leader === null) return undefined
+        return raft.leader === to ? true : errorOfRefusal({ reason: "not-leader", leader: raft.leader })
+      },
+      3 * electionTicks * raft.stretch,
+      changeTimedOut
+    )
+  })
+
+  return { addMember, removeMember, transfer }
+}
 
 export { defaults, type Options } from "./RaftLogOptions.ts"
 
@@ -244,7 +335,7 @@ const serviceOf = (
       const over = stopped()
       return over === null ? effect : Effect.fail(over)
     })
-  const membership = RaftMembership.make(node, timeoutTicks, core.electionTicks, wake)
+  const membership = makeMembership(node, timeoutTicks, core.electionTicks, wake)
   return {
     propose: (command) =>
       unlessOver(Effect.async<Uint8Array, RaftLogError>((resume) => {

@@ -1,15 +1,41 @@
 /** Connects a node's `BlockedRooms` to its journal, its log and its clients. */
 import { Effect, Layer } from "effect"
+import { whyReserved } from "../../core/Namesakes.ts"
 import { BlockedRooms, staysClosed } from "../../core/replica/BlockedRooms.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import * as Complete from "../../services/Complete.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Client, SeatError } from "../../services/GameClient.ts"
+import { Journal } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
+import { Deployment } from "../../services/RuleErrors.ts"
 import { BackendHooks } from "./BackendHooks.ts"
-import * as Reservations from "./Reservations.ts"
+
+/** The names that a node keeps closed for the matches of an earlier version (see `core/Namesakes`). */
+const makeReservations = Effect.fnUntraced(function*(isOpen: (room: RoomId) => boolean) {
+  const game = yield* CurrentGame
+  const clock = yield* Effect.clock
+  const backend = yield* BackendHooks
+  const { hasOperator } = yield* Deployment
+  // Players cannot deploy a migration, and need the main room to play at all.
+  const reserved = ((yield* Journal).found.reserved ?? []).filter(({ room }) => hasOperator || room !== mainRoom)
+  const all = new Map(reserved.map((one) => [one.room, one]))
+
+  const whyClosed = (room: RoomId): string | null => {
+    const one = all.get(room)
+    if (one === undefined) return null
+    if (isOpen(room) || one.untilMs <= clock.unsafeCurrentTimeMillis() || backend?.deleted.has(one)) all.delete(room)
+    return all.has(room) ? whyReserved(game, one) : null
+  }
+
+  const [first, ...others] = [...all.keys()].flatMap((room) => whyClosed(room) ?? [])
+  if (first !== undefined) yield* Effect.annotateLogs(Effect.logError(first), { rooms: others.length + 1 })
+
+  return { rooms: [...all.keys()], whyClosed }
+})
 
 type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
 
@@ -24,7 +50,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boo
   const keep = (room: RoomId): Effect.Effect<void> =>
     staysClosed(room, hasQuorum) ? journal.keepBlocked(room, () => rooms.get(room)) : Effect.void
 
-  const reservations = yield* Reservations.make((room) => folding.rooms.get(room) !== undefined)
+  const reservations = yield* makeReservations((room) => folding.rooms.get(room) !== undefined)
 
   return {
     rooms,

@@ -33,7 +33,7 @@ export class Hosting {
   readonly sinceMs: number
   sync: Sync.State
   readonly followers: Followers
-  /** The rooms requested from peers whose journals arrived late (see `LateLogs`). */
+  /** The rooms requested from peers whose journals arrived late (see `Syncing`). */
   readonly late = new Map<PeerId, Set<RoomId>>()
   /** The copies that the sync could not fetch, as "peer room". */
   readonly skipped = new Set<string>()

@@ -2,19 +2,25 @@
  * `Replica` for ticking games: applies what the host replicates, answers a new host's sync requests, and reports each
  * host change. `core/replica` decides what is applied and what is shown.
  */
-import { Context, Deferred, Effect, Layer, PubSub, Stream, Struct } from "effect"
+import { Context, Deferred, Effect, Layer, Option, PubSub, Stream, Struct } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
+import { isLossless } from "../../core/replica/Continuity.ts"
 import { Folding } from "../../core/replica/Folding.ts"
 import { Interregna } from "../../core/replica/Interregna.ts"
+import type { ReignChange } from "../../core/replica/ReignHistory.ts"
 import { weigh } from "../../core/replica/Weighing.ts"
 import { type HeldRooms, trackerOf } from "../../core/RoomStore.ts"
 import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
 import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
 import type { Cut } from "../../protocol/Event.ts"
-import { ref } from "../../protocol/Reign.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { equals, ref, type Reign } from "../../protocol/Reign.ts"
 import { guard } from "../../protocol/Validation.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import * as Complete from "../../services/Complete.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Election } from "../../services/Election.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import * as Monotonic from "../../services/Monotonic.ts"
@@ -27,7 +33,6 @@ import * as Deploying from "./Deploying.ts"
 import * as Desyncs from "./Desyncs.ts"
 import { DevHooks } from "./DevHooks.ts"
 import * as Following from "./Following.ts"
-import * as HostChanges from "./HostChanges.ts"
 import { idleUntil } from "./LastHeard.ts"
 import * as ReplicaJournal from "./ReplicaJournal.ts"
 import * as RoomEnds from "./RoomEnds.ts"
@@ -35,6 +40,47 @@ import { ShownRooms } from "./ShownRooms.ts"
 import { SleepHooks } from "./SleepHooks.ts"
 import * as SyncAnswers from "./SyncAnswers.ts"
 import * as UndonePlay from "./UndonePlay.ts"
+
+const rememberedMax = 8
+/** A node that failed this long before the last tick may still have been the only other one to hold a tick. */
+const recentMs = 100
+
+/**
+ * Checks a notice's claim that nothing was lost, which `Interregna` bases on one room of one node.
+ *
+ * `losses` counts the losses that this node has reported.
+ */
+const makeLossCheck = Effect.fnUntraced(function*(losses: () => number) {
+  const [election, clock] = [yield* Election, yield* Effect.clock]
+  const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
+  const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const nowMs = (): number => Monotonic.nowMs(clock)
+  let reigns: ReadonlyArray<{ readonly reign: Reign; readonly losses: number }> = []
+  let failures: ReadonlyArray<{ readonly peerId: PeerId; readonly atMs: number }> = []
+
+  yield* election.watch(({ reign, role }) =>
+    Effect.sync(() => {
+      if (reign === null || role === "electing" || equals(reign, reigns.at(-1)?.reign ?? null)) return
+      reigns = [...reigns, { reign, losses: losses() }].slice(-rememberedMax)
+    })
+  )
+  yield* detector?.watch((change) =>
+    Effect.sync(() => {
+      if (change._tag !== "down" && change._tag !== "suspected") return
+      failures = [...failures, { peerId: change.peerId, atMs: nowMs() }].slice(-rememberedMax)
+    })
+  ) ?? Effect.void
+
+  return (change: ReignChange): ReignChange => {
+    const at = reigns.findLastIndex(({ reign }) => equals(reign, change.from))
+    const [from = null, to] = [reigns[at]?.reign, reigns.at(-1)?.reign]
+    const sinceMs = nowMs() - (change.interregnumMs ?? 0) - recentMs
+    const hasOtherFailure = failures.some(({ atMs, peerId }) => atMs >= sinceMs && peerId !== from?.host)
+    const nothingLost = change.nothingLost && to !== undefined && reigns[at + 1]?.losses === losses()
+      && isLossless({ cause: change.cause, from, to, hasQuorum: quorum, hasOtherFailure })
+    return { ...change, nothingLost }
+  }
+})
 
 const noticesMax = 64
 /** The notice of a host change is delayed so that the reign's first tick goes out before it. */
@@ -114,7 +160,7 @@ export const layer = Layer.scopedContext(
     const [{ rooms }, rules] = [folding, rulesOf(game)]
     const deploying = yield* Deploying.make(rooms)
     const lossesTold = (): number => folding.counters.lossesTold + undone.counters.storedLosses
-    const checked = yield* HostChanges.checking(lossesTold)
+    const checked = yield* makeLossCheck(lossesTold)
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
     const stored = yield* ReplicaJournal.make(folding, undone, deploying.deploy)
     const desyncs = yield* Desyncs.make(rooms)

@@ -1,12 +1,14 @@
 /** The driver of `core/sync`: sends its requests and applies the answers. */
 import { Effect } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
+import type { RoomState } from "../../core/Room.ts"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { optionRulesOf } from "../../core/Rules.ts"
+import { displaces, justBegunSeq, mayBeAbandoned, overtakes } from "../../core/sync/ColdStart.ts"
 import * as ColdStart from "../../core/sync/ColdStart.ts"
 import * as Sync from "../../core/sync/Sync.ts"
-import { mayRun } from "../../core/updates/RulesId.ts"
+import { describe, isSame, mayRun } from "../../core/updates/RulesId.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
 import { load } from "../../games/Load.ts"
 import type { Head } from "../../protocol/Event.ts"
@@ -15,15 +17,139 @@ import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
 import * as Acknowledgements from "./Acknowledgements.ts"
 import * as CatchingUp from "./CatchingUp.ts"
+import type { SendSnapshot } from "./ChangingRules.ts"
 import * as ChangingRules from "./ChangingRules.ts"
 import { received } from "./Deploying.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting, IsSure } from "./Hosting.ts"
-import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
-import * as Reminding from "./Reminding.ts"
-import { reportBlock, reportUnread } from "./SyncWarnings.ts"
 import * as UnusableCopies from "./UnusableCopies.ts"
+
+type Activate = (mine: Hosting, peer: PeerId, heads: ReadonlyArray<Head>) => Effect.Effect<unknown>
+
+/** Whether a peer's stored log replaces the host's. */
+const prevails = ({ game, rooms, store }: HostContext, mine: Hosting, stored: Head): boolean => {
+  const own = store.head(stored.room)
+  if (mayBeAbandoned(stored, own, rooms.restart?.abandonedTicks)) return false
+  return displaces(stored, own, justBegunSeq(game.tickRate))
+    || (rooms.restart !== null && overtakes(stored, own, mine.reign))
+}
+
+/** After a blackout, a peer whose journal is ahead of the host is asked for its rooms before it follows. */
+const makeLateLogs = (context: HostContext, activate: Activate) => ({
+  /** Replaces `activate`. */
+  welcome: ((mine, peer, heads) => {
+    const further = context.config.quorum
+      ? []
+      : heads.filter((head) => head.restored === true && prevails(context, mine, head))
+    if (further.length === 0) return activate(mine, peer, heads)
+    mine.late.set(peer, new Set(further.map(({ room }) => room)))
+    return Effect.forEach(
+      further,
+      ({ room }) => context.links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room })
+    )
+  }) satisfies Activate,
+
+  /** Whether the snapshot was requested and should replace this node's room. */
+  wins: (mine: Hosting, from: PeerId, snapshot: RoomState): boolean =>
+    mine.late.get(from)?.has(snapshot.room) === true &&
+    prevails(context, mine, headOf(snapshot)),
+
+  /** The snapshot was handled. After its last room, the peer becomes a follower. */
+  came: (mine: Hosting, from: PeerId, { room }: Pick<Head, "room">): Effect.Effect<unknown> => {
+    const awaited = mine.late.get(from)
+    if (awaited?.delete(room) !== true || awaited.size > 0) return Effect.void
+    mine.late.delete(from)
+    return activate(mine, from, mine.sync.answers.get(from) ?? [])
+  }
+})
+
+const firstPauseMs = 1_000
+/** An event costs less than a snapshot, and a move may be waiting. */
+const firstIdlePauseMs = 200
+/** A follower whose disk is full never acknowledges. */
+const longestPauseMs = 30_000
+
+interface Reminder {
+  /** How much the follower had acknowledged. */
+  readonly held: number
+  readonly dueMs: number
+  readonly pauseMs: number
+}
+
+/**
+ * A follower drops its host's messages while it doubts that host, and notices the gap at a room's next event. A suspended
+ * room has no next event, so the host sends it again until it is acknowledged. An idle room is given one.
+ *
+ * Returns a function to call regularly.
+ */
+const makeReminders = (context: HostContext, sendSnapshot: SendSnapshot): (mine: Hosting) => Effect.Effect<void> => {
+  const { idle } = context.sequencer
+  let reminders = new Map<`${PeerId} ${RoomId}`, Reminder>()
+  return (mine) => {
+    if (mine.followers.size === 0) return Effect.void
+    const [earlier, nowMs] = [reminders, context.nowMs()]
+    const sends: Array<Effect.Effect<unknown>> = []
+    reminders = new Map()
+    for (const room of context.store.ids()) {
+      const { state } = context.store.get(room)!
+      const isStopped = state.suspended !== undefined || context.isOpaque(room)
+      if (!isStopped && idle === null) continue
+      for (const peer of mine.followers.behind(room, state.seq)) {
+        const [known, held] = [earlier.get(`${peer} ${room}`), mine.followers.heldBy(peer, room)]
+        const firstMs = isStopped ? firstPauseMs : firstIdlePauseMs
+        const last = known?.held === held ? known : { held, dueMs: nowMs + firstMs, pauseMs: firstMs }
+        const [isDue, pauseMs] = [nowMs >= last.dueMs, Math.min(2 * last.pauseMs, longestPauseMs)]
+        reminders.set(`${peer} ${room}`, isDue ? { held, dueMs: nowMs + pauseMs, pauseMs } : last)
+        if (isDue && isStopped) sends.push(sendSnapshot(mine, peer, room, "lag"))
+        else if (isDue) idle?.nudge(state)
+      }
+    }
+    return Effect.all(sends, { discard: true })
+  }
+}
+
+const rulesWarning = ({ config, deploying, rules }: HostContext): string | null => {
+  const { hasRules, inForce, waitsFor } = deploying.status()
+  if (hasRules || inForce === null) return null
+  if (deploying.awaited(inForce).length > 0) {
+    return `The game is waiting up to a minute for ${waitsFor.join(", ")}, because the match may have continued there.`
+  }
+  return inForce.version <= rules.version ?
+    null :
+    `The rooms run ${describe(inForce)}, but this node has ${describe(rules)}. `
+    + `Start a node with that version or a later one. To undo the update instead, ${
+      config.quorum ? "start this version on all voters, or " : ""
+    }restart this node with --undo-version ${inForce.version}.`
+}
+
+const logsWarning = (block: Sync.Blocked | null): string | null =>
+  block && `The game is waiting for ${block.missing.join(", ")}, because too many other members have lost their logs. `
+    + `To continue anyway, stop ${block.toStop} of the other nodes, run "hostless recover" here, `
+    + "and start them again."
+
+/** Warns once if lost logs or the rooms' rules have blocked the sync for a while. */
+const reportBlock = (context: HostContext, mine: Hosting): Effect.Effect<void> => {
+  if (mine.hasBegun || context.nowMs() - mine.sinceMs < Sync.patienceMs) return Effect.void
+  const warning = logsWarning(Sync.blocked(mine.sync)) ?? (mine.sync.isWaiting ? rulesWarning(context) : null)
+  return warning === null || warning === mine.reportedBlock
+    ? Effect.void
+    : Effect.logWarning(mine.reportedBlock = warning)
+}
+
+/** Warns if a host changes the rules without a node that it has waited for. */
+const reportUnread = (
+  { config, deploying: { deploy, situation }, rules }: HostContext,
+  mine: Hosting
+): Effect.Effect<void> => {
+  const inForce = config.quorum || !mine.sync.isWaiting ? null : situation().inForce
+  const missing = inForce === null || isSame(inForce, rules) ? [] : deploy.missing(inForce)
+  const names = missing.filter(({ untilMs }) => untilMs > mine.sinceMs).map(({ peerId }) => deploy.nameOf(peerId))
+    .sort()
+  return names.length === 0 ? Effect.void : Effect.logWarning(
+    `The match continues without the log of ${names.join(", ")}. Any newer play in that log may be lost.`
+  )
+}
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
@@ -70,7 +196,7 @@ const receiving = (
   context: HostContext,
   continueRoom: (mine: Hosting, room: RoomId) => Effect.Effect<void>,
   close: ReturnType<typeof CatchingUp.make>["close"],
-  late: ReturnType<typeof LateLogs.make>,
+  late: ReturnType<typeof makeLateLogs>,
   unusable: ReturnType<typeof UnusableCopies.make>,
   step: (mine: Hosting, input: Sync.Input) => Effect.Effect<void>
 ) => {
@@ -137,9 +263,9 @@ export const make = (
   const { activate, askAgain, close, counters, differs, missing, sendSnapshot } = CatchingUp.make(context, ordering)
   const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
   const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
-  const remind = Reminding.make(context, sendSnapshot)
+  const remind = makeReminders(context, sendSnapshot)
   const maintain = (mine: Hosting) => Effect.all([remind(mine), retry(mine), giveWay(mine)], { discard: true })
-  const late = LateLogs.make(context, activate)
+  const late = makeLateLogs(context, activate)
   const unusable = UnusableCopies.make(context)
   const whileHosting = whileHostingIn(context)
 

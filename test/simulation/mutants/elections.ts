@@ -65,7 +65,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "storing an accepted epoch before acting on it",
     edits: [
       edit(
-        "layers/election/Backlog.ts",
+        "layers/election/BullyDriver.ts",
         "Effect.orDie(identity.accept(reign))",
         "Effect.fork(identity.accept(reign))"
       )

@@ -106,7 +106,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "replacing a link whose local address is gone",
     edits: [
-      edit("layers/links/Renewals.ts", "!isOwn(ends.here)) this.makeStale", "ends.here === \"\") this.makeStale")
+      edit("layers/links/LinkMesh.ts", "!isOwn(ends.here)) this.makeStale", "ends.here === \"\") this.makeStale")
     ],
     // The link moves to a second network, which then disappears.
     scenario: {

@@ -24,7 +24,7 @@ const storedMeetsLarger: Scenario = {
 export const stored: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "a stored match replacing one that has only just begun",
-    edits: [edit("layers/ticking/LateLogs.ts", "displaces(stored, own, justBegunSeq(game.tickRate))", "false")],
+    edits: [edit("layers/ticking/Syncing.ts", "displaces(stored, own, justBegunSeq(game.tickRate))", "false")],
     scenario: {
       nodes: 2,
       disks: "ack",
@@ -128,7 +128,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "dropping the election's backlog after a disk has hung",
-    edits: [edit("layers/election/Backlog.ts", "isBehind = hasChanged &&", "isBehind = false &&")],
+    edits: [edit("layers/election/BullyDriver.ts", "isBehind = hasChanged &&", "isBehind = false &&")],
     // B's disk hangs as it takes over from A. Meanwhile A restarts, and hosts.
     scenario: {
       nodes: 2,

@@ -32,7 +32,8 @@ const nodeTag = (depth: number): string => `<meta name="hostless-node" content="
 /** A path that has no extension and names no file gets the app's `index.html`, so that client-side routes survive a reload. */
 export const make = (directory: string): PageFiles.PageFiles["client"] => {
   const files = PageFiles.make(directory, null, HashedNames.watch(directory))
-  const [send, findHead] = [FileResponses.make(), headFinder()]
+  const send = FileResponses.make()
+  const findHead = headFinder()
   const page = (path: string, request: Headers) =>
     Effect.promise(async () => {
       for (const candidate of extname(path) === "" ? [join(path, "index.html"), "index.html"] : [path]) {

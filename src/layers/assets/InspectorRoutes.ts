@@ -70,7 +70,10 @@ export const post = async (url: URL, token: string, body: string): Promise<Answe
 const bodyOf = async (request: IncomingMessage): Promise<string | null> => {
   const chunks: Array<Buffer> = []
   let bytes = 0
-  for await (const chunk of request) if ((bytes += chunk.length) <= bodyBytesMax) chunks.push(chunk)
+  for await (const chunk of request) {
+    bytes += chunk.length
+    if (bytes <= bodyBytesMax) chunks.push(chunk)
+  }
   return bytes > bodyBytesMax ? null : Buffer.concat(chunks).toString()
 }
 

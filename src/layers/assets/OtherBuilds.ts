@@ -32,7 +32,8 @@ const finder = (
     batch.names.add(name)
     const found = yield* inTurn(Effect.gen(function*() {
       if (next === batch) next = { names: new Set() }
-      return yield* (batch.found ??= yield* Effect.either(archive.find([...batch.names])))
+      batch.found ??= yield* Effect.either(archive.find([...batch.names]))
+      return yield* batch.found
     }))
     return found.find((file) => file.name === name) ?? null
   })
@@ -40,7 +41,8 @@ const finder = (
 
 /** Reads each file once, and evicts the oldest when the cache is full. */
 const reader = (archive: PageArchiveService): PageArchiveService["read"] => {
-  const [inTurn, cache] = [Effect.unsafeMakeSemaphore(1).withPermits(1), new Map<string, Uint8Array>()]
+  const inTurn = Effect.unsafeMakeSemaphore(1).withPermits(1)
+  const cache = new Map<string, Uint8Array>()
   let cachedBytes = 0
   return Effect.fnUntraced(function*(file) {
     const bytes = cache.get(file.digest) ?? (yield* archive.read(file))
@@ -90,7 +92,8 @@ export const make = (
   archive: PageArchiveService | null
 ): Effect.Effect<Response, never, HttpServerRequest.HttpServerRequest> => {
   if (archive === null) return Effect.succeed(PageFiles.notFound)
-  const [find, read] = [finder(archive), reader(archive)]
+  const find = finder(archive)
+  const read = reader(archive)
   return Effect.gen(function*() {
     const request = yield* HttpServerRequest.HttpServerRequest
     const url = urlOf(request)

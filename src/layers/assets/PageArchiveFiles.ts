@@ -25,7 +25,8 @@ export const layer = (directory: string): Layer.Layer<PageArchive> => {
   }
 
   const renew = async (files: ReadonlyArray<ArchivedFile>, nowMs: number): Promise<ReadonlyArray<string>> => {
-    const [current, stored] = [new Set(files.map(entryOf)), new Set(await entries())]
+    const current = new Set(files.map(entryOf))
+    const stored = new Set(await entries())
     for (const entry of stored) {
       const path = join(directory, entry)
       if (current.has(entry)) await Fs.utimes(path, nowMs / 1_000, nowMs / 1_000)

@@ -101,7 +101,8 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
   const count = (outcome: string) =>
     Effect.sync(() => metrics.attempts.unsafeUpdate(1, [...labels, MetricLabel.make("outcome", outcome)]))
   return (state: RoomState, pending: Pending): Effect.Effect<Settlement["answer"] | null> => {
-    const [{ key }, { room }] = [pending, state]
+    const { key } = pending
+    const { room } = state
     const hook = pending._tag === "result" ? "onMatchEnd" : "onEffect"
     let number = 0
     const once = Effect.suspend(() =>
@@ -132,7 +133,8 @@ export const start = Effect.fnUntraced(
   function*(source: Source): Effect.fn.Return<void, never, CurrentGame | Scope.Scope> {
     const handler = yield* EffectHandler
     if (handler === null) return
-    const [labels, run] = [yield* NodeLabels.ofMetrics, yield* runner("effect delivery")]
+    const labels = yield* NodeLabels.ofMetrics
+    const run = yield* runner("effect delivery")
     const running = new Set<string>()
     let due = new Set<string>()
     let paused = new Set<RoomId>()

@@ -102,7 +102,8 @@ export class ClientRequests {
   }
 
   private fault(message: MessageOf<"halt" | "restart">): void {
-    const [{ supervisor }, state] = [this, this.rooms.present().get(message.room)]
+    const { supervisor } = this
+    const state = this.rooms.present().get(message.room)
     if (state === undefined) return
     const drafts = message._tag === "halt" ? supervisor.onHalt(state, message) : supervisor.onRestart(state, message)
     for (const wish of faultsOf(state, drafts)) this.queue.add(wish)

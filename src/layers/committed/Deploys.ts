@@ -66,7 +66,8 @@ const makePlanner = Effect.fnUntraced(function*(peers: ReadonlyMap<PeerId, Peer>
     state.ended || isUnused(state) || (originOf(state)?.version ?? Infinity) <= own.version
 
   return (health: ReadonlyMap<PeerId, PeerHealth>): Plan => {
-    const [{ voters = [] } = {}, log] = [group.now() ?? undefined, rooms.log()]
+    const voters = group.now()?.voters ?? []
+    const log = rooms.log()
     log?.earlier?.catchUp()
     const inForce = log?.inForce ?? null
     const others = voters.filter((one) =>
@@ -81,7 +82,8 @@ const makePlanner = Effect.fnUntraced(function*(peers: ReadonlyMap<PeerId, Peer>
       mayClose: inForce !== null && inForce.version > own.version && [...log!.all.rooms.values()].every(isOwnOrUnused)
     })
     const isChange = target !== null && inForce !== null && !isSame(target, inForce)
-    const [isWanted, isKnown] = [target !== null && isSame(own, target), rooms.awaiting() === null]
+    const isWanted = target !== null && isSame(own, target)
+    const isKnown = rooms.awaiting() === null
     // Only a node itself knows whether it can read an earlier release's match, so they take turns.
     const takesTurns = !isKnown && (target === null ? areAllHere : isChange || isWanted)
     const mustConvert = isChange && log?.records === null
@@ -108,15 +110,18 @@ const make = Effect.gen(function*() {
   }))
   const planOf = yield* makePlanner(peers)
   const hasOtherRules = (peer: PeerId): boolean => !isSame(rooms.rules, peers.get(peer)?.rules ?? rooms.rules)
-  let [offeredAtMs, unknownSinceMs] = [-Infinity, Infinity]
+  let offeredAtMs = -Infinity
+  let unknownSinceMs = Infinity
   let failure: string | null = null
   let wasClosed = false
 
   const lead: DeploysService["lead"] = Effect.fnUntraced(function*(health, heirs) {
-    const [plan, nowMs] = [planOf(health), Monotonic.nowMs(clock)]
+    const plan = planOf(health)
+    const nowMs = Monotonic.nowMs(clock)
     unknownSinceMs = rooms.awaiting() === null ? Infinity : Math.min(unknownSinceMs, nowMs)
     if (failure === null && nowMs - unknownSinceMs >= reportAfterMs) {
-      yield* Effect.logError(failure = unknownMatch(game, rooms.origin.rules))
+      failure = unknownMatch(game, rooms.origin.rules)
+      yield* Effect.logError(failure)
     }
     if (plan.isClosed && !wasClosed) yield* Effect.logWarning(Rollout.closedRooms(rooms.log()!.inForce!.version))
     wasClosed = plan.isClosed
@@ -130,7 +135,8 @@ const make = Effect.gen(function*() {
 
   const problemOf = (room: RoomId): string | null => {
     if (rooms.awaiting() !== null) return failure
-    const [logged, { reign, role }] = [rooms.reign(), election.now()]
+    const logged = rooms.reign()
+    const { reign, role } = election.now()
     // A node that is catching up passes problems that have long been solved.
     const isCurrent = role !== "electing" && logged !== null && reign !== null && compare(logged, reign) >= 0
     return isCurrent ? rooms.log()!.blocked.get(room) ?? null : null

@@ -96,7 +96,8 @@ export class EarlierRooms {
 
   /** The rooms in the present format. They must be known. */
   converted(): Records {
-    const [{ inForce }, { ended = [], moderator, reign, rooms }] = [this, this.applied.snapshot()]
+    const { inForce } = this
+    const { ended = [], moderator, reign, rooms } = this.applied.snapshot()
     const named = rooms.map((state) => ({ room: state.room, stored: withRules(state, inForce!) }))
     return {
       epoch: reign && { _tag: "reigns", reign, cause: "start" },
@@ -117,7 +118,8 @@ export class EarlierRooms {
   }
 
   private load(bytes: Uint8Array): void {
-    const [{ game }, snapshot] = [this, readSnapshot(bytes)]
+    const { game } = this
+    const snapshot = readSnapshot(bytes)
     const record = snapshot === null ? readCarryover(bytes) : null
     this.awaiting = record?._tag === "awaiting" ? record : null
     if (this.awaiting !== null) return this.observer.restored()

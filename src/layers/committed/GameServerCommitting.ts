@@ -47,7 +47,8 @@ const openings = Effect.map(
 
 /** Proposes the queue's requests, one command at a time. Returns the latch to open after adding to the queue. */
 const startProposer = Effect.fnUntraced(function*(queue: ProposalQueue) {
-  const [config, group] = [yield* ClusterConfig, yield* RaftGroup]
+  const config = yield* ClusterConfig
+  const group = yield* RaftGroup
   const work = yield* Effect.makeLatch(false)
   const propose = Effect.gen(function*() {
     const place = group.now()
@@ -55,7 +56,8 @@ const startProposer = Effect.fnUntraced(function*(queue: ProposalQueue) {
     if (place === null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
     const gathered = queue.gather()
     if (gathered === null) return
-    const [{ entries }, { log }] = [gathered, place]
+    const { entries } = gathered
+    const { log } = place
     const last = log.propose(entries.at(-1)!)
     const result = yield* Effect.either(
       entries.length === 1
@@ -91,13 +93,13 @@ const startHousekeeping = Effect.fnUntraced(
     work: Effect.Latch,
     nowMs: () => number
   ) {
-    const [config, election, detector, rooms] = [
-      yield* ClusterConfig,
-      yield* Election,
-      yield* Complete.FailureDetector,
-      yield* Rooms
-    ]
-    const [{ peerId: self }, deploys, opening] = [yield* NodeIdentity, yield* Deploys, yield* openings]
+    const config = yield* ClusterConfig
+    const election = yield* Election
+    const detector = yield* Complete.FailureDetector
+    const rooms = yield* Rooms
+    const { peerId: self } = yield* NodeIdentity
+    const deploys = yield* Deploys
+    const opening = yield* openings
     /** Open when something has changed that may need housekeeping. */
     const changed = yield* Effect.makeLatch(false)
     const queueDue = Effect.gen(function*() {
@@ -169,7 +171,8 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Monotonic.nowMs(clock)
 
-    const [vetting, deploys] = [yield* makeVetting(nowMs), yield* Deploys]
+    const vetting = yield* makeVetting(nowMs)
+    const deploys = yield* Deploys
     const queue = new ProposalQueue(self, config.inputsPerTick, vetting)
     const housekeeping = new Housekeeping(game, config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
@@ -199,7 +202,8 @@ export const layer = Layer.scoped(
       wanted: (room) => housekeeping.keepOpen(room)
     })
 
-    const [opening, activity] = [yield* openings, yield* Activity]
+    const opening = yield* openings
+    const activity = yield* Activity
     const nobody: ReignRef = { epoch: 0 as ReignRef["epoch"], host: self }
     const submit = (say: (reign: ReignRef) => InputMessage) =>
       Effect.flatMap(opening, (opening) => {

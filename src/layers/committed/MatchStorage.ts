@@ -72,7 +72,8 @@ const keepReplacedLogs = Effect.fnUntraced(
     return Effect.fnUntraced(function*(old: Log, next: Log) {
       // A member that is admitted to its own group again was only behind.
       if (next.kept.group === old.kept.group && next.kept.welcomedAt > old.kept.welcomedAt) return
-      const [played, before] = [playedIn(read(old)), rooms.log()]
+      const played = playedIn(read(old))
+      const before = rooms.log()
       if (played?.length === 0 || setAside === undefined) return
       const copy = yield* setAside
       const withPlace = Effect.annotateLogs({ group: old.kept.group, kept: copy.place })
@@ -153,7 +154,8 @@ const make = Effect.fnUntraced(function*(sessions: Bounds) {
 
   /** A recovery continues this node's own log. A newcomer gets that of the leader, for which it counts as having voted. */
   const begin = Effect.fnUntraced(function*(kept: KeptGroup, given?: Stored) {
-    const [first, tip] = [given!, present?.stored.tip]
+    const first = given!
+    const tip = present?.stored.tip
     if (ageOf(first)[1] > 0) {
       return yield* create({ ...kept, rules: rooms.origin.rules }, { ...first, ...(tip && { tip }) })
     }

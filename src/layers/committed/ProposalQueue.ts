@@ -28,7 +28,8 @@ export interface Gathered {
 }
 
 /** Leaves space for what `Vetting` adds to a command besides verdicts. */
-const [countMax, bytesMax] = [requestsPerCommandMax - 1, commandBytesMax - 1_024]
+const countMax = requestsPerCommandMax - 1
+const bytesMax = commandBytesMax - 1_024
 
 /** An operation replaces a queued one with the same key. */
 const keyOf = (wish: Exclude<CommittedRequest, { readonly _tag: "inputs" }>): string => {
@@ -90,7 +91,10 @@ export class ProposalQueue {
   /** Buffers a seat's inputs and returns how many were duplicates. */
   input({ room }: RoomState, seat: SeatId, last: InputNumber, inputs: ReadonlyArray<NumberedInput>): number {
     let buffer = this.buffers.get(room)
-    if (buffer === undefined) this.buffers.set(room, buffer = new InputBuffer())
+    if (buffer === undefined) {
+      buffer = new InputBuffer()
+      this.buffers.set(room, buffer)
+    }
     return buffer.offer(seat, Math.max(last, this.inFlight.get(`${room} ${seat}`) ?? 0) as InputNumber, inputs)
   }
 

@@ -27,7 +27,9 @@ import { Rooms } from "./Rooms.ts"
 
 /** Logs the parts of a committed log that this node cannot use. A leader reports the rooms that it strands. */
 const reportRoomProblems = Effect.fnUntraced(function*(nowMs: () => number) {
-  const [rooms, run, limiter] = [yield* Rooms, yield* runner("blocked rooms"), new LogLimiter()]
+  const rooms = yield* Rooms
+  const run = yield* runner("blocked rooms")
+  const limiter = new LogLimiter()
   const log = (line: string, details: object): void => {
     const admitted = limiter.admit(JSON.stringify(details), nowMs())
     if (admitted !== null) run(Effect.annotateLogs(Effect.logError(line), { ...details, ...admitted }))

@@ -46,9 +46,10 @@ export const layer = Layer.effect(
       rules,
       origin: { rules },
       machine: () => {
-        const machine: RoomsMachine = current = new RoomsMachine(game, rules, service.origin, (what) => {
+        const machine: RoomsMachine = new RoomsMachine(game, rules, service.origin, (what) => {
           if (current === machine) watchers.forEach(what)
         })
+        current = machine
         for (const watcher of watchers) watcher.begun?.()
         return machine
       },

@@ -170,7 +170,8 @@ export class RoomsMachine implements StateMachineService {
 
   /** Files the room as present or blocked, and returns whether this node may show it. */
   private sort(state: RoomState): boolean {
-    const [{ blocked, hasRules, present, records }, { ended, room, why }] = [this, state]
+    const { blocked, hasRules, present, records } = this
+    const { ended, room, why } = state
     const isOwn = hasRules && mayRun(this.own, state) && why !== "undone"
     const isDecided = hasRules && records?.behind.has(room) === false
     const problem = isOwn ? records && this.misfit(state) : isDecided ? records.stored.get(room)?.problem ?? null : null

@@ -20,7 +20,8 @@ const Stored = Schema.Struct({
 })
 
 const readStored = refusingNewer(bodyReader(Stored), "A snapshot of the Raft log", formats.committed)
-const [isRoom, decodeRoom] = [guard(RoomSnapshot), decoder(RoomSnapshot)]
+const isRoom = guard(RoomSnapshot)
+const decodeRoom = decoder(RoomSnapshot)
 const isNamed = Schema.is(Schema.Struct({ room: RoomId }))
 const unflattened = Option.liftThrowable(unflatten)
 const decoded = Option.liftThrowable(decodeBody)

@@ -50,7 +50,8 @@ class Renewals {
   }
 
   of(old: RoomState, epoch: CommittedRequestOf<"reigns">, atMs: number): Renewal {
-    const [{ changes, rules }, seq] = [this, old.seq + 1 as Seq]
+    const { changes, rules } = this
+    const seq = old.seq + 1 as Seq
     // A lower version comes into force only if the operator wants the undo.
     const change = changes.of(old, atMs, () => true)
     const first = reignedIn(old.room, epoch)
@@ -67,7 +68,7 @@ export interface Membership {
   readonly self: PeerId
   readonly isLeader: () => boolean
   /** A change of rules that this node has decided is committed. */
-  readonly changed: (change: Change) => void
+  readonly changed: (change: Change.Change) => void
 }
 
 interface Decision extends Judgement {
@@ -78,7 +79,8 @@ interface Decision extends Judgement {
 }
 
 /** A command takes no more rooms beyond either limit, so that a leader with many rooms keeps responding. */
-const [verdictsMax, stateBytesMax] = [64, 512 * 1024]
+const verdictsMax = 64
+const stateBytesMax = 512 * 1024
 
 const eventBytesMax = 16 * 1024
 
@@ -164,7 +166,8 @@ export class Vetting {
   }
 
   allows(wish: CommittedRequest): boolean {
-    const [{ blocked, hasRules, records }, room] = [this.rooms.log()!, roomOf(wish)]
+    const { blocked, hasRules, records } = this.rooms.log()!
+    const room = roomOf(wish)
     if (room === undefined) return true
     // Without this node's verdict, a retry would run under the leader's rules and keep the next retry from having one.
     const isRetry = wish._tag === "fault" && wish.event._tag === "resumed"
@@ -174,7 +177,8 @@ export class Vetting {
 
   /** The command for these requests, with verdicts and possibly one more request. */
   command(wishes: ReadonlyArray<CommittedRequest>): Command {
-    const [log, node] = [this.rooms.log()!.records, this.group.self]
+    const log = this.rooms.log()!.records
+    const node = this.group.self
     if (log === null) return { node, wishes }
     const verdicts: Array<RoomVerdict> = []
     const command = { format: verdictFormat, node, rules: this.rooms.rules, wishes, verdicts }
@@ -182,7 +186,8 @@ export class Vetting {
     this.unreported.clear()
     for (const room of this.roomsToJudge(log, wishes).slice(0, verdictsMax)) {
       const decision = this.ordered(log, room) ?? this.decisionOn(log, room, wishes)
-      const [{ change, outcomes, state, trials }, base] = [decision, log.stored.get(room)?.bytes]
+      const { change, outcomes, state, trials } = decision
+      const base = log.stored.get(room)?.bytes
       const halt = trials.length === 0 ? null : this.ifLooping(trials.at(-1)!)
       if (halt !== null) return { ...command, wishes: [...wishes, halt] }
       const record = state !== null && state !== log.rooms.get(room) ? recordOf(base, state) : undefined
@@ -197,15 +202,18 @@ export class Vetting {
         ...problem
       })
       this.unreported.set(room, decision)
-      if ((bytes += (base ?? record?.bytes)?.length ?? 0) > stateBytesMax) break
+      bytes += (base ?? record?.bytes)?.length ?? 0
+      if (bytes > stateBytesMax) break
     }
     return command
   }
 
   /** Every node runs the rules, so each retries the rooms that were suspended before it started. */
   due(): ReadonlyArray<CommittedRequestOf<"fault">> {
-    const [{ game, supervisor }, isLeader] = [this, this.group.isLeader()]
-    const [states, revision] = [[...this.rooms.present().values()], revisionOf(game)]
+    const { game, supervisor } = this
+    const isLeader = this.group.isLeader()
+    const states = [...this.rooms.present().values()]
+    const revision = revisionOf(game)
     if (this.rooms.log()?.records == null) return []
     if (revision !== this.started.revision) this.started = { revision, atMs: supervisor.policy().atMs }
     supervisor.survey(() => states)
@@ -246,7 +254,9 @@ export class Vetting {
 
   /** Any other node's request can void a verdict on new ones. A leader's duties must not depend on that. */
   private decisionOn(log: RecordedRooms, room: RoomId, wishes: ReadonlyArray<CommittedRequest>): Decision {
-    const [{ game, isInput }, slot, waiting] = [this, log.slotOf(room), log.backlog.of(room)]
+    const { game, isInput } = this
+    const slot = log.slotOf(room)
+    const waiting = log.backlog.of(room)
     const renewal = log.behind.has(room)
       ? this.renewals.of(slot.state!, log.epoch!, this.supervisor.policy().atMs)
       : null
@@ -277,7 +287,8 @@ export class Vetting {
   }
 
   private decide(proposal: Proposal): Verdict | null {
-    const [{ game, supervisor }, { drafts, room, state }] = [this, proposal]
+    const { game, supervisor } = this
+    const { drafts, room, state } = proposal
     if (state === null && this.unopenable.get(room) === revisionOf(game)) {
       return Object.assign(new Verdict(proposal), { isSeatRefused: true })
     }
@@ -296,9 +307,11 @@ export class Vetting {
 
   /** The log has moved on during a loop, so a verdict would be void. A suspension replaces the waiting requests. */
   private ifLooping(trial: Verdict): CommittedRequestOf<"fault"> | null {
-    const [loop, { room, state }] = [loopIn(trial), trial.proposal]
+    const loop = loopIn(trial)
+    const { room, state } = trial.proposal
     if (loop === undefined) return null
-    const [loopsIn, { atMs }] = [revisionOf(this.game), this.supervisor.policy()]
+    const loopsIn = revisionOf(this.game)
+    const { atMs } = this.supervisor.policy()
     this.supervisor.record(trial)
     if (state === null) setBounded(this.unopenable, room, loopsIn, roomsMax)
     const attempt = state === null ? { seed: -1, restarts: 0 } : attemptOf(state)

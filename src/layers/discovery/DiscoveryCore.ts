@@ -43,7 +43,8 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   const { incarnation, name, peerId } = yield* NodeIdentity
   const { announceEveryMs, cluster, invitation } = yield* ClusterConfig
   const seals = SealedCalls.ofNode(invitation, yield* SecureRandom)
-  const [application, serves] = [yield* Application, yield* ServedRules]
+  const application = yield* Application
+  const serves = yield* ServedRules
   const clock = yield* Effect.clock
   const table = new DiscoveryTable.DiscoveryTable(
     { cluster, game: application.name, peerId, name, clientPort: yield* ClientPort, ...(serves && { serves }) },

@@ -53,7 +53,8 @@ const makeBacklog = Effect.gen(function*() {
      */
     store: Effect.fnUntraced(function*(reign: Reign) {
       const startNanos = clock.unsafeCurrentTimeNanos()
-      ;[storing, hasChanged] = [reign, false]
+      storing = reign
+      hasChanged = false
       yield* Effect.orDie(identity.accept(reign))
       isBehind = hasChanged && Number(clock.unsafeCurrentTimeNanos() - startNanos) / 1e6 > coordinatorMs
       return !isBehind
@@ -143,14 +144,18 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const config = yield* ClusterConfig
     const { acceptedBefore, peerId } = yield* NodeIdentity
-    const [backlog, inOrder] = [yield* makeBacklog, Overtaking.make()]
+    const backlog = yield* makeBacklog
+    const inOrder = Overtaking.make()
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const detector = yield* Complete.FailureDetector
-    const [stalls, woken] = [yield* Stalls, yield* waking]
-    const [medium, lightClients] = [yield* Medium, yield* LightClients]
+    const stalls = yield* Stalls
+    const woken = yield* waking
+    const medium = yield* Medium
+    const lightClients = yield* LightClients
     const { check } = yield* Invariants
-    const [inspector, logSent] = [yield* Inspector, yield* makeLogSent]
+    const inspector = yield* Inspector
+    const logSent = yield* makeLogSent
     const clock = yield* Clock.clockWith(Effect.succeed)
 
     let state = Bully.initial(peerId, config, acceptedBefore)

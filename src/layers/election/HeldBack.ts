@@ -20,7 +20,8 @@ export const waking = Effect.gen(function*() {
   const { ranMs } = yield* Stalls
   const clock = yield* Effect.clock
   const sleptMs = (): number => clock.unsafeCurrentTimeMillis() - ranMs()
-  let [sleptBeforeMs, untilMs] = [sleptMs(), -Infinity]
+  let sleptBeforeMs = sleptMs()
+  let untilMs = -Infinity
   return {
     stalled: Effect.sync(() => {
       if (isInternet === true && sleptMs() - sleptBeforeMs >= abandonAfterMs) untilMs = ranMs() + waitMs

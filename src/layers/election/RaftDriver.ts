@@ -92,7 +92,9 @@ interface Asked {
 export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   const config = yield* ClusterConfig
   const { acceptedBefore, peerId } = yield* NodeIdentity
-  const [links, queues, detector] = [yield* PeerLinks, yield* MessageQueues, yield* FailureDetector]
+  const links = yield* PeerLinks
+  const queues = yield* MessageQueues
+  const detector = yield* FailureDetector
   const stalls = yield* Stalls
   const group = yield* RaftGroup
   const nowMs = yield* Monotonic.reader
@@ -264,7 +266,8 @@ const guardOf = (electing: Electing, asked: Asked, self: PeerId, isGuest: boolea
     return electing.role === "host" && (asked.weigh().heldEpoch?.() ?? epoch) === epoch
   },
   stake: () => {
-    const [reign, held] = [electing.accepted, asked.weigh().heldEpoch?.()]
+    const reign = electing.accepted
+    const held = asked.weigh().heldEpoch?.()
     if (reign === null || held === undefined) return undefined
     // A guest without a match must not host one as the only member.
     const isNeeded = reign.members.includes(self) && (!isGuest || reign.members.length > 1)

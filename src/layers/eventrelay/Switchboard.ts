@@ -196,8 +196,10 @@ export class Switchboard implements ConnectionOwner {
       if (client === except) continue
       const connection = this.connections.get(client)
       if (client.stage === "member") connection?.post(key, members)
-      else if (toPlain !== null) connection?.post(key, plain ??= Buffer.from(`${toPlain}\n`))
-      else continue
+      else if (toPlain !== null) {
+        plain ??= Buffer.from(`${toPlain}\n`)
+        connection?.post(key, plain)
+      } else continue
       this.deliveries++
     }
     if (toPlain !== null) this.events++

@@ -21,7 +21,8 @@ const framesMax = 10
 const callsAtOnce = 4
 const callWithinMs = 10_000
 /** Players can provoke refusals at will, so those get only a part of the queue. */
-const [waitingMax, refusalsWaitingMax] = [4_096, 256]
+const waitingMax = 4_096
+const refusalsWaitingMax = 256
 
 const errors = Metric.counter("hostless_rule_errors_total", {
   description: "Failures of the game's rules, by result: refused, suspended, ended or ignored (a view).",
@@ -72,7 +73,9 @@ const startHandler = Effect.gen(function*() {
 })
 
 export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>) => unknown, nowMs: () => number) {
-  const [game, labels, handle] = [yield* CurrentGame, yield* NodeLabels.ofMetrics, yield* startHandler]
+  const game = yield* CurrentGame
+  const labels = yield* NodeLabels.ofMetrics
+  const handle = yield* startHandler
   const count = (result: string, by: number): void =>
     errors.unsafeUpdate(by, [...labels, MetricLabel.make("result", result)])
   // An alert cannot see the increase of a series that begins at 1.

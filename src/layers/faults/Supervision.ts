@@ -35,7 +35,8 @@ export const ofNode = Effect.gen(function*() {
   const identity = yield* NodeIdentity
   const known = byNode.get(identity)
   if (known !== undefined) return known
-  const [clock, run] = [yield* Effect.clock, yield* runner("rule failures")]
+  const clock = yield* Effect.clock
+  const run = yield* runner("rule failures")
   const nowMs = (): number => Monotonic.nowMs(clock)
   const report = (halt: Halt): Effect.Effect<unknown> =>
     Effect.suspend(() => supervision.submit((reign) => ({ _tag: "halt", reign, ...halt }), halt))

@@ -75,7 +75,8 @@ export const make = (
 
   return {
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
-      const [{ dissolved, welcome }, sights] = [peers, candidates()]
+      const { dissolved, welcome } = peers
+      const sights = candidates()
       peers.welcome = null
       const { stake } = state
       if (stake !== undefined) return Effect.flatMap(freshId, (group) => resume(group, stake.reign))

@@ -106,7 +106,9 @@ export const make = (state: GroupState, announce: Effect.Effect<unknown>) => {
 
   /** The roster that must be in the log before the next step. */
   const rosterFor = (mine: GroupMembership, step: Changes.Step | null, absences: Changes.Situation["absences"]) => {
-    const [{ roster }, { members }, { change }] = [mine.notes, state, peers]
+    const { roster } = mine.notes
+    const { members } = state
+    const { change } = peers
     if (!state.protectsPlay || state.isFounding) return roster
     peers.change = null
     const isAsked = change?.group === mine.group && !Roster.includes(roster, change)

@@ -50,7 +50,8 @@ export class GroupMembership {
   /** Undefined until the log has a reign. All its reigns have the same root. */
   get cluster(): GroupId | undefined {
     const declared = this.clusterId === undefined && this.notes.note !== null && ReignNotes.parse(this.notes.note)
-    return this.clusterId ??= declared ? clusterId(declared.reign.root) : undefined
+    if (declared) this.clusterId = clusterId(declared.reign.root)
+    return this.clusterId
   }
 
   /** On the leader, whether `notes.roster` is the latest one. */

@@ -91,7 +91,8 @@ export class GroupPeers {
   }
 
   private learnKind(peer: PeerId): void {
-    const [known, sight] = [this.known.get(peer), this.sights.get(peer)]
+    const known = this.known.get(peer)
+    const sight = this.sights.get(peer)
     if (known !== undefined && sight?.phase !== undefined) known.isDurable = sight.isDurable === true
   }
 

@@ -46,7 +46,8 @@ export const make = (state: GroupState, { freshId, join, leave, resume }: GroupL
     }
     if (due === null || nowMs() - due.sinceMs < patienceMs || !state.isDue("regroup", regroupEveryMs)) return false
     yield* leave(mine)
-    const [group, final] = [yield* freshId, state.stake ?? stake]
+    const group = yield* freshId
+    const final = state.stake ?? stake
     yield* links.broadcast(invited, "group", { _tag: "regroup", group, stake: final })
     yield* resume(group, final.reign)
     state.membership?.node.campaign()

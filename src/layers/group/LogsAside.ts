@@ -60,7 +60,8 @@ const undonePlaceOf = (place: string): string => {
  */
 export const keepUndone = Effect.fnUntraced(function*(directory: string): Effect.fn.Return<LogCopy, RaftStorageError> {
   const { game, group } = (yield* GroupFile.read(directory))!
-  const [aside, log] = [join(directory, "aside"), GroupFile.logName(group)]
+  const aside = join(directory, "aside")
+  const log = GroupFile.logName(group)
   const place = undonePlaceOf(join(aside, prefixOf(game!) + group))
   const partial = place + expired
   yield* attempt(`${join(directory, log)} cannot be copied to ${place}`, async () => {
@@ -106,7 +107,8 @@ export const select = Effect.fnUntraced(function*(
   let file = yield* GroupFile.read(directory)
 
   if (file !== null && !GroupFile.isFor(file, game)) {
-    const [target, saved] = [placeOf(file), savedBy(file)]
+    const target = placeOf(file)
+    const saved = savedBy(file)
     if (isTaken(target)) yield* attempt(`${target} cannot be renamed`, () => Fs.rename(target, undonePlaceOf(target)))
     yield* move(GroupFile.logName(file.group), directory, target)
     yield* move(GroupFile.fileName, directory, target)

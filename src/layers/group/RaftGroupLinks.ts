@@ -105,7 +105,10 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     // The election does not see a group that may not have a host yet.
     const isHidden = state.isFounding && state.membership?.mayBegin !== true
     const next = isHidden ? null : state.membership?.standing() ?? null
-    if (!isSameStanding(standing, next)) changes.publish(standing = next)
+    if (!isSameStanding(standing, next)) {
+      standing = next
+      changes.publish(next)
+    }
     return sendPresence
   })
 

@@ -34,11 +34,13 @@ const recordedRulesOf = (game: AnyGame): GroupFile.Rules => ({
   shape: gameShape(game)
 })
 
-const [readCommand, readSnapshot] = [bodyReader(Command), bodyReader(CommittedSnapshot)]
+const readCommand = bodyReader(Command)
+const readSnapshot = bodyReader(CommittedSnapshot)
 
 /** Whether the game's schemas accept every stored state and input. */
 const fitsSchemas = (game: AnyGame, { commands, snapshot }: Payloads): boolean => {
-  const [isState, isInput] = [stateGuard(game.State), guard(game.Input)]
+  const isState = stateGuard(game.State)
+  const isInput = guard(game.Input)
   const inputs = commands.flatMap((body) => readCommand(body)?.wishes ?? [])
     .flatMap((wish) => wish._tag === "inputs" ? wish.inputs : [])
   return inputs.every(([, , input]) => isInput(input))

@@ -146,12 +146,17 @@ const pacing = Effect.fnUntraced(function*(tooSlow: TooSlow) {
 export const layer = Layer.scoped(
   FailureDetector,
   Effect.gen(function*() {
-    const [config, identity] = [yield* ClusterConfig, yield* NodeIdentity]
-    const [links, queues, channel] = [yield* Complete.PeerLinks, yield* MessageQueues, yield* usableChannel]
+    const config = yield* ClusterConfig
+    const identity = yield* NodeIdentity
+    const links = yield* Complete.PeerLinks
+    const queues = yield* MessageQueues
+    const channel = yield* usableChannel
     const { ranMs } = yield* Stalls
-    const [activity, clock] = [yield* Activity, yield* Effect.clock]
+    const activity = yield* Activity
+    const clock = yield* Effect.clock
     const ownReports = yield* reporter
-    const [invariants, tap] = [yield* Invariants, yield* MessageTap]
+    const invariants = yield* Invariants
+    const tap = yield* MessageTap
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
     state.countsTraffic = activity?.isTab === true

@@ -21,7 +21,8 @@ export const layer = Layer.scoped(
   Stalls,
   Effect.gen(function*() {
     const { stallMs } = yield* ClusterConfig
-    const [medium, activity] = [yield* Medium, yield* Activity]
+    const medium = yield* Medium
+    const activity = yield* Activity
     const clock = yield* Clock.clockWith(Effect.succeed)
     const everyMs = stallMs / wakesPerStall
     const monotonicMs = () => Monotonic.nowMs(clock)

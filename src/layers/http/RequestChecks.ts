@@ -137,7 +137,8 @@ const keyIn = ({ [keyHeader]: key, "sec-websocket-protocol": protocols }: Header
 /** Compares two secrets in constant time. */
 export const isSecret = (given: string, secret: string): boolean => {
   // Compare byte lengths: strings of equal length can differ in them.
-  const [theirs, ours] = [Buffer.from(given), Buffer.from(secret)]
+  const theirs = Buffer.from(given)
+  const ours = Buffer.from(secret)
   return theirs.length === ours.length && timingSafeEqual(theirs, ours)
 }
 

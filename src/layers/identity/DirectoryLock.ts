@@ -133,7 +133,8 @@ const lockIn = (sockets: string): Effect.Effect<boolean, LockError, Scope.Scope>
     Effect.scoped(Effect.gen(function*() {
       const short = yield* Effect.mapError(ShortPath.to(sockets, pathBytesMax), failed)
       const id = randomBytes(8).toString("hex")
-      const [first, mine] = [`new-${id}`, `lock-${id}`]
+      const first = `new-${id}`
+      const mine = `lock-${id}`
       let holds = false
       const server = yield* Effect.acquireRelease(
         Effect.sync(() => Guarded.server({}).on("connection", (socket) => say(socket, holds ? "h" : "c")).unref()),
@@ -153,7 +154,8 @@ const lockIn = (sockets: string): Effect.Effect<boolean, LockError, Scope.Scope>
         if (attempts * askAgainMs >= contestMs) return yield* taken
         yield* Effect.sleep(askAgainMs)
       }
-      return holds = true
+      holds = true
+      return true
     })))
 
 /** A stale entry that cannot be removed does no harm. */

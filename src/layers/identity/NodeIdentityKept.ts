@@ -128,7 +128,10 @@ const make = Effect.fnUntraced(function*(
     accept: (reign) => oneAtATime.withPermits(1)(Effect.uninterruptible(accept(reign))),
     pinnedBefore: before?.pinned,
     pin: (pinned) =>
-      oneAtATime.withPermits(1)(Effect.uninterruptible(Effect.suspend(() => save(kept = { ...kept, pinned }))))
+      oneAtATime.withPermits(1)(Effect.uninterruptible(Effect.suspend(() => {
+        kept = { ...kept, pinned }
+        return save(kept)
+      })))
   }
 })
 

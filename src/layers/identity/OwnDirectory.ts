@@ -9,8 +9,10 @@ import * as Fs from "node:fs/promises"
 /** The directory belongs to another user, or others can write to it. `message` says which. */
 export class NotOwnError extends Error {}
 
-/** Permission bits of group and others: any access, and write access. */
-const [anything, writing] = [0o077, 0o022]
+/** The permission bits that give group and others any access. */
+const anything = 0o077
+/** Those that let them write. */
+const writing = 0o022
 
 /** The files that hostless stores. If a directory holds anything else, its owner may have shared it on purpose. */
 const ours =

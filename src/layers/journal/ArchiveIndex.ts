@@ -99,7 +99,8 @@ export class ArchiveIndex {
         const line = this.entries.has(name) ? undefined : stored.get(hash(name))
         if (line?.[1] === bytes) this.entries.set(name, { bytes, marks: new Set(line[2]) })
       }
-      return this.lines = texts.length
+      this.lines = texts.length
+      return this.lines
     })
   }
 }

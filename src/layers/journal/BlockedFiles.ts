@@ -43,7 +43,8 @@ export const keeper = (disk: Disk, found: ReadonlyArray<Entry>, version: number,
   const inTurn = Effect.unsafeMakeSemaphore(1).withPermits(1)
   return (room: RoomId, current: () => Head | undefined): Effect.Effect<void> =>
     inTurn(Effect.suspend(() => {
-      const [head, own] = [current(), nameOf(room, version, ownerTag)]
+      const head = current()
+      const own = nameOf(room, version, ownerTag)
       if (head !== undefined) return appendSynced(disk, own, encode({ head }))
       const names = new Set([own, ...found.filter((entry) => entry.head.room === room).map(({ name }) => name)])
       return Effect.forEach(names, (name) => disk.remove(name), { discard: true })

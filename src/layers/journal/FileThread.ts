@@ -29,7 +29,8 @@ export class FileThread {
   private readonly waiting: Array<Done> = []
 
   readonly call: FileCalls = (operation, args, done) => {
-    const worker = this.worker ??= this.start()
+    this.worker ??= this.start()
+    const { worker } = this
     if (worker === "failed") return inPool(operation, args, done)
     if (this.waiting.push(done) === 1) worker.ref()
     // Sending a view would copy the whole buffer behind it.

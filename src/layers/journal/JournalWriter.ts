@@ -241,7 +241,8 @@ export class JournalWriter {
         yield* Effect.ignore(disk.remove(wholeName))
         const reason = Cause.prettyErrors(cause)[0]!.message
         this.stopped = stoppedBy(reason, ifStopped)
-        this.isWhole = this.wasSlow = false
+        this.isWhole = false
+        this.wasSlow = false
         this.writingSinceMs = null
         if (ifStopped === "unsaved") this.first.push(...this.next.splice(0))
         else this.next.unshift(...this.first.splice(0))
@@ -285,7 +286,8 @@ export class JournalWriter {
       work.unsafeClose()
       if (!log.hasWaiting && !this.isUrgent && nowMs() < log.recordDueAtMs) return
       ;[this.first, this.next] = [this.next, this.first]
-      const sinceMs = this.writingSinceMs = nowMs()
+      const sinceMs = nowMs()
+      this.writingSinceMs = sinceMs
       this.writing = this.waitingMoves()
       const hasEvent = this.hasApplied
       const isLast = this.checkpointAtMs !== Infinity && (sinceMs >= this.checkpointAtMs || this.isUrgent)

@@ -38,10 +38,8 @@ export const waitingIn = Effect.fnUntraced(
   function*(disk: Disk, game: RecordedGame, file: StoredLog, newer: ReadonlyArray<StoredLog>) {
     if (!file.isLegacy || newer.length === 0) return () => true
     const { version } = file.header!
-    const [decided, waiting] = [
-      yield* listOf(disk, file.number, "migrated"),
-      yield* listOf(disk, file.number, "waiting")
-    ]
+    const decided = yield* listOf(disk, file.number, "migrated")
+    const waiting = yield* listOf(disk, file.number, "waiting")
     const isSuperseded = (waiting.size > 0 || version !== game.version)
       && newer.some(({ header }) => header?.version === version)
     return (room: string) => !decided.has(room) && (!isSuperseded || waiting.has(room))

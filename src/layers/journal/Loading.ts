@@ -21,7 +21,8 @@ import type { Disk } from "./Disk.ts"
 const loadFrom = (game: AnyGame, restored: Restoring, room: RoomId): Loaded => {
   const { failures, log, outlines, rules } = restored
   if (!outlines.has(room)) return blocked("its log is missing or damaged")
-  const [{ file, problem }, state] = [outlines.get(room)!, log.newestOf(room)]
+  const { file, problem } = outlines.get(room)!
+  const state = log.newestOf(room)
   if (problem !== undefined) return blocked(problem)
   if (failures.has(room)) return blocked(`the rules fail at its stored events with ${failures.get(room)}`)
   if (state === undefined) return { _tag: "absent" }
@@ -83,7 +84,8 @@ export const settle = Effect.fnUntraced(function*(
   log: WriteAhead,
   { earlier, hasQuorum, ownTag, unloadable }: Start
 ) {
-  const [remaining, reasons] = [new Map<string, Entry>(), new Map<RoomId, string>()]
+  const remaining = new Map<string, Entry>()
+  const reasons = new Map<RoomId, string>()
   const textOf = (entry: Entry, reason: string): string =>
     `Room "${entry.head.room}" cannot be continued: ${reason.replace(/\.$/, "")}. ${
       wayOut(entry, disk.place, hasQuorum)

@@ -55,7 +55,8 @@ export const make = (
     const { start } = writer = new LogWriter(game, [header, ...records], writer)
     return Effect.gen(function*() {
       yield* prepare
-      const [older, name] = [[...names], logName(++number)]
+      const older = [...names]
+      const name = logName(++number)
       yield* Effect.tapError(disk.append(name, start), () => Effect.ignore(disk.remove(name)))
       names.push(name)
       return {

@@ -41,7 +41,8 @@ const playedIn = (header: Header, segments: ReadonlyArray<Segment.Segment>): Rea
 
 const ofArchive = Effect.fnUntraced(function*(disk: Disk, { name }: Numbered) {
   const bytes = yield* disk.read(name)
-  const [header, { ending, records }] = [Records.headerIn(bytes), Records.read(null, bytes)]
+  const header = Records.headerIn(bytes)
+  const { ending, records } = Records.read(null, bytes)
   yield* checkFormat(disk, name, header)
   if (ending === "damaged") {
     yield* Effect.logWarning(`${name} in ${disk.place} is damaged after ${records.length} records.`)
@@ -63,7 +64,8 @@ const ofLog = Effect.fnUntraced(function*(game: RecordedGame, file: StoredLog, m
 /** A recording's segments under all rules, in the order of their writes, and the versions of logs that no game can read. */
 export const written = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyArray<RecordedGame>, id: string) {
   const match = matchOf(id)
-  const [segments, unread]: [Array<Played>, Array<number>] = [[], []]
+  const segments: Array<Played> = []
+  const unread: Array<number> = []
   const segmentsOf = (file: StoredLog): Effect.Effect<ReadonlyArray<Played>> => {
     const { hasEvents, header } = file
     if (header === null || !hasEvents) return Effect.succeed([])

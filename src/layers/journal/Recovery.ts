@@ -50,7 +50,8 @@ const bringBack = Effect.fnUntraced(
       }
       const verdicts = restored.log.held.rooms.filter(({ room }) => waits(room))
         .map((old) => [old.room, verdictOf(old, log.newestOf(old.room), ends.get(old.room), yields)] as const)
-      const [rooms, outranked] = ["returns", "outranked"]
+      const rooms = "returns"
+      const outranked = "outranked"
         .map((wanted) => verdicts.flatMap(([room, verdict]) => verdict === wanted ? [room] : []))
 
       for (const end of file.isLegacy && newer.length > 0 ? [] : restored.log.held.ends) {
@@ -108,7 +109,8 @@ export const foreignTo = (own: Owner.Owner, stored: Owner.Owner, isGuest: boolea
 
 /** A node may have stored rooms of related rules without having such rules itself. */
 const unrelatedTo = (game: AnyGame, file: StoredLog): Unusable | null => {
-  const [{ header }, rules] = [file, rulesOf(game)]
+  const { header } = file
+  const rules = rulesOf(game)
   if (header === null) return null
   const isUsable = header.game === game.name && formatProblem(header) === null
     && (isRelated(rules, rulesIn(header)) || matchesIn(file).map(originOf).some((one) => one && isRelated(rules, one)))
@@ -139,13 +141,15 @@ export const recover = Effect.fnUntraced(
     const stored = yield* Owner.read(disk)
     // Releases that recorded no owner had no private clusters.
     const previous: Owner.Owner = stored ?? { ...owner, topic: undefined }
-    const [ownTag, storedTag] = [Owner.tagOf(owner), Owner.tagOf(previous)]
+    const ownTag = Owner.tagOf(owner)
+    const storedTag = Owner.tagOf(previous)
     const read = (wanted: (file: Numbered) => boolean) =>
       Effect.forEach(files.filter(wanted), (file) => readLog(disk, file))
     const copies = new Copies(disk.place, ownTag, files.at(-1)?.number ?? 0)
 
     const lastRun = yield* read(({ kind }) => kind === "log")
-    const [current, unused]: [Array<StoredLog>, Array<StoredLog>] = [[], []]
+    const current: Array<StoredLog> = []
+    const unused: Array<StoredLog> = []
     for (const file of lastRun) {
       yield* checkFormat(disk, file.name, file.header)
       const unusable = unrelatedTo(game, file) ?? foreignTo(owner, previous, isGuest)

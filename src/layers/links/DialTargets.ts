@@ -64,7 +64,10 @@ export class DialTargets {
     let instead: Target | null = null
     if (target === undefined) {
       for (const old of this.targets.values()) if (this.isForgotten(old) && !this.isDialled(old)) this.remove(old)
-      if (this.targets.size >= targetsMax) this.remove(instead = this.leastWanted())
+      if (this.targets.size >= targetsMax) {
+        instead = this.leastWanted()
+        this.remove(instead)
+      }
       target = {
         key,
         name,

@@ -46,7 +46,8 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   }
   const { links: perAddressMax } = yield* AddressLimits
   const affiliation = yield* Affiliation
-  const [privacy, otherProtocols] = [yield* Privacy.make(run), yield* OtherProtocols.ofNode]
+  const privacy = yield* Privacy.make(run)
+  const otherProtocols = yield* OtherProtocols.ofNode
   const mesh = new LinkMesh(
     {
       perAddressMax,

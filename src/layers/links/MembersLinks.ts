@@ -158,7 +158,8 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
       : Effect.forEach([...keys.keys()], (to) => send(to, { roster, onlyFor: member }), { concurrency: "unbounded" })
 
   calls.serve("members", (body, from) => {
-    const [report, key] = [readReport(body), keys.get(from)]
+    const report = readReport(body)
+    const key = keys.get(from)
     if (report === null || key === undefined) return Effect.succeed(null)
     const { onlyFor, roster } = report
     if (onlyFor !== undefined) return Effect.as(send(onlyFor, { roster }), confirmation)
@@ -217,7 +218,9 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
     steadyForMs: () => known.steadyForMs(nowMs()),
     withoutCard: () => known.stored(nowMs()).members.filter((member) => withoutCard.has(member.peerId)),
     sight: (all) => {
-      if (JSON.stringify(sighted) === JSON.stringify(sighted = all.slice(0, knownMax))) return
+      const before = sighted
+      sighted = all.slice(0, knownMax)
+      if (JSON.stringify(sighted) === JSON.stringify(before)) return
       known.sighted(admission.key, sighted, nowMs())
       for (const to of withoutCard) run(send(to))
       run(save)

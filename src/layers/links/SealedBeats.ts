@@ -71,7 +71,10 @@ export class SealedBeats implements BeatSeals {
   /** The link must have received the peer's introduction, which follows the Noise handshake. */
   private keysOf(link: Link): BeatKeys {
     let keys = this.keys.get(link)
-    if (keys === undefined) this.keys.set(link, keys = new BeatKeys(link.session!))
+    if (keys === undefined) {
+      keys = new BeatKeys(link.session!)
+      this.keys.set(link, keys)
+    }
     return keys
   }
 }

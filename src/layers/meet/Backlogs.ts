@@ -40,7 +40,10 @@ export class Backlogs {
         let bytes = 0
         // The callback also runs if the connection closes first.
         socket.send(data, { binary }, () => count(-bytes))
-        if (socket.bufferedAmount > 0) count(bytes = data.length + overheadBytes)
+        if (socket.bufferedAmount > 0) {
+          bytes = data.length + overheadBytes
+          count(bytes)
+        }
       }
     }
   }

@@ -129,7 +129,8 @@ export const make = Effect.fnUntraced(function*(
       let lateBytes = 0
       duplex.on("data", ({ length }: Buffer) => {
         if (refusal === null && socket.readyState === socket.OPEN) return
-        if ((lateBytes += length) > 2 * messageBytesMax) duplex.pause()
+        lateBytes += length
+        if (lateBytes > 2 * messageBytesMax) duplex.pause()
       })
     })
 })

@@ -46,13 +46,13 @@ const checked = <A, I>(schema: Schema.Schema<A, I>) => {
     "The tables hostless_registry and hostless_journal contain data that this release cannot read. Use another --cluster."
   return (value: unknown) => Either.mapLeft(decode(value), () => refused(detail))
 }
-const [decodeRegistry, asRows, isVersioned] = [checked(Registry), checked(JournalRows), guard(Versioned)]
-const [asGroups, asDue, asNames, asListed] = [
-  checked(Schema.Array(ShardGroup)),
-  checked(Schema.Array(DueRoom)),
-  checked(Schema.Array(RoomId)),
-  checked(Schema.Array(ListedRoom))
-]
+const decodeRegistry = checked(Registry)
+const asRows = checked(JournalRows)
+const isVersioned = guard(Versioned)
+const asGroups = checked(Schema.Array(ShardGroup))
+const asDue = checked(Schema.Array(DueRoom))
+const asNames = checked(Schema.Array(RoomId))
+const asListed = checked(Schema.Array(ListedRoom))
 const readListing = bodyReader(Listing)
 const asPage = checked(SearchPage)
 
@@ -123,7 +123,8 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
       const registry = Effect.gen(function*() {
         const before = last
         const [row] = yield* run.registry(sql.registry(before.version))
-        return last = row === undefined ? empty : row["registry"] === null ? before : yield* asRegistry(row["registry"])
+        last = row === undefined ? empty : row["registry"] === null ? before : yield* asRegistry(row["registry"])
+        return last
       })
       yield* Effect.catchIf(registry, ({ reason }) => reason === "away", () => Effect.void)
       yield* organ(
@@ -145,7 +146,10 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
           // The cached registry is almost always current. Trying it first saves a round trip during a takeover.
           for (let before = last, isFresh = false;; isFresh = true) {
             const next = apply(before, command)
-            if (next === before ? isFresh : (yield* run.commit(sql.commit(next))).length > 0) return last = next
+            if (next === before ? isFresh : (yield* run.commit(sql.commit(next))).length > 0) {
+              last = next
+              return next
+            }
             before = yield* registry
           }
         }),

@@ -11,7 +11,8 @@ import { resolve } from "./PostgresSettings.ts"
 import { base64, type Statements, withValues } from "./PostgresValues.ts"
 
 const transferWithinMs = 30_000
-const [undefinedTable, insufficientPrivilege] = ["42P01", "42501"]
+const undefinedTable = "42P01"
+const insufficientPrivilege = "42501"
 
 /** The comment marks a table whose grants are settled, so that an administrator's later changes stay. */
 const mark = "COMMENT ON TABLE hostless_files IS 'The files of the pages that hostless serves to players.'"
@@ -43,7 +44,8 @@ export const layer = (url: string, clusterName: string): Layer.Layer<PageArchive
     Effect.gen(function*() {
       // The cluster's storage already warns about this address.
       const settings = yield* Logger.withMinimumLogLevel(resolve(url), LogLevel.Error)
-      const [clock, inTurn] = [yield* Effect.clock, yield* Effect.makeSemaphore(1)]
+      const clock = yield* Effect.clock
+      const inTurn = yield* Effect.makeSemaphore(1)
       const connect = async () => connector((await import("pg")).default, settings)()
       const pool = yield* Effect.acquireRelease(
         Effect.sync(() => new Pool(connect, () => clock.unsafeCurrentTimeMillis())),

@@ -55,7 +55,8 @@ const encodeIt = "Percent-encode special characters in the user name and passwor
 export const isAddress = (text: string): boolean => scheme.test(text) || /^\s*\w+\s*=/.test(text)
 
 export const addressOf = (pairs: ReadonlyArray<Pair>): Address => {
-  const [keywords, ignored]: [Keywords, Array<string>] = [{}, []]
+  const keywords: Keywords = {}
+  const ignored: Array<string> = []
   let isAfterPassword = false
   for (const [name, value] of pairs) {
     if (Object.hasOwn(variables, name)) {

@@ -85,7 +85,8 @@ const unbound = (): Problem => new Problem("PostgreSQL did not use channel bindi
 const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: boolean): Promise<Connection> => {
   const { keywords } = settings
   const mustBind = keywords.channel_binding === "require"
-  let [canBind, isBound] = [false, false]
+  let canBind = false
+  let isBound = false
   const client = new pg.Client({
     host: server.host,
     port: server.port,

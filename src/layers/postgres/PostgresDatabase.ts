@@ -104,7 +104,9 @@ const warningIfUnverified =
  * it counts as an outage: stopping every runner would end all games, and the restarted runners would fail too.
  */
 export const make = Effect.fnUntraced(function*(address: string, use: Use = "journals") {
-  const [pg, settings, clock] = [yield* driver, yield* resolve(address), yield* Effect.clock]
+  const pg = yield* driver
+  const settings = yield* resolve(address)
+  const clock = yield* Effect.clock
   const warn = yield* warningOnce
   const connect = warningIfUnverified(settings, connector(pg, settings), warn)
   const pool = yield* Effect.acquireRelease(
@@ -115,10 +117,11 @@ export const make = Effect.fnUntraced(function*(address: string, use: Use = "jou
   let hasWorked = false
 
   const run = async (access: Access, statements: Statements, withinMs: number): Promise<Rows> => {
-    await (prepared ??= prepare(pool, use, warn).catch((error: unknown) => {
+    prepared ??= prepare(pool, use, warn).catch((error: unknown) => {
       prepared = null
       throw error
-    }))
+    })
+    await prepared
     hasWorked = true
     return pool.run(access, statements, withinMs)
   }

@@ -54,7 +54,8 @@ const hints: ReadonlyArray<readonly [RegExp, string]> = [
 /** The cause as a clause, and whether it lies in the configuration, so that waiting would not help. */
 export const problemOf = (error: unknown): Problem => {
   if (error instanceof Problem) return error
-  const [code, message] = [codeOf(error), messageOf(error)]
+  const code = codeOf(error)
+  const message = messageOf(error)
   if (isFromServer(error)) {
     // Authentication, database, schema, privileges, and a bad value in `options`.
     const isMistake = /^(?:28|3D|3F|42|22023)/.test(code) ||

@@ -58,7 +58,8 @@ const serviceIn = (file: string, service: string): Keywords | null => {
 }
 
 const ofService = Effect.fnUntraced(function*(service: string, home: string) {
-  const [own, shared] = [yield* variable("PGSERVICEFILE"), yield* variable("PGSYSCONFDIR")]
+  const own = yield* variable("PGSERVICEFILE")
+  const shared = yield* variable("PGSYSCONFDIR")
   const files = [own || join(home, ".pg_service.conf"), join(shared || "/etc/postgresql-common", "pg_service.conf")]
   const found = yield* Effect.try({
     try: () => files.reduce<Keywords | null>((first, file) => first ?? serviceIn(file, service), null),
@@ -68,7 +69,9 @@ const ofService = Effect.fnUntraced(function*(service: string, home: string) {
 })
 
 const serversOf = ({ host, hostaddr, port = "" }: Keywords): Either.Either<ReadonlyArray<Server>, string> => {
-  const [names, addresses, ports] = [host?.split(",") ?? [], hostaddr?.split(",") ?? [], port.split(",")]
+  const names = host?.split(",") ?? []
+  const addresses = hostaddr?.split(",") ?? []
+  const ports = port.split(",")
   const count = Math.max(1, names.length, addresses.length)
   if (names.length > 0 && addresses.length > 0 && names.length !== addresses.length) {
     return Either.left("host and hostaddr must have the same number of entries")
@@ -79,7 +82,8 @@ const serversOf = ({ host, hostaddr, port = "" }: Keywords): Either.Either<Reado
   }
   return Either.right(
     Array.from({ length: count }, (_, at): ReadonlyArray<Server> => {
-      const [port, host] = [Number((ports[at] ?? ports[0]) || 5432), addresses[at] || names[at]]
+      const port = Number((ports[at] ?? ports[0]) || 5432)
+      const host = addresses[at] || names[at]
       if (host) return [{ host, name: names[at] || host, port }]
       const sockets = socketDirectories.filter((directory) => existsSync(join(directory, `.s.PGSQL.${port}`)))
       return [...sockets, "localhost"].map((host) => ({ host, name: "localhost", port }))

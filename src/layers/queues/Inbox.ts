@@ -52,7 +52,10 @@ export class Inbox {
     let load = this.loads.get(envelope.from)
     const isOver = load !== undefined && (load.messages >= messagesPerPeer || load.bytes + bytes > bytesPerPeer)
     if (isOver || !this.offer(envelope)) return this.full
-    if (load === undefined) this.loads.set(envelope.from, load = { messages: 0, bytes: 0 })
+    if (load === undefined) {
+      load = { messages: 0, bytes: 0 }
+      this.loads.set(envelope.from, load)
+    }
     load.messages += 1
     load.bytes += bytes
     return "accepted"

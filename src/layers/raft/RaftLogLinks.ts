@@ -215,7 +215,8 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
   if (kept === null) yield* storage.write([{ ...stored, keepTo: 0 }])
 
   const changes = new Subscribers<Leadership>("Raft leader changes", changesMax, "sliding")
-  const [work, disk] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
+  const work = Effect.unsafeMakeLatch(false)
+  const disk = Effect.unsafeMakeLatch(false)
   /** True while an input is being fed in. A turn follows anyway, so there is no need to wake the fiber. */
   let isTurning = false
   const wake = (): void => void (isTurning || work.unsafeOpen())

@@ -91,7 +91,8 @@ export const upgraded = (socket: object): void => releases.get(socket)?.()
  */
 const lookOnlyWhileConnected = (server: Http.Server & { connectionsCheckingInterval?: number }): void => {
   const restarts = server.listeners("listening")
-  let [connections, isListening] = [0, false]
+  let connections = 0
+  let isListening = false
   const lookEvery = (ms: number): void => {
     server.connectionsCheckingInterval = ms
     if (isListening) restarts.forEach((restart) => restart.call(server))

@@ -17,7 +17,8 @@ import { TokenBucket } from "../../core/admission/TokenBucket.ts"
  * Bounds on the length of a turn, in milliseconds. A turn is half as long as all other work since the previous one, so
  * that a busy process still reads all of its players.
  */
-const [turnMsLeast, turnMsMost] = [0.5, 8]
+const turnMsLeast = 0.5
+const turnMsMost = 8
 /** The upper bound for players whom the previous turn has left unread. */
 const catchUpMsMost = 100
 /** The most that one piece of work is charged, so that at least two fit in a turn. */
@@ -53,7 +54,8 @@ class Lane {
   }
 }
 
-const [players, visitors] = [new Lane(), new Lane()]
+const players = new Lane()
+const visitors = new Lane()
 /** The connections above the rate limit. */
 const last = new Set<Reader>()
 let arePlayersBehind = false

@@ -43,7 +43,9 @@ type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
 const refuseAfterMs = 3_000
 
 export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boolean) {
-  const [journal, run, rooms] = [yield* Complete.Journal, yield* runner("blocked rooms"), new BlockedRooms(hasQuorum)]
+  const journal = yield* Complete.Journal
+  const run = yield* runner("blocked rooms")
+  const rooms = new BlockedRooms(hasQuorum)
   for (const head of journal.found.blocked ?? []) if (staysClosed(head.room, hasQuorum)) rooms.add(head)
   const backend = yield* BackendHooks
   const added = Effect.unsafeMakeLatch(false)

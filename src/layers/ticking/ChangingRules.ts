@@ -66,7 +66,8 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
 
   /** Continues the room's log in this epoch. */
   const continueRoom = Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
-    const [handler, state] = [yield* EffectHandler, store.get(room)?.state]
+    const handler = yield* EffectHandler
+    const state = store.get(room)?.state
     if (state === undefined) return
     if (isDue(mine, state)) {
       const change = context.changeOf(state)

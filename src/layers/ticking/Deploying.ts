@@ -52,7 +52,8 @@ const companyOf = (
   ])
 
 const watching = Effect.fnUntraced(function*(rules: RulesId, nowMs: () => number) {
-  const [{ acceptedBefore, incarnation, name, peerId }, { found }] = [yield* NodeIdentity, yield* Journal]
+  const { acceptedBefore, incarnation, name, peerId } = yield* NodeIdentity
+  const { found } = yield* Journal
   const isTab = (yield* TabPresence)() !== null
   // A returning tab has already waited for its peers (see `core/tab/LastSeenPeers`).
   const company = isTab
@@ -76,9 +77,12 @@ const watching = Effect.fnUntraced(function*(rules: RulesId, nowMs: () => number
 })
 
 export const make = Effect.fnUntraced(function*(store: HeldRooms) {
-  const [game, election, clock] = [yield* CurrentGame, yield* Election, yield* Effect.clock]
+  const game = yield* CurrentGame
+  const election = yield* Election
+  const clock = yield* Effect.clock
   const config = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
-  const [rules, nowMs] = [rulesOf(game), (): number => Monotonic.nowMs(clock)]
+  const rules = rulesOf(game)
+  const nowMs = (): number => Monotonic.nowMs(clock)
   const deploy = yield* Effect.provideService(watching(rules, nowMs), ClusterConfig, config)
   const changes = new Changes(game, rules)
   const problems = new WeakMap<RoomState, string | null>()
@@ -111,7 +115,8 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
 
   /** A peer with yet other rules belongs to a second deploy, which the operator should know of. */
   const labelOf = (peer: PeerId, present: RulesId): string => {
-    const [name, its] = [election.servers?.nameOf(peer) ?? deploy.nameOf(peer), deploy.rulesOf(peer)]
+    const name = election.servers?.nameOf(peer) ?? deploy.nameOf(peer)
+    const its = deploy.rulesOf(peer)
     return isSame(its, present) || isSame(its, rules) ? name : `${name} with ${describe(its)}`
   }
 

@@ -63,7 +63,8 @@ const lacking = ({ folding: { rooms }, links, stored: { blocking, vouch } }: Dep
 /** Stores the rooms of a host that has other rules. */
 const recording = (deps: Dependencies) => {
   const { folding, links, restored, stored: { adopt, followed, show, vouch } } = deps
-  const [reader, { reportMissing }] = [new RecordReader(), lacking(deps)]
+  const reader = new RecordReader()
+  const { reportMissing } = lacking(deps)
   return Effect.fnUntraced(function*(from: PeerId, { records, reign }: MessageOf<"records">) {
     const held: Array<Cut & { readonly shown: Seq }> = []
     for (const { room, shown, ...record } of records) {
@@ -87,7 +88,8 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
   const { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch, vouchFor }, links, restored } = deps
   const { rooms } = folding
   const codec = logsCodec(game.Input)
-  const [{ decline, reportMissing }, onRecords] = [lacking(deps), recording(deps)]
+  const { decline, reportMissing } = lacking(deps)
+  const onRecords = recording(deps)
 
   const onEvents = Effect.fnUntraced(
     function*(from: PeerId, reign: ReignRef, logs: ReadonlyArray<LogEvents>, answer: "held" | "holds" | null) {

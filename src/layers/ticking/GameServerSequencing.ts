@@ -141,13 +141,15 @@ export const layer = Layer.scoped(
     const giveWay = HandingOver.givingWay(context, election, (to): Effect.Effect<boolean> => handOverTo(to))
     const syncing = Syncing.make(context, ordering, running, isSure, giveWay)
     const seating = Seating.make(context, ordering, election, isSure, refusals)
-    const [sleep, backend, host] = [yield* SleepHooks, yield* BackendHooks, {
+    const sleep = yield* SleepHooks
+    const backend = yield* BackendHooks
+    const host = {
       context,
       ordering,
       syncing,
       alone,
       isSure
-    }]
+    }
     context.sleep = sleep && (yield* sleep(host))
     context.port = backend && (yield* backend.start(host))
     yield* (yield* DevHooks)?.startHost(host) ?? Effect.void

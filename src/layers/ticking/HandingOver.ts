@@ -29,7 +29,8 @@ export const givingWay = (
   election: ElectionService,
   handOver: (to: PeerId) => Effect.Effect<boolean>
 ) => {
-  let [offeredAtMs, offers] = [-Infinity, 0]
+  let offeredAtMs = -Infinity
+  let offers = 0
   const offer = Effect.fnUntraced(function*(mine: Hosting, peers: ReadonlyArray<PeerId>) {
     if (election.now().role !== "host" || (mine.running && context.nowMs() - offeredAtMs < giveWayEveryMs)) return
     const health = yield* context.detector.health

@@ -51,7 +51,8 @@ const recentMs = 100
  * `losses` counts the losses that this node has reported.
  */
 const makeLossCheck = Effect.fnUntraced(function*(losses: () => number) {
-  const [election, clock] = [yield* Election, yield* Effect.clock]
+  const election = yield* Election
+  const clock = yield* Effect.clock
   const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
   const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const nowMs = (): number => Monotonic.nowMs(clock)
@@ -73,7 +74,8 @@ const makeLossCheck = Effect.fnUntraced(function*(losses: () => number) {
 
   return (change: ReignChange): ReignChange => {
     const at = reigns.findLastIndex(({ reign }) => equals(reign, change.from))
-    const [from = null, to] = [reigns[at]?.reign, reigns.at(-1)?.reign]
+    const from = reigns[at]?.reign ?? null
+    const to = reigns.at(-1)?.reign
     const sinceMs = nowMs() - (change.interregnumMs ?? 0) - recentMs
     const hasOtherFailure = failures.some(({ atMs, peerId }) => atMs >= sinceMs && peerId !== from?.host)
     const nothingLost = change.nothingLost && to !== undefined && reigns[at + 1]?.losses === losses()
@@ -133,7 +135,9 @@ export const layer = Layer.scopedContext(
       interregna.folded(state.room, reign, state.clock, nowMs(), mayRest)
       reached.look(rooms)
     }
-    const [undone, dev, inspector] = [yield* UndonePlay.make(notices), yield* DevHooks, yield* Inspector]
+    const undone = yield* UndonePlay.make(notices)
+    const dev = yield* DevHooks
+    const inspector = yield* Inspector
     const { applier } = (yield* Supervision.ofNode).supervisor
     const folding: Folding = new Folding(
       game,
@@ -157,7 +161,8 @@ export const layer = Layer.scopedContext(
       applier,
       (state) => mayRun(rules, state)
     )
-    const [{ rooms }, rules] = [folding, rulesOf(game)]
+    const { rooms } = folding
+    const rules = rulesOf(game)
     const deploying = yield* Deploying.make(rooms)
     const lossesTold = (): number => folding.counters.lossesTold + undone.counters.storedLosses
     const checked = yield* makeLossCheck(lossesTold)
@@ -179,7 +184,8 @@ export const layer = Layer.scopedContext(
         inspector?.fenced(message, sent)
       }
     })
-    const [codec, sleeps] = [logsCodec(game.Input).hash, (yield* SleepHooks) !== null]
+    const codec = logsCodec(game.Input).hash
+    const sleeps = (yield* SleepHooks) !== null
     const answers = SyncAnswers.make({ rooms, election, links, stored, fenced, codec, sleeps })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(

@@ -28,7 +28,8 @@ import type { UndonePlay } from "./UndonePlay.ts"
 export type ReplicaJournal = Effect.Effect.Success<ReturnType<typeof make>>
 
 const showing = Effect.fnUntraced(function*(folding: Folding) {
-  const [journal, election] = [yield* Journal, yield* Election]
+  const journal = yield* Journal
+  const election = yield* Election
   /** What clients may see as soon as the journal has written it. */
   const owed = new Map<RoomId, { readonly seq: Seq; readonly epoch: Epoch }>()
   const show = (room: RoomId, seq: Seq, epoch: Epoch): void => {
@@ -63,7 +64,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     )
   }
   const restored = new Restored(isCurrent ? [] : rooms, peerId, tickRate)
-  const [justBegun, abandonedTicks] = [ColdStart.justBegunSeq(tickRate), abandonedMs * tickRate / 1_000]
+  const justBegun = ColdStart.justBegunSeq(tickRate)
+  const abandonedTicks = abandonedMs * tickRate / 1_000
   let isAsFound = !isCurrent
   let isIdle = true
   for (const end of ends.filter(isOwn)) folding.conclude(end)
@@ -92,7 +94,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
 
   const { owed, show } = yield* showing(folding)
   const followed = (): void => {
-    isAsFound = isIdle = false
+    isAsFound = false
+    isIdle = false
     deploy.hasCaughtUp = true
     journal.caughtUp()
   }

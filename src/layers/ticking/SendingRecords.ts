@@ -18,20 +18,24 @@ export const sendRecords = (
   rooms: ReadonlyArray<RoomId>,
   logs: ReadonlyArray<LogEvents> | "all" = []
 ): Effect.Effect<void> => {
-  const [{ followers, reign }, { links, store }] = [mine, context]
+  const { followers, reign } = mine
+  const { links, store } = context
   if (followers.feeds.size === 0) return Effect.void
-  const [nowMs, isNeeded] = [context.nowMs(), followers.needsFeeds]
+  const nowMs = context.nowMs()
+  const isNeeded = followers.needsFeeds
   const isEveryTick = logs === "all" || context.deploying.stopsAbruptly
   const ordered = new Map(logs === "all" ? [] : logs.map(({ events, room }) => [room, events]))
   const sends: Array<Effect.Effect<unknown>> = []
   for (const [peer, feed] of followers.feeds) {
     const messages: Array<ReplicationMessage> = []
-    let [records, bytes]: [Array<Records[number]>, number] = [[], Infinity]
+    let records: Array<Records[number]> = []
+    let bytes: number = Infinity
     for (const room of rooms) {
       const state = store.get(room)?.state
       const held = isEveryTick ? Infinity : isNeeded ? followers.heldBy(peer, room) : null
       if (state === undefined || !feed.isDue(state, { events: ordered.get(room) ?? [], held, nowMs })) continue
-      const [record, shown] = [feed.next(state, nowMs), mine.shownThere(state, context.tipOf(state), nowMs)]
+      const record = feed.next(state, nowMs)
+      const shown = mine.shownThere(state, context.tipOf(state), nowMs)
       if (record === null || record.bytes.length > snapshotBytesMax) {
         // The link turns this into the news that the room is blocked.
         if (!followers.hasDeclined(peer, room)) {
@@ -40,8 +44,10 @@ export const sendRecords = (
         feed.reset(state, nowMs)
         continue
       }
-      if ((bytes += record.bytes.length) > batchBytes) {
-        messages.push({ _tag: "records", reign, records: records = [] })
+      bytes += record.bytes.length
+      if (bytes > batchBytes) {
+        records = []
+        messages.push({ _tag: "records", reign, records })
         bytes = record.bytes.length
       }
       records.push({ room, shown, ...record })

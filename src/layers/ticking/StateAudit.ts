@@ -48,7 +48,8 @@ const sizeFinding = (room: RoomId, bytes: number): Finding | null =>
 export const make = (game: AnyGame, hasSizeLimit: boolean) => {
   const problemOf = contentCheck(game)
   let logged = new Map<RoomId, Set<Finding[0]>>()
-  let [budgetBytes, turn] = [0, 0]
+  let budgetBytes = 0
+  let turn = 0
   /** The states of the last call. They are immutable, so their hashes must still be the same at the next. */
   const hashed: Array<Hashed> = []
 

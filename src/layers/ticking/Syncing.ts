@@ -88,7 +88,8 @@ const makeReminders = (context: HostContext, sendSnapshot: SendSnapshot): (mine:
   let reminders = new Map<`${PeerId} ${RoomId}`, Reminder>()
   return (mine) => {
     if (mine.followers.size === 0) return Effect.void
-    const [earlier, nowMs] = [reminders, context.nowMs()]
+    const earlier = reminders
+    const nowMs = context.nowMs()
     const sends: Array<Effect.Effect<unknown>> = []
     reminders = new Map()
     for (const room of context.store.ids()) {
@@ -96,10 +97,12 @@ const makeReminders = (context: HostContext, sendSnapshot: SendSnapshot): (mine:
       const isStopped = state.suspended !== undefined || context.isOpaque(room)
       if (!isStopped && idle === null) continue
       for (const peer of mine.followers.behind(room, state.seq)) {
-        const [known, held] = [earlier.get(`${peer} ${room}`), mine.followers.heldBy(peer, room)]
+        const known = earlier.get(`${peer} ${room}`)
+        const held = mine.followers.heldBy(peer, room)
         const firstMs = isStopped ? firstPauseMs : firstIdlePauseMs
         const last = known?.held === held ? known : { held, dueMs: nowMs + firstMs, pauseMs: firstMs }
-        const [isDue, pauseMs] = [nowMs >= last.dueMs, Math.min(2 * last.pauseMs, longestPauseMs)]
+        const isDue = nowMs >= last.dueMs
+        const pauseMs = Math.min(2 * last.pauseMs, longestPauseMs)
         reminders.set(`${peer} ${room}`, isDue ? { held, dueMs: nowMs + pauseMs, pauseMs } : last)
         if (isDue && isStopped) sends.push(sendSnapshot(mine, peer, room, "lag"))
         else if (isDue) idle?.nudge(state)
@@ -132,9 +135,9 @@ const logsWarning = (block: Sync.Blocked | null): string | null =>
 const reportBlock = (context: HostContext, mine: Hosting): Effect.Effect<void> => {
   if (mine.hasBegun || context.nowMs() - mine.sinceMs < Sync.patienceMs) return Effect.void
   const warning = logsWarning(Sync.blocked(mine.sync)) ?? (mine.sync.isWaiting ? rulesWarning(context) : null)
-  return warning === null || warning === mine.reportedBlock
-    ? Effect.void
-    : Effect.logWarning(mine.reportedBlock = warning)
+  if (warning === null || warning === mine.reportedBlock) return Effect.void
+  mine.reportedBlock = warning
+  return Effect.logWarning(warning)
 }
 
 /** Warns if a host changes the rules without a node that it has waited for. */

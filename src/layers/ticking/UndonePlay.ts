@@ -22,7 +22,8 @@ export const make = Effect.fnUntraced(
     const game = yield* CurrentGame
     const journal = yield* Complete.Journal
     const run = yield* runner("undone play reporter")
-    const [rules, unscored] = [rulesOf(game), { tickRate: game.tickRate, outcome: () => ({ standings: [] }) }]
+    const rules = rulesOf(game)
+    const unscored = { tickRate: game.tickRate, outcome: () => ({ standings: [] }) }
     const counters = { storedLosses: 0 }
 
     const log = (

@@ -244,7 +244,8 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
 
   private greet({ cookie, dialer }: Extract<Packet, { _tag: "hello" }>, from: Place): void {
     const { gate, greeted, socket } = this
-    const [name, nowMs] = [nameOf(from), this.datagrams.nowMs()]
+    const name = nameOf(from)
+    const nowMs = this.datagrams.nowMs()
     if (cookie === null) {
       if (this.listener === null) return
       return socket.send(encode({ _tag: "retry", dialer, cookie: gate.issue(name, dialer, nowMs) }), from)

@@ -67,7 +67,8 @@ export const causeOf = (refusal: Refusal): RefusalCause =>
  * report, which it also returns.
  */
 const proberOf = Effect.fnUntraced(function*(probe: Effect.Effect<NetworkReport>, nowMs: () => number) {
-  const [meeting, { peerId: self }] = [yield* Meeting, yield* NodeIdentity]
+  const meeting = yield* Meeting
+  const { peerId: self } = yield* NodeIdentity
   const run = yield* runner("network probe")
   let probing: Fiber.RuntimeFiber<unknown> | null = null
   let network: NetworkReport | null = null
@@ -107,11 +108,14 @@ export const make = Effect.fnUntraced(function*(
   const lastMessages = new Endpoints.Table(() => ({ atMs: -Infinity }))
   /** Since when each stranded peer has taken part in negotiating a connection. */
   let negotiating: ReadonlyMap<PeerId, number> = new Map()
-  let [reachedAtMs, isAlone] = [startedAtMs, guest === true]
-  let [checkedAtMs, awakeSinceMs] = [startedAtMs, startedAtMs]
+  let reachedAtMs = startedAtMs
+  let isAlone = guest === true
+  let checkedAtMs = startedAtMs
+  let awakeSinceMs = startedAtMs
   let findings: ReadonlyArray<Finding> = []
 
-  const [lag, page] = [new Lag(), yield* PageThread]
+  const lag = new Lag()
+  const page = yield* PageThread
 
   meeting.listen({
     message: (from, body) => {

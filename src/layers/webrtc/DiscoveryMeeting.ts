@@ -28,7 +28,8 @@ export const make = Effect.gen(function*() {
   presence.slackMs = (endpoint) => announcing.slackMs(endpoint, nowMs())
   let { address } = Endpoints.placeOf(meeting.endpoint)
   let announcement: DiscoveryCore.DatagramBuilder | null = null
-  let [isLeaving, hasSought] = [false, false]
+  let isLeaving = false
+  let hasSought = false
 
   const reply = (say: DiscoveryCore.DatagramBuilder, to: string): void => {
     const answer = answers.get(to)

@@ -137,7 +137,8 @@ export const drivers = Effect.fnUntraced(function*(address: string) {
         queueMicrotask(() => emit({ _tag: "closed", detail: detailOf(error) }))
       }
     }
-    const guarded = report = (event) => attempt(() => emit(event))
+    const guarded: typeof emit = (event) => attempt(() => emit(event))
+    report = guarded
     const control = orFail(() => open(new PeerConnection("", config), gate, role, guarded))
     return (command) => orFail(() => control?.(command))
   }

@@ -93,11 +93,12 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
     },
     routes: Effect.fnUntraced(function*(links, discovery) {
       const { announcements } = discovery
-      const routes = table = new RouteTable(
+      const routes = new RouteTable(
         endpoint,
         () => links().map(({ peer, wire }) => ({ peer, session: sessions.get(wire) })),
         discovery.dialling?.isWanted
       )
+      table = routes
       const presence = presenceAt(endpoint.meeting)
       presence.roster = () => routes.roster()
       presence.lightClients = () =>

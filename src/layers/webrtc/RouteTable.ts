@@ -97,7 +97,8 @@ export class RouteTable {
     const waited = this.waiting
     this.waiting = new Map()
     return Array.from(new Set([...links.keys(), ...heard.map(([peerId]) => peerId)]), (peerId): PeerRoute => {
-      const [link, announced] = [links.get(peerId), this.announced.get(peerId)]
+      const link = links.get(peerId)
+      const announced = this.announced.get(peerId)
       const carrier = link && carriersOf(link.peer)[0]
       const path = link?.session?.path
       const route = link === undefined || path === null ? null : path?.route ?? (carrier ? "player" : "direct")

@@ -83,7 +83,8 @@ export class RtcConnections {
         session.ended(connection, detail)
       }
     }
-    this.pending = new RtcConnection(this.owner, session.role, this.newest = session.number)
+    this.newest = session.number
+    this.pending = new RtcConnection(this.owner, session.role, session.number)
   }
 
   /** Whether the peer has sent a signal for this session. */
@@ -96,7 +97,8 @@ export class RtcConnections {
     if (number === this.session.number) this.agree(proof)
     else if (proof === undefined || this.keys?.verify(number, sdp, proof) !== true) return
     if (this.session.role === "answer" && number > this.newest && this.around.mayAnswer()) this.begin(number)
-    addTypes(this.session.findings.remote ??= new Set(), signal.candidates)
+    this.session.findings.remote ??= new Set()
+    addTypes(this.session.findings.remote, signal.candidates)
     // Candidates that arrive late may still give an open connection a better route.
     for (const one of [this.pending, ...this.open.keys()]) if (one?.number === number) one.onSignal(signal)
   }
@@ -151,7 +153,8 @@ export class RtcConnections {
     if (this.pending !== null) this.remove(this.pending)
     const all = Array.from(this.open.keys())
     if (all.length >= connectionsMax) this.remove(all.find(({ path }) => !path.isUp) ?? all[0]!)
-    this.pending = new RtcConnection(this.owner, this.session.role, this.newest = number)
+    this.newest = number
+    this.pending = new RtcConnection(this.owner, this.session.role, number)
   }
 
   private remove(connection: RtcConnection): void {

@@ -25,7 +25,7 @@ export type Role = Standing["role"]
 
 export type { Standing } from "../core/group/Electing.ts"
 
-/** A request for the game server to hand over to a peer once that peer has caught up. */
+/** A request (a "wish" in this API) for the game server to hand over to a peer once that peer has caught up. */
 export interface HandOverWish {
   readonly to: PeerId
 }

@@ -145,7 +145,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "handing over only to a server that has every room",
-    edits: [edit("layers/ticking/HandingOver.ts", "if (context.sleep?.owes(mine, to)) return false", "")],
+    edits: [edit("layers/ticking/HandingOver.ts", "if (context.sleep?.owes(hosting, to)) return false", "")],
     scenario: { name: "a host hands over only to a server that has every room" },
     caughtBy: /^handover/
   }

@@ -85,11 +85,11 @@ export const join = Effect.fnUntraced(function*(
     broker.publish(subject, encode({ _tag: "here", cluster, key, name, id: latest?.place.id ?? null, leaves }), subject)
   yield* take(subjectOf("list", cluster), (datagram) => {
     const list = listOf(datagram)
-    const mine = list?.cluster === cluster ? list.members.find((member) => member.key === key) : undefined
+    const ownEntry = list?.cluster === cluster ? list.members.find((member) => member.key === key) : undefined
     const written = JSON.stringify(list?.members)
-    if (list === null || mine === undefined || written === writtenAt) return
+    if (list === null || ownEntry === undefined || written === writtenAt) return
     writtenAt = written
-    latest = { place: mine.place, members: list.members }
+    latest = { place: ownEntry.place, members: list.members }
     changes.publish(latest)
   })
   yield* Effect.acquireRelease(Effect.sync(() => say(false)), () => Effect.sync(() => say(true)))

@@ -58,8 +58,8 @@ export class ClientRequests {
         return this.actions(message)
       case "settle":
       case "match": {
-        const { reign: _, ...wish } = message
-        return void this.queue.add(wish)
+        const { reign: _, ...request } = message
+        return void this.queue.add(request)
       }
       case "halt":
       case "restart":
@@ -75,7 +75,8 @@ export class ClientRequests {
   private open(room: RoomId, opening: Opening, failed?: () => void): boolean {
     const { proposed, queue, rooms, roomsMax } = this
     const backlog = rooms.log()?.records?.backlog
-    const waiting = backlog?.rooms.filter((one) => backlog.of(one).some(({ wish }) => wish._tag === "open")) ?? []
+    const waiting =
+      backlog?.rooms.filter((one) => backlog.of(one).some(({ wish: request }) => request._tag === "open")) ?? []
     const taken = new Set([mainRoom, ...rooms.present().keys(), ...proposed, ...waiting])
     if (!taken.has(room) && !hasSlot(taken.size, () => suspendedIn(rooms.present().values()), roomsMax)) return false
     const settled: Settled = (outcome) => {
@@ -106,7 +107,7 @@ export class ClientRequests {
     const state = this.rooms.present().get(message.room)
     if (state === undefined) return
     const drafts = message._tag === "halt" ? supervisor.onHalt(state, message) : supervisor.onRestart(state, message)
-    for (const wish of faultsOf(state, drafts)) this.queue.add(wish)
+    for (const request of faultsOf(state, drafts)) this.queue.add(request)
   }
 
   private inputs({ inputs, room, seat }: MessageOf<"inputs">): void {
@@ -115,7 +116,7 @@ export class ClientRequests {
     if (state === undefined || record === undefined) return
     const { counters } = this
     const waiting = this.rooms.log()!.records?.backlog.of(room) ?? []
-    const logged = waiting.flatMap(({ wish }) => wish._tag === "inputs" ? wish.inputs : [])
+    const logged = waiting.flatMap(({ wish: request }) => request._tag === "inputs" ? request.inputs : [])
     counters.inputsDuplicate += this.queue.input(
       state,
       seat,
@@ -125,8 +126,8 @@ export class ClientRequests {
   }
 
   /** Applying the log ignores a repeated batch. This check only keeps most repeats out of the log. */
-  private actions({ reign: _, ...wish }: MessageOf<"actions">): void {
-    const state = this.rooms.present().get(wish.room)
-    if (state !== undefined && Actions.resultOf(state, wish.sender, wish) === null) this.queue.add(wish)
+  private actions({ reign: _, ...request }: MessageOf<"actions">): void {
+    const state = this.rooms.present().get(request.room)
+    if (state !== undefined && Actions.resultOf(state, request.sender, request) === null) this.queue.add(request)
   }
 }

@@ -10,8 +10,12 @@ export const readCommand = refusingNewer(bodyReader(Command), "An entry of the R
 const readOutcomes = bodyReader(Outcomes)
 
 /** Until the log has switched to records, a command has the oldest format that can hold it. */
-const formatOf = ({ wishes }: Command): number =>
-  wishes.some((wish) => wish._tag === "settle" || wish._tag === "match" || "salt" in wish || "account" in wish) ? 3 : 2
+const formatOf = ({ wishes: requests }: Command): number =>
+  requests.some((request) =>
+      request._tag === "settle" || request._tag === "match" || "salt" in request || "account" in request
+    )
+    ? 3
+    : 2
 
 export const encodeCommand = (command: Command): Uint8Array =>
   encodeBody({ format: formatOf(command), ...command }, "msgpack")

@@ -121,7 +121,7 @@ const startHousekeeping = Effect.fnUntraced(
         hasOtherRules: deploys.hasOtherRules,
         hasVerdicts: rooms.log()?.records != null
       })
-      for (const wish of wanted) queue.add(wish)
+      for (const request of wanted) queue.add(request)
       if (wanted.length > 0) yield* work.open
     })
     yield* organ("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, queueDue])))
@@ -134,7 +134,7 @@ const startHousekeeping = Effect.fnUntraced(
           const { reign, role } = election.now()
           if (role === "host") changed.unsafeOpen()
           if (reign === null || !equals(reign, rooms.reign())) return
-          for (const wish of vetting.due()) if (queue.add(wish)) work.unsafeOpen()
+          for (const request of vetting.due()) if (queue.add(request)) work.unsafeOpen()
         })
       )
     )

@@ -98,8 +98,8 @@ export class Housekeeping {
       const missing = node === self ? null : hasOtherRules(node) ? "gone" : missingBy(health.get(node))
       return missing !== null && age(`absent ${node}`) >= absentAfterMs(missing)
     }).flatMap(([node, used]) => {
-      const wish = { _tag: "absent", reign, node } as const
-      return hasVerdicts ? [...used].map((room) => ({ ...wish, room })) : [wish]
+      const request = { _tag: "absent", reign, node } as const
+      return hasVerdicts ? [...used].map((room) => ({ ...request, room })) : [request]
     })
   }
 

@@ -17,7 +17,7 @@ import type { Vetting } from "./Vetting.ts"
 export type Settled = (outcome: Outcome | null) => void
 
 interface Waiting {
-  readonly wish: CommittedRequest
+  readonly request: CommittedRequest
   readonly settled: Settled | undefined
 }
 
@@ -32,34 +32,34 @@ const countMax = requestsPerCommandMax - 1
 const bytesMax = commandBytesMax - 1_024
 
 /** An operation replaces a queued one with the same key. */
-const keyOf = (wish: Exclude<CommittedRequest, { readonly _tag: "inputs" }>): string => {
-  switch (wish._tag) {
+const keyOf = (request: Exclude<CommittedRequest, { readonly _tag: "inputs" }>): string => {
+  switch (request._tag) {
     case "take":
-      return `${wish.room} ${wish.tokenHash}`
+      return `${request.room} ${request.tokenHash}`
     case "actions":
-      return `${wish.room} ${wish.sender} actions`
+      return `${request.room} ${request.sender} actions`
     case "quit":
     case "release":
-      return `${wish.room} ${wish.seat} ${wish._tag}`
+      return `${request.room} ${request.seat} ${request._tag}`
     case "moderate":
-      return `${wish.room} ${JSON.stringify(wish.measure)}`
+      return `${request.room} ${JSON.stringify(request.measure)}`
     case "fault":
     case "open":
     case "close":
-      return `${wish.room} ${wish._tag}`
+      return `${request.room} ${request._tag}`
     case "settle":
-      return `${wish.room} ${wish.key} settle`
+      return `${request.room} ${request.key} settle`
     case "match":
-      return `${wish.request._tag === "reserve" ? wish.request.id : wish.request.room} match`
+      return `${request.request._tag === "reserve" ? request.request.id : request.request.room} match`
     case "absent":
-      return `${wish.room} ${wish.node} absent`
+      return `${request.room} ${request.node} absent`
     case "reigns":
       return "reigns"
   }
 }
 
 /** A room needs an epoch, and a seat needs its room, even if a repeated request has moved those to the end of the queue. */
-const rankOf = ({ wish: { _tag } }: Waiting): number => _tag === "reigns" ? 0 : _tag === "open" ? 1 : 2
+const rankOf = ({ request: { _tag } }: Waiting): number => _tag === "reigns" ? 0 : _tag === "open" ? 1 : 2
 
 /** Drops the operations that fail the test. */
 const keeping = (all: ReadonlyArray<Waiting>, test: (one: Waiting) => boolean): ReadonlyArray<Waiting> =>
@@ -80,11 +80,11 @@ export class ProposalQueue {
   ) {}
 
   /** Queues an operation, replacing an older one with the same key. Returns false if the queue is full. */
-  add(wish: Exclude<CommittedRequest, { readonly _tag: "inputs" }>, settled?: Settled): boolean {
-    const key = keyOf(wish)
+  add(request: Exclude<CommittedRequest, { readonly _tag: "inputs" }>, settled?: Settled): boolean {
+    const key = keyOf(request)
     if (!this.waiting.has(key) && this.waiting.size >= requestsPerCommandMax) return false
     this.waiting.delete(key)
-    this.waiting.set(key, { wish, settled })
+    this.waiting.set(key, { request, settled })
     return true
   }
 
@@ -114,29 +114,29 @@ export class ProposalQueue {
     this.waiting.clear()
     for (const [room, buffer] of this.buffers) {
       const inputs = buffer.take(this.inputsPerSeat, commandBytesMax / 2)
-      if (inputs.length > 0) all.push({ wish: { _tag: "inputs", room, inputs }, settled: undefined })
+      if (inputs.length > 0) all.push({ request: { _tag: "inputs", room, inputs }, settled: undefined })
       // A buffer is kept until it is empty; the rest goes into the next command.
       else this.buffers.delete(room)
     }
-    const allowed = keeping(all, ({ wish }) => this.vetting.allows(wish))
+    const allowed = keeping(all, ({ request }) => this.vetting.allows(request))
     return allowed.length === 0 && !this.vetting.isNeeded ? null : this.fitting(allowed)
   }
 
   /** Reports the outcomes of the command in flight. */
   settle({ waiting }: Gathered, outcomes: ReadonlyArray<Outcome> | null): void {
     this.inFlight.clear()
-    for (const [at, { settled, wish }] of waiting.entries()) {
-      if (settled === undefined || wish._tag === "inputs") continue
-      if (outcomes?.[at] === "waiting") setBounded(this.unanswered, keyOf(wish), settled, requestsPerCommandMax)
+    for (const [at, { settled, request }] of waiting.entries()) {
+      if (settled === undefined || request._tag === "inputs") continue
+      if (outcomes?.[at] === "waiting") setBounded(this.unanswered, keyOf(request), settled, requestsPerCommandMax)
       settled(outcomes?.[at] ?? null)
     }
   }
 
   /** Reports the outcome of an operation that was `waiting`. */
-  answer({ node, wish }: Logged, outcome: Outcome): void {
-    if (node !== this.self || wish._tag === "inputs") return
-    this.unanswered.get(keyOf(wish))?.(outcome)
-    this.unanswered.delete(keyOf(wish))
+  answer({ node, wish: request }: Logged, outcome: Outcome): void {
+    if (node !== this.self || request._tag === "inputs") return
+    this.unanswered.get(keyOf(request))?.(outcome)
+    this.unanswered.delete(keyOf(request))
   }
 
   /** Takes as many operations as fit in one command. The rest are queued again, except inputs, which clients resend. */
@@ -147,8 +147,8 @@ export class ProposalQueue {
       some = some.slice(0, some.length >> 1)
       bytes = this.encode(some)
     }
-    for (const { settled, wish } of all.slice(some.length)) {
-      if (wish._tag !== "inputs" && !this.add(wish, settled)) settled?.(null)
+    for (const { settled, request } of all.slice(some.length)) {
+      if (request._tag !== "inputs" && !this.add(request, settled)) settled?.(null)
     }
     // Cannot happen: a batch of actions and a room's inputs are both smaller than this.
     if (bytes.length > bytesMax) return null
@@ -158,12 +158,12 @@ export class ProposalQueue {
       const readable = keeping(some, (one) => readCommand(this.encode([one])) !== null)
       return readable.length === 0 || readable.length === some.length ? null : this.fitting(readable)
     }
-    for (const { wish } of some) if (wish._tag === "inputs") this.note(wish.room, wish.inputs)
+    for (const { request } of some) if (request._tag === "inputs") this.note(request.room, request.inputs)
     return { entries: entriesOf(this.vetting.command(decoded.wishes)), waiting: some }
   }
 
   private encode(some: ReadonlyArray<Waiting>): Uint8Array {
-    return encodeCommand({ node: this.self, wishes: some.map(({ wish }) => wish) })
+    return encodeCommand({ node: this.self, wishes: some.map(({ request }) => request) })
   }
 
   private note(room: RoomId, inputs: ReadonlyArray<AppliedInput>): void {

@@ -75,7 +75,7 @@ export const layer = Layer.scoped(
      * up with the new one.
      */
     const shown = new Map<RoomId, Room.RoomState>()
-    const screens = new ShownRooms((room) => shown.get(room))
+    const shownRooms = new ShownRooms((room) => shown.get(room))
     /** Whether any published state has been undone since the last host change. */
     let parted = false
     /** The log under the present host, and under the one before. Only within one log is nothing ever lost. */
@@ -102,7 +102,7 @@ export const layer = Layer.scoped(
         } else if (state.clock < before.clock) counters.regressions++
       }
       shown.set(state.room, state)
-      screens.publish(state)
+      shownRooms.publish(state)
       if (state.why === "closed" && before !== undefined && before.why === undefined) {
         reportEnd({ room: state.room, why: "closed", fault: null })
       }
@@ -159,8 +159,8 @@ export const layer = Layer.scoped(
       rooms: Effect.sync(inOrder),
       state: (room) => Effect.sync(() => rooms.present().get(room) ?? null),
       now: (room) => rooms.present().get(room) ?? null,
-      shown: (room) => screens.stream(room),
-      follow: (room, listener) => screens.follow(room, listener),
+      shown: (room) => shownRooms.stream(room),
+      follow: (room, listener) => shownRooms.follow(room, listener),
       update: (yield* Deploys).status,
       notices: Stream.fromPubSub(notices),
       reigns: Effect.sync(() => reigns.statuses),

@@ -165,31 +165,32 @@ export class Vetting {
     return { format: verdictFormat, node: this.group.self, wishes: [], ...base }
   }
 
-  allows(wish: CommittedRequest): boolean {
+  allows(request: CommittedRequest): boolean {
     const { blocked, hasRules, records } = this.rooms.log()!
-    const room = roomOf(wish)
+    const room = roomOf(request)
     if (room === undefined) return true
     // Without this node's verdict, a retry would run under the leader's rules and keep the next retry from having one.
-    const isRetry = wish._tag === "fault" && wish.event._tag === "resumed"
+    const isRetry = request._tag === "fault" && request.event._tag === "resumed"
     if (isRetry && records !== null && !this.isHost(records) && !isSettled(records, room)) return false
-    return hasRules && !blocked.has(room) && (records !== null || (wish._tag !== "fault" && wish._tag !== "absent"))
+    return hasRules && !blocked.has(room) &&
+      (records !== null || (request._tag !== "fault" && request._tag !== "absent"))
   }
 
   /** The command for these requests, with verdicts and possibly one more request. */
-  command(wishes: ReadonlyArray<CommittedRequest>): Command {
+  command(requests: ReadonlyArray<CommittedRequest>): Command {
     const log = this.rooms.log()!.records
     const node = this.group.self
-    if (log === null) return { node, wishes }
+    if (log === null) return { node, wishes: requests }
     const verdicts: Array<RoomVerdict> = []
-    const command = { format: verdictFormat, node, rules: this.rooms.rules, wishes, verdicts }
+    const command = { format: verdictFormat, node, rules: this.rooms.rules, wishes: requests, verdicts }
     let bytes = 0
     this.unreported.clear()
-    for (const room of this.roomsToJudge(log, wishes).slice(0, verdictsMax)) {
-      const decision = this.ordered(log, room) ?? this.decisionOn(log, room, wishes)
+    for (const room of this.roomsToJudge(log, requests).slice(0, verdictsMax)) {
+      const decision = this.ordered(log, room) ?? this.decisionOn(log, room, requests)
       const { change, outcomes, state, trials } = decision
       const base = log.stored.get(room)?.bytes
       const halt = trials.length === 0 ? null : this.ifLooping(trials.at(-1)!)
-      if (halt !== null) return { ...command, wishes: [...wishes, halt] }
+      if (halt !== null) return { ...command, wishes: [...requests, halt] }
       const record = state !== null && state !== log.rooms.get(room) ? recordOf(base, state) : undefined
       const problem = change?._tag === "stranded" && { problem: change.problem }
       const end = state?.ended === true && { end: endOf(state) }
@@ -231,11 +232,11 @@ export class Vetting {
   }
 
   /** Followers leave a backlog to the leader, so that a loop in it stalls only one node. */
-  private roomsToJudge(log: RecordedRooms, wishes: ReadonlyArray<CommittedRequest>): ReadonlyArray<RoomId> {
+  private roomsToJudge(log: RecordedRooms, requests: ReadonlyArray<CommittedRequest>): ReadonlyArray<RoomId> {
     const { backlog, behind, reign } = log
-    if (reign === null || wishes.some(({ _tag }) => _tag === "reigns")) return []
-    const own = wishes.flatMap((wish) => roomOf(wish) ?? [])
-    const halted = new Set(wishes.filter(isSuspension).map(roomOf))
+    if (reign === null || requests.some(({ _tag }) => _tag === "reigns")) return []
+    const own = requests.flatMap((request) => roomOf(request) ?? [])
+    const halted = new Set(requests.filter(isSuspension).map(roomOf))
     const rooms = this.isHost(log)
       ? [...backlog.rooms, ...own, ...behind, ...this.orders?.keys() ?? []]
       : own.filter((room) => isSettled(log, room))
@@ -253,7 +254,7 @@ export class Vetting {
   }
 
   /** Any other node's request can void a verdict on new ones. A leader's duties must not depend on that. */
-  private decisionOn(log: RecordedRooms, room: RoomId, wishes: ReadonlyArray<CommittedRequest>): Decision {
+  private decisionOn(log: RecordedRooms, room: RoomId, requests: ReadonlyArray<CommittedRequest>): Decision {
     const { game, isInput } = this
     const slot = log.slotOf(room)
     const waiting = log.backlog.of(room)
@@ -264,8 +265,11 @@ export class Vetting {
     if (change === null ? this.rooms.log()!.blocked.has(room) : change._tag === "stranded" || change._tag === "aside") {
       return { change, state, trials: [], events: [], outcomes: waiting.map(() => "nothing") }
     }
-    const own = wishes.filter((wish) => roomOf(wish) === room).map((wish) => ({ node: this.group.self, wish }))
-    const requests = renewal !== null || waiting.length > 0 ? waiting : own
+    const own = requests.filter((request) => roomOf(request) === room).map((request) => ({
+      node: this.group.self,
+      wish: request
+    }))
+    const toJudge = renewal !== null || waiting.length > 0 ? waiting : own
     if (state !== null) this.awayTimes.update(state, this.nowMs())
     const context: Context = {
       rules: game,
@@ -278,10 +282,10 @@ export class Vetting {
     // A suspended room would refuse the moves that have waited for this epoch, so its retry comes first.
     const retries = renewal === null
       ? []
-      : this.dueIn(renewal.state, false).map((wish) => ({ node: this.group.self, wish }))
+      : this.dueIn(renewal.state, false).map((request) => ({ node: this.group.self, wish: request }))
     const first = renewal === null ? [] : [renewal.event]
     if (change === null) this.supervisor.recorder.tapes.branch(slot.state, first, state)
-    const judgement = judge(context, { ...slot, state }, [...retries, ...requests], (one) => this.decide(one))
+    const judgement = judge(context, { ...slot, state }, [...retries, ...toJudge], (one) => this.decide(one))
     const events = change === null ? [...first, ...judgement.trials.flatMap((trial) => trial.events)] : []
     return { change, events, ...judgement, outcomes: judgement.outcomes.slice(retries.length) }
   }

@@ -116,8 +116,14 @@ export class DiscoveryTable {
   own(kind: Announcement["kind"], place: Place, proof?: string): Announcement {
     if (this.announced.size >= announcedMax) this.announced.clear()
     this.announced.add(`${place.address} ${place.port}`)
-    const mine = { hostless: protocolVersion, ...this.me, kind, address: place.address, port: place.port } as const
-    return proof === undefined ? mine : { ...mine, proof }
+    const announcement = {
+      hostless: protocolVersion,
+      ...this.me,
+      kind,
+      address: place.address,
+      port: place.port
+    } as const
+    return proof === undefined ? announcement : { ...announcement, proof }
   }
 
   /**

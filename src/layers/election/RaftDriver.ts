@@ -37,7 +37,7 @@ const handoverTargets = Effect.fnUntraced(function*(election: Pick<ElectionServi
   const { preemptAfterMs, repeatMs } = yield* ClusterConfig
   const detector = yield* FailureDetector
   const nowMs = yield* Monotonic.reader
-  const wished = yield* PubSub.sliding<HandOverWish>(1)
+  const targets = yield* PubSub.sliding<HandOverWish>(1)
   /** Since when each peer that preempts has been up. */
   const upSince = new Map<PeerId, number>()
   const restart = (peer: PeerId): void => void (upSince.has(peer) && upSince.set(peer, nowMs()))
@@ -61,10 +61,10 @@ const handoverTargets = Effect.fnUntraced(function*(election: Pick<ElectionServi
       return peer?.state === "up" && !peer.leaving && nowMs() - (upSince.get(id) ?? Infinity) >= preemptAfterMs
     })
     const to = preemptor(standing.reign.host, ready, standing, { tooSlow, well })
-    if (to !== undefined) yield* PubSub.publish(wished, { to })
+    if (to !== undefined) yield* PubSub.publish(targets, { to })
   })
   yield* organ("preemption", paced(repeatMs, idleMs, look))
-  return Stream.fromPubSub(wished)
+  return Stream.fromPubSub(targets)
 })
 
 type Mail =
@@ -83,7 +83,7 @@ type Mail =
   | { readonly _tag: "verified"; readonly by: object; readonly leads: boolean }
 
 /** Callbacks registered by the user of the election. */
-interface Asked {
+interface Callbacks {
   weigh: Parameters<ElectionService["weigh"]>[0]
   holders: Parameters<ElectionService["holders"]>[0]
 }
@@ -100,7 +100,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   const nowMs = yield* Monotonic.reader
 
   const electing = new Electing(peerId, acceptedBefore)
-  const asked: Asked = { weigh: () => ({ seated: false, seq: Seq.make(0) }), holders: () => new Set() }
+  const callbacks: Callbacks = { weigh: () => ({ seated: false, seq: Seq.make(0) }), holders: () => new Set() }
   const standings = new Standings(electing.standing)
   const mailbox = yield* Mailbox.make<Mail>()
   const post = (mail: Mail) => mailbox.offer(mail)
@@ -111,7 +111,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
 
   const { declare, follow, place, publish } = yield* reading(electing, standings, nowMs)
   yield* group.guard({
-    ...guardOf(electing, asked, peerId, config.guest === true, () => mailbox.unsafeOffer({ _tag: "look" })),
+    ...guardOf(electing, callbacks, peerId, config.guest === true, () => mailbox.unsafeOffer({ _tag: "look" })),
     left: Effect.flatMap(Deferred.make<void>(), (seen) => Effect.zipRight(post({ _tag: "look", seen }), seen))
   })
 
@@ -207,7 +207,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
 
   const wishes = by === "bully" && config.preempt ? yield* handoverTargets(standings.service) : Stream.empty
   const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost, hasNoticed }
-  return serviceOf(post, standings, own, group, asked, peerId, by)
+  return serviceOf(post, standings, own, group, callbacks, peerId, by)
 })
 
 /** Reads reigns from the group's log, and writes this node's own to it. */
@@ -249,8 +249,14 @@ const reading = Effect.fnUntraced(function*(electing: Electing, standings: Stand
   return { place: () => place, publish, follow, declare }
 })
 
-const guardOf = (electing: Electing, asked: Asked, self: PeerId, isGuest: boolean, look: () => void): Guard => ({
-  mayChange: (voters) => electing.mayChange(voters, asked.holders),
+const guardOf = (
+  electing: Electing,
+  callbacks: Callbacks,
+  self: PeerId,
+  isGuest: boolean,
+  look: () => void
+): Guard => ({
+  mayChange: (voters) => electing.mayChange(voters, callbacks.holders),
   mayJoin: (reign, given) => {
     const before = electing.wants
     const may = electing.mayJoin(reign, given)
@@ -258,16 +264,16 @@ const guardOf = (electing: Electing, asked: Asked, self: PeerId, isGuest: boolea
     return may
   },
   accepted: () => electing.accepted === null ? null : ref(electing.accepted),
-  seq: () => asked.weigh().seq,
-  outranksUpTo: () => asked.weigh().outranksUpTo,
-  seated: () => asked.weigh().seated,
+  seq: () => callbacks.weigh().seq,
+  outranksUpTo: () => callbacks.weigh().outranksUpTo,
+  seated: () => callbacks.weigh().seated,
   isSynced: () => {
     const epoch = electing.accepted?.epoch
-    return electing.role === "host" && (asked.weigh().heldEpoch?.() ?? epoch) === epoch
+    return electing.role === "host" && (callbacks.weigh().heldEpoch?.() ?? epoch) === epoch
   },
   stake: () => {
     const reign = electing.accepted
-    const held = asked.weigh().heldEpoch?.()
+    const held = callbacks.weigh().heldEpoch?.()
     if (reign === null || held === undefined) return undefined
     // A guest without a match must not host one as the only member.
     const isNeeded = reign.members.includes(self) && (!isGuest || reign.members.length > 1)
@@ -280,7 +286,7 @@ const serviceOf = (
   standings: Standings,
   own: Pick<ElectionService, "awaitsHost" | "hasNoticed" | "offers" | "wishes">,
   group: RaftGroupService,
-  asked: Asked,
+  callbacks: Callbacks,
   self: PeerId,
   by: ElectionStatus["by"]
 ): ElectionService => ({
@@ -294,11 +300,11 @@ const serviceOf = (
   takeOver: (reign) => Effect.asVoid(post({ _tag: "take-over", over: reign })),
   weigh: (next) =>
     Effect.sync(() => {
-      asked.weigh = next
+      callbacks.weigh = next
     }),
   holders: (next) =>
     Effect.sync(() => {
-      asked.holders = next
+      callbacks.holders = next
     }),
   isMember: Effect.sync(() => group.now()?.voters.includes(self) === true),
   recover: group.recover,

@@ -49,9 +49,9 @@ export const make = (
 
   const keepsPlay = (): boolean => state.isDurable && state.hasPlay()
 
-  const leaveForBetter = (mine: GroupMembership): Effect.Effect<unknown, RaftStorageError> =>
-    mine.stage === "welcomed" && state.stake === undefined && !keepsPlay() && hasBetterChance(mine)
-      ? leave(mine)
+  const leaveForBetter = (membership: GroupMembership): Effect.Effect<unknown, RaftStorageError> =>
+    membership.stage === "welcomed" && state.stake === undefined && !keepsPlay() && hasBetterChance(membership)
+      ? leave(membership)
       : Effect.void
 
   /** Whether another group has become the cluster, while this node's has lost the majority that could dissolve it. */
@@ -108,32 +108,32 @@ export const make = (
     }),
 
     /** If the group has lost its majority, has the node with the newest log recover it without the missing members. */
-    recover: Effect.fnUntraced(function*(mine: GroupMembership) {
+    recover: Effect.fnUntraced(function*(membership: GroupMembership) {
       const successor = state.successor
-      if (successor === self) return yield* recover(mine)
+      if (successor === self) return yield* recover(membership)
       if (successor === null) return
-      const group = peers.sights.get(successor)?.group ?? mine.group
+      const group = peers.sights.get(successor)?.group ?? membership.group
       yield* state.links.send(successor, "group", { _tag: "recover", group })
     }),
 
-    inside: Effect.fnUntraced(function*(mine: GroupMembership) {
+    inside: Effect.fnUntraced(function*(membership: GroupMembership) {
       // This node leads but has not applied all committed entries yet. Keep its record of missing members.
-      if (mine.leader === self) return
+      if (membership.leader === self) return
       peers.missNobody()
-      if (mine.leader === null && hasLostFounding()) return yield* leave(mine)
-      const { term } = mine.node.raft
-      const heard = mine.leader ?? peers.leaderOf(mine.group, term, self)
+      if (membership.leader === null && hasLostFounding()) return yield* leave(membership)
+      const { term } = membership.node.raft
+      const heard = membership.leader ?? peers.leaderOf(membership.group, term, self)
       // There is a leader, but this node cannot hear it.
-      if (heard !== null && !state.isHere(heard)) return yield* leaveForBetter(mine)
-      yield* state.renew(mine.leader === null && heard !== null ? [heard] : [])
+      if (heard !== null && !state.isHere(heard)) return yield* leaveForBetter(membership)
+      yield* state.renew(membership.leader === null && heard !== null ? [heard] : [])
       const sight = heard === null ? null : peers.sights.get(heard) ?? null
-      const stage = heardStage(self, mine.stage, mine.group, term, heard, sight)
+      const stage = heardStage(self, membership.stage, membership.group, term, heard, sight)
       if (stage === "voter") {
         state.hasGiven = false
         return
       }
-      if (heard !== null) yield* state.ask(heard, mine.group, stage)
-      else yield* leaveForBetter(mine)
+      if (heard !== null) yield* state.ask(heard, membership.group, stage)
+      else yield* leaveForBetter(membership)
     })
   }
 }

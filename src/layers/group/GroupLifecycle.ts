@@ -135,8 +135,8 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     found: beginAlone(fresh(initial([self]))),
     leave,
     /** Starts a new single-voter group from this node's log, replacing the old group. */
-    recover: Effect.fnUntraced(function*(mine: GroupMembership) {
-      const first = alone(mine.node.raft.stored, self, Command.note(GroupNotes.recovered(mine.group)))
+    recover: Effect.fnUntraced(function*(membership: GroupMembership) {
+      const first = alone(membership.node.raft.stored, self, Command.note(GroupNotes.recovered(membership.group)))
       state.hasGiven = false
       yield* beginAlone(first)
     })

@@ -15,20 +15,20 @@ export const make = (state: GroupState, { freshId, join, leave, resume }: GroupL
   /** Since when a new group has been called for. */
   let due: { readonly group: GroupId; readonly patienceMs: number; readonly sinceMs: number } | null = null
 
-  return Effect.fnUntraced(function*(mine: GroupMembership) {
+  return Effect.fnUntraced(function*(membership: GroupMembership) {
     const { regroup, welcome } = peers
     peers.regroup = peers.welcome = null
     const { situation } = state
     const { stake } = situation.own
     if (stake === undefined) return false
-    if (regroup !== null && regroup.group !== mine.group && Regrouping.accepts(stake, regroup.stake)) {
+    if (regroup !== null && regroup.group !== membership.group && Regrouping.accepts(stake, regroup.stake)) {
       // The old host's events can arrive until this node has left, and may make its log newer than the inviter's.
-      yield* leave(mine)
+      yield* leave(membership)
       if (Regrouping.accepts(state.stake, regroup.stake)) yield* resume(regroup.group, regroup.stake.reign)
       return true
     }
 
-    const isAdrift = mine.node.raft.commit === 0 && !(state.isDurable && state.hasPlay())
+    const isAdrift = membership.node.raft.commit === 0 && !(state.isDurable && state.hasPlay())
     const target = Regrouping.hostToJoin(situation, isAdrift)
     if (target !== null) {
       const isGiven = !Regrouping.isSameMatch(stake, peers.sights.get(target.host)?.stake)
@@ -41,11 +41,11 @@ export const make = (state: GroupState, { freshId, join, leave, resume }: GroupL
 
     const invited = Regrouping.toInvite(situation)
     const patienceMs = Regrouping.patienceMs(situation)
-    if (invited.length === 0 || due?.patienceMs !== patienceMs || due.group !== mine.group) {
-      due = invited.length === 0 ? null : { group: mine.group, patienceMs, sinceMs: nowMs() }
+    if (invited.length === 0 || due?.patienceMs !== patienceMs || due.group !== membership.group) {
+      due = invited.length === 0 ? null : { group: membership.group, patienceMs, sinceMs: nowMs() }
     }
     if (due === null || nowMs() - due.sinceMs < patienceMs || !state.isDue("regroup", regroupEveryMs)) return false
-    yield* leave(mine)
+    yield* leave(membership)
     const group = yield* freshId
     const final = state.stake ?? stake
     yield* links.broadcast(invited, "group", { _tag: "regroup", group, stake: final })

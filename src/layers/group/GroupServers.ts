@@ -17,24 +17,24 @@ const timeoutMs = 3_000
 const refuse = (detail: string): Effect.Effect<never, Refusal> => Effect.fail({ detail })
 
 const statusOf = (state: GroupState, [conflict]: ReadonlyArray<Conflict>): VotersStatus | null => {
-  const { cluster, members: { isUp, learners, serverOf, voters }, membership: mine } = state
-  if (!state.isDurable || mine === null || cluster === undefined) return null
-  const { nonVoters, replacing } = mine.notes.roster
-  const reported = Roster.reported(mine.notes.roster, voters)
+  const { cluster, members: { isUp, learners, serverOf, voters }, membership } = state
+  if (!state.isDurable || membership === null || cluster === undefined) return null
+  const { nonVoters, replacing } = membership.notes.roster
+  const reported = Roster.reported(membership.notes.roster, voters)
   const members = [...new Set([...reported, ...voters, ...learners])].map((id): VotersStatus["members"][number] => ({
     ...serverOf(id),
     peerId: id,
     role: reported.includes(id) ? "voter" : "learner",
-    isLeader: id === mine.leader,
+    isLeader: id === membership.leader,
     isUp: isUp(id),
     isLeaving: nonVoters.includes(id) || id === replacing?.voter
   }))
   return {
     cluster,
-    leader: mine.leader,
-    term: mine.node.raft.term,
+    leader: membership.leader,
+    term: membership.node.raft.term,
     survives: voters.filter(isUp).length - majority(voters.length),
-    isChanging: !mine.isSettled
+    isChanging: !membership.isSettled
       || members.some(({ isLeaving, role }) => isLeaving === (role === "voter")),
     ...(conflict !== undefined && { conflict: describe(cluster, conflict) }),
     members: members.sort((a, b) => a.name < b.name ? -1 : 1)
@@ -56,10 +56,14 @@ const resolve = ({ members }: GroupState, change: VoterChange): Effect.Effect<Ro
 
 /** Repeats the request until this node's own log has the result, because the leader may change meanwhile. */
 const change = Effect.fnUntraced(function*(state: GroupState, wanted: VoterChange) {
-  const { links, membership: mine, nowMs, peers, self } = state
-  if (mine === null || state.cluster === undefined) return yield* refuse("This server is not in a cluster yet.")
-  const request = { _tag: "change-voters", group: mine.group, ...yield* resolve(state, wanted) } as const
-  for (const endMs = nowMs() + timeoutMs; !Roster.includes(mine.notes.roster, request); yield* Effect.sleep(pollMs)) {
+  const { links, membership, nowMs, peers, self } = state
+  if (membership === null || state.cluster === undefined) return yield* refuse("This server is not in a cluster yet.")
+  const request = { _tag: "change-voters", group: membership.group, ...yield* resolve(state, wanted) } as const
+  for (
+    const endMs = nowMs() + timeoutMs;
+    !Roster.includes(membership.notes.roster, request);
+    yield* Effect.sleep(pollMs)
+  ) {
     const { members } = state
     if (!Roster.hasMajority(members.voters, members.isUp)) {
       return yield* refuse(
@@ -71,11 +75,11 @@ const change = Effect.fnUntraced(function*(state: GroupState, wanted: VoterChang
       const { name } = members.serverOf(other)
       return yield* refuse(`${name} is not a server with --data-dir.`)
     }
-    const next = Roster.changed(mine.notes.roster, request, members)
+    const next = Roster.changed(membership.notes.roster, request, members)
     if (typeof next === "string") return yield* refuse(next)
     if (nowMs() >= endMs) return yield* refuse("The leader has not confirmed the change. It may still take effect.")
-    if (mine.leader === self) peers.heard(self, request)
-    else if (mine.leader !== null) yield* links.send(mine.leader, "group", request)
+    if (membership.leader === self) peers.heard(self, request)
+    else if (membership.leader !== null) yield* links.send(membership.leader, "group", request)
   }
 })
 

@@ -82,23 +82,27 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   let standing: GroupStanding | null = null
   const sendPresence = presenceSender(state)
 
-  const stepInside = (mine: GroupMembership) => {
-    const isRecovering = peers.recovering === mine.group
+  const stepInside = (membership: GroupMembership) => {
+    const isRecovering = peers.recovering === membership.group
     peers.recovering = null
-    for (const group of mine.notes.recovered) peers.learnDissolved(group)
-    if (isRecovering) return following.recover(mine)
+    for (const group of membership.notes.recovered) peers.learnDissolved(group)
+    if (isRecovering) return following.recover(membership)
     // A ticking match is stored outside the Raft log, so its node goes on like one that has lost that log.
-    if (mine.node.raft.hasForked) return state.stake === undefined ? lifecycle.startOver(mine) : lifecycle.leave(mine)
-    if (mine.notes.into === null && !peers.dissolved.has(mine.group)) {
+    if (membership.node.raft.hasForked) {
+      return state.stake === undefined
+        ? lifecycle.startOver(membership)
+        : lifecycle.leave(membership)
+    }
+    if (membership.notes.into === null && !peers.dissolved.has(membership.group)) {
       return Effect.unlessEffect(
-        Effect.suspend(() => mine.isEstablished ? lead(mine) : following.inside(mine)),
-        rejoin(mine)
+        Effect.suspend(() => membership.isEstablished ? lead(membership) : following.inside(membership)),
+        rejoin(membership)
       )
     }
-    state.home = mine.notes.into === null ? state.cluster : undefined
+    state.home = membership.notes.into === null ? state.cluster : undefined
     state.hasGiven = true
-    peers.learnDissolved(mine.group)
-    return lifecycle.leave(mine)
+    peers.learnDissolved(membership.group)
+    return lifecycle.leave(membership)
   }
 
   const announce: Effect.Effect<unknown> = Effect.suspend(() => {

@@ -42,7 +42,7 @@ const fitsSchemas = (game: AnyGame, { commands, snapshot }: Payloads): boolean =
   const isState = stateGuard(game.State)
   const isInput = guard(game.Input)
   const inputs = commands.flatMap((body) => readCommand(body)?.wishes ?? [])
-    .flatMap((wish) => wish._tag === "inputs" ? wish.inputs : [])
+    .flatMap((request) => request._tag === "inputs" ? request.inputs : [])
   return inputs.every(([, , input]) => isInput(input))
     && (snapshot === null || readSnapshot(snapshot)?.rooms.every((room) => isState(room.game)) === true)
 }

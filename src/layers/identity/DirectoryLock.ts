@@ -134,11 +134,11 @@ const lockIn = (sockets: string): Effect.Effect<boolean, LockError, Scope.Scope>
       const short = yield* Effect.mapError(ShortPath.to(sockets, pathBytesMax), failed)
       const id = randomBytes(8).toString("hex")
       const first = `new-${id}`
-      const mine = `lock-${id}`
+      const ownName = `lock-${id}`
       let holds = false
       const server = yield* Effect.acquireRelease(
         Effect.sync(() => Guarded.server({}).on("connection", (socket) => say(socket, holds ? "h" : "c")).unref()),
-        (server) => Effect.zipRight(remove(join(sockets, mine)), closed(server))
+        (server) => Effect.zipRight(remove(join(sockets, ownName)), closed(server))
       ).pipe(Scope.extend(lock))
       // Listen under a temporary name first, so that a lock file answers from the moment it exists.
       const error = yield* Effect.match(listen(server, join(short, first)), {
@@ -148,9 +148,9 @@ const lockIn = (sockets: string): Effect.Effect<boolean, LockError, Scope.Scope>
       if (error !== null) return unsupported.has(error.code) ? false : yield* failed(error)
       // Another user must be able to connect, or could not tell a killed process from a running one.
       yield* Effect.ignore(attempt(() => Fs.chmod(join(sockets, first), 0o666)))
-      yield* attempt(() => Fs.rename(join(sockets, first), join(sockets, mine)))
+      yield* attempt(() => Fs.rename(join(sockets, first), join(sockets, ownName)))
       // Count attempts rather than time, so that a slow disk or a busy machine is not mistaken for a contender.
-      for (let attempts = 1; (yield* contendersIn(short, mine)) > 0; attempts++) {
+      for (let attempts = 1; (yield* contendersIn(short, ownName)) > 0; attempts++) {
         if (attempts * askAgainMs >= contestMs) return yield* taken
         yield* Effect.sleep(askAgainMs)
       }
@@ -161,15 +161,15 @@ const lockIn = (sockets: string): Effect.Effect<boolean, LockError, Scope.Scope>
 /** A stale entry that cannot be removed does no harm. */
 const remove = (path: string): Effect.Effect<void> => Effect.ignore(attempt(() => Fs.unlink(path)))
 
-/** Counts the processes that must give up before `mine` holds the lock. Fails if this one must. */
-const contendersIn = Effect.fnUntraced(function*(sockets: string, mine: string) {
+/** Counts the processes that must give up before `ownName` holds the lock. Fails if this one must. */
+const contendersIn = Effect.fnUntraced(function*(sockets: string, ownName: string) {
   let contenders = 0
   for (const name of yield* attempt(() => Fs.readdir(sockets))) {
-    if (!lockName.test(name) || name === mine) continue
+    if (!lockName.test(name) || name === ownName) continue
     const answer = yield* ask(join(sockets, name))
     if (answer === "held") return yield* taken
     if (answer === "gone") yield* remove(join(sockets, name))
-    else if (name < mine) return yield* taken
+    else if (name < ownName) return yield* taken
     else contenders += 1
   }
   return contenders

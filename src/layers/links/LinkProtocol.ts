@@ -78,9 +78,9 @@ const readAnyHello = bodyReader(
 )
 
 /** Every release words this refusal in the same way, and `otherProtocolOf` relies on that. */
-const versionsDiffer = (mine: number, theirs: number): Refusal => ({
+const versionsDiffer = (ours: number, theirs: number): Refusal => ({
   reason: "version",
-  detail: `protocol version ${mine} here, ${theirs} there`
+  detail: `protocol version ${ours} here, ${theirs} there`
 })
 
 /** The refusal for an undecodable message that is the `hello` of another protocol version, or null. */
@@ -97,9 +97,9 @@ export const otherProtocolOf = ({ detail, reason }: Refusal, ours: boolean): num
 
 const onOff = (is: boolean): string => is ? "on" : "off"
 
-const differ = (reason: RefusalReason, what: string, mine: unknown, theirs: unknown): Refusal => ({
+const differ = (reason: RefusalReason, what: string, ours: unknown, theirs: unknown): Refusal => ({
   reason,
-  detail: `${what} ${mine} here, ${theirs} there`
+  detail: `${what} ${ours} here, ${theirs} there`
 })
 
 /** The `eventFormat` of 0.5.0, the oldest release that links with this one. Earlier ones name none. */

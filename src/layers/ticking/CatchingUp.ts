@@ -30,7 +30,7 @@ const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head:
 /** Sends the events that follow a head within this log. */
 const resending = ({ links }: HostContext, counters: { eventsResent: number }) =>
 (
-  mine: Hosting,
+  hosting: Hosting,
   peer: PeerId,
   room: RoomId,
   after: Pick<Head, "reign">,
@@ -39,8 +39,8 @@ const resending = ({ links }: HostContext, counters: { eventsResent: number }) =
   counters.eventsResent += events.length
   return links.send(peer, "replication", {
     _tag: "events",
-    reign: mine.reign,
-    logs: [{ room, after: equals(after.reign, mine.reign) ? null : after.reign, events, shown, digest: null }]
+    reign: hosting.reign,
+    logs: [{ room, after: equals(after.reign, hosting.reign) ? null : after.reign, events, shown, digest: null }]
   })
 }
 
@@ -53,7 +53,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
   const resend = resending(context, counters)
 
   const sendSnapshot = (
-    mine: Hosting,
+    hosting: Hosting,
     peer: PeerId,
     room: RoomId,
     why: "join" | "lag" | "differs",
@@ -63,47 +63,47 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     if (state === undefined) return Effect.void
     counters.snapshotsSent += 1
     if (!context.isOpaque(room)) compared.add(state)
-    mine.followers.feeds.get(peer)?.reset(state, nowMs())
+    hosting.followers.feeds.get(peer)?.reset(state, nowMs())
     return links.send(peer, "replication", {
       _tag: "snapshot",
-      reign: mine.reign,
+      reign: hosting.reign,
       snapshot: state,
-      shown: mine.shownThere(state, context.tipOf(state), nowMs()),
+      shown: hosting.shownThere(state, context.tipOf(state), nowMs()),
       why,
       ...(other && { compared: other })
     })
   }
 
-  const catchUp = (mine: Hosting, peer: PeerId, room: RoomId, head: Head | undefined): Effect.Effect<unknown> => {
+  const catchUp = (hosting: Hosting, peer: PeerId, room: RoomId, head: Head | undefined): Effect.Effect<unknown> => {
     const stored = store.get(room)
     if (stored === undefined) return Effect.void
     // The next event tells the follower how much it may show.
     idle?.nudge(stored.state)
-    if (head === undefined) return sendSnapshot(mine, peer, room, "join")
+    if (head === undefined) return sendSnapshot(hosting, peer, room, "join")
     const events = Nonces.differs(stored.state, head.reign, head.nonce) ? null : eventsFor(context, peer, stored, head)
-    if (events === null) return sendSnapshot(mine, peer, room, "lag")
-    mine.followers.holds(peer, room, head.seq)
+    if (events === null) return sendSnapshot(hosting, peer, room, "lag")
+    hosting.followers.holds(peer, room, head.seq)
     if (events.length === 0) return Effect.void
-    const shown = mine.shownThere(stored.state, context.tipOf(stored.state), nowMs())
-    return resend(mine, peer, room, head, { events, shown })
+    const shown = hosting.shownThere(stored.state, context.tipOf(stored.state), nowMs())
+    return resend(hosting, peer, room, head, { events, shown })
   }
 
   /** Ends a peer's log of a room that this node does not have. */
-  const close = (mine: Hosting, peer: PeerId, { reign, room, seq }: Head, why: EndReason = "elsewhere") => {
+  const close = (hosting: Hosting, peer: PeerId, { reign, room, seq }: Head, why: EndReason = "elsewhere") => {
     const ended: Event = { _tag: "ended", seq: seq + 1 as Seq, why }
-    mine.followers.closes(peer, room, ended.seq)
-    return resend(mine, peer, room, { reign }, { events: [ended], shown: ended.seq })
+    hosting.followers.closes(peer, room, ended.seq)
+    return resend(hosting, peer, room, { reign }, { events: [ended], shown: ended.seq })
   }
 
   /**
    * Handles a room that only the peer has. Either it was opened on the peer's side of a partition, and is fetched and
    * continued; or it ended without the peer, whose log is then closed at its current end.
    */
-  const settle = (mine: Hosting, peer: PeerId, head: Head): Effect.Effect<unknown> => {
+  const settle = (hosting: Hosting, peer: PeerId, head: Head): Effect.Effect<unknown> => {
     const end = store.head(head.room)
     return isEndOf(end, head) || context.port?.isDeleted(head) === true
-      ? close(mine, peer, head, end?.why)
-      : links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room: head.room })
+      ? close(hosting, peer, head, end?.why)
+      : links.send(peer, "sync", { _tag: "sync-fetch", reign: hosting.reign, room: head.room })
   }
 
   return {
@@ -112,13 +112,13 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     sendSnapshot,
 
     /** Has the follower acknowledge the room again, if no later event will make it do so. */
-    askAgain: (mine: Hosting, peer: PeerId, { room, seq }: Cut): Effect.Effect<unknown> =>
-      store.get(room)?.state.seq === seq ? sendSnapshot(mine, peer, room, "lag") : Effect.void,
+    askAgain: (hosting: Hosting, peer: PeerId, { room, seq }: Cut): Effect.Effect<unknown> =>
+      store.get(room)?.state.seq === seq ? sendSnapshot(hosting, peer, room, "lag") : Effect.void,
 
     /** A follower applied the same events and got a different state. */
-    differs: (mine: Hosting, peer: PeerId, { hashes, room, seq }: MessageOf<"differs">) =>
+    differs: (hosting: Hosting, peer: PeerId, { hashes, room, seq }: MessageOf<"differs">) =>
       sendSnapshot(
-        mine,
+        hosting,
         peer,
         room,
         "differs",
@@ -126,30 +126,30 @@ export const make = (context: HostContext, { compared }: Ordering) => {
       ),
 
     /** Brings a peer that has reported its heads to the end of all logs. From then on it receives every event. */
-    activate: (mine: Hosting, peer: PeerId, told: ReadonlyArray<Head>): Effect.Effect<void> =>
+    activate: (hosting: Hosting, peer: PeerId, told: ReadonlyArray<Head>): Effect.Effect<void> =>
       Effect.suspend(() => {
-        mine.followers.add(peer, context.deploying.deploy.hasOtherRules(peer))
+        hosting.followers.add(peer, context.deploying.deploy.hasOtherRules(peer))
         const heads = told.filter(({ ended }) => ended !== true)
         // A node that lost its logs trusts them again from the first event that it applies, so all rooms must precede that.
-        const kept = mine.sync.quorum !== null && mine.sync.forgetful.has(peer) ? [] : heads
+        const kept = hosting.sync.quorum !== null && hosting.sync.forgetful.has(peer) ? [] : heads
         const each = store.ids().map((room) =>
-          Effect.suspend(() => catchUp(mine, peer, room, kept.find((one) => one.room === room)))
+          Effect.suspend(() => catchUp(hosting, peer, room, kept.find((one) => one.room === room)))
         )
         const others = heads.filter(({ room }) => store.get(room) === undefined)
         // The follower stores the blocked rooms first, so it has them by the time that it counts as a holder.
         return Effect.all(
-          [announce(context, mine, [peer]), ...each, ...others.map((head) => settle(mine, peer, head))],
+          [announce(context, hosting, [peer]), ...each, ...others.map((head) => settle(hosting, peer, head))],
           { discard: true }
         )
       }),
 
     /** A follower received events that do not continue its log. */
-    missing: (mine: Hosting, peer: PeerId, { head, room }: MessageOf<"missing">) => {
+    missing: (hosting: Hosting, peer: PeerId, { head, room }: MessageOf<"missing">) => {
       const stored = store.get(room)
       const events = head === null || stored === undefined ? null : eventsFor(context, peer, stored, head)
-      if (head === null || events === null || events.length === 0) return sendSnapshot(mine, peer, room, "lag")
+      if (head === null || events === null || events.length === 0) return sendSnapshot(hosting, peer, room, "lag")
       idle?.nudge(stored!.state)
-      return resend(mine, peer, room, head, { events, shown: stored?.shown?.seq ?? head.seq })
+      return resend(hosting, peer, room, head, { events, shown: stored?.shown?.seq ?? head.seq })
     }
   }
 }

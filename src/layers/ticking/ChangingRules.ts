@@ -33,7 +33,7 @@ export const successors = (context: HostContext): ReadonlyArray<PeerId> => {
   return situation.reachable.filter((node) => isSame(node.rules, target)).map(({ peerId }) => peerId)
 }
 
-export type SendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "lag") => Effect.Effect<unknown>
+export type SendSnapshot = (hosting: Hosting, peer: PeerId, room: RoomId, why: "lag") => Effect.Effect<unknown>
 
 export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, sendSnapshot: SendSnapshot) => {
   const { game, journal, rooms, rules, store } = context
@@ -45,49 +45,49 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
     )
 
   /** Logs the change as the room's first entry in this epoch. */
-  const enter = Effect.fnUntraced(function*(mine: Hosting, change: Change.Change) {
+  const enter = Effect.fnUntraced(function*(hosting: Hosting, change: Change.Change) {
     const { _tag, old: { backend, nextSeat, room, seed }, state } = change
-    const entry = Change.entryOf(change, yield* firstEvent(mine, state))
+    const entry = Change.entryOf(change, yield* firstEvent(hosting, state))
     const replay = (_tag === "undone" || _tag === "aside") && (nextSeat > 1 || backend)
       ? journal.keepUndone(room, seed)
       : null
-    if (!rooms.adopt(entry, mine.reign)) return
+    if (!rooms.adopt(entry, hosting.reign)) return
     context.room(room)?.inputs.clear()
-    mine.followers.began(room, entry.seq)
-    for (const peer of mine.followers.peers) yield* sendSnapshot(mine, peer, room, "lag")
-    showWhatIsHeld(mine, room)
+    hosting.followers.began(room, entry.seq)
+    for (const peer of hosting.followers.peers) yield* sendSnapshot(hosting, peer, room, "lag")
+    showWhatIsHeld(hosting, room)
     yield* report(change, rules, replay)
   })
 
   /** A room of a newer version stays as it is while a node that can run it may take over. */
-  const isDue = (mine: Hosting, { ended, reign, rules: { version } = rules }: RoomState): boolean =>
-    !ended && !equals(reign, mine.reign) &&
+  const isDue = (hosting: Hosting, { ended, reign, rules: { version } = rules }: RoomState): boolean =>
+    !ended && !equals(reign, hosting.reign) &&
     (version <= rules.version || Rollout.isOrphaned(context.deploying.situation(), version))
 
   /** Continues the room's log in this epoch. */
-  const continueRoom = Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
+  const continueRoom = Effect.fnUntraced(function*(hosting: Hosting, room: RoomId) {
     const handler = yield* EffectHandler
     const state = store.get(room)?.state
     if (state === undefined) return
-    if (isDue(mine, state)) {
+    if (isDue(hosting, state)) {
       const change = context.changeOf(state)
-      if (change === null) yield* order(mine, room, [yield* firstEvent(mine, state)])
-      else if (context.undoNotices.isTold(change)) return yield* enter(mine, change)
+      if (change === null) yield* order(hosting, room, [yield* firstEvent(hosting, state)])
+      else if (context.undoNotices.isTold(change)) return yield* enter(hosting, change)
     }
     if (handler === null && room === mainRoom && state.outbox !== undefined) yield* Effect.logWarning(unhandled)
-    mine.followers.began(room, store.get(room)!.state.seq)
+    hosting.followers.began(room, store.get(room)!.state.seq)
   })
 
   return {
     enter,
     continueRoom,
     /** Closes or undoes the rooms that this host has had to leave as they were, once it may. */
-    retry: (mine: Hosting): Effect.Effect<unknown> => {
+    retry: (hosting: Hosting): Effect.Effect<unknown> => {
       const due = store.ids().filter((room) => {
         const { state } = store.get(room)!
-        return (originOf(state)?.version ?? 0) > rules.version && isDue(mine, state)
+        return (originOf(state)?.version ?? 0) > rules.version && isDue(hosting, state)
       })
-      return due.length === 0 ? Effect.void : Effect.forEach(due, (room) => continueRoom(mine, room))
+      return due.length === 0 ? Effect.void : Effect.forEach(due, (room) => continueRoom(hosting, room))
     }
   }
 }

@@ -10,20 +10,20 @@ export class Doze {
   constructor(private readonly context: HostContext) {}
 
   /** Sleeps until a tick has to be checked, or the host's lock is taken. Returns null if there is no tick to sleep through. */
-  begin(mine: Hosting): Effect.Effect<unknown> | null {
+  begin(hosting: Hosting): Effect.Effect<unknown> | null {
     const { nowMs, periodMs, sequencer: { idle } } = this.context
-    const isIdle = idle?.isResting?.() ?? (idle !== null && mine.followers.size === 0)
+    const isIdle = idle?.isResting?.() ?? (idle !== null && hosting.followers.size === 0)
     const schedule = isIdle ? this.context.schedule() : null
     const ticks = Math.min(schedule?.emptyTicks ?? 0, Math.floor(checkEveryMs / periodMs))
     if (schedule === null || ticks < 1) return null
     const ended = Effect.unsafeMakeLatch(false)
     this.settle = () => {
-      const passed = Math.max(0, Math.min(ticks, Math.ceil((nowMs() - mine.nextTickAt) / periodMs)))
+      const passed = Math.max(0, Math.min(ticks, Math.ceil((nowMs() - hosting.nextTickAt) / periodMs)))
       schedule.pass(passed)
-      mine.nextTickAt += passed * periodMs
+      hosting.nextTickAt += passed * periodMs
       ended.unsafeOpen()
     }
-    return Effect.map(Effect.timeoutOption(ended.await, mine.nextTickAt + ticks * periodMs - nowMs()), this.end)
+    return Effect.map(Effect.timeoutOption(ended.await, hosting.nextTickAt + ticks * periodMs - nowMs()), this.end)
   }
 
   /** One of this node's players has a request. */

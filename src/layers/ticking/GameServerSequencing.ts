@@ -137,7 +137,7 @@ export const layer = Layer.scoped(
     const alone = lock.run
 
     const ordering = new Ordering(context, yield* Moderator)
-    const isSure: IsSure = (mine) => Effect.map(stalls.lastEnd, (atMs) => mine.isSure(election, atMs))
+    const isSure: IsSure = (hosting) => Effect.map(stalls.lastEnd, (atMs) => hosting.isSure(election, atMs))
     const giveWay = HandingOver.givingWay(context, election, (to): Effect.Effect<boolean> => handOverTo(to))
     const syncing = Syncing.make(context, ordering, running, isSure, giveWay)
     const seating = Seating.make(context, ordering, election, isSure, refusals)
@@ -170,7 +170,7 @@ export const layer = Layer.scoped(
     yield* election.watch((standing) => alone(onStanding(standing)))
     yield* errand(
       "handover requests",
-      Stream.runForEach(election.wishes, (wish) => alone(handOverTo(wish.to)))
+      Stream.runForEach(election.wishes, ({ to }) => alone(handOverTo(to)))
     )
     yield* HandingOver.acceptOffers(context, election)
     yield* detector.watch((change) => {

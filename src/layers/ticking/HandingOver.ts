@@ -31,20 +31,20 @@ export const givingWay = (
 ) => {
   let offeredAtMs = -Infinity
   let offers = 0
-  const offer = Effect.fnUntraced(function*(mine: Hosting, peers: ReadonlyArray<PeerId>) {
-    if (election.now().role !== "host" || (mine.running && context.nowMs() - offeredAtMs < giveWayEveryMs)) return
+  const offer = Effect.fnUntraced(function*(hosting: Hosting, peers: ReadonlyArray<PeerId>) {
+    if (election.now().role !== "host" || (hosting.running && context.nowMs() - offeredAtMs < giveWayEveryMs)) return
     const health = yield* context.detector.health
-    const ready = peers.filter((peer) => health.get(peer)?.leaving === false && mine.sync.answers.has(peer)).sort()
+    const ready = peers.filter((peer) => health.get(peer)?.leaving === false && hosting.sync.answers.has(peer)).sort()
     // Successors take turns, in case one of them cannot take over.
     const to = ready.at(-1 - offers % ready.length)
     if (to === undefined) return
     offers++
     // A host that has ordered nothing has no events to pass on, and its successor syncs for itself.
-    if (yield* mine.running ? handOver(to) : election.handOver(to, [])) offeredAtMs = context.nowMs()
+    if (yield* hosting.running ? handOver(to) : election.handOver(to, [])) offeredAtMs = context.nowMs()
   })
-  return (mine: Hosting): Effect.Effect<void> => {
+  return (hosting: Hosting): Effect.Effect<void> => {
     const peers = successors(context)
-    return peers.length === 0 ? Effect.void : offer(mine, peers)
+    return peers.length === 0 ? Effect.void : offer(hosting, peers)
   }
 }
 
@@ -57,23 +57,23 @@ export const handOverTo = (
 ): (to: PeerId) => Effect.Effect<boolean> => {
   const { links, store } = context
   return Effect.fnUntraced(function*(to: PeerId) {
-    const mine = context.hosting
-    if (mine === null || !mine.running || !eligibleSuccessors(context).includes(to)) return false
-    if (context.sleep?.owes(mine, to)) return false
-    yield* step(mine, { _tag: "suspended" })
-    yield* sendRecords(context, mine, store.ids(), "all")
-    const cuts = store.ids().filter((room) => !mine.followers.hasDeclined(to, room)).map((room) => ({
+    const hosting = context.hosting
+    if (hosting === null || !hosting.running || !eligibleSuccessors(context).includes(to)) return false
+    if (context.sleep?.owes(hosting, to)) return false
+    yield* step(hosting, { _tag: "suspended" })
+    yield* sendRecords(context, hosting, store.ids(), "all")
+    const cuts = store.ids().filter((room) => !hosting.followers.hasDeclined(to, room)).map((room) => ({
       room,
       seq: store.get(room)!.state.seq
     }))
     if (!(yield* election.handOver(to, cuts))) {
-      yield* step(mine, { _tag: "resumed" })
+      yield* step(hosting, { _tag: "resumed" })
       return yield* Effect.as(running.open, false)
     }
     for (const { id: room, inputs: waiting } of context.liveRooms()) {
       for (const [seat, inputs, ticks] of waiting.drain()) {
         const named = ticks !== undefined && { ticks }
-        yield* links.send(to, "input", { _tag: "inputs", reign: mine.reign, room, seat, inputs, ...named })
+        yield* links.send(to, "input", { _tag: "inputs", reign: hosting.reign, room, seat, inputs, ...named })
       }
     }
     return true

@@ -39,21 +39,21 @@ import type { Hosting } from "./Hosting.ts"
 /** The host's steps that involve sleeping rooms. All are called with the host's lock held. */
 export interface Hooks {
   /** After each tick. */
-  readonly ticked: (mine: Hosting) => void
+  readonly ticked: (hosting: Hosting) => void
   /** Whether the room skips this tick. It may leave the store. */
-  readonly rests: (mine: Hosting, state: RoomState) => boolean
+  readonly rests: (hosting: Hosting, state: RoomState) => boolean
   /** Whether a request may be decided now. If not, its client repeats it. */
-  readonly prepare: (mine: Hosting, request: InputMessage) => Effect.Effect<boolean>
+  readonly prepare: (hosting: Hosting, request: InputMessage) => Effect.Effect<boolean>
   /** Whether a peer's answer counts. If not, the peer is asked again once both have the same sleeping rooms. */
-  readonly admits: (mine: Hosting, peer: PeerId, answer: typeof SyncAnswer.Type) => boolean
+  readonly admits: (hosting: Hosting, peer: PeerId, answer: typeof SyncAnswer.Type) => boolean
   /** Whether a stored copy of the room replaces this one. */
   readonly outranks: (state: RoomState) => boolean
   /** The highest version that has saved a sleeping room. */
   readonly highestVersion: () => number
   /** Whether the peer may lack a sleeping room. */
-  readonly owes: (mine: Hosting, peer: PeerId) => boolean
+  readonly owes: (hosting: Hosting, peer: PeerId) => boolean
   /** Whether a peer may have a sleeping room that the host lacks. */
-  readonly isBehind: (mine: Hosting) => boolean
+  readonly isBehind: (hosting: Hosting) => boolean
   readonly gone: (peer: PeerId) => void
   readonly received: (
     from: PeerId,
@@ -203,8 +203,8 @@ export class HostContext {
   }
 
   /** See `Hosting.holders`. */
-  holders(mine: Hosting): ReadonlySet<PeerId> {
-    return mine.holders(this.store.ids(), (room) => this.isStoring() ? this.tipOf(this.store.get(room)!.state) : 0)
+  holders(hosting: Hosting): ReadonlySet<PeerId> {
+    return hosting.holders(this.store.ids(), (room) => this.isStoring() ? this.tipOf(this.store.get(room)!.state) : 0)
   }
 }
 

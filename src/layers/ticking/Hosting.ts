@@ -22,7 +22,7 @@ export interface Options
 }
 
 /** `Hosting.isSure` as of now. */
-export type IsSure = (mine: Hosting) => Effect.Effect<boolean>
+export type IsSure = (hosting: Hosting) => Effect.Effect<boolean>
 
 export class Hosting {
   readonly reign: ReignRef

@@ -61,36 +61,36 @@ export class Ordering {
   }
 
   /** One tick of every room that does not rest. Without followers it is complete on return, and otherwise the effect completes it. */
-  tick(mine: Hosting, health: Health): Effect.Effect<void> {
+  tick(hosting: Hosting, health: Health): Effect.Effect<void> {
     const { context } = this
     const missingOf = this.missingBy(health)
     const rooms = context.beginTick((node) => missingOf(node) !== null)
     context.sequencer.absences.watch(rooms, missingOf, context.nowMs(), longestOf(health))
-    const proposals = this.propose(mine, rooms)
+    const proposals = this.propose(hosting, rooms)
     const verdicts = context.supervisor.judge(proposals)
-    const logs = this.append(mine, verdicts)
+    const logs = this.append(hosting, verdicts)
     const show = (): void => {
       // A lone host may also have withheld the last events of a room that has since ended or come to rest.
-      this.show(mine, mine.followers.size === 0 ? rooms.map(({ id }) => id) : logs.map(({ room }) => room))
+      this.show(hosting, hosting.followers.size === 0 ? rooms.map(({ id }) => id) : logs.map(({ room }) => room))
       if (context.sequencer.idle?.ordersAll === false) this.rest(rooms)
-      context.sleep?.ticked(mine)
+      context.sleep?.ticked(hosting)
     }
-    if (mine.followers.size > 0) return Effect.map(this.replicate(mine, logs, true), show)
+    if (hosting.followers.size > 0) return Effect.map(this.replicate(hosting, logs, true), show)
     show()
     return Effect.void
   }
 
   /** Tries the events, appends them to the room's log and replicates them. Returns null if there are none. */
-  readonly order = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<Verdict | null> =>
+  readonly order = (hosting: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<Verdict | null> =>
     Effect.suspend(() => {
       const { context, context: { store, supervisor } } = this
       if (drafts.length === 0 || context.isOpaque(room)) return Effect.succeed(null)
       const state = store.get(room)?.state ?? null
-      const verdicts = supervisor.judge([{ room, state, end: store.head(room) ?? null, drafts, reign: mine.reign }])
-      const logs = this.append(mine, verdicts)
+      const verdicts = supervisor.judge([{ room, state, end: store.head(room) ?? null, drafts, reign: hosting.reign }])
+      const logs = this.append(hosting, verdicts)
       if (logs.length === 0) return Effect.succeed(verdicts[0]!)
-      return Effect.map(this.replicate(mine, logs, false), () => {
-        this.showWhatIsHeld(mine, room)
+      return Effect.map(this.replicate(hosting, logs, false), () => {
+        this.showWhatIsHeld(hosting, room)
         return verdicts[0]!
       })
     })
@@ -103,7 +103,7 @@ export class Ordering {
     return (node) => node === self ? null : isMixed && deploy.hasOtherRules(node) ? "gone" : missingBy(health.get(node))
   }
 
-  private propose(mine: Hosting, rooms: ReadonlyArray<LiveRoom>): ReadonlyArray<Proposal> {
+  private propose(hosting: Hosting, rooms: ReadonlyArray<LiveRoom>): ReadonlyArray<Proposal> {
     const { context } = this
     const nowMs = context.nowMs()
     const { config, deploying: { deploy }, game, rules, sequencer, supervisor } = context
@@ -119,29 +119,31 @@ export class Ordering {
     return this.turns.tick(due, (room, takesInputs): Proposal | null => {
       const { id, state } = room
       if (state.ended || !mayRun(rules, state)) return null
-      if (this.hasStayedEmpty(room, nowMs)) return { room: id, state, drafts: [{ _tag: "ended" }], reign: mine.reign }
-      if (supervisor.retries.due(state) === null && context.sleep?.rests(mine, state)) return this.leaveAsleep(state)
+      if (this.hasStayedEmpty(room, nowMs)) {
+        return { room: id, state, drafts: [{ _tag: "ended" }], reign: hosting.reign }
+      }
+      if (supervisor.retries.due(state) === null && context.sleep?.rests(hosting, state)) return this.leaveAsleep(state)
       const drafts = sequencer.tick(room, nowMs, keepsSeats, takesInputs)
-      return drafts.length === 0 ? null : { room: id, state, drafts, reign: mine.reign }
+      return drafts.length === 0 ? null : { room: id, state, drafts, reign: hosting.reign }
     })
   }
 
   /** Returns the events that have entered a log, as followers get them. */
-  private append(mine: Hosting, verdicts: ReadonlyArray<Verdict>): ReadonlyArray<LogEvents> {
+  private append(hosting: Hosting, verdicts: ReadonlyArray<Verdict>): ReadonlyArray<LogEvents> {
     const { context, context: { config, rooms, store } } = this
     const nowMs = context.nowMs()
     const logs: Array<LogEvents> = []
     for (const { events: tried, proposal: { room, state: before }, states } of verdicts) {
-      const events = rooms.append(room, tried, mine.reign, states)
+      const events = rooms.append(room, tried, hosting.reign, states)
       if (events.length === 0) continue
       const { state } = store.get(room)!
-      const hasDigest = mine.followers.size > 0 && isCompared(events, state, config.digestEvery)
+      const hasDigest = hosting.followers.size > 0 && isCompared(events, state, config.digestEvery)
       if (hasDigest) this.compared.add(state)
       logs.push({
         room,
-        after: before === null || equals(before.reign, mine.reign) ? null : before.reign,
+        after: before === null || equals(before.reign, hosting.reign) ? null : before.reign,
         events,
-        shown: mine.shownThere(state, context.tipOf(state), nowMs),
+        shown: hosting.shownThere(state, context.tipOf(state), nowMs),
         digest: hasDigest ? { seq: state.seq, hash: digestOf(state) } : null
       })
     }
@@ -149,12 +151,12 @@ export class Ordering {
   }
 
   /** Followers with other rules get the states instead of the events. */
-  private replicate(mine: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<unknown> {
+  private replicate(hosting: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<unknown> {
     const { context } = this
-    const events = logs.length === 0 || mine.followers.size === 0 ? Effect.void : this.send(mine, logs, isTick)
-    if (mine.followers.feeds.size === 0) return events
+    const events = logs.length === 0 || hosting.followers.size === 0 ? Effect.void : this.send(hosting, logs, isTick)
+    if (hosting.followers.feeds.size === 0) return events
     const rooms = isTick ? context.store.ids() : logs.map(({ room }) => room)
-    return Effect.zipRight(sendRecords(context, mine, rooms, logs), events)
+    return Effect.zipRight(sendRecords(context, hosting, rooms, logs), events)
   }
 
   /** Sends the events to the followers that have these rules, each in the encoding that it reads. */
@@ -174,12 +176,12 @@ export class Ordering {
     )
   }
 
-  private show(mine: Hosting, rooms: ReadonlyArray<RoomId>): void {
+  private show(hosting: Hosting, rooms: ReadonlyArray<RoomId>): void {
     const { context } = this
     const nowMs = context.nowMs()
     for (const room of rooms) {
       const stored = context.store.get(room)
-      if (stored !== undefined && stored.shown !== stored.state) this.showHeld(mine, stored.state, nowMs)
+      if (stored !== undefined && stored.shown !== stored.state) this.showHeld(hosting, stored.state, nowMs)
     }
   }
 
@@ -204,32 +206,32 @@ export class Ordering {
    * Clients of this node see a tick once another node holds it too; with a quorum, the same goes for all clients.
    * Returns the newly shown seq, or null if nothing more is shown.
    */
-  readonly showWhatIsHeld = (mine: Hosting, room: RoomId): Seq | null => {
+  readonly showWhatIsHeld = (hosting: Hosting, room: RoomId): Seq | null => {
     const { nowMs, store } = this.context
     const stored = store.get(room)
     if (stored === undefined) return null
     const before = stored.shown
-    const seq = this.showHeld(mine, stored.state, nowMs())
+    const seq = this.showHeld(hosting, stored.state, nowMs())
     return store.get(room)?.shown === before ? null : seq
   }
 
-  private showHeld(mine: Hosting, state: Room.RoomState, nowMs: number): Seq {
-    const seq = mine.shownSeq(state, this.context.tipOf(state), nowMs)
+  private showHeld(hosting: Hosting, state: Room.RoomState, nowMs: number): Seq {
+    const seq = hosting.shownSeq(state, this.context.tipOf(state), nowMs)
     // Call it even without progress: clients may have seen more of a log that this one replaced.
-    this.context.rooms.show(state.room, seq, mine.reign.epoch)
+    this.context.rooms.show(state.room, seq, hosting.reign.epoch)
     return seq
   }
 
   // ------------------------------------------------------------------ opening and ending rooms
 
-  readonly open = (mine: Hosting, room: RoomId, given: RoomOptions | undefined): Effect.Effect<Verdict | null> =>
+  readonly open = (hosting: Hosting, room: RoomId, given: RoomOptions | undefined): Effect.Effect<Verdict | null> =>
     Effect.suspend(() => {
       const { context, context: { config, game, store } } = this
       if (context.isClosed(room)) return Effect.succeed(null)
       const options = given && config.isInternet === true ? { ...game.match?.internetDefaults, ...given } : given
       return Effect.flatMap(
         freshSeeds(game),
-        (seeds) => this.order(mine, room, [opening(room, seeds, options, this.currentModerator(), store.head(room))])
+        (seeds) => this.order(hosting, room, [opening(room, seeds, options, this.currentModerator(), store.head(room))])
       )
     })
 
@@ -261,9 +263,9 @@ export class Ordering {
     return this.mainRoomMissedAtMs !== null && nowMs() - this.mainRoomMissedAtMs >= reopenAfterMs
   }
 
-  reopenMainRoom(mine: Hosting): Effect.Effect<unknown> {
+  reopenMainRoom(hosting: Hosting): Effect.Effect<unknown> {
     const { game, nowMs, store } = this.context
     this.mainRoomMissedAtMs = nowMs()
-    return store.get(mainRoom) === undefined ? this.open(mine, mainRoom, optionRulesOf(game)?.defaults) : Effect.void
+    return store.get(mainRoom) === undefined ? this.open(hosting, mainRoom, optionRulesOf(game)?.defaults) : Effect.void
   }
 }

@@ -150,7 +150,7 @@ export const layer = Layer.scopedContext(
         },
         shown: (state) => {
           stored.shown(state.room)
-          screens.publish(state)
+          shownRooms.publish(state)
         },
         lost: (room, lost, shown) => {
           interregna.parted(room)
@@ -166,7 +166,7 @@ export const layer = Layer.scopedContext(
     const deploying = yield* Deploying.make(rooms)
     const lossesTold = (): number => folding.counters.lossesTold + undone.counters.storedLosses
     const checked = yield* makeLossCheck(lossesTold)
-    const screens = new ShownRooms((room) => rooms.get(room)?.shown)
+    const shownRooms = new ShownRooms((room) => rooms.get(room)?.shown)
     const stored = yield* ReplicaJournal.make(folding, undone, deploying.deploy)
     const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
@@ -212,8 +212,8 @@ export const layer = Layer.scopedContext(
       now: (room) => folding.runnable(room),
       update: deploying.status,
       track: () => trackerOf(rooms),
-      shown: (room) => screens.stream(room),
-      follow: (room, listener) => screens.follow(room, listener),
+      shown: (room) => shownRooms.stream(room),
+      follow: (room, listener) => shownRooms.follow(room, listener),
       notices: Stream.fromPubSub(notices),
       trouble: () => desyncs.trouble() ?? stored.trouble(),
       reigns: Effect.sync(() => interregna.statuses),

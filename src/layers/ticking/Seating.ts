@@ -73,35 +73,35 @@ export const make = (
     if (message._tag === "seat-refused") return yield* refusals.publish(message)
     if (context.deploying.deploy.hasOtherRules(from) || context.isOpaque(message.room)) return
     if (message._tag === "inputs") return onInputs(from, message)
-    const mine = context.hosting
-    if (!counts(message) || mine === null || !mine.running) return
-    if (!(yield* isSure(mine))) return hold(from, message)
-    if (context.sleep !== null && !(yield* context.sleep.prepare(mine, message))) return
+    const hosting = context.hosting
+    if (!counts(message) || hosting === null || !hosting.running) return
+    if (!(yield* isSure(hosting))) return hold(from, message)
+    if (context.sleep !== null && !(yield* context.sleep.prepare(hosting, message))) return
     const { room } = message
     // The client's own node refuses it.
     if (context.isClosed(room)) return
-    if (message._tag === "open-room") return yield* open(mine, room, message.options)
+    if (message._tag === "open-room") return yield* open(hosting, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
-    const opened = wantsSeat ? yield* open(mine, room, message.options ?? optionRulesOf(game)?.defaults) : null
+    const opened = wantsSeat ? yield* open(hosting, room, message.options ?? optionRulesOf(game)?.defaults) : null
     const live = context.room(room)
     const absent = isBackendRoom(room) ? "no-room" : "too-many-rooms"
     const decision = live === undefined ? absent : sequencer.request(live, from, message)
-    const verdict = typeof decision === "string" ? opened : yield* ordering.order(mine, room, decision)
+    const verdict = typeof decision === "string" ? opened : yield* ordering.order(hosting, room, decision)
     const why = verdict?.isSeatRefused ? faultRefusal : typeof decision === "string" && { reason: decision } as const
     if (!wantsSeat || !why || verdict?.isUndecided) return
     const { tokenHash } = message
-    const refusal: SeatRefused = { _tag: "seat-refused", reign: mine.reign, room, tokenHash, ...why }
+    const refusal: SeatRefused = { _tag: "seat-refused", reign: hosting.reign, room, tokenHash, ...why }
     yield* from === self ? refusals.publish(refusal) : links.send(from, "input", refusal)
   })
 
   /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */
-  const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
+  const open = Effect.fnUntraced(function*(hosting: Hosting, room: RoomId, given: RoomOptions | undefined) {
     if (store.get(room) !== undefined) return void ordering.keepOpen(room)
     // A player who has missed the end of a created room must not open a public one under its name.
     if (isBackendRoom(room) || !context.hasSlot()) return
     const options = Boundary.options(game, given)
     if (options === null) counters.inputsInvalid++
-    else return yield* ordering.open(mine, room, optionRulesOf(game) && options)
+    else return yield* ordering.open(hosting, room, optionRulesOf(game) && options)
   })
 
   return { hold, onInput, takeHeld, takeOwn, counters }

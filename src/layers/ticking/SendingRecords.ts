@@ -14,11 +14,11 @@ const batchBytes = 256 * 1024
 /** Sends the records of these rooms that are due. `logs` have just been ordered; `all` leaves no tick out. */
 export const sendRecords = (
   context: HostContext,
-  mine: Hosting,
+  hosting: Hosting,
   rooms: ReadonlyArray<RoomId>,
   logs: ReadonlyArray<LogEvents> | "all" = []
 ): Effect.Effect<void> => {
-  const { followers, reign } = mine
+  const { followers, reign } = hosting
   const { links, store } = context
   if (followers.feeds.size === 0) return Effect.void
   const nowMs = context.nowMs()
@@ -35,7 +35,7 @@ export const sendRecords = (
       const held = isEveryTick ? Infinity : isNeeded ? followers.heldBy(peer, room) : null
       if (state === undefined || !feed.isDue(state, { events: ordered.get(room) ?? [], held, nowMs })) continue
       const record = feed.next(state, nowMs)
-      const shown = mine.shownThere(state, context.tipOf(state), nowMs)
+      const shown = hosting.shownThere(state, context.tipOf(state), nowMs)
       if (record === null || record.bytes.length > snapshotBytesMax) {
         // The link turns this into the news that the room is blocked.
         if (!followers.hasDeclined(peer, room)) {

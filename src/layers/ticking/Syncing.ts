@@ -25,42 +25,42 @@ import type { Hosting, IsSure } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 import * as UnusableCopies from "./UnusableCopies.ts"
 
-type Activate = (mine: Hosting, peer: PeerId, heads: ReadonlyArray<Head>) => Effect.Effect<unknown>
+type Activate = (hosting: Hosting, peer: PeerId, heads: ReadonlyArray<Head>) => Effect.Effect<unknown>
 
 /** Whether a peer's stored log replaces the host's. */
-const prevails = ({ game, rooms, store }: HostContext, mine: Hosting, stored: Head): boolean => {
+const prevails = ({ game, rooms, store }: HostContext, hosting: Hosting, stored: Head): boolean => {
   const own = store.head(stored.room)
   if (mayBeAbandoned(stored, own, rooms.restart?.abandonedTicks)) return false
   return displaces(stored, own, justBegunSeq(game.tickRate))
-    || (rooms.restart !== null && overtakes(stored, own, mine.reign))
+    || (rooms.restart !== null && overtakes(stored, own, hosting.reign))
 }
 
 /** After a blackout, a peer whose journal is ahead of the host is asked for its rooms before it follows. */
 const makeLateLogs = (context: HostContext, activate: Activate) => ({
   /** Replaces `activate`. */
-  welcome: ((mine, peer, heads) => {
+  welcome: ((hosting, peer, heads) => {
     const further = context.config.quorum
       ? []
-      : heads.filter((head) => head.restored === true && prevails(context, mine, head))
-    if (further.length === 0) return activate(mine, peer, heads)
-    mine.late.set(peer, new Set(further.map(({ room }) => room)))
+      : heads.filter((head) => head.restored === true && prevails(context, hosting, head))
+    if (further.length === 0) return activate(hosting, peer, heads)
+    hosting.late.set(peer, new Set(further.map(({ room }) => room)))
     return Effect.forEach(
       further,
-      ({ room }) => context.links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room })
+      ({ room }) => context.links.send(peer, "sync", { _tag: "sync-fetch", reign: hosting.reign, room })
     )
   }) satisfies Activate,
 
   /** Whether the snapshot was requested and should replace this node's room. */
-  wins: (mine: Hosting, from: PeerId, snapshot: RoomState): boolean =>
-    mine.late.get(from)?.has(snapshot.room) === true &&
-    prevails(context, mine, headOf(snapshot)),
+  wins: (hosting: Hosting, from: PeerId, snapshot: RoomState): boolean =>
+    hosting.late.get(from)?.has(snapshot.room) === true &&
+    prevails(context, hosting, headOf(snapshot)),
 
   /** The snapshot was handled. After its last room, the peer becomes a follower. */
-  came: (mine: Hosting, from: PeerId, { room }: Pick<Head, "room">): Effect.Effect<unknown> => {
-    const awaited = mine.late.get(from)
+  came: (hosting: Hosting, from: PeerId, { room }: Pick<Head, "room">): Effect.Effect<unknown> => {
+    const awaited = hosting.late.get(from)
     if (awaited?.delete(room) !== true || awaited.size > 0) return Effect.void
-    mine.late.delete(from)
-    return activate(mine, from, mine.sync.answers.get(from) ?? [])
+    hosting.late.delete(from)
+    return activate(hosting, from, hosting.sync.answers.get(from) ?? [])
   }
 })
 
@@ -83,11 +83,11 @@ interface Reminder {
  *
  * Returns a function to call regularly.
  */
-const makeReminders = (context: HostContext, sendSnapshot: SendSnapshot): (mine: Hosting) => Effect.Effect<void> => {
+const makeReminders = (context: HostContext, sendSnapshot: SendSnapshot): (hosting: Hosting) => Effect.Effect<void> => {
   const { idle } = context.sequencer
   let reminders = new Map<`${PeerId} ${RoomId}`, Reminder>()
-  return (mine) => {
-    if (mine.followers.size === 0) return Effect.void
+  return (hosting) => {
+    if (hosting.followers.size === 0) return Effect.void
     const earlier = reminders
     const nowMs = context.nowMs()
     const sends: Array<Effect.Effect<unknown>> = []
@@ -96,15 +96,15 @@ const makeReminders = (context: HostContext, sendSnapshot: SendSnapshot): (mine:
       const { state } = context.store.get(room)!
       const isStopped = state.suspended !== undefined || context.isOpaque(room)
       if (!isStopped && idle === null) continue
-      for (const peer of mine.followers.behind(room, state.seq)) {
+      for (const peer of hosting.followers.behind(room, state.seq)) {
         const known = earlier.get(`${peer} ${room}`)
-        const held = mine.followers.heldBy(peer, room)
+        const held = hosting.followers.heldBy(peer, room)
         const firstMs = isStopped ? firstPauseMs : firstIdlePauseMs
         const last = known?.held === held ? known : { held, dueMs: nowMs + firstMs, pauseMs: firstMs }
         const isDue = nowMs >= last.dueMs
         const pauseMs = Math.min(2 * last.pauseMs, longestPauseMs)
         reminders.set(`${peer} ${room}`, isDue ? { held, dueMs: nowMs + pauseMs, pauseMs } : last)
-        if (isDue && isStopped) sends.push(sendSnapshot(mine, peer, room, "lag"))
+        if (isDue && isStopped) sends.push(sendSnapshot(hosting, peer, room, "lag"))
         else if (isDue) idle?.nudge(state)
       }
     }
@@ -132,22 +132,22 @@ const logsWarning = (block: Sync.Blocked | null): string | null =>
     + "and start them again."
 
 /** Warns once if lost logs or the rooms' rules have blocked the sync for a while. */
-const reportBlock = (context: HostContext, mine: Hosting): Effect.Effect<void> => {
-  if (mine.hasBegun || context.nowMs() - mine.sinceMs < Sync.patienceMs) return Effect.void
-  const warning = logsWarning(Sync.blocked(mine.sync)) ?? (mine.sync.isWaiting ? rulesWarning(context) : null)
-  if (warning === null || warning === mine.reportedBlock) return Effect.void
-  mine.reportedBlock = warning
+const reportBlock = (context: HostContext, hosting: Hosting): Effect.Effect<void> => {
+  if (hosting.hasBegun || context.nowMs() - hosting.sinceMs < Sync.patienceMs) return Effect.void
+  const warning = logsWarning(Sync.blocked(hosting.sync)) ?? (hosting.sync.isWaiting ? rulesWarning(context) : null)
+  if (warning === null || warning === hosting.reportedBlock) return Effect.void
+  hosting.reportedBlock = warning
   return Effect.logWarning(warning)
 }
 
 /** Warns if a host changes the rules without a node that it has waited for. */
 const reportUnread = (
   { config, deploying: { deploy, situation }, rules }: HostContext,
-  mine: Hosting
+  hosting: Hosting
 ): Effect.Effect<void> => {
-  const inForce = config.quorum || !mine.sync.isWaiting ? null : situation().inForce
+  const inForce = config.quorum || !hosting.sync.isWaiting ? null : situation().inForce
   const missing = inForce === null || isSame(inForce, rules) ? [] : deploy.missing(inForce)
-  const names = missing.filter(({ untilMs }) => untilMs > mine.sinceMs).map(({ peerId }) => deploy.nameOf(peerId))
+  const names = missing.filter(({ untilMs }) => untilMs > hosting.sinceMs).map(({ peerId }) => deploy.nameOf(peerId))
     .sort()
   return names.length === 0 ? Effect.void : Effect.logWarning(
     `The match continues without the log of ${names.join(", ")}. Any newer play in that log may be lost.`
@@ -160,17 +160,17 @@ export type Syncing = ReturnType<typeof make>
 
 /** Stops waiting for a peer's acknowledgements. */
 const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: IsSure) =>
-  Effect.fnUntraced(function*(mine: Hosting, peer: PeerId) {
+  Effect.fnUntraced(function*(hosting: Hosting, peer: PeerId) {
     const { config, detector, nowMs, store } = context
     // Record what the peer has stored before its acknowledgements are forgotten.
-    if (config.quorum) context.holders(mine)
-    mine.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs)
-    mine.followers.remove(peer)
-    mine.late.delete(peer)
+    if (config.quorum) context.holders(hosting)
+    hosting.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs)
+    hosting.followers.remove(peer)
+    hosting.late.delete(peer)
     context.sleep?.gone(peer)
     context.port?.gone(peer)
     // During a stall the peer may have left to play on without this node. If it has not, the next tick shows the rest.
-    if (yield* isSure(mine)) { for (const room of store.ids()) showWhatIsHeld(mine, room) }
+    if (yield* isSure(hosting)) { for (const room of store.ids()) showWhatIsHeld(hosting, room) }
   })
 
 /** Returns null if a peer's snapshot may be adopted, and otherwise the effect that reports why not. */
@@ -180,73 +180,73 @@ const refusing = (context: HostContext) => (from: PeerId, snapshot: Room.RoomSta
 }
 
 /** Records that the sync is complete, and schedules the first tick. */
-const complete = (context: HostContext, mine: Hosting): Effect.Effect<void> => {
+const complete = (context: HostContext, hosting: Hosting): Effect.Effect<void> => {
   const { nowMs, periodMs, rooms } = context
-  context.synced = mine.reign
-  mine.cause = ColdStart.causeOf(mine.cause, rooms.restart, mine.sync.answers)
+  context.synced = hosting.reign
+  hosting.cause = ColdStart.causeOf(hosting.cause, rooms.restart, hosting.sync.answers)
   const lastTickAt = rooms.lastTickAt()
-  mine.nextTickAt = lastTickAt === null ? nowMs() : Math.max(nowMs(), lastTickAt + periodMs)
-  return reportUnread(context, mine)
+  hosting.nextTickAt = lastTickAt === null ? nowMs() : Math.max(nowMs(), lastTickAt + periodMs)
+  return reportUnread(context, hosting)
 }
 
 /** Runs `each` only if this node is the host. */
 const whileHostingIn =
-  (context: HostContext) => (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
+  (context: HostContext) => (each: (hosting: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
     Effect.suspend(() => context.hosting === null ? Effect.void : each(context.hosting))
 
 /** Handles the answers to the host's fetches. */
 const receiving = (
   context: HostContext,
-  continueRoom: (mine: Hosting, room: RoomId) => Effect.Effect<void>,
+  continueRoom: (hosting: Hosting, room: RoomId) => Effect.Effect<void>,
   close: ReturnType<typeof CatchingUp.make>["close"],
   late: ReturnType<typeof makeLateLogs>,
   unusable: ReturnType<typeof UnusableCopies.make>,
-  step: (mine: Hosting, input: Sync.Input) => Effect.Effect<void>
+  step: (hosting: Hosting, input: Sync.Input) => Effect.Effect<void>
 ) => {
   const { game, rooms, store } = context
   const refusal = refusing(context)
 
   const onBlocked = Effect.fnUntraced(
-    function*(mine: Hosting, from: PeerId, heads: ReadonlyArray<Head>, reason: string) {
+    function*(hosting: Hosting, from: PeerId, heads: ReadonlyArray<Head>, reason: string) {
       for (const head of heads) {
-        yield* unusable.skip(mine, from, head, reason)
-        yield* late.came(mine, from, head)
+        yield* unusable.skip(hosting, from, head, reason)
+        yield* late.came(hosting, from, head)
       }
-      yield* step(mine, { _tag: "ask" })
+      yield* step(hosting, { _tag: "ask" })
     }
   )
 
   const onSyncState = Effect.fnUntraced(function*(
-    mine: Hosting,
+    hosting: Hosting,
     from: PeerId,
     message: MessageOf<"sync-state">
   ) {
     const snapshot = received(context.deploying, from, message.snapshot)
     // A running host only adopts rooms from the other side of a partition, or from a late journal.
-    const wins = mine.running && late.wins(mine, from, snapshot)
-    if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
+    const wins = hosting.running && late.wins(hosting, from, snapshot)
+    if (hosting.running && !wins && store.get(snapshot.room) !== undefined) return
     const refused = refusal(from, snapshot)
-    if (refused !== null) return yield* Effect.zipRight(refused, step(mine, { _tag: "unusable", from }))
+    if (refused !== null) return yield* Effect.zipRight(refused, step(hosting, { _tag: "unusable", from }))
     const loaded = mayRun(context.rules, snapshot) ? load(game, snapshot) : null
-    if (loaded?._tag === "blocked") return yield* onBlocked(mine, from, [headOf(snapshot)], loaded.reason)
-    if (rooms.blocking?.rooms.outranks(snapshot) && mine.running) return
+    if (loaded?._tag === "blocked") return yield* onBlocked(hosting, from, [headOf(snapshot)], loaded.reason)
+    if (rooms.blocking?.rooms.outranks(snapshot) && hosting.running) return
     const { reign, room, seq } = snapshot
     const own = store.head(room)
     // Both sides of a partition can end the same room, so its successor may rank below this side's end.
     const isSuccessor = own?.ended === true && own.seed !== undefined && snapshot.predecessor?.seed === own.seed
     if (wins || isSuccessor || own === undefined || Room.compareHeads(snapshot, own) > 0) {
-      rooms.adopt(snapshot, mine.reign)
+      rooms.adopt(snapshot, hosting.reign)
       if (wins) context.room(room)?.inputs.clear()
       yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
-    } else if (mine.running && !snapshot.ended) {
+    } else if (hosting.running && !snapshot.ended) {
       // A later room of this name has ended. The peer's clients would otherwise wait for a host forever.
-      return yield* close(mine, from, headOf(snapshot))
+      return yield* close(hosting, from, headOf(snapshot))
     }
-    if (mine.running) {
-      mine.followers.holds(from, room, seq)
-      return yield* store.get(room) === undefined ? Effect.void : continueRoom(mine, room)
+    if (hosting.running) {
+      hosting.followers.holds(from, room, seq)
+      return yield* store.get(room) === undefined ? Effect.void : continueRoom(hosting, room)
     }
-    yield* step(mine, { _tag: "taken", from, head: { room, reign, seq } })
+    yield* step(hosting, { _tag: "taken", from, head: { room, reign, seq } })
   })
 
   return { onBlocked, onSyncState }
@@ -258,7 +258,7 @@ export const make = (
   ordering: Ordering,
   running: Effect.Latch,
   isSure: IsSure,
-  giveWay: (mine: Hosting) => Effect.Effect<unknown>
+  giveWay: (hosting: Hosting) => Effect.Effect<unknown>
 ) => {
   const { open, order } = ordering
   const drop = dropping(context, ordering, isSure)
@@ -267,56 +267,57 @@ export const make = (
   const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
   const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
   const remind = makeReminders(context, sendSnapshot)
-  const maintain = (mine: Hosting) => Effect.all([remind(mine), retry(mine), giveWay(mine)], { discard: true })
+  const maintain = (hosting: Hosting) =>
+    Effect.all([remind(hosting), retry(hosting), giveWay(hosting)], { discard: true })
   const late = makeLateLogs(context, activate)
   const unusable = UnusableCopies.make(context)
   const whileHosting = whileHostingIn(context)
 
-  const step = (mine: Hosting, input: Sync.Input): Effect.Effect<void> =>
+  const step = (hosting: Hosting, input: Sync.Input): Effect.Effect<void> =>
     Effect.flatMap(detector.health, (health) => {
-      const { outputs, state } = Sync.step(mine.sync, input, {
+      const { outputs, state } = Sync.step(hosting.sync, input, {
         nowMs: nowMs(),
         health,
         restart: rooms.restart,
         mayBegin: () => ChangingRules.mayBegin(context),
-        isUnusable: (peer, head) => unusable.isUnusable(mine, peer, head),
+        isUnusable: (peer, head) => unusable.isUnusable(hosting, peer, head),
         head: (room) => store.head(room)
       })
-      mine.sync = state
+      hosting.sync = state
       context.invariants.check("sync", Sync.invariants, state)
-      return Effect.forEach(outputs, (output) => carryOut(mine, output, health), { discard: true })
+      return Effect.forEach(outputs, (output) => carryOut(hosting, output, health), { discard: true })
     })
 
-  const carryOut = (mine: Hosting, output: Sync.Output, health: Sync.Context["health"]): Effect.Effect<unknown> => {
+  const carryOut = (hosting: Hosting, output: Sync.Output, health: Sync.Context["health"]): Effect.Effect<unknown> => {
     switch (output._tag) {
       case "ask":
-        mine.followers.expectLive(output.peers, health, nowMs())
-        return links.broadcast(output.peers, "sync", { _tag: "sync-request", reign: mine.reign })
+        hosting.followers.expectLive(output.peers, health, nowMs())
+        return links.broadcast(output.peers, "sync", { _tag: "sync-request", reign: hosting.reign })
       case "fetch":
-        return links.send(output.peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room: output.room })
+        return links.send(output.peer, "sync", { _tag: "sync-fetch", reign: hosting.reign, room: output.room })
       case "conclude":
         rooms.conclude(output.end)
-        return step(mine, { _tag: "taken", from: output.peer, head: output.end })
+        return step(hosting, { _tag: "taken", from: output.peer, head: output.end })
       case "follow":
-        if (mine.followers.has(output.peer)) return Effect.void
-        return Effect.flatMap(late.welcome(mine, output.peer, output.heads), () => showEnds(mine))
+        if (hosting.followers.has(output.peer)) return Effect.void
+        return Effect.flatMap(late.welcome(hosting, output.peer, output.heads), () => showEnds(hosting))
       case "yield":
-        return giveWay(mine)
+        return giveWay(hosting)
       case "begin":
-        return begin(mine)
+        return begin(hosting)
     }
   }
 
-  const begin = Effect.fnUntraced(function*(mine: Hosting) {
-    yield* complete(context, mine)
+  const begin = Effect.fnUntraced(function*(hosting: Hosting) {
+    yield* complete(context, hosting)
     for (const room of store.ids()) {
-      if (isWornOut(store.get(room)!.state)) yield* order(mine, room, [{ _tag: "ended", why: "numbers" }])
+      if (isWornOut(store.get(room)!.state)) yield* order(hosting, room, [{ _tag: "ended", why: "numbers" }])
     }
-    for (const [peer, heads] of mine.sync.answers) yield* late.welcome(mine, peer, heads)
-    if (store.get(mainRoom) === undefined) yield* open(mine, mainRoom, optionRulesOf(game)?.defaults)
-    for (const room of store.ids()) yield* continueRoom(mine, room)
-    mine.hasBegun = true
-    yield* showEnds(mine)
+    for (const [peer, heads] of hosting.sync.answers) yield* late.welcome(hosting, peer, heads)
+    if (store.get(mainRoom) === undefined) yield* open(hosting, mainRoom, optionRulesOf(game)?.defaults)
+    for (const room of store.ids()) yield* continueRoom(hosting, room)
+    hosting.hasBegun = true
+    yield* showEnds(hosting)
     yield* running.open
   })
 
@@ -332,41 +333,47 @@ export const make = (
     onProgress: (from: PeerId, message: ProgressMessage) =>
       message._tag === "backend" ? context.port?.received(from, message) ?? Effect.void : message._tag === "sleep" ?
         context.sleep?.received(from, message) ?? Effect.void :
-        whileHosting((mine) => {
-          if (message._tag !== "holds" && !equals(mine.reign, message.reign)) return Effect.void
+        whileHosting((hosting) => {
+          if (message._tag !== "holds" && !equals(hosting.reign, message.reign)) return Effect.void
           switch (message._tag) {
             case "sync-answer":
-              if (context.port?.admits(mine, from, message) === false) return Effect.void
-              if (context.sleep?.admits(mine, from, message) === false) return Effect.void
-              mine.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
+              if (context.port?.admits(hosting, from, message) === false) return Effect.void
+              if (context.sleep?.admits(hosting, from, message) === false) return Effect.void
+              hosting.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
               return Effect.zipRight(
-                unusable.answered(mine, from, message),
-                step(mine, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })
+                unusable.answered(hosting, from, message),
+                step(hosting, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })
               )
             case "blocked":
-              return onBlocked(mine, from, message.heads, `its state on node ${from} is too large or not plain data`)
+              return onBlocked(hosting, from, message.heads, `its state on node ${from} is too large or not plain data`)
             case "declined":
-              return declined(mine, from, message.room)
+              return declined(hosting, from, message.room)
             case "sync-state":
-              return Effect.flatMap(onSyncState(mine, from, message), () => late.came(mine, from, message.snapshot))
+              return Effect.flatMap(
+                onSyncState(hosting, from, message),
+                () => late.came(hosting, from, message.snapshot)
+              )
             case "held":
             case "holds":
-              return held(mine, from, message)
+              return held(hosting, from, message)
             case "missing":
-              return missing(mine, from, message)
+              return missing(hosting, from, message)
             case "differs":
-              return differs(mine, from, message)
+              return differs(hosting, from, message)
           }
         }),
 
     peerGone: (peer: PeerId) =>
-      whileHosting((mine) => Effect.andThen(drop(mine, peer), () => step(mine, { _tag: "gone", peer }))),
+      whileHosting((hosting) => Effect.andThen(drop(hosting, peer), () => step(hosting, { _tag: "gone", peer }))),
 
-    peerThere: (peer: PeerId) => whileHosting((mine) => step(mine, { _tag: "there", peer })),
+    peerThere: (peer: PeerId) => whileHosting((hosting) => step(hosting, { _tag: "there", peer })),
 
     /** Repeats the request to peers that have not answered, and checks whose rules should run. */
-    askAgain: whileHosting((mine) =>
-      Effect.flatMap(step(mine, { _tag: "ask" }), () => mine.running ? maintain(mine) : reportBlock(context, mine))
+    askAgain: whileHosting((hosting) =>
+      Effect.flatMap(
+        step(hosting, { _tag: "ask" }),
+        () => hosting.running ? maintain(hosting) : reportBlock(context, hosting)
+      )
     )
   }
 }

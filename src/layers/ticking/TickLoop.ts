@@ -40,58 +40,58 @@ export const make = (
     const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
     const clock = yield* Effect.clock
     /** The reign may have ended while the tick waited for the lock. */
-    const locked = (mine: Hosting, step: () => Effect.Effect<unknown>): Effect.Effect<unknown> =>
-      lock.run(Effect.suspend(() => context.hosting === mine && mine.running ? step() : Effect.void))
+    const locked = (hosting: Hosting, step: () => Effect.Effect<unknown>): Effect.Effect<unknown> =>
+      lock.run(Effect.suspend(() => context.hosting === hosting && hosting.running ? step() : Effect.void))
     let restedAtMs = nowMs()
     let hasSlept = false
     while (true) {
-      const mine = context.hosting
-      if (mine === null || !mine.running) {
+      const hosting = context.hosting
+      if (hosting === null || !hosting.running) {
         pace.paused()
         yield* running.close
         yield* running.await
         restedAtMs = nowMs()
         continue
       }
-      const wait = Math.max(mine.nextTickAt - nowMs(), nowMs() - restedAtMs > periodMs ? restMs : 0)
+      const wait = Math.max(hosting.nextTickAt - nowMs(), nowMs() - restedAtMs > periodMs ? restMs : 0)
       if (wait > (hasSlept ? earlyMs : 0.5)) {
         yield* clock.sleep(Duration.millis(Math.min(wait, sleepMaxMs)))
         restedAtMs = nowMs()
         hasSlept = wait <= sleepMaxMs
-        if (hasSlept || (yield* stalls.lastEnd) <= mine.knownStall) continue
+        if (hasSlept || (yield* stalls.lastEnd) <= hosting.knownStall) continue
       }
       // Do not order events while the transport is down.
       if (medium.away() !== null) yield* medium.there
       // After a stall, let the election check with the peers first. It may stop this host.
       const stallEnd = yield* stalls.lastEnd
-      if (stallEnd > mine.knownStall) {
-        mine.knownStall = stallEnd
+      if (stallEnd > hosting.knownStall) {
+        hosting.knownStall = stallEnd
         yield* Effect.yieldNow()
         // An election that cannot say when it has looked gets a moment to do so.
         if (election.hasNoticed === undefined) yield* Effect.sleep(Duration.millis(1))
-        mine.nextTickAt = Math.max(mine.nextTickAt, nowMs())
+        hosting.nextTickAt = Math.max(hosting.nextTickAt, nowMs())
         continue
       }
       const health = yield* detector.health
-      if (context.hosting !== mine || !mine.running || !mine.isSure(election, stallEnd)) {
+      if (context.hosting !== hosting || !hosting.running || !hosting.isSure(election, stallEnd)) {
         yield* Effect.sleep(Duration.millis(1))
         continue
       }
       const held = takeHeld()
       if (held !== null) {
-        yield* locked(mine, () => held)
+        yield* locked(hosting, () => held)
         continue
       }
       hasSlept = false
       pace.ticked(nowMs())
       // Only sending can make a tick wait.
-      const isSynchronous = lock.isFree && mine.followers.size === 0
-      yield* isSynchronous ? ordering.tick(mine, health) : locked(mine, () => ordering.tick(mine, health))
-      if (ordering.lacksMainRoom()) yield* locked(mine, () => ordering.reopenMainRoom(mine))
-      mine.nextTickAt += periodMs
-      if (nowMs() - mine.nextTickAt > ticksBehindMax * periodMs) mine.nextTickAt = nowMs()
-      if (mine.nextTickAt - nowMs() <= restMs) yield* Effect.yieldNow()
-      const dozing = doze.begin(mine)
+      const isSynchronous = lock.isFree && hosting.followers.size === 0
+      yield* isSynchronous ? ordering.tick(hosting, health) : locked(hosting, () => ordering.tick(hosting, health))
+      if (ordering.lacksMainRoom()) yield* locked(hosting, () => ordering.reopenMainRoom(hosting))
+      hosting.nextTickAt += periodMs
+      if (nowMs() - hosting.nextTickAt > ticksBehindMax * periodMs) hosting.nextTickAt = nowMs()
+      if (hosting.nextTickAt - nowMs() <= restMs) yield* Effect.yieldNow()
+      const dozing = doze.begin(hosting)
       if (dozing === null) continue
       pace.paused()
       yield* dozing

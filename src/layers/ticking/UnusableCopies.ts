@@ -25,38 +25,41 @@ export const make = (context: HostContext) => {
   const { rooms: { blocking }, store } = context
 
   /** Whether the host would have continued from this log, had it been usable. */
-  const prevails = (mine: Hosting, from: PeerId, head: Head): boolean => {
+  const prevails = (hosting: Hosting, from: PeerId, head: Head): boolean => {
     const own = store.head(head.room)
-    if (compare(head.reign, mine.reign) > 0 || (own !== undefined && compareHeads(own, head) >= 0)) return false
+    if (compare(head.reign, hosting.reign) > 0 || (own !== undefined && compareHeads(own, head) >= 0)) return false
     if (store.get(head.room) === undefined) return true
-    return !mine.hasBegun && (mine.sync.quorum === null ? own!.seed === head.seed : Sync.mayCount(mine.sync, from))
+    return !hosting.hasBegun &&
+      (hosting.sync.quorum === null ? own!.seed === head.seed : Sync.mayCount(hosting.sync, from))
   }
 
-  const block = Effect.fnUntraced(function*(mine: Hosting, from: PeerId, head: Head, reason: string) {
-    if (blocking === undefined || !prevails(mine, from, head)) return
+  const block = Effect.fnUntraced(function*(hosting: Hosting, from: PeerId, head: Head, reason: string) {
+    if (blocking === undefined || !prevails(hosting, from, head)) return
     yield* blocking.block(head, reason)
-    if (blocking.rooms.isClosed(head.room)) yield* announce(context, mine, mine.followers.peers, [head])
+    if (blocking.rooms.isClosed(head.room)) yield* announce(context, hosting, hosting.followers.peers, [head])
   })
 
   /** The peer's copy is not requested again in this sync. */
-  const skip = (mine: Hosting, from: PeerId, head: Head, reason: string): Effect.Effect<void> => {
-    if (mine.sync.answers.get(from)?.some(({ room }) => room === head.room)) mine.skipped.add(`${from} ${head.room}`)
-    return block(mine, from, head, reason)
+  const skip = (hosting: Hosting, from: PeerId, head: Head, reason: string): Effect.Effect<void> => {
+    if (hosting.sync.answers.get(from)?.some(({ room }) => room === head.room)) {
+      hosting.skipped.add(`${from} ${head.room}`)
+    }
+    return block(hosting, from, head, reason)
   }
 
   return {
     skip,
 
-    isUnusable: (mine: Hosting, peer: PeerId, head: Head): boolean =>
-      mine.skipped.has(`${peer} ${head.room}`) || blocking?.rooms.outranks(head) === true ||
+    isUnusable: (hosting: Hosting, peer: PeerId, head: Head): boolean =>
+      hosting.skipped.has(`${peer} ${head.room}`) || blocking?.rooms.outranks(head) === true ||
       context.port?.isDeleted(head) === true,
 
     /** Call it before the sync gets the answer. */
     answered: Effect.fnUntraced(
-      function*(mine: Hosting, from: PeerId, { blocked = [], heads }: typeof SyncAnswer.Type) {
-        for (const head of blocked) yield* block(mine, from, head, `node ${from} cannot load its latest state`)
+      function*(hosting: Hosting, from: PeerId, { blocked = [], heads }: typeof SyncAnswer.Type) {
+        for (const head of blocked) yield* block(hosting, from, head, `node ${from} cannot load its latest state`)
         for (const head of blocking?.rooms.heads ?? []) {
-          const end = [heads, ...mine.sync.answers.values()].flat().find((one) =>
+          const end = [heads, ...hosting.sync.answers.values()].flat().find((one) =>
             one.room === head.room && isEndOf(one, head)
           )
           if (end !== undefined && store.get(head.room) === undefined) context.rooms.conclude(end)

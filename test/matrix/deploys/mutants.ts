@@ -60,7 +60,7 @@ const rules: ReadonlyArray<Mutant<Scenario>> = [
 const regressions: ReadonlyArray<Mutant<Title>> = [
   {
     lacks: "resending a suspended room",
-    edits: [edit("layers/ticking/Syncing.ts", "sends.push(sendSnapshot(mine, peer, room, \"lag\"))", "continue")],
+    edits: [edit("layers/ticking/Syncing.ts", "sends.push(sendSnapshot(hosting, peer, room, \"lag\"))", "continue")],
     scenario: "a follower that doubts its host still gets a suspended room",
     caughtBy: /^stuck: Ada is not told/
   },

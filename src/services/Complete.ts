@@ -10,6 +10,7 @@
 import { Effect, Exit, type Scope, Stream } from "effect"
 import type { UpdateStatus } from "../core/updates/Rollout.ts"
 import type { RoomId } from "../protocol/Ids.ts"
+import { Broker as BrokerTag, type BrokerService } from "./Broker.ts"
 import { Election as ElectionTag, type ElectionService } from "./Election.ts"
 import { type Detector, FailureDetector as FailureDetectorTag } from "./FailureDetector.ts"
 import {
@@ -87,7 +88,9 @@ export const ofLinks = completing<Links>()(() => ({
 export type PeerLinks = ReturnType<typeof ofLinks>
 export const PeerLinks = Effect.map(PeerLinksTag, ofLinks)
 
-const ofMeeting = completing<MeetingService>()(() => ({ check: doNothing, ice: () => null }))
+export const Broker = Effect.map(BrokerTag, completing<BrokerService>()(() => ({ flush: doNothing })))
+
+export const ofMeeting = completing<MeetingService>()(() => ({ check: doNothing, ice: () => null }))
 export type Meeting = ReturnType<typeof ofMeeting>
 export const Meeting = Effect.map(MeetingTag, ofMeeting)
 

@@ -6,6 +6,7 @@
 import { Effect, Layer } from "effect"
 import type { SlowRules } from "../../protocol/SlowRules.ts"
 import { Broker } from "../../services/Broker.ts"
+import * as Complete from "../../services/Complete.ts"
 import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { type LinkNeeds, type LinkOptions, nonce } from "../links/LinkPlace.ts"
 import * as PeerLinksUdp from "../links/PeerLinksUdp.ts"
@@ -25,13 +26,13 @@ export interface Options extends Pick<LinkOptions, "format"> {
 const probeMsLeast = 20
 
 const make = Effect.fnUntraced(function*({ address, format, port = 0 }: Options) {
-  const broker = yield* Broker
+  const broker = yield* Complete.Broker
   const datagrams = yield* BrokerDatagrams.make(broker)
   const machine = { datagrams, nonce, probeMsLeast, protocol: "broker", seesAddresses: false }
   const { service } = yield* PeerLinksUdp.makeOn(machine, { address, port, format })
   const reportSlow = (notice: SlowRules): void => {
-    service.reportSlow?.(notice)
-    broker.flush?.()
+    Complete.ofLinks(service).reportSlow(notice)
+    broker.flush()
   }
   return { ...service, reportSlow }
 })

@@ -36,11 +36,30 @@ export class Rooms extends Context.Tag("hostless/committed/Rooms")<Rooms, RoomsS
 
 const none: ReadonlyMap<RoomId, RoomState> = new Map()
 
+const ignore = (): void => {}
+
+/** What a watcher does with the changes that it does not name. */
+const ignoring: Required<RoomsWatcher> = {
+  answered: ignore,
+  applied: ignore,
+  begun: ignore,
+  ended: ignore,
+  folded: ignore,
+  hidden: ignore,
+  judged: ignore,
+  logged: ignore,
+  reigned: ignore,
+  restored: ignore,
+  ruled: ignore,
+  skipped: ignore,
+  wanted: ignore
+}
+
 export const layer = Layer.effect(
   Rooms,
   Effect.map(CurrentGame, (game): RoomsService => {
     const rules = rulesOf(game)
-    const watchers: Array<Partial<RoomsWatcher>> = []
+    const watchers: Array<Required<RoomsWatcher>> = []
     let current: RoomsMachine | null = null
     const service: RoomsService = {
       rules,
@@ -50,14 +69,14 @@ export const layer = Layer.effect(
           if (current === machine) watchers.forEach(what)
         })
         current = machine
-        for (const watcher of watchers) watcher.begun?.()
+        for (const watcher of watchers) watcher.begun()
         return machine
       },
       awaiting: () => current?.earlier?.isKnown === false ? current.earlier : null,
       present: () => current?.present ?? none,
       log: () => current,
       reign: () => current?.all.reign ?? null,
-      watch: (watcher) => void watchers.push(watcher)
+      watch: (watcher) => void watchers.push({ ...ignoring, ...watcher })
     }
     return service
   })

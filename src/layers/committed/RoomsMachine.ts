@@ -33,7 +33,7 @@ export interface RoomsWatcher extends RecordObserver, EarlierObserver {
   readonly hidden: (room: RoomId) => void
 }
 
-export type Notify = (what: (watcher: Partial<RoomsWatcher>) => void) => void
+export type Notify = (what: (watcher: Required<RoomsWatcher>) => void) => void
 
 /** A small record can stand for a large state. A snapshot after this many bytes of states keeps a restart short. */
 const replayBytesMax = 32 * 1024 * 1024
@@ -57,26 +57,26 @@ export class RoomsMachine implements StateMachineService {
   private readonly observer: RecordObserver & EarlierObserver = {
     folded: (state) => {
       const isShown = this.sort(state)
-      this.notify((watcher) => isShown ? watcher.folded?.(state) : watcher.hidden?.(state.room))
+      this.notify((watcher) => isShown ? watcher.folded(state) : watcher.hidden(state.room))
     },
     reigned: (reign, cause) => {
       this.incomplete.clear()
-      this.notify((watcher) => watcher.reigned?.(reign, cause))
+      this.notify((watcher) => watcher.reigned(reign, cause))
     },
     ruled: () => {
       this.sortAll()
-      this.notify((watcher) => watcher.ruled?.())
+      this.notify((watcher) => watcher.ruled())
     },
     skipped: () => {
       this.hasSkipped = true
-      this.notify((watcher) => watcher.skipped?.())
+      this.notify((watcher) => watcher.skipped())
     },
     restored: () => this.sortAll(),
-    ended: (end) => this.notify((watcher) => watcher.ended?.(end)),
-    logged: (before, events, after) => this.notify((watcher) => watcher.logged?.(before, events, after)),
-    judged: (room, node) => this.notify((watcher) => watcher.judged?.(room, node)),
-    answered: (request, outcome) => this.notify((watcher) => watcher.answered?.(request, outcome)),
-    wanted: (room) => this.notify((watcher) => watcher.wanted?.(room))
+    ended: (end) => this.notify((watcher) => watcher.ended(end)),
+    logged: (before, events, after) => this.notify((watcher) => watcher.logged(before, events, after)),
+    judged: (room, node) => this.notify((watcher) => watcher.judged(room, node)),
+    answered: (request, outcome) => this.notify((watcher) => watcher.answered(request, outcome)),
+    wanted: (room) => this.notify((watcher) => watcher.wanted(room))
   }
 
   constructor(
@@ -104,7 +104,7 @@ export class RoomsMachine implements StateMachineService {
 
   apply(bytes: Uint8Array): Uint8Array {
     const outcomes = this.run(bytes)
-    this.notify((watcher) => watcher.applied?.())
+    this.notify((watcher) => watcher.applied())
     return encodeBody(outcomes, "msgpack")
   }
 
@@ -165,7 +165,7 @@ export class RoomsMachine implements StateMachineService {
       this.blocked.set(room, `Room "${room}" cannot be continued: its stored state cannot be decoded.`)
     }
     for (const state of this.all.rooms.values()) this.sort(state)
-    this.notify((watcher) => watcher.restored?.())
+    this.notify((watcher) => watcher.restored())
   }
 
   /** Files the room as present or blocked, and returns whether this node may show it. */

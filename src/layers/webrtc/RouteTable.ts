@@ -6,6 +6,7 @@ import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { PeerRoute, RoutesStatus } from "../../protocol/Routes.ts"
+import * as Complete from "../../services/Complete.ts"
 import { carriersOf, type Peer } from "../../services/PeerLinks.ts"
 import type { Progress } from "../../webrtc/Driver.ts"
 import * as Endpoints from "./Endpoints.ts"
@@ -53,7 +54,8 @@ export class RouteTable {
 
   status(): RoutesStatus {
     const { iceErrors, meeting } = this.endpoint
-    const { credentials = null, iceUrls = [], isRelayOnly = false, problems = [] } = meeting.ice?.() ?? {}
+    const { credentials = null, iceUrls = [], isRelayOnly = false, problems = [] } =
+      Complete.ofMeeting(meeting).ice() ?? {}
     return {
       relays: meeting.relays().map((relay) => ({ ...relay, frames: meeting.frames?.quota(relay.url) ?? null })),
       iceUrls,

@@ -12,6 +12,7 @@ import { keyBytes, type KeyPair, keyPairOf } from "../../core/noise/KeyPair.ts"
 import type { MeetingBody, Signal } from "../../protocol/Meeting.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { IceError } from "../../protocol/Routes.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Meeting, type MeetingService } from "../../services/Meeting.ts"
 import * as Monotonic from "../../services/Monotonic.ts"
 import { runner } from "../../services/Organs.ts"
@@ -185,7 +186,7 @@ export class RtcEndpoint implements SessionOwner {
     for (const session of all) session.review()
     if (this.nowMs() - this.checkedAtMs < checkEveryMs || !all.some(({ isCutOff }) => isCutOff)) return
     this.checkedAtMs = this.nowMs()
-    this.meeting.check?.()
+    Complete.ofMeeting(this.meeting).check()
   }
 
   cancelAll(): void {

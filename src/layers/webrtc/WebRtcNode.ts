@@ -2,6 +2,7 @@
 import { Context, Effect, Layer } from "effect"
 import { reportOf } from "../../core/diagnosis/Network.ts"
 import { Accounts } from "../../services/Accounts.ts"
+import * as Complete from "../../services/Complete.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { EffectHandler } from "../../services/EffectHandler.ts"
 import { Meeting } from "../../services/Meeting.ts"
@@ -64,7 +65,7 @@ const network = Effect.fnUntraced(function*(servers: Servers, address: string) {
   const { invalid, urls } = checkRelays(servers.relays)
   const relays = yield* nostr(urls, invalid)
   const meeting = yield* MeetingOver.make(allOf([ice.meeting, relays]))
-  yield* Networks.watch(address, () => meeting.check?.())
+  yield* Networks.watch(address, Complete.ofMeeting(meeting).check)
   const gatherer = yield* NodeProbe.gatherer(address)
   const probe = Effect.map(Effect.promise(() => probeServers(gatherer, servers)), reportOf)
   const parts = Effect.all({

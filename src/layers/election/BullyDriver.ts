@@ -37,8 +37,11 @@ const makeBacklog = Effect.gen(function*() {
   const { coordinatorMs } = yield* ClusterConfig
   const identity = yield* NodeIdentity
   const clock = yield* Effect.clock
+  /** The reign that is being stored, or was stored last. */
   let storing: Reign | null = null
+  /** Whether, since that write began, its host has gone or a peer has reported another reign. */
   let hasChanged = false
+  /** True from a write that was overtaken until the `caught-up` input, which is posted behind all outdated ones. */
   let isBehind = false
 
   return {
@@ -158,6 +161,10 @@ export const layer = Layer.scoped(
     const logSent = yield* makeLogSent
     const clock = yield* Clock.clockWith(Effect.succeed)
 
+    /**
+     * Only `advance` changes it, on the election's fiber. `state.accepted` never returns to an older reign, and is stored
+     * before any later output of its step is carried out.
+     */
     let state = Bully.initial(peerId, config, acceptedBefore)
     let weigh: () => Bully.Moment["weight"] = () => ({ seated: false, seq: 0 as Bully.Moment["weight"]["seq"] })
 

@@ -14,6 +14,7 @@ export const takeEach = <Mail>(
   stalled: Effect.Effect<unknown>,
   take: (mail: Mail) => Effect.Effect<unknown>
 ): { readonly run: Effect.Effect<never> } & Required<Pick<ElectionService, "hasNoticed">> => {
+  /** The end of the last stall that the election has acted on. It moves only after `stalled` and the entry have run. */
   let knownStall = known
   const run = Effect.gen(function*() {
     while (true) {

@@ -99,6 +99,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   const group = yield* RaftGroup
   const nowMs = yield* Monotonic.reader
 
+  /** Its accepted reign is stored before it is accepted here, and so before anything is published about it. */
   const electing = new Electing(peerId, acceptedBefore)
   const callbacks: Callbacks = { weigh: () => ({ seated: false, seq: Seq.make(0) }), holders: () => new Set() }
   const standings = new Standings(electing.standing)
@@ -215,7 +216,9 @@ const reading = Effect.fnUntraced(function*(electing: Electing, standings: Stand
   const identity = yield* NodeIdentity
   const detector = yield* FailureDetector
   const group = yield* RaftGroup
+  /** The group's standing at the start of the current step, so that one step sees one standing. */
   let place: GroupStanding | null = null
+  /** The reign in `place.note`, parsed. Null if there is no note. */
   let declared: Declared | null = null
 
   const publish = Effect.suspend(() => {

@@ -10,6 +10,7 @@ const changesMax = 16_384
 export class Standings {
   private readonly subscribers = new Subscribers<Standing>("the election", changesMax, "dying")
 
+  /** `standing` is always the last value published, or the first. A change of its `cause` or `over` alone is dropped. */
   constructor(private standing: Standing) {}
 
   /** Publishes a standing. Returns false if nothing has changed. */

@@ -19,6 +19,7 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
   rest: () => Effect.Effect<void> | null
 ) {
   const { ranMs, run } = yield* Stalls
+  /** Each `set` makes a new entry, whose identity marks its timeout. A timer that has fired is due at Infinity. */
   const settings = new Map<Name, { dueAtMs: number; readonly ms: number }>()
   const work = Effect.unsafeMakeLatch(false)
 

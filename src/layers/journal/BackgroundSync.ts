@@ -36,7 +36,9 @@ export class BackgroundSync {
   awaitedSinceMs: number | null = null
   /** How long the last such sync took. */
   lastMs = 0
+  /** What the sync in flight covers, or the one that has failed. Only a sync that succeeds releases it. */
   private running = new Waiting()
+  /** What was written after that sync began. A room is shown only up to the lower of its limits in the two. */
   private next = new Waiting()
   private readonly unsynced = Effect.unsafeMakeLatch(false)
   private readonly due = Effect.unsafeMakeLatch(false)

@@ -104,22 +104,32 @@ export interface Dependencies {
 export class JournalWriter {
   /** They run whenever clients may see more. */
   readonly watchers: Array<Deferrable> = []
+  /** Whether this node has applied an event, or follows a host by state records. It never becomes false again. */
   hasApplied = false
-  /** Asks for a checkpoint with the next write. */
+  /** Asks for a checkpoint with the next write. Only a write that begins a checkpoint clears it. */
   isUrgent = false
   private readonly ifStopped: keyof typeof whileStopped
   private readonly background: BackgroundSync
   private readonly unrecorded = Effect.unsafeMakeLatch(false)
   private readonly busy = Effect.unsafeMakeLatch(false)
-  /** Effects waiting for the write in flight, and for the next write. */
+  /** The effects that wait for the write in flight. They were all deferred before those in `next`, and run first. */
   private first: Array<Deferrable> = []
+  /** The effects that wait for the next write. While the journal has stopped, all that still wait are here. */
   private next: Array<Deferrable> = []
-  /** The moves in the write that is in flight, or that has failed. */
+  /**
+   * The moves in the write that is in flight, or that has failed. They are passed to `background` or synced before this is
+   * emptied, so that no client sees a move that is written but not yet synced.
+   */
   private writing: Limits = []
+  /** Null unless a write or the start of a checkpoint is in flight. There is at most one, and none while `stopped` is set. */
   private writingSinceMs: number | null = null
+  /** Whether the last write took longer than `slowAfterMs`. False while `stopped` is set. */
   private wasSlow = false
+  /** Set by a failure of the disk. It is cleared only once snapshots of all rooms are written and synced. */
   private stopped: Trouble | null = null
+  /** Whether the disk has the marker `wholeName`. That is only written after a synced log, and a failure clears this. */
   private isWhole: boolean
+  /** When the next checkpoint is due. Infinity while one is in progress, so that two never overlap. */
   private checkpointAtMs: number
 
   constructor(private readonly deps: Dependencies) {

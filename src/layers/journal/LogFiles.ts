@@ -25,15 +25,19 @@ export const make = (
   plan: Plan,
   header: Header
 ) => {
+  /** The highest number given to a file. Logs and the archive share it, and it only grows. */
   let { number } = plan
+  /** The log files on the disk, oldest first. Only the last one is appended to. */
   const names = [...plan.logs]
+  /** What is left of the plan. An entry leaves only once it is carried out, and no log is begun before all are. */
   const writes = [...plan.writes]
   const past = found.filter(({ kind, name }) => kind !== "log" && !names.includes(name) && !plan.spared.includes(name))
   const archive = Archive.make(disk, game, keep, past, () => ++number)
   /** If the node stops before these are archived, its last checkpoint archives them. */
   let unarchived: ReadonlyArray<EventBatch> = []
+  /** Encodes the records of the newest log. The first checkpoint sets it, and precedes every `write`. */
   let writer: LogWriter | undefined
-  /** The number of the latest checkpoint, and of the latest one that has replaced all earlier files. */
+  /** The number of the latest checkpoint, and of the latest one that has replaced all earlier files. `completed <= begun`. */
   const checkpoints = { begun: 0, completed: 0 }
 
   /** Carries out what is left of the plan. */

@@ -27,6 +27,7 @@ export type IsSure = (hosting: Hosting) => Effect.Effect<boolean>
 export class Hosting {
   readonly reign: ReignRef
   cause: ReignCause
+  /** The end of the last stall that the tick loop has seen. After a later one, `isSure` is false until it has seen that. */
   knownStall: number
   /** Monotonic milliseconds. */
   nextTickAt = 0

@@ -27,7 +27,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "pausing before a cluster yields",
-    edits: [edit(meeting, "state.protectsPlay ? yieldTo(", "false ? yieldTo(")],
+    edits: [edit(meeting, "if (state.protectsPlay) return yieldTo(", "if (false) return yieldTo(")],
     scenario: { kind: "damage" },
     caughtBy: /^lost: visitor/
   },

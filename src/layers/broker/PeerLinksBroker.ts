@@ -5,7 +5,7 @@
  */
 import { Effect, Layer } from "effect"
 import type { SlowRules } from "../../protocol/SlowRules.ts"
-import { Broker } from "../../services/Broker.ts"
+import type { Broker } from "../../services/Broker.ts"
 import * as Complete from "../../services/Complete.ts"
 import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { type LinkNeeds, type LinkOptions, nonce } from "../links/LinkPlace.ts"
@@ -30,8 +30,9 @@ const make = Effect.fnUntraced(function*({ address, format, port = 0 }: Options)
   const datagrams = yield* BrokerDatagrams.make(broker)
   const machine = { datagrams, nonce, probeMsLeast, protocol: "broker", seesAddresses: false }
   const { service } = yield* PeerLinksUdp.makeOn(machine, { address, port, format })
+  const links = Complete.ofLinks(service)
   const reportSlow = (notice: SlowRules): void => {
-    Complete.ofLinks(service).reportSlow(notice)
+    links.reportSlow(notice)
     broker.flush()
   }
   return { ...service, reportSlow }

@@ -44,9 +44,8 @@ const makeMeeting = (state: GroupState, announce: Effect.Effect<unknown>) => {
   /** Appends the dissolve entry. It is repeated, since it can be lost if the leader changes before it commits. */
   const dissolve = (membership: GroupMembership, into: GroupId): Effect.Effect<unknown> => {
     if (membership.isPaused || !state.isDue(`dissolve ${membership.group}`, againMs)) return Effect.void
-    return state.protectsPlay
-      ? yieldTo(membership, into)
-      : Effect.sync(() => membership.node.note(GroupNotes.dissolved(into)))
+    if (state.protectsPlay) return yieldTo(membership, into)
+    return Effect.sync(() => membership.node.note(GroupNotes.dissolved(into)))
   }
 
   return Effect.fnUntraced(function*(membership: GroupMembership) {

@@ -50,21 +50,22 @@ const bringBack = Effect.fnUntraced(
       }
       const verdicts = restored.log.held.rooms.filter(({ room }) => waits(room))
         .map((old) => [old.room, verdictOf(old, log.newestOf(old.room), ends.get(old.room), yields)] as const)
-      const rooms = "returns"
-      const outranked = "outranked"
-        .map((wanted) => verdicts.flatMap(([room, verdict]) => verdict === wanted ? [room] : []))
+      const roomsWith = (wanted: (typeof verdicts)[number][1]) =>
+        verdicts.flatMap(([room, verdict]) => verdict === wanted ? [room] : [])
+      const rooms = roomsWith("returns")
+      const outranked = roomsWith("outranked")
 
       for (const end of file.isLegacy && newer.length > 0 ? [] : restored.log.held.ends) {
         if (ends.has(end.room) || log.newestOf(end.room)) continue
         if (restored.log.newestOf(end.room)) log.restore(end)
         else log.adopt(restored.log, end.room)
       }
-      for (const room of rooms!) log.adopt(restored.log, room)
-      if (rooms!.length > 0) {
-        yield* Effect.logInfo(`Continuing ${named(rooms!)} from ${file.name}, which was set aside.`)
+      for (const room of rooms) log.adopt(restored.log, room)
+      if (rooms.length > 0) {
+        yield* Effect.logInfo(`Continuing ${named(rooms)} from ${file.name}, which was set aside.`)
       }
-      hasReturned ||= rooms!.length > 0
-      yield* copies.replaced(file, outranked!)
+      hasReturned ||= rooms.length > 0
+      yield* copies.replaced(file, outranked)
       yield* copies.continued(file, restored, false)
       // It has the undo points of the rooms that 0.4.0 has migrated.
       if (file.isLegacy && newer.length > 0) copies.keep(file)

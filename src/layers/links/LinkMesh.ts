@@ -21,7 +21,7 @@ import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
-import type { OtherProtocols } from "../sockets/OtherProtocols.ts"
+import type * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import type { AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
 import { type Incoming, otherProtocolOf, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
@@ -42,7 +42,7 @@ const warningsMax = 256
 class RefusalLog {
   private readonly warned = new Set<string>()
 
-  constructor(private readonly otherProtocols: OtherProtocols | undefined) {}
+  constructor(private readonly otherProtocols: OtherProtocols.OtherProtocols | undefined) {}
 
   /** `ours` is true if this node refused. */
   add({ role, wire }: Link, refusal: Refusal, ours: boolean): Effect.Effect<void> {
@@ -117,7 +117,7 @@ export interface MeshOptions {
   readonly overlay?: OverlayService | null
   /** Set in a private cluster. */
   readonly privacy?: Privacy.Privacy | undefined
-  readonly otherProtocols?: OtherProtocols
+  readonly otherProtocols?: OtherProtocols.OtherProtocols
 }
 
 /** Runs an effect in a fiber of the mesh's scope. */

@@ -3,7 +3,6 @@ import { Effect, FiberId } from "effect"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import * as Complete from "../../services/Complete.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { runner } from "../../services/Organs.ts"
 import { MessageTap } from "../../services/Tracing.ts"
@@ -66,7 +65,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   )
   if (privacy !== undefined) (yield* BeatChannel).protect?.(mesh.beats)
   if (privacy !== undefined && (yield* ClusterConfig).guest === true) {
-    run(Privacy.warnIfNobodyFound(Complete.ofLinks(mesh.service())))
+    run(Privacy.warnIfNobodyFound(mesh.service()))
   }
   yield* Effect.addFinalizer(() => Effect.sync(() => mesh.close()))
   return { mesh, attach }

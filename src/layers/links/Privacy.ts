@@ -8,9 +8,9 @@ import type { Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import type * as Complete from "../../services/Complete.ts"
+import * as Complete from "../../services/Complete.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import type { Admission, Gate, TurnedAway } from "../../services/PeerLinks.ts"
+import type { Admission, Gate, Links, TurnedAway } from "../../services/PeerLinks.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import type { Link } from "./Link.ts"
@@ -102,9 +102,9 @@ export class Privacy {
 const searchMs = 5_000
 
 /** Logs a warning unless a link has come up by then. Announcements and handshakes give a stranger no hint to report. */
-export const warnIfNobodyFound = (links: Complete.PeerLinks): Effect.Effect<void> =>
+export const warnIfNobodyFound = (links: Links): Effect.Effect<void> =>
   Effect.timeoutOption(Stream.runHead(links.changes), searchMs).pipe(
-    Effect.zip(links.routes),
+    Effect.zip(Complete.ofLinks(links).routes),
     // A node with WebRTC logs a diagnosis instead.
     Effect.flatMap(([found, routes]) =>
       Option.isSome(found) || routes !== null ? Effect.void : Effect.logWarning(

@@ -7,7 +7,7 @@ import { NodeStream } from "@effect/platform-node"
 import { Console, Effect } from "effect"
 import * as ExitCode from "../src/programs/cli/ExitCode.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
-import { Told } from "../src/services/Told.ts"
+import { Told } from "../src/services/node/Told.ts"
 import * as MaelstromNode from "./maelstrom/MaelstromNode.ts"
 import { defaults } from "./maelstrom/Member.ts"
 

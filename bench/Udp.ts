@@ -19,9 +19,9 @@ import * as LossyLoopback from "../src/programs/measure/bench/lan/LossyLoopback.
 import { BenchError } from "../src/programs/measure/bench/NodeProcess.ts"
 import type { MessageOf } from "../src/protocol/Conversation.ts"
 import { Epoch, InputNumber, PeerId, RoomId, SeatId, Seq } from "../src/protocol/Ids.ts"
-import { Application } from "../src/services/Application.ts"
-import { ClusterConfig } from "../src/services/ClusterConfig.ts"
 import { MessageQueues } from "../src/services/MessageQueues.ts"
+import { Application } from "../src/services/node/Application.ts"
+import { ClusterConfig } from "../src/services/node/ClusterConfig.ts"
 import { PeerLinks } from "../src/services/PeerLinks.ts"
 
 /** Packet loss rates. */

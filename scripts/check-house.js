@@ -31,7 +31,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   barrels     "export * as" only in src/index.ts and src/*/index.ts
   public      every public name is listed: no wildcard in the exports of package.json, no plain "export *", and a
               module that is published whole exports only what public-names.txt lists
-  organs      src/layers starts fibers only through services/Organs, which supervises them
+  organs      src/layers starts fibers only through services/node/Organs, which supervises them
   sockets     only src/layers/sockets creates Node servers and sockets, because it catches exceptions in listeners
   marks       no TODO, FIXME or XXX in src or bench
   arithmetic  no ** in src/games: its rounding differs between engines
@@ -303,7 +303,8 @@ const checkSource = (source) => {
         source.code,
         /\b(?:forkScoped|forkDaemon|forkIn|runFork|makeRuntime|Effect\.fork)\b/g,
         "organs",
-        (match) => `${match[0]}: this fiber could fail unnoticed; start it as a supervised fiber with services/Organs`
+        (match) =>
+          `${match[0]}: this fiber could fail unnoticed; start it as a supervised fiber with services/node/Organs`
       )
       : []),
     ...(isCode && source.parts[2] !== "sockets" ? checkSockets(source) : []),

@@ -5,7 +5,7 @@ import { type ViewCodec, viewCodec } from "../../src/core/screen/ViewCodec.ts"
 import { ViewSender } from "../../src/core/screen/ViewSender.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { guard } from "../../src/protocol/Validation.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 
 const rounds = 7

@@ -8,7 +8,7 @@ import { ViewSender } from "../../src/core/screen/ViewSender.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { SeatId } from "../../src/protocol/Ids.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 
 /** Bytes per second to and from the first player, and through the busiest node. */

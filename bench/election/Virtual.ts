@@ -11,7 +11,7 @@ import * as Figures from "../../src/programs/cli/Figures.ts"
 import { decodeBody, lengthBytes } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { Election } from "../../src/services/Election.ts"
-import { Replica } from "../../src/services/Replica.ts"
+import { Replica } from "../../src/services/host/Replica.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import type { Outcome } from "./Outcome.ts"
 

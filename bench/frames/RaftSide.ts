@@ -8,10 +8,10 @@ import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBoun
 import * as RaftLogLinks from "../../src/layers/raft/RaftLogLinks.ts"
 import * as RaftStorageMemory from "../../src/layers/raft/RaftStorageMemory.ts"
 import { PeerId } from "../../src/protocol/Ids.ts"
-import { Application } from "../../src/services/Application.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
-import { RaftLog } from "../../src/services/RaftLog.ts"
-import { StateMachine, type StateMachineService } from "../../src/services/StateMachine.ts"
+import { RaftLog } from "../../src/services/consensus/RaftLog.ts"
+import { StateMachine, type StateMachineService } from "../../src/services/consensus/StateMachine.ts"
+import { Application } from "../../src/services/node/Application.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import type { Answered, Setup } from "./Protocol.ts"
 
 const idOf = (n: number): PeerId => PeerId.make(`0000000${n}-0000-4000-8000-000000000000`)

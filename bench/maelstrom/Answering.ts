@@ -1,7 +1,7 @@
 /** Handles the requests of the lin-kv workload. */
 import { Effect } from "effect"
-import type { KeyValueError, KeyValueService } from "../../src/services/KeyValue.ts"
-import type { RaftLogError } from "../../src/services/RaftLog.ts"
+import type { KeyValueError, KeyValueService } from "../../src/services/consensus/KeyValue.ts"
+import type { RaftLogError } from "../../src/services/consensus/RaftLog.ts"
 import { type Answer, error, type Request } from "./Protocol.ts"
 
 /** Handles any request after `init`. Never fails, because errors become replies. */

@@ -1,7 +1,7 @@
 /** A Maelstrom node. After `init` it serves the lin-kv workload from a store replicated with Raft. */
 import { Chunk, Effect, Either, FiberSet, Mailbox, Scope, Stream } from "effect"
 import { LineSplitter, tooLong } from "../../src/protocol/LineSplitter.ts"
-import type { KeyValueService } from "../../src/services/KeyValue.ts"
+import type { KeyValueService } from "../../src/services/consensus/KeyValue.ts"
 import * as Answering from "./Answering.ts"
 import type { PeerFrame } from "./MaelstromNetwork.ts"
 import * as Member from "./Member.ts"

@@ -1,5 +1,5 @@
 /** The benchmark's state machine, which counts commands and returns the count. */
-import type { StateMachineService } from "../../src/services/StateMachine.ts"
+import type { StateMachineService } from "../../src/services/consensus/StateMachine.ts"
 
 export class Counting implements StateMachineService {
   count = 0

@@ -3,7 +3,7 @@ import { Effect, Layer, Stream } from "effect"
 import type { Conversation, MessageOf } from "../../src/protocol/Conversation.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import { MessageQueues, type Queues } from "../../src/services/MessageQueues.ts"
-import { NodeIdentity } from "../../src/services/NodeIdentity.ts"
+import { NodeIdentity } from "../../src/services/network/NodeIdentity.ts"
 import { type LinkChange, type Links, type Peer, PeerLinks } from "../../src/services/PeerLinks.ts"
 
 const peerOf = (peerId: PeerId): Peer => ({

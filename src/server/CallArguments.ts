@@ -1,5 +1,5 @@
 /** Converts between the arguments of a call and its request, the one object that is validated and sent over HTTP. */
-import type { RoomsService } from "../services/Rooms.ts"
+import type { RoomsService } from "../services/clients/Rooms.ts"
 
 export type CallName = keyof RoomsService
 export type Request = Readonly<Record<string, unknown>>

@@ -2,7 +2,7 @@
 /* oxlint-disable no-restricted-globals -- this runs in the server file, on the same real clock as jose */
 import { errors, jwtVerify, type JWTVerifyOptions } from "jose"
 import { reasonOf, type Refusal, refuse } from "../core/Rules.ts"
-import type { AuthRequest, SignedIn } from "../services/Accounts.ts"
+import type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
 import { type Grounds, withGrounds } from "./Grounds.ts"
 import { checkOptions, type JwtClaims, type JwtOptions } from "./JwtOptions.ts"
 import { ProviderKeys } from "./ProviderKeys.ts"

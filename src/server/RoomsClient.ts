@@ -1,8 +1,8 @@
 /** The Promise form of the service `Rooms`. */
 import type { AnyGame } from "../games/Game.ts"
 import type { RecordingOptions } from "../protocol/RecordingInfo.ts"
-import type * as Calls from "../services/BackendCalls.ts"
-import type { RoomsError } from "../services/RoomsError.ts"
+import type * as Calls from "../services/clients/BackendCalls.ts"
+import type { RoomsError } from "../services/clients/RoomsError.ts"
 
 type TypeOf<G, Name> = Name extends keyof G ? NonNullable<G[Name]> extends { readonly Type: infer A } ? A : never
   : unknown

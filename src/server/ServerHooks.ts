@@ -1,10 +1,10 @@
 /** The hooks of a server file. They use promises; `layers/backend/ServerFile` turns them into services. */
 import type { Refusal } from "../core/Rules.ts"
 import type { AnyGame } from "../games/Game.ts"
-import type { AuthRequest, SignedIn } from "../services/Accounts.ts"
-import type { Attempt, MatchResult } from "../services/EffectHandler.ts"
-import type { RuleFailure } from "../services/RuleErrors.ts"
-import type { Withdrawal } from "../services/UndoHandler.ts"
+import type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
+import type { Attempt, MatchResult } from "../services/host/EffectHandler.ts"
+import type { RuleFailure } from "../services/host/RuleErrors.ts"
+import type { Withdrawal } from "../services/host/UndoHandler.ts"
 import type { RoomsClient } from "./RoomsClient.ts"
 
 type Awaitable<A> = A | PromiseLike<A>

@@ -11,7 +11,7 @@
  */
 export { type Refusal, refuse } from "../core/Rules.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
-export type { AuthRequest, SignedIn } from "../services/Accounts.ts"
+export type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
 export type {
   CreateRequest,
   EndOptions,
@@ -30,10 +30,10 @@ export type {
   RoomPage,
   RoomStatus,
   SendOptions
-} from "../services/BackendCalls.ts"
-export type { MatchResult } from "../services/EffectHandler.ts"
-export type { RuleFailure } from "../services/RuleErrors.ts"
-export type { Withdrawal } from "../services/UndoHandler.ts"
+} from "../services/clients/BackendCalls.ts"
+export type { MatchResult } from "../services/host/EffectHandler.ts"
+export type { RuleFailure } from "../services/host/RuleErrors.ts"
+export type { Withdrawal } from "../services/host/UndoHandler.ts"
 export { connectRooms, type ConnectRoomsOptions } from "./ConnectRooms.ts"
 export { jwtAuth } from "./JwtAuth.ts"
 export type { JwtClaims, JwtOptions } from "./JwtOptions.ts"

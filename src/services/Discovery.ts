@@ -2,7 +2,7 @@
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { Announcement } from "../protocol/Discovery.ts"
 import type { PeerId } from "../protocol/Ids.ts"
-import { Told } from "./Told.ts"
+import { Told } from "./node/Told.ts"
 
 /** The fields shared by all errors that report a failure to bind a socket. */
 export const unbound = { reason: Schema.Literal("port", "address", "network") }

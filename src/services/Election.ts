@@ -9,8 +9,8 @@ import type { Cut } from "../protocol/Event.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import type { ElectionStatus } from "../protocol/Status.ts"
-import type { Servers } from "./Servers.ts"
-import type { Watch } from "./Watch.ts"
+import type { Servers } from "./consensus/Servers.ts"
+import type { Watch } from "./node/Watch.ts"
 
 export type { Cut }
 

@@ -9,44 +9,11 @@
  * const logRole = Effect.flatMap(Election, ({ changes }) => Stream.runForEach(changes, ({ role }) => Console.log(role)))
  * ```
  */
-export { Accounts, type AccountsService, AuthError, type AuthRequest, type SignedIn } from "./Accounts.ts"
-export { AddressLimits, type PerAddress } from "./AddressLimits.ts"
-export { Application, type ApplicationService } from "./Application.ts"
-export { BeatChannel, BeatError, type Beats, type BeatSeals } from "./BeatChannel.ts"
-export { Broker, BrokerError, type BrokerService, type SubjectTaker } from "./Broker.ts"
-export { Capacity, type NodeCapacity } from "./Capacity.ts"
-export { ClientGateway, ClientGatewayError, type ThinClients } from "./ClientGateway.ts"
-export { ClientPort } from "./ClientPort.ts"
-export { ClusterConfig, type ClusterSettings, type Timeouts } from "./ClusterConfig.ts"
-export {
-  ClusterMembers,
-  MembersError,
-  type MembersService,
-  MembersStore,
-  type MembersStoreService
-} from "./ClusterMembers.ts"
-export { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "./ClusterStorage.ts"
-export { CurrentGame } from "./CurrentGame.ts"
-export { DesyncReports, type DesyncReportsService } from "./DesyncReports.ts"
-export { Discovery, DiscoveryError, type DiscoveryService, type OtherGame, type Place, unbound } from "./Discovery.ts"
-export { Drain, type DrainService } from "./Drain.ts"
-export {
-  type Attempt,
-  EffectError,
-  EffectHandler,
-  type EffectHandlerService,
-  type MatchResult
-} from "./EffectHandler.ts"
-export { type Cut, Election, type ElectionService, type HandOverWish, type Role, type Standing } from "./Election.ts"
-export { EventRelay, EventRelayError, type EventRelayStanding, type Relay } from "./EventRelay.ts"
-export {
-  type ConnectOptions,
-  EventRelayClient,
-  EventRelayConnectError,
-  type EventRelayConnecting,
-  type RelayConnection
-} from "./EventRelayClient.ts"
-export { type Detector, FailureDetector, type HealthChange, type PeerHealth } from "./FailureDetector.ts"
+export { Accounts, type AccountsService, AuthError, type AuthRequest, type SignedIn } from "./clients/Accounts.ts"
+export { AddressLimits, type PerAddress } from "./clients/AddressLimits.ts"
+export { Capacity, type NodeCapacity } from "./clients/Capacity.ts"
+export { ClientGateway, ClientGatewayError, type ThinClients } from "./clients/ClientGateway.ts"
+export { ClientPort } from "./clients/ClientPort.ts"
 export {
   ActionError,
   type Client,
@@ -59,24 +26,106 @@ export {
   type RelayedBatch,
   SeatError,
   type ShownView
-} from "./GameClient.ts"
+} from "./clients/GameClient.ts"
+export { Moderator } from "./clients/Moderator.ts"
+export { Rejections } from "./clients/Rejections.ts"
+export { Replays, type ReplaysService } from "./clients/Replays.ts"
+export { Rooms, type RoomsService } from "./clients/Rooms.ts"
+export { RoomsError } from "./clients/RoomsError.ts"
+export {
+  type AttachedScreen,
+  type ScreenEnd,
+  Screens,
+  type ScreenSocket,
+  type ScreensService
+} from "./clients/Screens.ts"
+export { gameClient, type TypedClient } from "./clients/TypedClient.ts"
+export { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "./cluster/ClusterStorage.ts"
+export { Drain, type DrainService } from "./cluster/Drain.ts"
+export { Placement, PlacementError, RoomPlacement, type RoomPlacementService } from "./cluster/RoomPlacement.ts"
+export { VoterChanges, type VoterChangesService } from "./cluster/VoterChanges.ts"
+export { KeyValue, KeyValueError, type KeyValueService } from "./consensus/KeyValue.ts"
+export { type GroupStanding, type Guard, type Note, RaftGroup, type RaftGroupService } from "./consensus/RaftGroup.ts"
+export { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "./consensus/RaftGroupStorage.ts"
+export {
+  type Committed,
+  type Leadership,
+  type Members,
+  RaftLog,
+  RaftLogError,
+  type RaftLogService
+} from "./consensus/RaftLog.ts"
+export { RaftStorage, RaftStorageError, type RaftStorageService, type StoredWrite } from "./consensus/RaftStorage.ts"
+export { StateMachine, type StateMachineService } from "./consensus/StateMachine.ts"
+export { Discovery, DiscoveryError, type DiscoveryService, type OtherGame, type Place, unbound } from "./Discovery.ts"
+export { type Cut, Election, type ElectionService, type HandOverWish, type Role, type Standing } from "./Election.ts"
 export { GameServer, refusalsMax, type Server, type ServerCounters } from "./GameServer.ts"
-export { type BullyView, Inspector, type InspectorService } from "./Inspector.ts"
-export { Invariants, type InvariantsService } from "./Invariants.ts"
-export { JoinCommand } from "./JoinCommand.ts"
-export { Journal, JournalError, type JournalService, noJournal } from "./Journal.ts"
-export { KeyValue, KeyValueError, type KeyValueService } from "./KeyValue.ts"
-export { layerConfig, lenientProvider } from "./LayerConfig.ts"
-export { Medium, type MediumService } from "./Medium.ts"
-export { Meeting, type MeetingFrames, type MeetingListener, type MeetingService, type Neighbour } from "./Meeting.ts"
+export { CurrentGame } from "./host/CurrentGame.ts"
+export {
+  type Attempt,
+  EffectError,
+  EffectHandler,
+  type EffectHandlerService,
+  type MatchResult
+} from "./host/EffectHandler.ts"
+export {
+  type ReignChange,
+  Replica,
+  type ReplicaCounters,
+  type ReplicaService,
+  type RoomState,
+  type Shown,
+  shownAs
+} from "./host/Replica.ts"
+export { RoomOrdering, type RoomOrderingService } from "./host/RoomOrdering.ts"
+export { EventRelay, EventRelayError, type EventRelayStanding, type Relay } from "./http/EventRelay.ts"
+export {
+  type ConnectOptions,
+  EventRelayClient,
+  EventRelayConnectError,
+  type EventRelayConnecting,
+  type RelayConnection
+} from "./http/EventRelayClient.ts"
+export { JoinCommand } from "./http/JoinCommand.ts"
+export { NearbyPages } from "./http/NearbyPages.ts"
+export { GatewayError, type PageHandlers, PageServer, type PageSocket } from "./http/PageServer.ts"
+export { SharedPage } from "./http/SharedPage.ts"
+export { type Gateway, WebGateway } from "./http/WebGateway.ts"
 export { type Envelope, MessageQueues, type Offered, type Outbox, type Queues } from "./MessageQueues.ts"
-export { Moderator } from "./Moderator.ts"
-export { NearbyPages } from "./NearbyPages.ts"
-export { type Identity, IdentityError, NodeIdentity, type PinnedKeys } from "./NodeIdentity.ts"
-export * as NodeLabels from "./NodeLabels.ts"
-export { NodeStatus } from "./NodeStatus.ts"
-export { OrganError, Organs, type OrgansService } from "./Organs.ts"
-export { GatewayError, type PageHandlers, PageServer, type PageSocket } from "./PageServer.ts"
+export { BeatChannel, BeatError, type Beats, type BeatSeals } from "./network/BeatChannel.ts"
+export { Broker, BrokerError, type BrokerService, type SubjectTaker } from "./network/Broker.ts"
+export {
+  ClusterMembers,
+  MembersError,
+  type MembersService,
+  MembersStore,
+  type MembersStoreService
+} from "./network/ClusterMembers.ts"
+export { type Detector, FailureDetector, type HealthChange, type PeerHealth } from "./network/FailureDetector.ts"
+export { Medium, type MediumService } from "./network/Medium.ts"
+export {
+  Meeting,
+  type MeetingFrames,
+  type MeetingListener,
+  type MeetingService,
+  type Neighbour
+} from "./network/Meeting.ts"
+export { type Identity, IdentityError, NodeIdentity, type PinnedKeys } from "./network/NodeIdentity.ts"
+export { SecureRandom } from "./network/SecureRandom.ts"
+export { ServerList, ServerListError, type Servers } from "./network/ServerList.ts"
+export { Stalls, type StallsService } from "./network/Stalls.ts"
+export { Application, type ApplicationService } from "./node/Application.ts"
+export { ClusterConfig, type ClusterSettings, type Timeouts } from "./node/ClusterConfig.ts"
+export { type BullyView, Inspector, type InspectorService } from "./node/Inspector.ts"
+export { Invariants, type InvariantsService } from "./node/Invariants.ts"
+export { layerConfig, lenientProvider } from "./node/LayerConfig.ts"
+export * as NodeLabels from "./node/NodeLabels.ts"
+export { NodeStatus } from "./node/NodeStatus.ts"
+export { OrganError, Organs, type OrgansService } from "./node/Organs.ts"
+export { ProgramTimes, type Times } from "./node/ProgramTimes.ts"
+export { Told } from "./node/Told.ts"
+export { MessageTap, type Tap, Traces, type TracesService } from "./node/Tracing.ts"
+export type { Watch } from "./node/Watch.ts"
 export {
   type Admission,
   carriersOf,
@@ -90,36 +139,6 @@ export {
   PeerLinks,
   type TurnedAway
 } from "./PeerLinks.ts"
-export { ProgramTimes, type Times } from "./ProgramTimes.ts"
-export { type GroupStanding, type Guard, type Note, RaftGroup, type RaftGroupService } from "./RaftGroup.ts"
-export { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "./RaftGroupStorage.ts"
-export { type Committed, type Leadership, type Members, RaftLog, RaftLogError, type RaftLogService } from "./RaftLog.ts"
-export { RaftStorage, RaftStorageError, type RaftStorageService, type StoredWrite } from "./RaftStorage.ts"
-export { Rejections } from "./Rejections.ts"
-export { Replays, type ReplaysService } from "./Replays.ts"
-export {
-  type ReignChange,
-  Replica,
-  type ReplicaCounters,
-  type ReplicaService,
-  type RoomState,
-  type Shown,
-  shownAs
-} from "./Replica.ts"
-export { RoomOrdering, type RoomOrderingService } from "./RoomOrdering.ts"
-export { Placement, PlacementError, RoomPlacement, type RoomPlacementService } from "./RoomPlacement.ts"
-export { Rooms, type RoomsService } from "./Rooms.ts"
-export { RoomsError } from "./RoomsError.ts"
-export { type AttachedScreen, type ScreenEnd, Screens, type ScreenSocket, type ScreensService } from "./Screens.ts"
-export { SecureRandom } from "./SecureRandom.ts"
-export { ServerList, ServerListError, type Servers } from "./ServerList.ts"
-export { SharedPage } from "./SharedPage.ts"
-export { Stalls, type StallsService } from "./Stalls.ts"
-export { StateMachine, type StateMachineService } from "./StateMachine.ts"
-export { TabPresence } from "./TabPresence.ts"
-export { Told } from "./Told.ts"
-export { MessageTap, type Tap, Traces, type TracesService } from "./Tracing.ts"
-export { gameClient, type TypedClient } from "./TypedClient.ts"
-export { VoterChanges, type VoterChangesService } from "./VoterChanges.ts"
-export type { Watch } from "./Watch.ts"
-export { type Gateway, WebGateway } from "./WebGateway.ts"
+export { DesyncReports, type DesyncReportsService } from "./storage/DesyncReports.ts"
+export { Journal, JournalError, type JournalService, noJournal } from "./storage/Journal.ts"
+export { TabPresence } from "./tab/TabPresence.ts"

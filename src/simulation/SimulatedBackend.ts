@@ -3,7 +3,7 @@ import { Arbitrary, Duration, Effect, FastCheck } from "effect"
 import { source } from "../core/Random.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { foreignOf } from "../protocol/ForeignMark.ts"
-import { type Attempt, EffectError, type EffectHandlerService } from "../services/EffectHandler.ts"
+import { type Attempt, EffectError, type EffectHandlerService } from "../services/host/EffectHandler.ts"
 import { Values } from "./moves/Values.ts"
 import type { Chance } from "./time/Chance.ts"
 

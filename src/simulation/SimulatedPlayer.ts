@@ -5,7 +5,7 @@ import type { AnyGame } from "../games/Game.ts"
 import * as VirtualClients from "../layers/virtual/VirtualClients.ts"
 import { mainRoom } from "../protocol/Ids.ts"
 import * as Invitation from "../protocol/Invitation.ts"
-import { type Client, GameClient, type ShownView } from "../services/GameClient.ts"
+import { type Client, GameClient, type ShownView } from "../services/clients/GameClient.ts"
 import { type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
 export interface PlayerObserver extends ProcessObserver {

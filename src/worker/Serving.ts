@@ -20,12 +20,12 @@ import { PeerId, RoomId } from "../protocol/Ids.ts"
 import { Measure } from "../protocol/Moderation.ts"
 import type { NetworkReport } from "../protocol/NetworkReport.ts"
 import { RecordingRequest, type RoomOrder } from "../protocol/RoomOrders.ts"
-import { ClusterMembers, MembersError } from "../services/ClusterMembers.ts"
+import { Moderator } from "../services/clients/Moderator.ts"
 import { Election } from "../services/Election.ts"
-import { Moderator } from "../services/Moderator.ts"
-import { errand, Organs } from "../services/Organs.ts"
-import { PageThread } from "../services/PageThread.ts"
-import { TabPresence } from "../services/TabPresence.ts"
+import { ClusterMembers, MembersError } from "../services/network/ClusterMembers.ts"
+import { errand, Organs } from "../services/node/Organs.ts"
+import { PageThread } from "../services/tab/PageThread.ts"
+import { TabPresence } from "../services/tab/TabPresence.ts"
 
 type Needs = ClusterMembers | PartyLinks | PartyMoves | RoomOrders | TabRole
 

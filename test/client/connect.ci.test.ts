@@ -14,10 +14,10 @@ import { Pong } from "../../src/games/Pong.ts"
 import * as ScreensServed from "../../src/layers/screens/ScreensServed.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import { Rejections } from "../../src/services/clients/Rejections.ts"
+import { Screens } from "../../src/services/clients/Screens.ts"
 import { Election } from "../../src/services/Election.ts"
-import { Organs } from "../../src/services/Organs.ts"
-import { Rejections } from "../../src/services/Rejections.ts"
-import { Screens } from "../../src/services/Screens.ts"
+import { Organs } from "../../src/services/node/Organs.ts"
 import { notebook } from "../actions/notebook.ts"
 
 const game = notebook("tick")

@@ -1,6 +1,6 @@
 import { afterEach, assert, it, vi } from "vitest"
 import { reloadForUpdate } from "../../src/client/reloadForUpdate.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { WebStorage } from "../evenings/Browser.ts"
 
 afterEach(() => {

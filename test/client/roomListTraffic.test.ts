@@ -5,7 +5,7 @@ import { encodeBody } from "../../src/protocol/Frame.ts"
 import { readPiece } from "../../src/protocol/Pieces.ts"
 import { bodyReader } from "../../src/protocol/Reading.ts"
 import { NodeMessage } from "../../src/protocol/Session.ts"
-import { Screens } from "../../src/services/Screens.ts"
+import { Screens } from "../../src/services/clients/Screens.ts"
 import { notebook } from "../actions/notebook.ts"
 import { withGuests } from "../matrix/guests.ts"
 

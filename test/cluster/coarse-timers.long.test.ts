@@ -2,7 +2,7 @@
 import { Context, Effect } from "effect"
 import { assert, describe, it } from "vitest"
 import { Gather } from "../../src/games/Gather.ts"
-import { FailureDetector } from "../../src/services/FailureDetector.ts"
+import { FailureDetector } from "../../src/services/network/FailureDetector.ts"
 import { AnyClock, type VirtualClock } from "../../src/simulation/time/VirtualClock.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, makeCluster, statusOf } from "./cluster.ts"

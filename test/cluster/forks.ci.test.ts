@@ -5,7 +5,7 @@
 import { Context, Effect } from "effect"
 import { assert, describe, it } from "vitest"
 import { mainRoom } from "../../src/protocol/Ids.ts"
-import { Replica } from "../../src/services/Replica.ts"
+import { Replica } from "../../src/services/host/Replica.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { testSeed } from "../setup/chance.ts"

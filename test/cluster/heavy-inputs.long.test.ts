@@ -1,7 +1,7 @@
 import { Context, Effect, Fiber } from "effect"
 import { assert } from "vitest"
 import { InputNumber, RoomId, type SeatToken } from "../../src/protocol/Ids.ts"
-import { GameClient } from "../../src/services/GameClient.ts"
+import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, makeCluster, stateOf, statusOf } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"

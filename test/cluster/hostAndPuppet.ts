@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { Head } from "../../src/protocol/Event.ts"
 import { ref } from "../../src/protocol/Reign.ts"
-import type { ClusterSettings } from "../../src/services/ClusterConfig.ts"
+import type { ClusterSettings } from "../../src/services/node/ClusterConfig.ts"
 import { advance, makeCluster } from "./cluster.ts"
 import * as Puppet from "./puppet.ts"
 

@@ -10,7 +10,7 @@ import { type Conversation, conversations } from "../../src/protocol/Conversatio
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../src/protocol/Reign.ts"
 import { Election } from "../../src/services/Election.ts"
-import { Organs } from "../../src/services/Organs.ts"
+import { Organs } from "../../src/services/node/Organs.ts"
 import { game as committedTally, goesOn } from "../committed/playing.ts"
 import { about, valuesOf } from "../fuzz/messages.ts"
 import { chanceOf } from "../setup/chance.ts"

@@ -1,7 +1,7 @@
 /** Networks that drop large packets, so heartbeats arrive but events do not. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
-import { GameClient } from "../../src/services/GameClient.ts"
+import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { slow } from "../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"

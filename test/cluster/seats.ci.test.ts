@@ -1,7 +1,7 @@
 import { Context, Effect, Exit, Fiber, Option, Scope, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { RoomId, type SeatToken } from "../../src/protocol/Ids.ts"
-import { GameClient, type SeatError } from "../../src/services/GameClient.ts"
+import { GameClient, type SeatError } from "../../src/services/clients/GameClient.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { slow } from "../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"

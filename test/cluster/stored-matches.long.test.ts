@@ -3,7 +3,7 @@ import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../src/core/Room.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
-import { Journal } from "../../src/services/Journal.ts"
+import { Journal } from "../../src/services/storage/Journal.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, type TestNode } from "./cluster.ts"
 

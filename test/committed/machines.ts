@@ -9,7 +9,7 @@ import { ProposalQueue } from "../../src/layers/committed/ProposalQueue.ts"
 import * as Rooms from "../../src/layers/committed/Rooms.ts"
 import { Vetting } from "../../src/layers/committed/Vetting.ts"
 import type { PeerId, RoomId } from "../../src/protocol/Ids.ts"
-import { CurrentGame } from "../../src/services/CurrentGame.ts"
+import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 
 type Words = ReadonlyArray<string>
 type Bug = (words: Words, word: string) => unknown

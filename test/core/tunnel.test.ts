@@ -3,7 +3,7 @@ import { Liveness } from "../../src/core/tunnel/Liveness.ts"
 import { Joiner, split } from "../../src/core/tunnel/Pieces.ts"
 import { type Candidate, ReplicaChoice } from "../../src/core/tunnel/ReplicaChoice.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 
 describe("the choice of replica", () => {
   const fit = { isLinked: true, hasRules: true, isFailing: false, isWeak: false, host: "a" as PeerId }

@@ -1,7 +1,7 @@
 import { Effect } from "effect"
 import { assert, describe, expect, it } from "vitest"
 import { type AnyGame, define, prepare } from "../../src/games/index.ts"
-import { CurrentGame } from "../../src/services/CurrentGame.ts"
+import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { tallyOf } from "../cluster/tally.ts"
 import { answerModule } from "./answerModule.ts"
 

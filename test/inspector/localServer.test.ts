@@ -9,7 +9,7 @@ import { WebSocket, WebSocketServer } from "ws"
 import { admitting, passFor } from "../../src/layers/backend/FrameAccounts.ts"
 import { isAtThisMachine, isLocalUser } from "../../src/layers/http/RequestChecks.ts"
 import * as Inspect from "../../src/programs/look/Inspect.ts"
-import { type AccountsService, AuthError } from "../../src/services/Accounts.ts"
+import { type AccountsService, AuthError } from "../../src/services/clients/Accounts.ts"
 import * as Guests from "../../src/vite/Guests.ts"
 
 const token = "a-backend-token-of-sufficient-length"

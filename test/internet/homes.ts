@@ -1,6 +1,6 @@
 /** Clusters whose nodes are far apart, and what their players notice. */
 import { Context, Effect } from "effect"
-import { FailureDetector } from "../../src/services/FailureDetector.ts"
+import { FailureDetector } from "../../src/services/network/FailureDetector.ts"
 import * as Paths from "../../src/simulation/Paths.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, type Cluster, idOf, makeCluster, type TestNode } from "../cluster/cluster.ts"

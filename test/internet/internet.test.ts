@@ -4,7 +4,7 @@ import { step } from "../../src/core/bully/Step.ts"
 import { Placement } from "../../src/core/health/Placement.ts"
 import * as Overtaking from "../../src/layers/election/Overtaking.ts"
 import type { Epoch, Seq } from "../../src/protocol/Ids.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { idOf } from "../cluster/cluster.ts"
 import { play, type Scenario } from "./scenarios.ts"
 

@@ -2,8 +2,8 @@
 import { Effect } from "effect"
 import { describe, expect, it } from "vitest"
 import type { RoomId } from "../../src/protocol/Ids.ts"
-import * as Complete from "../../src/services/Complete.ts"
-import { noJournal } from "../../src/services/Journal.ts"
+import * as Complete from "../../src/services/node/Complete.ts"
+import { noJournal } from "../../src/services/storage/Journal.ts"
 
 describe("a completed service", () => {
   it("is the service itself if that lacks nothing", () => {

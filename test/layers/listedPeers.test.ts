@@ -8,7 +8,7 @@ import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.
 import * as PeerLinksTcp from "../../src/layers/links/PeerLinksTcp.ts"
 import * as PeerLinksUdp from "../../src/layers/links/PeerLinksUdp.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { Lan } from "../process/nodes.ts"
 import { game, until } from "../sharded/fleet.ts"

@@ -2,7 +2,7 @@
 import { Context, Effect } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { StoredMembers } from "../../src/protocol/Members.ts"
-import { ClusterMembers, MembersStore } from "../../src/services/ClusterMembers.ts"
+import { ClusterMembers, MembersStore } from "../../src/services/network/ClusterMembers.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { advance, makeCluster } from "../cluster/cluster.ts"
 import { invitation } from "../private/nodes.ts"

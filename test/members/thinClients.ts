@@ -19,7 +19,7 @@ import { mainRoom, SeatToken } from "../../src/protocol/Ids.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { usualPorts } from "../../src/protocol/Ports.ts"
 import type { Place } from "../../src/services/Discovery.ts"
-import { ServerList } from "../../src/services/ServerList.ts"
+import { ServerList } from "../../src/services/network/ServerList.ts"
 import { capture, invitation, otherInvitation } from "../private/nodes.ts"
 
 const { peerIdOf } = VirtualNode

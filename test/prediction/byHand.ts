@@ -15,9 +15,9 @@ import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { RoomView } from "../../src/protocol/View.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
+import { Screens } from "../../src/services/clients/Screens.ts"
 import { Election } from "../../src/services/Election.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
-import { Screens } from "../../src/services/Screens.ts"
 import { Thread, type World } from "../evenings/World.ts"
 
 export const tickMs = 50

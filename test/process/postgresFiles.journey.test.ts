@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { assert, test } from "vitest"
 import * as PageArchivePostgres from "../../src/layers/postgres/PageArchivePostgres.ts"
 import { findDefaultGrants, revocationOf } from "../../src/layers/postgres/PostgresGrants.ts"
-import { PageArchive } from "../../src/services/PageArchive.ts"
+import { PageArchive } from "../../src/services/http/PageArchive.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"
 
 test.skipIf(!hasPostgres)("other roles keep only their default SELECT on the files (needs PostgreSQL)", async () => {

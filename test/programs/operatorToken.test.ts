@@ -7,7 +7,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, assert, it } from "vitest"
 import * as OperatorToken from "../../src/programs/node/OperatorToken.ts"
-import { lenientProvider } from "../../src/services/LayerConfig.ts"
+import { lenientProvider } from "../../src/services/node/LayerConfig.ts"
 
 const directory = mkdtempSync(join(tmpdir(), "token-"))
 afterAll(() => rmSync(directory, { recursive: true }))

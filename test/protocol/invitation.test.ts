@@ -2,7 +2,7 @@ import { Config, ConfigProvider, Effect, Either, Redacted } from "effect"
 import { inspect } from "node:util"
 import { assert, describe, it } from "vitest"
 import * as Invitation from "../../src/protocol/Invitation.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 
 const invitation = Invitation.create((length) => Uint8Array.from({ length }, (_, at) => at))
 const text = Redacted.value(invitation)

@@ -2,9 +2,9 @@
 import { Config, ConfigProvider, Effect, Exit, Layer } from "effect"
 import { assert, describe, it } from "vitest"
 import * as NodeIdentityFresh from "../../src/layers/identity/NodeIdentityFresh.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
-import { layerConfig } from "../../src/services/LayerConfig.ts"
-import { NodeIdentity } from "../../src/services/NodeIdentity.ts"
+import { NodeIdentity } from "../../src/services/network/NodeIdentity.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
+import { layerConfig } from "../../src/services/node/LayerConfig.ts"
 
 const given = (entries: Readonly<Record<string, string>>) =>
   Layer.setConfigProvider(ConfigProvider.fromMap(new Map(Object.entries(entries)), { pathDelim: "_" }))

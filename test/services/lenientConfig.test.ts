@@ -1,8 +1,8 @@
 /** Config values as `.env` and Compose files leave them. */
 import { Config, ConfigProvider, Context, Effect, Layer } from "effect"
 import { assert, describe, it } from "vitest"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
-import { layerConfig } from "../../src/services/LayerConfig.ts"
+import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
+import { layerConfig } from "../../src/services/node/LayerConfig.ts"
 
 const run = <A, E>(effect: Effect.Effect<A, E>, variables: Record<string, string>): A | string =>
   effect.pipe(

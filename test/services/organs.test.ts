@@ -1,7 +1,7 @@
 /** Supervised fibers must run as long as their layer, and an early exit is reported with its cause. */
 import { assert, describe, it } from "@effect/vitest"
 import { Deferred, Effect, Exit, Fiber, Layer, Logger, Scope } from "effect"
-import { organ, Organs, runner, watched } from "../../src/services/Organs.ts"
+import { organ, Organs, runner, watched } from "../../src/services/node/Organs.ts"
 
 const quiet = Logger.remove(Logger.defaultLogger)
 

@@ -1,7 +1,7 @@
 /** Error messages. */
 import { Cause } from "effect"
 import { assert, describe, it } from "vitest"
-import { SeatError } from "../../src/services/GameClient.ts"
+import { SeatError } from "../../src/services/clients/GameClient.ts"
 import { LinkError } from "../../src/services/PeerLinks.ts"
 
 describe("an error", () => {

@@ -10,8 +10,8 @@ import * as VirtualCluster from "../../src/layers/virtual/VirtualCluster.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { type PeerId, RoomId } from "../../src/protocol/Ids.ts"
-import { NodeStatus } from "../../src/services/NodeStatus.ts"
-import { Organs } from "../../src/services/Organs.ts"
+import { NodeStatus } from "../../src/services/node/NodeStatus.ts"
+import { Organs } from "../../src/services/node/Organs.ts"
 import { tallyOf } from "../cluster/tally.ts"
 
 export const game = tallyOf({ tickRate: 10 })

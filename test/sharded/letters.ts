@@ -3,7 +3,7 @@
 import { Effect, Fiber, Schema, Stream } from "effect"
 import { type AnyGame, define, emit, refuse, setDeadline } from "../../src/games/index.ts"
 import { RoomId, SeatToken } from "../../src/protocol/Ids.ts"
-import { GameClient } from "../../src/services/GameClient.ts"
+import { GameClient } from "../../src/services/clients/GameClient.ts"
 
 export const dayMs = 24 * 60 * 60 * 1_000
 

@@ -2,7 +2,7 @@
 import { Effect, Logger, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type * as RunnerEngine from "../../src/layers/runner/RunnerEngine.ts"
-import { EffectHandler, type EffectHandlerService } from "../../src/services/EffectHandler.ts"
+import { EffectHandler, type EffectHandlerService } from "../../src/services/host/EffectHandler.ts"
 import { VirtualDatabase } from "../../src/simulation/sharded/VirtualDatabase.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { fleet, until } from "./fleet.ts"

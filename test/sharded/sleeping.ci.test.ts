@@ -1,6 +1,6 @@
 import { Clock, Context, Effect } from "effect"
 import { assert, it } from "vitest"
-import { OwnRooms } from "../../src/services/OwnRooms.ts"
+import { OwnRooms } from "../../src/services/clients/OwnRooms.ts"
 import { slow } from "../setup/slow.ts"
 import { until } from "./fleet.ts"
 import { dayMs, lettersOf, sleeping, stay, viewOf, visit } from "./letters.ts"

@@ -8,7 +8,7 @@ import { addressOf, groupOf } from "../../src/layers/cluster/Ring.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { type Epoch, mainRoom, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import { movedEpoch, shardCount } from "../../src/protocol/Registry.ts"
-import { ClusterStorage } from "../../src/services/ClusterStorage.ts"
+import { ClusterStorage } from "../../src/services/cluster/ClusterStorage.ts"
 import { fleet, game, settle, type StorageOf, until } from "./fleet.ts"
 
 const group = groupOf(game)

@@ -2,7 +2,7 @@
 import { Cause, Clock, Deferred, Effect, Exit, Fiber, Queue, Random, Ref, Schedule } from "effect"
 import crypto from "node:crypto"
 import { assert, describe, it } from "vitest"
-import { organ, Organs } from "../../src/services/Organs.ts"
+import { organ, Organs } from "../../src/services/node/Organs.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
 import { LeakError } from "../../src/simulation/time/Leaks.ts"
 import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"

@@ -11,7 +11,7 @@ import { isWanted } from "../../src/layers/sleeping/Exchange.ts"
 import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import * as SleepStore from "../../src/layers/sleeping/SleepStore.ts"
 import { RoomId } from "../../src/protocol/Ids.ts"
-import { JournalError } from "../../src/services/Journal.ts"
+import { JournalError } from "../../src/services/storage/Journal.ts"
 import { check } from "./check.ts"
 import { post, second } from "./post.ts"
 

@@ -1,10 +1,10 @@
 /** What players and operators are promised about sleeping rooms. A story fails with `<promise>: <detail>`. */
 import type { ClientError } from "../../src/client/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
+import { OwnRooms } from "../../src/services/clients/OwnRooms.ts"
 import { Election } from "../../src/services/Election.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
-import { OwnRooms } from "../../src/services/OwnRooms.ts"
-import { Replica } from "../../src/services/Replica.ts"
+import { Replica } from "../../src/services/host/Replica.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { indexed, indexedWithQuorum } from "./archiveStories.ts"
 import { check } from "./check.ts"

@@ -5,7 +5,7 @@ import { assert, it } from "vitest"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { encodeCommand } from "../../src/layers/committed/Commands.ts"
 import * as Rooms from "../../src/layers/committed/Rooms.ts"
-import { CurrentGame } from "../../src/services/CurrentGame.ts"
+import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { reignOf } from "../core/logs.ts"
 import { nested } from "./values.ts"
 

@@ -2,7 +2,7 @@
 import { Clock, Effect, Layer } from "effect"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
-import { type ArchivedFile, attempt, keptDays, PageArchive } from "../../services/PageArchive.ts"
+import { type ArchivedFile, attempt, keptDays, PageArchive } from "../../services/http/PageArchive.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
 
 const keptMs = keptDays * 86_400_000

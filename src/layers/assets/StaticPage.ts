@@ -2,7 +2,7 @@
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import { Effect, type Scope } from "effect"
-import { GatewayError } from "../../services/PageServer.ts"
+import { GatewayError } from "../../services/http/PageServer.ts"
 import * as LimitedServer from "../http/LimitedServer.ts"
 import { closedWithScope, urlOf } from "../http/RequestChecks.ts"
 import { listen } from "../links/LinkPlace.ts"

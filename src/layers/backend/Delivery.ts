@@ -10,12 +10,17 @@ import { loggable } from "../../core/text/Thrown.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { readable, type RoomId } from "../../protocol/Ids.ts"
 import { failureLengthMax, type Pending, type Settlement } from "../../protocol/Outbox.ts"
-import { idleMs, paced } from "../../services/Activity.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type Attempt, EffectError, EffectHandler, type EffectHandlerService } from "../../services/EffectHandler.ts"
-import { accountsIn, LoggedAccounts } from "../../services/LoggedAccounts.ts"
-import * as NodeLabels from "../../services/NodeLabels.ts"
-import { organ, runner } from "../../services/Organs.ts"
+import { accountsIn, LoggedAccounts } from "../../services/clients/LoggedAccounts.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import {
+  type Attempt,
+  EffectError,
+  EffectHandler,
+  type EffectHandlerService
+} from "../../services/host/EffectHandler.ts"
+import { idleMs, paced } from "../../services/node/Activity.ts"
+import * as NodeLabels from "../../services/node/NodeLabels.ts"
+import { organ, runner } from "../../services/node/Organs.ts"
 import { retry } from "../queues/Retry.ts"
 import * as HookErrors from "./HookErrors.ts"
 import * as Slots from "./Slots.ts"

@@ -2,7 +2,7 @@
 import { Effect, Layer, type Schema } from "effect"
 import { createHmac } from "node:crypto"
 import { dataOf } from "../../core/SignIn.ts"
-import { Accounts, type AccountsService } from "../../services/Accounts.ts"
+import { Accounts, type AccountsService } from "../../services/clients/Accounts.ts"
 import { isSecret } from "../http/RequestChecks.ts"
 
 /** A frame puts this before the app's own token. */

@@ -3,7 +3,7 @@ import { Cause, Clock, Effect, Metric, MetricLabel } from "effect"
 import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import { describe, loggable } from "../../core/text/Thrown.ts"
 import type { ServerHooks } from "../../server/ServerHooks.ts"
-import * as NodeLabels from "../../services/NodeLabels.ts"
+import * as NodeLabels from "../../services/node/NodeLabels.ts"
 
 export interface Failure {
   readonly reason: "refused" | "failed"

@@ -3,8 +3,8 @@ import { Cause, Context, type Deferred, Effect, Exit, Runtime } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import { invoke, methodsOver } from "../../server/CallArguments.ts"
 import { type RoomsClient, RoomsFailure } from "../../server/RoomsClient.ts"
-import type { RoomsService } from "../../services/Rooms.ts"
-import { RoomsError } from "../../services/RoomsError.ts"
+import type { RoomsService } from "../../services/clients/Rooms.ts"
+import { RoomsError } from "../../services/clients/RoomsError.ts"
 
 /** The hooks are below the engine and `Rooms` is above it, so the node completes this once it has started. */
 export class HookRooms extends Context.Reference<HookRooms>()("hostless/HookRooms", {

@@ -4,7 +4,7 @@
  */
 import { type Channel, type ChannelModel, type ConfirmChannel, connect, type Message } from "amqplib"
 import { Effect, Redacted } from "effect"
-import { BrokerError } from "../../services/Broker.ts"
+import { BrokerError } from "../../services/network/Broker.ts"
 import {
   amqpExchange as exchange,
   type BrokerDriver,

@@ -1,6 +1,6 @@
 /** AMQP 0-9-1 (RabbitMQ) as a broker. Connecting needs the package `amqplib`; importing this module does not. */
 import type { Layer } from "effect"
-import type { Broker, BrokerError } from "../../services/Broker.ts"
+import type { Broker, BrokerError } from "../../services/network/Broker.ts"
 import { amqpExchange, type BrokerDriver } from "./BrokerDriver.ts"
 import type { BrokerUrl } from "./BrokerUrl.ts"
 import * as OptionalDriver from "./OptionalDriver.ts"

@@ -1,9 +1,9 @@
 /** Datagram sockets on top of a broker. Each socket is a subject that no other process subscribes to. */
 import { Effect, type Scope } from "effect"
 import { createHmac, randomBytes, randomInt } from "node:crypto"
-import { BrokerError, type BrokerService } from "../../services/Broker.ts"
 import type { Place } from "../../services/Discovery.ts"
-import { runner } from "../../services/Organs.ts"
+import { BrokerError, type BrokerService } from "../../services/network/Broker.ts"
+import { runner } from "../../services/node/Organs.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "../udp/Datagrams.ts"
 
 /** A port is only part of a subject's name. Random ports start here, leaving lower ones for explicit requests. */

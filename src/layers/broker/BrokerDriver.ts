@@ -1,6 +1,6 @@
 /** The interface for adding a broker: a single connection with at-most-once delivery. `BrokerSession` does the rest. */
 import type { Effect, Scope } from "effect"
-import { BrokerError } from "../../services/Broker.ts"
+import { BrokerError } from "../../services/network/Broker.ts"
 
 /** The exchange that nodes use on an AMQP broker. */
 export const amqpExchange = "hostless"

@@ -1,6 +1,6 @@
 /** NATS as a broker. Connecting needs the package `@nats-io/transport-node`; importing this module does not. */
 import type { Layer } from "effect"
-import type { Broker, BrokerError } from "../../services/Broker.ts"
+import type { Broker, BrokerError } from "../../services/network/Broker.ts"
 import type { BrokerDriver } from "./BrokerDriver.ts"
 import type { BrokerUrl } from "./BrokerUrl.ts"
 import * as OptionalDriver from "./OptionalDriver.ts"

@@ -8,9 +8,9 @@
  */
 import { Context, Deferred, Duration, Effect, Layer, Ref, Schedule, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
-import { Broker, type BrokerError, type BrokerService, type SubjectTaker } from "../../services/Broker.ts"
-import { Medium, type MediumService } from "../../services/Medium.ts"
-import { organ, runner } from "../../services/Organs.ts"
+import { Broker, type BrokerError, type BrokerService, type SubjectTaker } from "../../services/network/Broker.ts"
+import { Medium, type MediumService } from "../../services/network/Medium.ts"
+import { organ, runner } from "../../services/node/Organs.ts"
 import { retry } from "../queues/Retry.ts"
 import { attempt } from "../sockets/HandlerErrors.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost } from "./BrokerDriver.ts"

@@ -1,6 +1,6 @@
 /** Connects to a broker by URL, choosing the AMQP or NATS driver. */
 import { Layer } from "effect"
-import { type Broker, BrokerError } from "../../services/Broker.ts"
+import { type Broker, BrokerError } from "../../services/network/Broker.ts"
 import * as BrokerAmqp from "./BrokerAmqp.ts"
 import * as BrokerNats from "./BrokerNats.ts"
 import { type BrokerUrl, parse } from "./BrokerUrl.ts"

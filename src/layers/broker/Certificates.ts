@@ -1,5 +1,5 @@
 /** Explains why a TLS connection to a broker failed. */
-import { BrokerError } from "../../services/Broker.ts"
+import { BrokerError } from "../../services/network/Broker.ts"
 
 const anotherName = /^(?:ERR_TLS_CERT_ALTNAME_INVALID|HOSTNAME_MISMATCH)$/
 

@@ -4,8 +4,8 @@
  */
 import { Effect, Layer } from "effect"
 import { randomUUID } from "node:crypto"
-import { Broker } from "../../services/Broker.ts"
 import { Discovery, DiscoveryError } from "../../services/Discovery.ts"
+import { Broker } from "../../services/network/Broker.ts"
 import * as DiscoveryCore from "../discovery/DiscoveryCore.ts"
 import { freshMac } from "../udp/DatagramsDgram.ts"
 

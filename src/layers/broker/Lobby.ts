@@ -7,8 +7,8 @@ import { createHash, randomUUID } from "node:crypto"
 import { LobbyBook } from "../../core/LobbyBook.ts"
 import { Here, lobbyBytesMax, LobbyList, type LobbyMember, type LobbyPlace } from "../../protocol/Lobby.ts"
 import { jsonReader } from "../../protocol/Reading.ts"
-import { Broker, type BrokerError } from "../../services/Broker.ts"
-import { periodic } from "../../services/Organs.ts"
+import { Broker, type BrokerError } from "../../services/network/Broker.ts"
+import { periodic } from "../../services/node/Organs.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 
 /** How often members send a heartbeat, and the lobby its member list. */

@@ -12,7 +12,7 @@ import {
 import { Effect, Redacted } from "effect"
 import { isIP } from "node:net"
 import { datagramBytesMax } from "../../core/udp/Packet.ts"
-import { BrokerError } from "../../services/Broker.ts"
+import { BrokerError } from "../../services/network/Broker.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost, refused } from "./BrokerDriver.ts"
 import type { BrokerUrl } from "./BrokerUrl.ts"
 import { isForAnotherName, tlsErrorOf } from "./Certificates.ts"

@@ -1,6 +1,6 @@
 /** Broker drivers whose client library is an optional peer dependency. */
 import { Effect, Layer } from "effect"
-import { type Broker, BrokerError } from "../../services/Broker.ts"
+import { type Broker, BrokerError } from "../../services/network/Broker.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import type { BrokerDriver } from "./BrokerDriver.ts"
 import * as BrokerSession from "./BrokerSession.ts"

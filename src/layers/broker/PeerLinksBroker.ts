@@ -5,8 +5,8 @@
  */
 import { Effect, Layer } from "effect"
 import type { SlowRules } from "../../protocol/SlowRules.ts"
-import type { Broker } from "../../services/Broker.ts"
-import * as Complete from "../../services/Complete.ts"
+import type { Broker } from "../../services/network/Broker.ts"
+import * as Complete from "../../services/node/Complete.ts"
 import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { type LinkNeeds, type LinkOptions, nonce } from "../links/LinkPlace.ts"
 import * as PeerLinksUdp from "../links/PeerLinksUdp.ts"

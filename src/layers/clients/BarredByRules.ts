@@ -1,8 +1,8 @@
 /** Refuses the players of a stranded room, and this node's own programs once a newer version is in force. */
 import { Effect } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type * as Complete from "../../services/Complete.ts"
-import { type ClusterView, SeatError } from "../../services/GameClient.ts"
+import { type ClusterView, SeatError } from "../../services/clients/GameClient.ts"
+import type * as Complete from "../../services/node/Complete.ts"
 import type { Rooms } from "./RoomAccess.ts"
 
 /** A new host may be about to convert the room, and remote clients are sent to another node first. */

@@ -7,7 +7,6 @@ import { Playback } from "../../core/replay/Playback.ts"
 import type { Sequel } from "../../core/replay/Sequel.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing, showingPrefix } from "../../protocol/RoomName.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
 import {
   ActionError,
   type Client,
@@ -15,10 +14,11 @@ import {
   type HeldSeat,
   SeatError,
   type ShownView
-} from "../../services/GameClient.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
-import { Replays, type ReplaysService } from "../../services/Replays.ts"
+} from "../../services/clients/GameClient.ts"
+import { Replays, type ReplaysService } from "../../services/clients/Replays.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 
 const showingsMax = 4
 /** The interval between replay frames, and the most that one frame may advance, in milliseconds. */

@@ -2,7 +2,7 @@
 import { Effect, Stream } from "effect"
 import { hear, type Heard } from "../../core/screen/Hearing.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { GameClient, type HeldSeat, type ShownView } from "../../services/GameClient.ts"
+import { GameClient, type HeldSeat, type ShownView } from "../../services/clients/GameClient.ts"
 
 /** A confirmed event, or a notice that some may have been missed. */
 export type Item =

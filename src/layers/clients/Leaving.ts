@@ -1,8 +1,8 @@
 /** Repeats a player's request to leave until the log shows it, because a host that is changing or pausing drops requests. */
 import { Effect, Scope, Stream } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { errand } from "../../services/Organs.ts"
-import type { Replica } from "../../services/Replica.ts"
+import type { Replica } from "../../services/host/Replica.ts"
+import { errand } from "../../services/node/Organs.ts"
 
 const everyMs = 500
 const withinMs = 30_000

@@ -3,9 +3,9 @@ import { Duration, Effect } from "effect"
 import * as Moderation from "../../core/Moderation.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { TokenHash } from "../../protocol/Ids.ts"
-import { type Client, ModerationError } from "../../services/GameClient.ts"
+import { type Client, ModerationError } from "../../services/clients/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
-import type { Replica } from "../../services/Replica.ts"
+import type { Replica } from "../../services/host/Replica.ts"
 
 /** How long to keep trying, in case there is no host or it is unreachable. */
 const withinMs = 5_000

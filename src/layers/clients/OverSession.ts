@@ -5,8 +5,8 @@ import { playedOf } from "../../core/screen/Positions.ts"
 import * as Session from "../../core/screen/State.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
-import type { SeatError } from "../../services/GameClient.ts"
-import { ActionError, type Client, ModerationError, type ShownView } from "../../services/GameClient.ts"
+import type { SeatError } from "../../services/clients/GameClient.ts"
+import { ActionError, type Client, ModerationError, type ShownView } from "../../services/clients/GameClient.ts"
 import type { Holder, SessionDriver } from "./SessionDriver.ts"
 
 /** How long to wait for a room to open before asking again, in milliseconds. */

@@ -2,11 +2,11 @@
 import { Effect, Layer } from "effect"
 import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
 import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
-import * as Complete from "../../services/Complete.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
+import { OwnRooms } from "../../services/clients/OwnRooms.ts"
 import { Election } from "../../services/Election.ts"
-import { OwnRooms } from "../../services/OwnRooms.ts"
-import { Sleeping } from "../../services/Sleeping.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import * as Complete from "../../services/node/Complete.ts"
+import { Sleeping } from "../../services/storage/Sleeping.ts"
 import { heldRooms } from "./HeldRooms.ts"
 
 const lookEveryMs = 50

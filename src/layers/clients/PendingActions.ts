@@ -1,7 +1,7 @@
 /** Connects the callers of `action` with the results that an `ActionQueue` reports. */
 import { Effect, Exit } from "effect"
 import type { Settled } from "../../core/screen/ActionQueue.ts"
-import { ActionError } from "../../services/GameClient.ts"
+import { ActionError } from "../../services/clients/GameClient.ts"
 
 export class PendingActions {
   private readonly callers = new Map<number, (result: Effect.Effect<void, ActionError>) => void>()

@@ -1,9 +1,9 @@
 /** What a client needs of its node or gateway: the rooms, and a way to their host. */
 import type { Stream } from "effect"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
-import type * as Complete from "../../services/Complete.ts"
-import type { Client, SeatError } from "../../services/GameClient.ts"
+import type { Client, SeatError } from "../../services/clients/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
+import type * as Complete from "../../services/node/Complete.ts"
 
 /** Read access to rooms, on a node or a gateway. */
 export interface Rooms extends Omit<Complete.Replica, "counters" | "reigns" | "trouble" | "update"> {

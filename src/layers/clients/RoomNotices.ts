@@ -4,8 +4,8 @@
  */
 import { Effect, type Fiber, FiberId, Stream } from "effect"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
-import { endOf, SeatError } from "../../services/GameClient.ts"
-import { organ, runner } from "../../services/Organs.ts"
+import { endOf, SeatError } from "../../services/clients/GameClient.ts"
+import { organ, runner } from "../../services/node/Organs.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 
 type Listener = (error: SeatError) => void

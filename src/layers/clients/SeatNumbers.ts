@@ -1,8 +1,8 @@
 /** The numbers that a held seat gets, until it is lost. A stream of them costs several fibers, so it runs only on request. */
 import { Deferred, Effect, FiberId, Mailbox, Stream } from "effect"
 import type { SeatId } from "../../protocol/Ids.ts"
-import type { HeldSeat, SeatError } from "../../services/GameClient.ts"
-import { errand } from "../../services/Organs.ts"
+import type { HeldSeat, SeatError } from "../../services/clients/GameClient.ts"
+import { errand } from "../../services/node/Organs.ts"
 
 type Listener = (seat: SeatId) => void
 

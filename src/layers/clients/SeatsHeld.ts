@@ -12,11 +12,17 @@ import type { Claim } from "../../core/SeatTokens.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
-import { idleMs, paced } from "../../services/Activity.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { type Client, type HeldSeat, type RelayedBatch, SeatError, type ShownView } from "../../services/GameClient.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ } from "../../services/Organs.ts"
+import {
+  type Client,
+  type HeldSeat,
+  type RelayedBatch,
+  SeatError,
+  type ShownView
+} from "../../services/clients/GameClient.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { idleMs, paced } from "../../services/node/Activity.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import { errand, organ } from "../../services/node/Organs.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import { Leaving } from "./Leaving.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"

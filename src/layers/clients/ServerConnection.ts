@@ -1,7 +1,7 @@
 /** Keeps a thin client connected to one of a cluster's servers. */
 import { Effect, Random, type Scope } from "effect"
 import type { Place } from "../../services/Discovery.ts"
-import { ServerList, ServerListError } from "../../services/ServerList.ts"
+import { ServerList, ServerListError } from "../../services/network/ServerList.ts"
 import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
 import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
 import * as ServerSession from "./ServerSession.ts"

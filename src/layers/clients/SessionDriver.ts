@@ -11,8 +11,14 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import type { Cluster, Lost, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
+import {
+  ActionError,
+  type ClusterView,
+  type Notice,
+  SeatError,
+  type ShownView
+} from "../../services/clients/GameClient.ts"
 import type { Place } from "../../services/Discovery.ts"
-import { ActionError, type ClusterView, type Notice, SeatError, type ShownView } from "../../services/GameClient.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import type { UdpEndpoint } from "../udp/UdpEndpoint.ts"
 import { PendingActions } from "./PendingActions.ts"

@@ -5,9 +5,9 @@
 import { Duration, Effect, Layer } from "effect"
 import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/standby/Idleness.ts"
 import { alignedPauseMs } from "../../core/standby/WakeUps.ts"
-import { Activity, type ActivityService } from "../../services/Activity.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
+import { Activity, type ActivityService } from "../../services/node/Activity.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 
 /** A timer may fire this much too early by the wall clock. */
 const earlyMs = 5

@@ -1,7 +1,7 @@
 /** Metrics specific to runners and gateways. */
 import { Effect, Metric, MetricBoundaries, MetricLabel } from "effect"
-import { storageUp } from "../../services/DiskHealth.ts"
-import * as NodeLabels from "../../services/NodeLabels.ts"
+import * as NodeLabels from "../../services/node/NodeLabels.ts"
+import { storageUp } from "../../services/storage/DiskHealth.ts"
 
 const seconds = MetricBoundaries.fromIterable([0.005, 0.01, 0.02, 0.04, 0.08, 0.15, 0.3, 0.5, 1, 2, 3, 10])
 const counter = (name: string, description: string) =>

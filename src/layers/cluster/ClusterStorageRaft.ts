@@ -17,10 +17,14 @@ import {
   ShardGroup,
   type StorageRequest
 } from "../../protocol/Registry.ts"
-import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
-import { DiskHealth } from "../../services/DiskHealth.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { RaftStorage } from "../../services/RaftStorage.ts"
+import {
+  ClusterStorage,
+  ClusterStorageError,
+  type ClusterStorageService
+} from "../../services/cluster/ClusterStorage.ts"
+import { RaftStorage } from "../../services/consensus/RaftStorage.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { DiskHealth } from "../../services/storage/DiskHealth.ts"
 import { Calls } from "../links/Calls.ts"
 import { piecesOf, readRequest } from "./StorageMachine.ts"
 import { type Known, KnownVoters } from "./voters/KnownVoters.ts"

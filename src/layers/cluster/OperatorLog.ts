@@ -2,7 +2,7 @@
 import { Effect, Runtime } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { LogEvent } from "../../core/standby/RegistryEvents.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
 
 /** The burst is enough for a full cluster to join at once. */
 const [linesPerSecond, burst] = [2, 256]

@@ -5,7 +5,7 @@ import * as Rpc from "@effect/rpc/Rpc"
 import { Cause, Effect, Random, Schema } from "effect"
 import { RoomId } from "../../protocol/Ids.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
-import { Placement, PlacementError, type RoomPlacementService } from "../../services/RoomPlacement.ts"
+import { Placement, PlacementError, type RoomPlacementService } from "../../services/cluster/RoomPlacement.ts"
 import { entityIdOf } from "./Ring.ts"
 
 const answer = { success: Placement, error: PlacementError }

@@ -7,7 +7,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { type RoomAnswer, RoomCall } from "../../protocol/RoomCalls.ts"
 import type { RoomList } from "../../protocol/RoomList.ts"
 import { RoomSummary } from "../../protocol/Session.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { Calls } from "../links/Calls.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 

@@ -11,7 +11,7 @@ import { commandBytesMax } from "../../protocol/Raft.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { JournalRows, movedEpoch, type Purge, Registry, StorageRequest } from "../../protocol/Registry.ts"
 import { formatOfBody, formats, formatUpTo, refusingNewer, tooNew } from "../../protocol/StoredFormat.ts"
-import type { StateMachineService } from "../../services/StateMachine.ts"
+import type { StateMachineService } from "../../services/consensus/StateMachine.ts"
 import { payloadsOf } from "../raft/StoredPayloads.ts"
 
 const pieceBytes = commandBytesMax - 256

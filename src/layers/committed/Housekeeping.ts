@@ -10,7 +10,7 @@ import type { CommittedRequest, CommittedRequestOf } from "../../protocol/Commit
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { vacantNode } from "../../protocol/Placement.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
-import type { ClusterSettings } from "../../services/ClusterConfig.ts"
+import type { ClusterSettings } from "../../services/node/ClusterConfig.ts"
 
 /** Parameters of a new room: its seeds and, optionally, its moderator. A new reign uses the fresh seed as its nonce. */
 export type Opening = Pick<CommittedRequestOf<"open">, "seed" | "secret" | "moderator" | "salt">

@@ -5,17 +5,17 @@ import type { Entry, Stored } from "../../core/raft/Entry.ts"
 import type { Bounds } from "../../core/raft/Sessions.ts"
 import { outlives } from "../../core/replica/Losses.ts"
 import type { RoomState } from "../../core/Room.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import type { LogCopy } from "../../services/LogCopy.ts"
-import { runner } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
+import type { LogCopy } from "../../services/consensus/LogCopy.ts"
 import {
   type EarlierLog,
   type KeptGroup,
   RaftGroupStorage,
   type RaftGroupStorageService
-} from "../../services/RaftGroupStorage.ts"
-import type { RaftStorageService, StoredWrite } from "../../services/RaftStorage.ts"
+} from "../../services/consensus/RaftGroupStorage.ts"
+import type { RaftStorageService, StoredWrite } from "../../services/consensus/RaftStorage.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { runner } from "../../services/node/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
 import { Rooms } from "./Rooms.ts"
 import type { Contents } from "./StoredLog.ts"

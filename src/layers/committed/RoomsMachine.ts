@@ -19,7 +19,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import { formatOfBody } from "../../protocol/StoredFormat.ts"
 import { stateGuard } from "../../protocol/Validation.ts"
-import type { StateMachineService } from "../../services/StateMachine.ts"
+import type { StateMachineService } from "../../services/consensus/StateMachine.ts"
 import { readCommand } from "./Commands.ts"
 import { type EarlierObserver, EarlierRooms, type Origin } from "./EarlierRooms.ts"
 

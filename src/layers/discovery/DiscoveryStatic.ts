@@ -6,8 +6,8 @@
  */
 import { Effect, Layer, Stream } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Discovery, DiscoveryError, type DiscoveryService, type Place } from "../../services/Discovery.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Producers from "../queues/Producers.ts"
 import type * as DiscoveryCore from "./DiscoveryCore.ts"
 import * as DiscoveryUdp from "./DiscoveryUdp.ts"

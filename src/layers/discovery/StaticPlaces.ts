@@ -4,10 +4,10 @@
 import { Effect, Random, type Stream } from "effect"
 import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
-import { whileIdle } from "../../services/Activity.ts"
 import type { Place } from "../../services/Discovery.ts"
-import { repeatedly } from "../../services/Organs.ts"
-import { Told } from "../../services/Told.ts"
+import { whileIdle } from "../../services/node/Activity.ts"
+import { repeatedly } from "../../services/node/Organs.ts"
+import { Told } from "../../services/node/Told.ts"
 import * as Producers from "../queues/Producers.ts"
 
 /** The maximum number of entries in a list, and of addresses used for one name. */

@@ -1,8 +1,8 @@
 /** The default election, in which the highest id hosts. With a quorum, it runs on a Raft group. */
 import { Effect, Layer, Option } from "effect"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { RaftGroupStorage } from "../../services/consensus/RaftGroupStorage.ts"
 import { Election } from "../../services/Election.ts"
-import { RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
 import * as BullyDriver from "./BullyDriver.ts"

@@ -2,9 +2,9 @@
 import { Context, Effect } from "effect"
 import { waitMs } from "../../core/health/CutOff.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import type { PeerHealth } from "../../services/FailureDetector.ts"
-import { Stalls } from "../../services/Stalls.ts"
+import type { PeerHealth } from "../../services/network/FailureDetector.ts"
+import { Stalls } from "../../services/network/Stalls.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 
 /** While this returns true, a node only listens for a host. It is asked on every step of the election. */
 export class HeldBack extends Context.Reference<HeldBack>()("hostless/HeldBack", {

@@ -4,9 +4,9 @@ import { setBounded } from "../../core/BoundedMap.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
-import { Medium } from "../../services/Medium.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
+import { Medium } from "../../services/network/Medium.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { inline } from "../queues/Subscribers.ts"
 
 /** How many node names are remembered, including those of nodes that have left. */

@@ -3,9 +3,9 @@
  * running, because a stalled node could not have heard the answer that it is waiting for.
  */
 import { Effect } from "effect"
-import { idleMs, whileIdle } from "../../services/Activity.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
-import { Stalls } from "../../services/Stalls.ts"
+import { Stalls } from "../../services/network/Stalls.ts"
+import { idleMs, whileIdle } from "../../services/node/Activity.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 
 /**
  * The longest sleep, in milliseconds; a shorter timer may take this long to fire. One fiber serves all timers, because

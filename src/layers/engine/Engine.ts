@@ -5,7 +5,7 @@
  */
 import { Layer } from "effect"
 import type { ElectionStatus } from "../../protocol/Status.ts"
-import { labelled } from "../../services/NodeLabels.ts"
+import { labelled } from "../../services/node/NodeLabels.ts"
 import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as ElectionBully from "../election/ElectionBully.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"

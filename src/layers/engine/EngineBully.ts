@@ -1,6 +1,6 @@
 /** The engine with the bully election and no quorum. It has its own module, so that a tab's Worker can do without Raft. */
 import { Layer } from "effect"
-import { labelled } from "../../services/NodeLabels.ts"
+import { labelled } from "../../services/node/NodeLabels.ts"
 import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as BullyDriver from "../election/BullyDriver.ts"
 import * as Blocking from "../ticking/Blocking.ts"

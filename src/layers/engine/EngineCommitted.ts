@@ -3,7 +3,7 @@
  * same services as `Engine` does for games that tick.
  */
 import { Layer } from "effect"
-import { labelled } from "../../services/NodeLabels.ts"
+import { labelled } from "../../services/node/NodeLabels.ts"
 import * as StorageWait from "../faults/StorageWait.ts"
 import * as RoomPortCommitted from "../port/RoomPortCommitted.ts"
 import { backend } from "./EngineBackend.ts"

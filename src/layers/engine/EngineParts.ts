@@ -1,7 +1,7 @@
 /** The parts that all engines share. */
 import { Context, Effect, Layer } from "effect"
-import { ClusterMembers, type MembersService } from "../../services/ClusterMembers.ts"
-import { Rejections } from "../../services/Rejections.ts"
+import { Rejections } from "../../services/clients/Rejections.ts"
+import { ClusterMembers, type MembersService } from "../../services/network/ClusterMembers.ts"
 import * as FailureDetectorBeats from "../health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../health/StallsWatch.ts"
 import * as LinkWays from "../links/LinkWays.ts"

@@ -1,6 +1,6 @@
 /** The engine of a committed game as a tab runs it. `EngineCommitted` adds the rest. */
 import { Effect, Layer } from "effect"
-import { labelled } from "../../services/NodeLabels.ts"
+import { labelled } from "../../services/node/NodeLabels.ts"
 import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as Deploys from "../committed/Deploys.ts"
 import * as GameServerCommitting from "../committed/GameServerCommitting.ts"

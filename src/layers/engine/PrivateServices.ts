@@ -3,12 +3,12 @@
  * and would no longer compile. The layer still provides them, and their users look them up as optional services.
  */
 import type { Layer } from "effect"
-import type { DiskHealth } from "../../services/DiskHealth.ts"
-import type { OwnRooms } from "../../services/OwnRooms.ts"
-import type { RoomFinder } from "../../services/RoomFinder.ts"
-import type { RoomPort } from "../../services/RoomPort.ts"
-import type { Deployment } from "../../services/RuleErrors.ts"
-import type { Sleeping } from "../../services/Sleeping.ts"
+import type { OwnRooms } from "../../services/clients/OwnRooms.ts"
+import type { RoomFinder } from "../../services/clients/RoomFinder.ts"
+import type { RoomPort } from "../../services/clients/RoomPort.ts"
+import type { Deployment } from "../../services/host/RuleErrors.ts"
+import type { DiskHealth } from "../../services/storage/DiskHealth.ts"
+import type { Sleeping } from "../../services/storage/Sleeping.ts"
 import type { SleepDisk } from "../sleeping/SleepDisk.ts"
 import type { Decorated } from "../sleeping/SleepingRooms.ts"
 import type { BackendHooks } from "../ticking/BackendHooks.ts"

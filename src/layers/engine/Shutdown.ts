@@ -1,7 +1,7 @@
 /** Graceful shutdown: a host hands over its rooms before any of its services stop. */
 import { Duration, Effect, Layer } from "effect"
 import { GameServer } from "../../services/GameServer.ts"
-import { apart, Organs } from "../../services/Organs.ts"
+import { apart, Organs } from "../../services/node/Organs.ts"
 
 /**
  * The time allowed for the handover after a supervised fiber has failed, since the handover may depend on that fiber.

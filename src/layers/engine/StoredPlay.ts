@@ -3,10 +3,10 @@ import { Effect, Layer } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { showsMoves } from "../../core/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
-import { RoomOrdering } from "../../services/RoomOrdering.ts"
-import { Sleeping } from "../../services/Sleeping.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
+import { Sleeping } from "../../services/storage/Sleeping.ts"
 import { Rooms } from "../committed/Rooms.ts"
 
 const takesInputs = ({ Input: { ast } }: AnyGame): boolean =>

@@ -9,7 +9,7 @@ import {
   EventRelayClient,
   EventRelayConnectError,
   type RelayConnection
-} from "../../services/EventRelayClient.ts"
+} from "../../services/http/EventRelayClient.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 
 const utf8 = new TextDecoder()

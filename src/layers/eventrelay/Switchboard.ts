@@ -5,7 +5,7 @@ import type { Source } from "../../core/admission/Source.ts"
 import type { Client } from "../../core/eventrelay/Channel.ts"
 import type { Hub, Output } from "../../core/eventrelay/Hub.ts"
 import { ClientId, type Reason } from "../../protocol/EventRelay.ts"
-import type { EventRelayStanding } from "../../services/EventRelay.ts"
+import type { EventRelayStanding } from "../../services/http/EventRelay.ts"
 import { Connection, type ConnectionLimits, type ConnectionOwner } from "./Connection.ts"
 import type { Wire, WireEnd } from "./RelayWire.ts"
 

@@ -1,7 +1,7 @@
 /** `RoomFinder` on a gateway, which asks a room's runner because it holds only the rooms of its own clients. */
 import { Effect, Schedule } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { PlacementError, RoomPlacementService } from "../../services/RoomPlacement.ts"
+import type { PlacementError, RoomPlacementService } from "../../services/cluster/RoomPlacement.ts"
 import type { RequestTarget, Rooms } from "../clients/RoomAccess.ts"
 import * as RoomFinders from "../clients/RoomFinders.ts"
 import { retry } from "../queues/Retry.ts"

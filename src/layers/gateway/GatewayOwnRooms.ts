@@ -1,9 +1,9 @@
 /** `OwnRooms` on a gateway. Any runner can read the storage's listings, but only its owner knows a room without one. */
 import { Effect, Random, Schedule } from "effect"
 import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import type { OwnRoomsService } from "../../services/OwnRooms.ts"
-import { PlacementError } from "../../services/RoomPlacement.ts"
+import type { OwnRoomsService } from "../../services/clients/OwnRooms.ts"
+import { PlacementError } from "../../services/cluster/RoomPlacement.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
 import { membersOf } from "../cluster/Ring.ts"

@@ -1,8 +1,8 @@
 /** With `serve --storage`, a runner shares its process with a gateway, and operators reach both through the gateway's page. */
 import { Context, Effect, Option } from "effect"
 import type { Status } from "../../protocol/Status.ts"
-import { Drain } from "../../services/Drain.ts"
-import { NodeStatus } from "../../services/NodeStatus.ts"
+import { Drain } from "../../services/cluster/Drain.ts"
+import { NodeStatus } from "../../services/node/NodeStatus.ts"
 
 type StatusService = Context.Tag.Service<NodeStatus>
 

@@ -5,7 +5,7 @@ import { joined } from "../../protocol/Bytes.ts"
 import { dissolvedMax, Roster } from "../../protocol/Group.ts"
 import { GroupId } from "../../protocol/Ids.ts"
 import { pack, unpack } from "../../protocol/Msgpack.ts"
-import type { Note } from "../../services/RaftGroup.ts"
+import type { Note } from "../../services/consensus/RaftGroup.ts"
 import type { Notes } from "../raft/Applied.ts"
 
 const kindDissolved = 0

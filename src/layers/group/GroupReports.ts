@@ -1,7 +1,7 @@
 /** Explains to the operator why a server has no cluster, or that there are two. */
 import { Effect } from "effect"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
-import type { Conflict } from "../../services/Servers.ts"
+import type { Conflict } from "../../services/consensus/Servers.ts"
 import type { GroupState } from "./GroupState.ts"
 
 /** An ordinary founding or merger is over by then. */

@@ -6,7 +6,7 @@ import { majority } from "../../core/raft/Quorum.ts"
 import type { RosterChange } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { VoterChange, VotersStatus } from "../../protocol/Voters.ts"
-import type { Conflict, Refusal, Servers } from "../../services/Servers.ts"
+import type { Conflict, Refusal, Servers } from "../../services/consensus/Servers.ts"
 import { describe } from "./GroupReports.ts"
 import type { GroupState } from "./GroupState.ts"
 

@@ -1,6 +1,6 @@
 /** Options for a Raft group. All times are in milliseconds. */
 import type { GroupId } from "../../protocol/Ids.ts"
-import type { StateMachineService } from "../../services/StateMachine.ts"
+import type { StateMachineService } from "../../services/consensus/StateMachine.ts"
 import type { Options as RaftLogOptions } from "../raft/RaftLogOptions.ts"
 
 export interface Options {

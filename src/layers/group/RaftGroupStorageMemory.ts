@@ -6,8 +6,12 @@ import { Effect, Layer, Option, Struct } from "effect"
 import { type LogUse, onlyBy, openedBy } from "../../core/committed/LogUse.ts"
 import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
+import {
+  type KeptGroup,
+  RaftGroupStorage,
+  type RaftGroupStorageService
+} from "../../services/consensus/RaftGroupStorage.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as RaftStorageMemory from "../raft/RaftStorageMemory.ts"
 
 const undoneMax = 4

@@ -2,7 +2,7 @@
 import { Either, Schema } from "effect"
 import type { Declared } from "../../core/group/Reigning.ts"
 import { Declaration } from "../../protocol/Reign.ts"
-import type { Note } from "../../services/RaftGroup.ts"
+import type { Note } from "../../services/consensus/RaftGroup.ts"
 
 const Body = Schema.parseJson(Declaration)
 

@@ -11,9 +11,9 @@ import { protocolVersion } from "../../protocol/Discovery.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import type { BeatSeals } from "../../services/BeatChannel.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import type { BeatSeals } from "../../services/network/BeatChannel.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 
 /** The maximum number of queued heartbeats. Further ones are dropped. */
 const waitingMax = 1_024

@@ -4,12 +4,12 @@
  */
 import { Clock, Duration, Effect, Layer, PubSub, Stream } from "effect"
 import { RunningTime } from "../../core/health/RunningTime.ts"
-import { Activity } from "../../services/Activity.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { Medium } from "../../services/Medium.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
-import { Stalls } from "../../services/Stalls.ts"
+import { Medium } from "../../services/network/Medium.ts"
+import { Stalls } from "../../services/network/Stalls.ts"
+import { Activity } from "../../services/node/Activity.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 
 const wakesPerStall = 6
 /** An interval up to this many times its intended length still counts fully as running time. */

@@ -4,7 +4,7 @@
  */
 import type { Duplex } from "node:stream"
 import type { WebSocket } from "ws"
-import type { ScreenSocket } from "../../services/Screens.ts"
+import type { ScreenSocket } from "../../services/clients/Screens.ts"
 
 /** The longest payload whose length fits in the frame's second byte (RFC 6455, 5.2). */
 const shortBytesMax = 125

@@ -1,7 +1,7 @@
 /** A fixed identity, for tests and simulations. Nothing is stored. */
 import { Effect, Layer } from "effect"
 import { PeerId } from "../../protocol/Ids.ts"
-import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
+import { type Identity, NodeIdentity } from "../../services/network/NodeIdentity.ts"
 
 export interface Options extends Partial<Omit<Identity, "peerId" | "accept">> {
   /** A lower-case UUID. */

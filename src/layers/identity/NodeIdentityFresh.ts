@@ -5,7 +5,7 @@ import { hostname } from "node:os"
 import { idOfKey } from "../../core/noise/KeyedId.ts"
 import { keyBytes, keyPairOf } from "../../core/noise/KeyPair.ts"
 import { nameOf, type PeerId } from "../../protocol/Ids.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import * as NodeIdentityFixed from "./NodeIdentityFixed.ts"
 
 export interface Options {

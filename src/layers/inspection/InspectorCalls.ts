@@ -1,9 +1,9 @@
 /** The inspector's calls on a node's HTTP port. */
 import { Effect, Option, type Schema } from "effect"
 import { type ControlName, controls, InspectRequest } from "../../protocol/Inspection.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import type { RoomsService } from "../../services/Rooms.ts"
-import { RoomsError } from "../../services/RoomsError.ts"
+import type { RoomsService } from "../../services/clients/Rooms.ts"
+import { RoomsError } from "../../services/clients/RoomsError.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import type { OtherCalls } from "../rooms/BackendRoutes.ts"
 import type { Call } from "../rooms/Queries.ts"
 import { validateBy } from "../rooms/Requests.ts"

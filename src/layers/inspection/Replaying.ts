@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { describe } from "../../core/text/Thrown.ts"
 import type { Failure, Timeline } from "../../core/timeline/Timeline.ts"
-import { RoomsError } from "../../services/RoomsError.ts"
+import { RoomsError } from "../../services/clients/RoomsError.ts"
 
 /** Runs rules for the inspector's sake, so that their logs and times do not count as play. */
 export type Quietly = <A>(run: () => A) => A

@@ -9,7 +9,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Recording } from "../../protocol/Recording.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
-import type { RoomsError } from "../../services/RoomsError.ts"
+import type { RoomsError } from "../../services/clients/RoomsError.ts"
 import type { DevHost } from "./DevHost.ts"
 import { failureOf, replay } from "./Replaying.ts"
 

@@ -6,7 +6,7 @@
  */
 import { Effect, Option, Schema } from "effect"
 import { hash } from "../../core/StateHash.ts"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk, FileInfo } from "./Disk.ts"
 
 const fileName = "accounts.index"

@@ -4,7 +4,7 @@
  */
 import { Effect } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 
 /** A sync starts this often, which leaves it 20 of the promised 100 ms to finish. */

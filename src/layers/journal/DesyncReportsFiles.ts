@@ -2,7 +2,7 @@
 import { Clock, Effect, Layer } from "effect"
 import { join } from "node:path"
 import { extension } from "../../core/replay/Replay.ts"
-import { DesyncReports } from "../../services/DesyncReports.ts"
+import { DesyncReports } from "../../services/storage/DesyncReports.ts"
 import { expandHome } from "../identity/UserPath.ts"
 import { diskAt } from "./JournalFiles.ts"
 

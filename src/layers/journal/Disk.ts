@@ -4,7 +4,7 @@ import type { RoomState } from "../../core/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { Recording } from "../../protocol/Journal.ts"
 import { guard } from "../../protocol/Validation.ts"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 
 export interface FileInfo {
   readonly name: string

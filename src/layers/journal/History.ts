@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { Segment } from "../../core/journal/Segment.ts"
 import { splitByRules } from "../../core/replay/Changes.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk } from "./Disk.ts"
 import * as Reading from "./Reading.ts"
 

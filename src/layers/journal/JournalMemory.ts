@@ -2,7 +2,7 @@
  * `Journal` in memory, with the same files as on disk. They outlive the node for as long as their `MemoryDisk` exists.
  */
 import { Clock, Effect, Layer } from "effect"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk } from "./Disk.ts"
 import * as JournalOver from "./JournalOver.ts"
 

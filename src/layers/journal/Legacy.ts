@@ -14,7 +14,7 @@ import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { withRules } from "../../core/updates/RulesId.ts"
 import { withUndoPoint } from "../../core/updates/UndoPoints.ts"
-import { JournalError } from "../../services/Journal.ts"
+import { JournalError } from "../../services/storage/Journal.ts"
 import { type Disk, type FileInfo, idOf, numbered } from "./Disk.ts"
 import { readLog, type StoredLog } from "./StoredLog.ts"
 

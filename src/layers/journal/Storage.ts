@@ -1,6 +1,6 @@
 /** Access to a journal's files, for deleting matches. It is not part of the public service. */
 import { Effect } from "effect"
-import type { JournalError, JournalService } from "../../services/Journal.ts"
+import type { JournalError, JournalService } from "../../services/storage/Journal.ts"
 import type { Disk } from "./Disk.ts"
 import type * as LogFiles from "./LogFiles.ts"
 

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import * as LogReader from "../../core/journal/LogReader.ts"
 import { formatProblem } from "../../core/journal/Records.ts"
 import type { Header } from "../../protocol/Journal.ts"
-import { JournalError } from "../../services/Journal.ts"
+import { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk, Numbered } from "./Disk.ts"
 
 export interface StoredLog extends Numbered, LogReader.Log {

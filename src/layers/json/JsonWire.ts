@@ -11,7 +11,7 @@ import type { Source } from "../../core/admission/Source.ts"
 import { SendWindow } from "../../core/SendWindow.ts"
 import type { JsonMessage } from "../../protocol/JsonSession.ts"
 import { toJson } from "../../protocol/PlainData.ts"
-import type { AttachedScreen, ScreenEnd, ScreenSocket, ScreensService } from "../../services/Screens.ts"
+import type { AttachedScreen, ScreenEnd, ScreenSocket, ScreensService } from "../../services/clients/Screens.ts"
 import type { Clock } from "../../webrtc/Clock.ts"
 
 export interface JsonSocket extends Pick<ScreenSocket, "bufferedBytes" | "hasUnread" | "isNearby" | "isOpen"> {

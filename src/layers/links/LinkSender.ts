@@ -4,7 +4,7 @@ import { type Conversation, deliveryOf, type MessageOf } from "../../protocol/Co
 import { bodyBytesMax, type Format } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { encodeMessage, withoutRoom } from "../../protocol/LinkBody.ts"
-import type { Tap } from "../../services/Tracing.ts"
+import type { Tap } from "../../services/node/Tracing.ts"
 import type { Link } from "./Link.ts"
 
 /** Nothing is relayed to a peer whose outbox holds this many bytes. */

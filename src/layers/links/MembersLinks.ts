@@ -6,13 +6,18 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import { type PeerId, readable } from "../../protocol/Ids.ts"
 import { knownMax, type Member, Report, type Roster } from "../../protocol/Members.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { ClusterMembers, MembersError, type MembersService, MembersStore } from "../../services/ClusterMembers.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { runner } from "../../services/Organs.ts"
+import {
+  ClusterMembers,
+  MembersError,
+  type MembersService,
+  MembersStore
+} from "../../services/network/ClusterMembers.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import { runner } from "../../services/node/Organs.ts"
 import { type Admission, PeerLinks } from "../../services/PeerLinks.ts"
-import { TabPresence } from "../../services/TabPresence.ts"
-import { WiderParty } from "../../services/WiderParty.ts"
+import { TabPresence } from "../../services/tab/TabPresence.ts"
+import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { Calls } from "./Calls.ts"
 

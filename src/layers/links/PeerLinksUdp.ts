@@ -4,7 +4,7 @@
  */
 import { Effect, Layer } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
-import { AddressLimits } from "../../services/AddressLimits.ts"
+import { AddressLimits } from "../../services/clients/AddressLimits.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Warnings from "../sockets/Warnings.ts"

@@ -6,7 +6,7 @@ import { DatagramCipher } from "../../core/noise/Ciphers.ts"
 import type { Session } from "../../core/noise/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { deriveKey } from "../../protocol/Invitation.ts"
-import type { BeatSeals } from "../../services/BeatChannel.ts"
+import type { BeatSeals } from "../../services/network/BeatChannel.ts"
 import type { Link } from "./Link.ts"
 
 const labelBytes = 4

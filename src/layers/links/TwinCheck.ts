@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import * as Twins from "../../core/Twins.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
-import { Told } from "../../services/Told.ts"
+import { Told } from "../../services/node/Told.ts"
 import type { Link } from "./Link.ts"
 import type { Refusal, Stage } from "./LinkProtocol.ts"
 

@@ -1,7 +1,7 @@
 /** The address that a node listens on: all of this machine's addresses, unless one is given. */
 import { Effect } from "effect"
 import { isIP } from "node:net"
-import { Told } from "../../services/Told.ts"
+import { Told } from "../../services/node/Told.ts"
 import { everywhere, isLoopback, ownAddresses } from "../sockets/Networks.ts"
 
 /** The requested address does not belong to this machine. */

@@ -6,7 +6,7 @@
  */
 import { Effect, Layer, Metric, MetricKey, MetricState, Schedule } from "effect"
 import { existsSync, readdirSync } from "node:fs"
-import { organ } from "../../services/Organs.ts"
+import { organ } from "../../services/node/Organs.ts"
 
 const collectEveryMs = 2_500
 const openFiles = "/proc/self/fd"

@@ -1,7 +1,7 @@
 /** A runner and a gateway in one process, as `serve --storage` and `attach` run them. */
 import { Context, Effect, Layer } from "effect"
-import type { Drain } from "../../services/Drain.ts"
-import { type OrganError, Organs } from "../../services/Organs.ts"
+import type { Drain } from "../../services/cluster/Drain.ts"
+import { type OrganError, Organs } from "../../services/node/Organs.ts"
 import * as OwnRunner from "../gateway/OwnRunner.ts"
 import { everywhere, withPort } from "../sockets/Networks.ts"
 import * as ClusterNode from "./ClusterNode.ts"

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ServerHooks } from "../../server/ServerHooks.ts"
-import { Told } from "../../services/Told.ts"
+import { Told } from "../../services/node/Told.ts"
 import { isLoopback } from "../sockets/Networks.ts"
 import type * as LanNode from "./LanNode.ts"
 

@@ -8,7 +8,7 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Redacted } from "effect"
 import { createHash } from "node:crypto"
 import { type Invitation, playerKeyOf } from "../../protocol/Invitation.ts"
-import type { PageSocket } from "../../services/PageServer.ts"
+import type { PageSocket } from "../../services/http/PageServer.ts"
 import {
   hasKey,
   hasOperatorToken,

@@ -3,7 +3,7 @@ import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, type Schema } from "effect"
 import { PageSession, sessionBytesMax, Ticket } from "../../protocol/Moving.ts"
-import type { PageSocket } from "../../services/PageServer.ts"
+import type { PageSocket } from "../../services/http/PageServer.ts"
 import { isSecret } from "../http/RequestChecks.ts"
 import { wrongKey } from "./PageAccess.ts"
 

@@ -2,7 +2,7 @@
 import { Effect, Layer, Option, Schema } from "effect"
 import { join } from "node:path"
 import { PeerId } from "../../protocol/Ids.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { expandHome } from "../identity/UserPath.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
 import { Contents, PageStore, type Store } from "../screens/PageStore.ts"

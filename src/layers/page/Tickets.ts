@@ -2,7 +2,7 @@
 import { Clock, Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import type { PageSession } from "../../protocol/Moving.ts"
-import type { PageSocket } from "../../services/PageServer.ts"
+import type { PageSocket } from "../../services/http/PageServer.ts"
 
 /** How long a ticket is valid, in milliseconds. This allows a slow machine to start its browser. */
 export const keptMs = 60_000

@@ -3,7 +3,7 @@ import { byName, matches } from "../../core/sleep/Listings.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { statusOf } from "../../protocol/Listing.ts"
-import type { PortEntry, PortPage, PortQuery } from "../../services/RoomPort.ts"
+import type { PortEntry, PortPage, PortQuery } from "../../services/clients/RoomPort.ts"
 
 /** A page has to fit into one message. */
 const bytesMax = 2 ** 21

@@ -1,10 +1,10 @@
 /** `RoomPort` for a committed game outside runners. It reads this node's committed rooms, and changes none. */
 import { Effect, Layer } from "effect"
 import { equals } from "../../protocol/Reign.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
+import { RoomPort, type RoomPortService } from "../../services/clients/RoomPort.ts"
+import { RoomsError } from "../../services/clients/RoomsError.ts"
 import { Election } from "../../services/Election.ts"
-import { RoomPort, type RoomPortService } from "../../services/RoomPort.ts"
-import { RoomsError } from "../../services/RoomsError.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Rooms } from "../committed/Rooms.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { blockedEntry, pageOf } from "./Pages.ts"

@@ -12,10 +12,14 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { DueRoom, JournalRows, ListedRoom, Registry, SearchPage, ShardGroup } from "../../protocol/Registry.ts"
 import { formats, tooNew, Versioned } from "../../protocol/StoredFormat.ts"
 import { decoder, guard } from "../../protocol/Validation.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { organ } from "../../services/Organs.ts"
+import {
+  ClusterStorage,
+  ClusterStorageError,
+  type ClusterStorageService
+} from "../../services/cluster/ClusterStorage.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import { organ } from "../../services/node/Organs.ts"
 import { nonce } from "../links/LinkPlace.ts"
 import { retry } from "../queues/Retry.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"

@@ -1,7 +1,7 @@
 /** A `PageArchive` in the table `hostless_files`. A server runs without it, so no failure here is fatal. */
 import { Effect, Layer, Logger, LogLevel } from "effect"
-import type { ClusterStorageError } from "../../services/ClusterStorage.ts"
-import { keptDays, PageArchive, PageArchiveError } from "../../services/PageArchive.ts"
+import type { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
+import { keptDays, PageArchive, PageArchiveError } from "../../services/http/PageArchive.ts"
 import { retry } from "../queues/Retry.ts"
 import { answerWithinMs, connector } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, problemOf } from "./PostgresErrors.ts"

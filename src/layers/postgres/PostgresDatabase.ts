@@ -2,7 +2,7 @@
 import { Effect, Runtime } from "effect"
 import type { Access } from "../../core/standby/StorageHealth.ts"
 import { formats, tooNew } from "../../protocol/StoredFormat.ts"
-import { ClusterStorageError } from "../../services/ClusterStorage.ts"
+import { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
 import { codeOf, lackOf, Problem, problemOf, refused } from "./PostgresErrors.ts"

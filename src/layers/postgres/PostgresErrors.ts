@@ -1,5 +1,5 @@
 /** Turns the driver's errors into causes that an operator can act on, and tells mistakes from outages. */
-import { ClusterStorageError } from "../../services/ClusterStorage.ts"
+import { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
 
 export const refused = (detail: string): ClusterStorageError => new ClusterStorageError({ reason: "refused", detail })
 

@@ -1,8 +1,8 @@
 /** Runs a queue of deadlines in one fiber, which sleeps while none is due. */
 import { Duration, Effect, type Scope } from "effect"
 import { Deadlines } from "../../core/Deadlines.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 
 export interface DeadlineTimer<K> {
   /** Replaces the key's deadline. A delay of infinity is never due. */

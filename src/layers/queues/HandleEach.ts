@@ -1,6 +1,6 @@
 /** Helpers for consuming queues. */
 import { Effect } from "effect"
-import { organ, repeatedly } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 
 /** Like `Effect.forEach` with `discard`, with a fast path for the usual case of one item. */
 export const inOrder = <A>(

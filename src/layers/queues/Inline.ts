@@ -2,7 +2,7 @@
 import { Effect, type Scope } from "effect"
 import type { Conversation } from "../../protocol/Conversation.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 import { inboxesOf } from "./Inbox.ts"
 
 /**

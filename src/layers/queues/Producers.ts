@@ -1,6 +1,6 @@
 /** `Stream.merge` races new fibers for every chunk, which is too expensive for a stream that polls all the time. */
 import { Effect, Mailbox, Stream } from "effect"
-import { errand } from "../../services/Organs.ts"
+import { errand } from "../../services/node/Organs.ts"
 
 export type Producer<A> = (emit: (items: Iterable<A>) => Effect.Effect<unknown>) => Effect.Effect<unknown>
 

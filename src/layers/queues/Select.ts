@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { RoomIndex } from "../../core/ChangedRooms.ts"
 import type { RoomState } from "../../core/Room.ts"
-import type * as Complete from "../../services/Complete.ts"
+import type * as Complete from "../../services/node/Complete.ts"
 
 /**
  * Returns an effect that lists what `pick` finds in the rooms. It looks only at those that have changed, and gives the same

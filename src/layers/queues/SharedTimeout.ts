@@ -3,8 +3,8 @@
  * Requests with the same limit expire in order, so one timer serves them all.
  */
 import { Effect, Exit, Fiber, FiberId } from "effect"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { organ, repeatedly, runner } from "../../services/Organs.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { organ, repeatedly, runner } from "../../services/node/Organs.ts"
 
 /** Returns a function that interrupts a request after `withinMs`, and then fails with `late`. */
 export const make = Effect.fnUntraced(function*<Late>(name: string, withinMs: number, late: Late) {

@@ -1,6 +1,6 @@
 /** Publishes from plain callbacks to any number of streams and watchers, each with its own bounded queue. */
 import { Cause, Effect, Exit, Mailbox, type Scope, Stream } from "effect"
-import { errand } from "../../services/Organs.ts"
+import { errand } from "../../services/node/Organs.ts"
 
 type Observer<A> = ((item: A) => Effect.Effect<unknown>) & { readonly listener?: (item: A) => void }
 

@@ -1,6 +1,6 @@
 /** A bounded buffer of recently committed commands, which each reader consumes at its own pace. */
 import { Chunk, Effect, Option, Stream } from "effect"
-import { type Committed, RaftLogError } from "../../services/RaftLog.ts"
+import { type Committed, RaftLogError } from "../../services/consensus/RaftLog.ts"
 import { headerBytes } from "./Command.ts"
 
 /** Maximum items per chunk. */

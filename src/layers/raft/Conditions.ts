@@ -1,6 +1,6 @@
 /** Waits for conditions, which are checked after every turn and time out after a number of ticks. */
 import { Effect } from "effect"
-import { RaftLogError } from "../../services/RaftLog.ts"
+import { RaftLogError } from "../../services/consensus/RaftLog.ts"
 
 /** Returns undefined while the condition does not hold. */
 export type Look<A> = () => A | RaftLogError | undefined

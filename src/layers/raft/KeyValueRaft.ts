@@ -3,9 +3,9 @@ import { Effect, Layer, Schema } from "effect"
 import { Store } from "../../core/kv/Store.ts"
 import { type Json, Operation, Result } from "../../protocol/KeyValue.ts"
 import { reader } from "../../protocol/Reading.ts"
-import { KeyValue, KeyValueError, type KeyValueService } from "../../services/KeyValue.ts"
-import { RaftLog } from "../../services/RaftLog.ts"
-import { StateMachine, type StateMachineService } from "../../services/StateMachine.ts"
+import { KeyValue, KeyValueError, type KeyValueService } from "../../services/consensus/KeyValue.ts"
+import { RaftLog } from "../../services/consensus/RaftLog.ts"
+import { StateMachine, type StateMachineService } from "../../services/consensus/StateMachine.ts"
 import * as RaftLogLinks from "./RaftLogLinks.ts"
 
 const decodeResult = Schema.decodeUnknownSync(Result)

@@ -5,7 +5,7 @@
  */
 import { Effect } from "effect"
 import type { Plain } from "../../core/raft/Sessions.ts"
-import { RaftLogError } from "../../services/RaftLog.ts"
+import { RaftLogError } from "../../services/consensus/RaftLog.ts"
 import * as Command from "./Command.ts"
 
 type Resume = (result: Effect.Effect<Uint8Array, RaftLogError>) => void

@@ -9,7 +9,7 @@ import {
   type RaftStorageError,
   type RaftStorageService,
   type StoredWrite
-} from "../../services/RaftStorage.ts"
+} from "../../services/consensus/RaftStorage.ts"
 
 export interface Options {
   /**

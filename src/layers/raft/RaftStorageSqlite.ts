@@ -2,9 +2,14 @@
 import { Deferred, Effect, Layer, type Scope } from "effect"
 import { fileURLToPath } from "node:url"
 import { Worker } from "node:worker_threads"
-import { DiskHealth } from "../../services/DiskHealth.ts"
-import { apart, organ } from "../../services/Organs.ts"
-import { RaftStorage, RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/RaftStorage.ts"
+import {
+  RaftStorage,
+  RaftStorageError,
+  type RaftStorageService,
+  type StoredWrite
+} from "../../services/consensus/RaftStorage.ts"
+import { apart, organ } from "../../services/node/Organs.ts"
+import { DiskHealth } from "../../services/storage/DiskHealth.ts"
 import * as DirectoryLock from "../identity/DirectoryLock.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
 import { expandHome } from "../identity/UserPath.ts"

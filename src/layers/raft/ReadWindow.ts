@@ -1,7 +1,7 @@
 /** Batches the reads that this node asks the leader to confirm (dissertation, 6.4). */
 import { Effect } from "effect"
 import type { Read } from "../../core/raft/Output.ts"
-import { RaftLogError } from "../../services/RaftLog.ts"
+import { RaftLogError } from "../../services/consensus/RaftLog.ts"
 
 /** Maximum confirmation requests in flight. Reads that arrive meanwhile share the next one. */
 const questionsMax = 8

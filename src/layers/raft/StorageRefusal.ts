@@ -1,5 +1,5 @@
 /** The errors with which the storage thread refuses to continue. */
-import type { RaftStorageError } from "../../services/RaftStorage.ts"
+import type { RaftStorageError } from "../../services/consensus/RaftStorage.ts"
 
 export class Refusal extends Error {
   constructor(readonly reason: RaftStorageError["reason"], detail: string) {

@@ -1,7 +1,7 @@
 /** Messages between the storage and its thread. Each request gets one response, in order. */
 import { Packr } from "msgpackr/pack"
 import type { Stored } from "../../core/raft/Entry.ts"
-import type { RaftStorageError, StoredWrite } from "../../services/RaftStorage.ts"
+import type { RaftStorageError, StoredWrite } from "../../services/consensus/RaftStorage.ts"
 
 export type Request =
   | { readonly _tag: "load" }

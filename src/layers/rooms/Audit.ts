@@ -4,7 +4,7 @@ import { pseudonymOf } from "../../core/text/Pseudonyms.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { idOfRoom } from "../../protocol/Unlisted.ts"
 import type { CallName } from "../../server/CallArguments.ts"
-import type { RoomsError } from "../../services/RoomsError.ts"
+import type { RoomsError } from "../../services/clients/RoomsError.ts"
 
 /** Texts are logged as pseudonyms, because even a key may contain an account's id. */
 export type Notes = Readonly<Record<string, string | number | boolean | null | undefined>>

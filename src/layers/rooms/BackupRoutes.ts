@@ -1,8 +1,8 @@
 /** Serves `protocol/BackupCalls` beside the backend API. Only the commands use them. */
 import { Effect, Option } from "effect"
 import { type Answers, type CallName, type RequestOf, requests } from "../../protocol/BackupCalls.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { RoomPort } from "../../services/RoomPort.ts"
+import { RoomPort } from "../../services/clients/RoomPort.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import type { OtherCalls } from "./BackendRoutes.ts"
 import { backup, checkRestore, restore } from "./Backups.ts"
 import { recover } from "./Changes.ts"

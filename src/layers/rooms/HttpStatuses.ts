@@ -1,6 +1,6 @@
 /** How the HTTP API reports a failed call. */
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
-import type { RoomsError } from "../../services/RoomsError.ts"
+import type { RoomsError } from "../../services/clients/RoomsError.ts"
 
 export const httpStatuses: { readonly [Reason in RoomsError["reason"]]: number } = {
   "invalid": 400,

@@ -9,7 +9,7 @@ import { ChangeKey, PlayerRef } from "../../protocol/RoomChange.ts"
 import { isShowing, roomIdOf } from "../../protocol/RoomName.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import type { CallName, Request } from "../../server/CallArguments.ts"
-import { RoomsError } from "../../services/RoomsError.ts"
+import { RoomsError } from "../../services/clients/RoomsError.ts"
 
 const { optional } = Schema
 const perSeat = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(seatsMax))

@@ -1,7 +1,7 @@
 /** Repeats the calls of a `RoomPort` until a failover is over. */
 import { Effect, Schedule } from "effect"
-import type { RoomPortService } from "../../services/RoomPort.ts"
-import { RoomsError } from "../../services/RoomsError.ts"
+import type { RoomPortService } from "../../services/clients/RoomPort.ts"
+import { RoomsError } from "../../services/clients/RoomsError.ts"
 import { retry } from "../queues/Retry.ts"
 
 const retryForMs = 15_000

@@ -13,8 +13,8 @@ import { Count, Name } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
 import { idOfRoom } from "../../protocol/Unlisted.ts"
-import type { FoundRoom } from "../../services/RoomPort.ts"
-import type { RoomsError } from "../../services/RoomsError.ts"
+import type { FoundRoom } from "../../services/clients/RoomPort.ts"
+import type { RoomsError } from "../../services/clients/RoomsError.ts"
 import { invalid } from "./Requests.ts"
 
 /** Raise it with every change that an older release would misread. */

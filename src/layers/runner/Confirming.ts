@@ -1,6 +1,6 @@
 /** Waits until a runner may tell a backend about a room's state. Everything fails with `away` if it loses the room. */
 import { Effect } from "effect"
-import type { PlacementError } from "../../services/RoomPlacement.ts"
+import type { PlacementError } from "../../services/cluster/RoomPlacement.ts"
 import { away } from "../cluster/RoomEntity.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { Shards } from "./Shards.ts"

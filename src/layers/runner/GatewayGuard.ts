@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
-import { Accounts } from "../../services/Accounts.ts"
+import { Accounts } from "../../services/clients/Accounts.ts"
 import type { Post } from "../cluster/Post.ts"
 
 const warning = "Refusing a gateway that admits everybody: this runner has onAuth. Start it with the same --server."

@@ -23,7 +23,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefusal } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { RoomChange } from "../../protocol/RoomChange.ts"
-import type { ClusterSettings } from "../../services/ClusterConfig.ts"
+import type { ClusterSettings } from "../../services/node/ClusterConfig.ts"
 import { RoomJournal } from "./RoomJournal.ts"
 
 /** Dependencies shared by all rooms of a runner. */

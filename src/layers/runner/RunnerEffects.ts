@@ -1,8 +1,8 @@
 /** Delivers the effects of a runner's rooms. */
 import { Effect } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
-import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { EffectHandler, unhandled } from "../../services/host/EffectHandler.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import * as Delivery from "../backend/Delivery.ts"
 import { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext } from "./RunnerContext.ts"

@@ -6,10 +6,10 @@ import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
 import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { loggable } from "../../core/text/Thrown.ts"
-import { Accounts } from "../../services/Accounts.ts"
-import { AddressLimits, type PerAddress, usual } from "../../services/AddressLimits.ts"
-import { Capacity } from "../../services/Capacity.ts"
-import { runner } from "../../services/Organs.ts"
+import { Accounts } from "../../services/clients/Accounts.ts"
+import { AddressLimits, type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
+import { Capacity } from "../../services/clients/Capacity.ts"
+import { runner } from "../../services/node/Organs.ts"
 
 /** The minimum capacity for clients on this machine, however low the limit for remote ones. */
 const ownLeast = 2_048

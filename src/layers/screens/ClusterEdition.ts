@@ -5,7 +5,7 @@ import { roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Cluster, Elsewhere, RoomSummary } from "../../protocol/Session.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
-import type { ClusterView } from "../../services/GameClient.ts"
+import type { ClusterView } from "../../services/clients/GameClient.ts"
 import { encode } from "./Screen.ts"
 
 /** What one client is shown. */

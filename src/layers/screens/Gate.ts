@@ -1,8 +1,8 @@
 /** What stands between clients' messages and their handler: `Reception` on a server, and nothing in a tab. */
 import { Effect, type Scope } from "effect"
 import type { ScreenMessage, Welcome } from "../../protocol/Session.ts"
-import type { CurrentGame } from "../../services/CurrentGame.ts"
-import type { GameClient } from "../../services/GameClient.ts"
+import type { GameClient } from "../../services/clients/GameClient.ts"
+import type { CurrentGame } from "../../services/host/CurrentGame.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import type { Screen } from "./Screen.ts"
 

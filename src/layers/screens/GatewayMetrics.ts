@@ -1,6 +1,6 @@
 /** Metrics about a node's client connections. */
 import { Effect, Metric, type MetricLabel, Record } from "effect"
-import * as NodeLabels from "../../services/NodeLabels.ts"
+import * as NodeLabels from "../../services/node/NodeLabels.ts"
 
 type Labels = ReadonlyArray<MetricLabel.MetricLabel>
 

@@ -1,7 +1,7 @@
 /** Serves the clients that depend on a steady flow of views, which an idle room does not have. */
 import type { Effect } from "effect"
 import type { RoomFeed } from "../../core/screen/RoomFeed.ts"
-import type { Client } from "../../services/GameClient.ts"
+import type { Client } from "../../services/clients/GameClient.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 /** A player in a match sends its keepalives in time, unless the browser throttles the timers of a hidden tab. */

@@ -2,7 +2,7 @@
 import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import { withoutCause } from "../../core/text/Disclosure.ts"
 import type { Result } from "../../protocol/Action.ts"
-import type { SeatError } from "../../services/GameClient.ts"
+import type { SeatError } from "../../services/clients/GameClient.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 /** Older clients keep their seat's token after `version`. See `Refused.last` for `last`. */

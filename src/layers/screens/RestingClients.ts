@@ -1,5 +1,5 @@
 /** Notifies clients while their tab's node is idle, so that they expect no views and send no keepalives. */
-import type { ActivityService } from "../../services/Activity.ts"
+import type { ActivityService } from "../../services/node/Activity.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 /** A client still pings every second, unless the browser throttles its timers. */

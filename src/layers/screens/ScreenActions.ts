@@ -9,8 +9,8 @@ import type { Result } from "../../protocol/Action.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { SendActions } from "../../protocol/Session.ts"
-import type * as Complete from "../../services/Complete.ts"
-import { SeatError } from "../../services/GameClient.ts"
+import { SeatError } from "../../services/clients/GameClient.ts"
+import type * as Complete from "../../services/node/Complete.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 export class ScreenActions implements Watcher {

@@ -1,9 +1,9 @@
 /** Notifies clients of host changes, rollbacks, and rooms that have ended or cannot continue. */
 import { Effect, Stream } from "effect"
 import { encodeBody, withNumber } from "../../protocol/Frame.ts"
-import type * as Complete from "../../services/Complete.ts"
-import { endOf, type Notice, type SeatError } from "../../services/GameClient.ts"
-import { errand } from "../../services/Organs.ts"
+import { endOf, type Notice, type SeatError } from "../../services/clients/GameClient.ts"
+import type * as Complete from "../../services/node/Complete.ts"
+import { errand } from "../../services/node/Organs.ts"
 import { refuse } from "./Refusals.ts"
 import { encode, type Screen } from "./Screen.ts"
 import { StoredLosses } from "./StoredLosses.ts"

@@ -1,7 +1,7 @@
 /** Serves a node's or gateway's clients, which are browser pages and thin clients. */
 import { Layer } from "effect"
-import { ofPlayer } from "../../services/Capacity.ts"
-import { Screens } from "../../services/Screens.ts"
+import { ofPlayer } from "../../services/clients/Capacity.ts"
+import { Screens } from "../../services/clients/Screens.ts"
 import * as Reception from "./Reception.ts"
 import * as Serving from "./Serving.ts"
 

@@ -1,8 +1,8 @@
 /** `RoomArchive` over a node's files. */
 import { Effect } from "effect"
 import { withRules } from "../../core/updates/RulesId.ts"
-import type { JournalError } from "../../services/Journal.ts"
-import { ArchiveError, type RoomArchive } from "../../services/RoomArchive.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
+import { ArchiveError, type RoomArchive } from "../../services/storage/RoomArchive.ts"
 import type { SleepStore } from "./SleepStore.ts"
 
 const away = ({ detail }: JournalError): ArchiveError => new ArchiveError({ reason: "away", detail })

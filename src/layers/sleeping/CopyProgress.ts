@@ -1,7 +1,7 @@
 /** Reports a long copy of sleeping rooms, during which the node that is not the host gets no events. */
 import { Effect } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
-import type { CopyStatus } from "../../services/Sleeping.ts"
+import type { CopyStatus } from "../../services/storage/Sleeping.ts"
 
 /** Less than the time after which a node without events counts as stalled. */
 const silentAfterMs = 1_500

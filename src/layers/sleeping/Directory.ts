@@ -1,6 +1,6 @@
 /** The directory of sleeping rooms, which has too many files to ask for the size of each. */
 import { Effect } from "effect"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk } from "../journal/Disk.ts"
 
 export const namesIn = ({ list, names }: Disk): Effect.Effect<ReadonlyArray<string>, JournalError> =>

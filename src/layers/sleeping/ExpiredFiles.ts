@@ -7,7 +7,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 

@@ -9,7 +9,7 @@ import * as IndexSegment from "../../core/sleep/IndexSegment.ts"
 import { bucketOf, type SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { bucketCount } from "../../protocol/Sleeper.ts"
-import type { JournalError } from "../../services/Journal.ts"
+import type { JournalError } from "../../services/storage/Journal.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
 
 export const saveEveryMs = 5_000

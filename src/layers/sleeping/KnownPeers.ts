@@ -4,8 +4,8 @@
  */
 import { Effect, Schema } from "effect"
 import { PeerId } from "../../protocol/Ids.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { errand } from "../../services/Organs.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import { errand } from "../../services/node/Organs.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
 
 const ending = ".peer"

@@ -6,7 +6,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { type Mark, type Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"
 import { tooNew } from "../../protocol/StoredFormat.ts"
-import { JournalError } from "../../services/Journal.ts"
+import { JournalError } from "../../services/storage/Journal.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 

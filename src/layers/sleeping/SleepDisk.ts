@@ -1,9 +1,9 @@
 /** A node's storage for sleeping rooms. It is opened before the node links to any other. */
 import { Context, Effect, Layer } from "effect"
 import { outranksIn } from "../../core/sleep/Marks.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { Journal } from "../../services/Journal.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import { Journal } from "../../services/storage/Journal.ts"
 import type { Keep } from "../journal/Archive.ts"
 import type { Disk } from "../journal/Disk.ts"
 import * as SleepStore from "./SleepStore.ts"

@@ -2,7 +2,7 @@
 import { Effect, Schedule } from "effect"
 import { checkEveryMs } from "../../core/sleep/Expiry.ts"
 import { bucketCount } from "../../protocol/Sleeper.ts"
-import { errand, every, organ } from "../../services/Organs.ts"
+import { errand, every, organ } from "../../services/node/Organs.ts"
 import { saveEveryMs } from "./IndexFiles.ts"
 import type { SleepStore } from "./SleepStore.ts"
 

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { Retries } from "../../core/faults/Retries.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { duePerPage, type DueRoom } from "../../protocol/Registry.ts"
-import type { RoomArchive } from "../../services/RoomArchive.ts"
+import type { RoomArchive } from "../../services/storage/RoomArchive.ts"
 
 const pagesPerLook = 8
 const lookWithinMs = 1_000

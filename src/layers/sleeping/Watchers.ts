@@ -1,9 +1,9 @@
 /** The rooms that this node's clients watch. A host cannot tell from a room's log that it has spectators. */
 import { Effect, type Scope, Stream } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
-import * as Complete from "../../services/Complete.ts"
-import { SeatError } from "../../services/GameClient.ts"
-import type { ReplicaService } from "../../services/Replica.ts"
+import { SeatError } from "../../services/clients/GameClient.ts"
+import type { ReplicaService } from "../../services/host/Replica.ts"
+import * as Complete from "../../services/node/Complete.ts"
 import type { Rooms } from "../clients/RoomAccess.ts"
 import { reopened, type Rules } from "./Reopening.ts"
 import type { SleepStore } from "./SleepStore.ts"

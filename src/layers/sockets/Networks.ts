@@ -1,8 +1,8 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
 import { Effect, Either, type Scope } from "effect"
 import { broadcastOf, isIPv6, isLoopback } from "../../core/IpAddress.ts"
-import { idleMs, paced } from "../../services/Activity.ts"
-import { organ } from "../../services/Organs.ts"
+import { idleMs, paced } from "../../services/node/Activity.ts"
+import { organ } from "../../services/node/Organs.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
 export { broadcastOf, isLoopback, plain } from "../../core/IpAddress.ts"

@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { ofOtherProtocol } from "../../core/Advice.ts"
 import { setBounded } from "../../core/BoundedMap.ts"
 import type { OtherProtocol } from "../../protocol/Discovery.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
+import { type Identity, NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
 
 /** Such a node is listed for this long after it was last heard. Announcements and dials repeat every few seconds. */
 const listedMs = 10_000

@@ -4,8 +4,8 @@
  */
 import { Effect, Layer } from "effect"
 import { mayIdle } from "../../core/Stepless.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { TickDeferral } from "../journal/TickDeferral.ts"
 
 interface DeferredTicks {

@@ -4,9 +4,9 @@ import type { Entry } from "../../core/roles/CardTable.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { Card, CardChange } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { TabPresence } from "../../services/TabPresence.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { TabPresence } from "../../services/tab/TabPresence.ts"
 
 export type { Entry }
 

@@ -2,7 +2,7 @@
 import { Context } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
-import type { Watch } from "../../services/Watch.ts"
+import type { Watch } from "../../services/node/Watch.ts"
 
 export interface HeardReplica {
   readonly peerId: PeerId

@@ -2,15 +2,15 @@
 import { Clock, Effect, Layer } from "effect"
 import { successorOf } from "../../core/tab/HostChoice.ts"
 import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
-import { idleMs, paced } from "../../services/Activity.ts"
-import * as Complete from "../../services/Complete.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { organ } from "../../services/Organs.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
+import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { idleMs, paced } from "../../services/node/Activity.ts"
+import * as Complete from "../../services/node/Complete.ts"
+import { organ } from "../../services/node/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import { TabPresence } from "../../services/TabPresence.ts"
+import { TabPresence } from "../../services/tab/TabPresence.ts"
 
 /** A phone gives a hidden page only a moment before it suspends it. */
 const lookEveryMs = 50

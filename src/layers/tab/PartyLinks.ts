@@ -14,9 +14,9 @@ import {
   type Visitor
 } from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { Moderator } from "../../services/Moderator.ts"
-import { organ, repeatedly, runner } from "../../services/Organs.ts"
-import { WiderParty } from "../../services/WiderParty.ts"
+import { Moderator } from "../../services/clients/Moderator.ts"
+import { organ, repeatedly, runner } from "../../services/node/Organs.ts"
+import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { Calls } from "../links/Calls.ts"
 import { Directory } from "./Directory.ts"
 import { PartyMoves } from "./PartyMoves.ts"

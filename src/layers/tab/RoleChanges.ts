@@ -1,6 +1,6 @@
 /** Carries out a tab's changes of role, shows them on its card and in its status, and stores the role for its return. */
 import { Effect } from "effect"
-import { runner } from "../../services/Organs.ts"
+import { runner } from "../../services/node/Organs.ts"
 import { Alarm, type Clock } from "../../webrtc/Clock.ts"
 import { inline } from "../queues/Subscribers.ts"
 import { Directory } from "./Directory.ts"

@@ -4,7 +4,7 @@
  * opened again and rewritten whole. If that fails too, the tab plays on unsaved and keeps trying.
  */
 import { Effect, Option } from "effect"
-import { errand } from "../../services/Organs.ts"
+import { errand } from "../../services/node/Organs.ts"
 import { type Change, inMemory, put, removeAll, type Store } from "./Store.ts"
 
 /** One connection to a database. */

@@ -1,7 +1,7 @@
 /** Marks the card of a slow tab. The device may only have been busy, so the check is repeated until it passes. */
 import { Effect, Layer } from "effect"
-import { errand } from "../../services/Organs.ts"
-import { PageThread } from "../../services/PageThread.ts"
+import { errand } from "../../services/node/Organs.ts"
+import { PageThread } from "../../services/tab/PageThread.ts"
 import { Directory } from "./Directory.ts"
 
 /** The pause between two checks doubles. */

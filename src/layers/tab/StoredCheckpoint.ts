@@ -6,8 +6,8 @@ import { Checkpoint, checkpointFormat, CheckpointHeader } from "../../protocol/C
 import { comparePositions, type MatchPosition } from "../../protocol/MatchPosition.ts"
 import { compare } from "../../protocol/Reign.ts"
 import { tooNew, Versioned } from "../../protocol/StoredFormat.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { IdentityError } from "../../services/NodeIdentity.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { IdentityError } from "../../services/network/NodeIdentity.ts"
 import * as StoredValues from "./StoredValues.ts"
 import { TabSetup } from "./TabSetup.ts"
 

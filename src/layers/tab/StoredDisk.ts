@@ -1,7 +1,7 @@
 /** The journal's `Disk` in a `Store`. Each append is one entry, under the file's name and its offset. */
 import { Clock, Effect } from "effect"
 import { joined } from "../../protocol/Bytes.ts"
-import { JournalError } from "../../services/Journal.ts"
+import { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk, FileInfo } from "../journal/Disk.ts"
 import { numbered, put, removeAll, type Store } from "./Store.ts"
 

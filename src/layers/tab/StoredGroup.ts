@@ -6,8 +6,12 @@ import { type Entry, fresh, type HardState, type Snapshot, type Stored } from ".
 import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
-import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
-import { RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/RaftStorage.ts"
+import {
+  type KeptGroup,
+  RaftGroupStorage,
+  type RaftGroupStorageService
+} from "../../services/consensus/RaftGroupStorage.ts"
+import { RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/consensus/RaftStorage.ts"
 import { tipOf } from "../committed/StoredLog.ts"
 import { type Change, endOf, numbered, put, removeAll, type Store } from "./Store.ts"
 

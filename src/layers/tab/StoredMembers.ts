@@ -1,8 +1,8 @@
 /** `MembersStore` in a `Store`, so that a reload does not forget a lock or a removal. */
 import { Effect, Layer, Schema } from "effect"
 import { StoredMembers } from "../../protocol/Members.ts"
-import { MembersStore } from "../../services/ClusterMembers.ts"
-import { IdentityError } from "../../services/NodeIdentity.ts"
+import { MembersStore } from "../../services/network/ClusterMembers.ts"
+import { IdentityError } from "../../services/network/NodeIdentity.ts"
 import { put, type Store } from "./Store.ts"
 
 const key = "members"

@@ -2,7 +2,7 @@
 import { Effect, Schema } from "effect"
 import { PlayerRecords } from "../../core/tab/PlayerRecords.ts"
 import { StoredPlayers } from "../../protocol/Party.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/node/Organs.ts"
 import { put, type Store } from "./Store.ts"
 
 const key = "players"

@@ -1,6 +1,6 @@
 /** Entries of a `Store` that synchronous code replaces without waiting. A slow database skips all but the latest value. */
 import { Effect } from "effect"
-import { organ } from "../../services/Organs.ts"
+import { organ } from "../../services/node/Organs.ts"
 import { type Change, put, type Store } from "./Store.ts"
 
 export const make = Effect.fnUntraced(function*(store: Store, name: string) {

@@ -1,7 +1,7 @@
 /** The engines that a tab can run. A Worker that is built for one ordering leaves the other engine out. */
 import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
-import type { RaftStorageError } from "../../services/RaftStorage.ts"
+import type { RaftStorageError } from "../../services/consensus/RaftStorage.ts"
 import * as EngineBully from "../engine/EngineBully.ts"
 import * as EngineRaftLog from "../engine/EngineRaftLog.ts"
 import type { Store } from "./Store.ts"

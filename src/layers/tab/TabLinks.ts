@@ -1,8 +1,8 @@
 /** All of a tab's links, whatever its role and its peers' roles, and the messages that only tabs exchange. */
 import { Context, type Effect, type Schema, type Scope } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
+import type { Watch } from "../../services/node/Watch.ts"
 import type { DownReason, Peer } from "../../services/PeerLinks.ts"
-import type { Watch } from "../../services/Watch.ts"
 
 export interface TabPeer extends Peer {
   /** A replica's engine is running. A peer that does not know light clients is always a replica. */

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/recording/Finding.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
-import { Replica } from "../../services/Replica.ts"
+import { Replica } from "../../services/host/Replica.ts"
 import * as Supervision from "../faults/Supervision.ts"
 
 export interface TabRecordings {

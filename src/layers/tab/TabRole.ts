@@ -1,7 +1,7 @@
 /** Starts and stops a tab's engine, which makes the tab a replica or a light client. */
 import { Context, type Effect, type Layer } from "effect"
-import type { Screens } from "../../services/Screens.ts"
-import type { Watch } from "../../services/Watch.ts"
+import type { Screens } from "../../services/clients/Screens.ts"
+import type { Watch } from "../../services/node/Watch.ts"
 import type { TabEngine } from "./TabEngines.ts"
 
 export type EngineServices =

@@ -5,7 +5,7 @@ import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { Visitor } from "../../protocol/Party.ts"
-import type { Timeouts } from "../../services/ClusterConfig.ts"
+import type { Timeouts } from "../../services/node/ClusterConfig.ts"
 import type { Store } from "./Store.ts"
 
 interface WaitHooks {

@@ -2,8 +2,8 @@
 import { Context, type Effect, type Scope, type Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { FromReplica } from "../../protocol/Tunnel.ts"
-import type { ClusterView } from "../../services/GameClient.ts"
-import type { Watch } from "../../services/Watch.ts"
+import type { ClusterView } from "../../services/clients/GameClient.ts"
+import type { Watch } from "../../services/node/Watch.ts"
 import type { ServedTabs } from "./tunnel/ServedTabs.ts"
 
 export interface Engine {

@@ -10,11 +10,11 @@ import type { HeldRooms } from "../../core/RoomStore.ts"
 import { firstDifferences } from "../../core/StateHash.ts"
 import { readable } from "../../protocol/Ids.ts"
 import type { Trouble } from "../../protocol/Journal.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { DesyncReports } from "../../services/DesyncReports.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { runner } from "../../services/Organs.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { runner } from "../../services/node/Organs.ts"
+import { DesyncReports } from "../../services/storage/DesyncReports.ts"
 
 /** Rules that diverge once diverge every second, so reports are rate-limited. */
 const reportEveryMs = 60_000

@@ -2,7 +2,7 @@
 import { Duration, Effect, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
-import { errand } from "../../services/Organs.ts"
+import { errand } from "../../services/node/Organs.ts"
 import { successors } from "./ChangingRules.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"

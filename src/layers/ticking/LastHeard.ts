@@ -3,8 +3,8 @@ import { Effect, Option } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
 import { mayIdle } from "../../core/Stepless.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { inline } from "../queues/Subscribers.ts"
 
 const rememberedMax = 256

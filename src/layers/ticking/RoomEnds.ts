@@ -2,9 +2,9 @@
 import { Cause, Effect, type PubSub, type Stream } from "effect"
 import type { End } from "../../core/replica/Folding.ts"
 import type { RoomState } from "../../core/Room.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { runner } from "../../services/Organs.ts"
-import type { ReplicaService } from "../../services/Replica.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import type { ReplicaService } from "../../services/host/Replica.ts"
+import { runner } from "../../services/node/Organs.ts"
 
 const eventLengthMax = 500
 

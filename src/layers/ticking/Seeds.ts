@@ -4,7 +4,7 @@ import type { RoomState } from "../../core/Room.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import type { Seeds } from "../../core/sequencer/Opening.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { EffectHandler, type EffectHandlerService } from "../../services/EffectHandler.ts"
+import { EffectHandler, type EffectHandlerService } from "../../services/host/EffectHandler.ts"
 
 /**
  * Effect's generator has only a 32-bit seed, so this uses the system's. The simulator replaces that with a seeded one.

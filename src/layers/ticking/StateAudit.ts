@@ -7,7 +7,7 @@ import { hash } from "../../core/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
 
 /**
  * How much state one call checks on average. Rooms take turns, and a large room uses up several turns, so the cost

@@ -4,9 +4,9 @@ import { longestOf } from "../../core/health/Path.ts"
 import * as Timeouts from "../../core/health/Timeouts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
-import type { Detector } from "../../services/FailureDetector.ts"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { apart } from "../../services/Organs.ts"
+import type { Detector } from "../../services/network/FailureDetector.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { apart } from "../../services/node/Organs.ts"
 
 /** How often to look for a successor. */
 const everyMs = 5

@@ -1,9 +1,9 @@
 /** The host's tick loop. It ticks on schedule, and only while this node can assume that it is the host. */
 import { Duration, Effect } from "effect"
 import type { ElectionService } from "../../services/Election.ts"
-import type { MediumService } from "../../services/Medium.ts"
-import * as NodeLabels from "../../services/NodeLabels.ts"
-import type { StallsService } from "../../services/Stalls.ts"
+import type { MediumService } from "../../services/network/Medium.ts"
+import type { StallsService } from "../../services/network/Stalls.ts"
+import * as NodeLabels from "../../services/node/NodeLabels.ts"
 import type { Doze } from "./Doze.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"

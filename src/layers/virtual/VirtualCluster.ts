@@ -4,8 +4,8 @@
  */
 import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
-import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
-import type { ClusterStorage } from "../../services/ClusterStorage.ts"
+import type { ClusterStorage } from "../../services/cluster/ClusterStorage.ts"
+import { ClusterConfig, type ClusterSettings } from "../../services/node/ClusterConfig.ts"
 import type { Routes } from "../cluster/Routes.ts"
 import * as SharedLayers from "../cluster/SharedLayers.ts"
 import type { KnownVoters } from "../cluster/voters/KnownVoters.ts"

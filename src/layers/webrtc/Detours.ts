@@ -8,7 +8,7 @@ import { encode, type Packet, PacketKind } from "../../core/routes/Packets.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { Forwarded } from "../../protocol/Meeting.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import type { MeetingService } from "../../services/Meeting.ts"
+import type { MeetingService } from "../../services/network/Meeting.ts"
 import { presenceAt } from "./Presence.ts"
 import type { RtcConnection } from "./RtcConnection.ts"
 

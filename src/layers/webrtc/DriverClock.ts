@@ -1,7 +1,7 @@
 /** Runs a driver on Effect's `Clock` and `Random`, so that virtual time covers it. Timers end with the scope. */
 import { Effect, FiberId, type Scope } from "effect"
-import * as Monotonic from "../../services/Monotonic.ts"
-import { runner } from "../../services/Organs.ts"
+import * as Monotonic from "../../services/node/Monotonic.ts"
+import { runner } from "../../services/node/Organs.ts"
 import type { Clock } from "../../webrtc/Clock.ts"
 
 export const make: Effect.Effect<Clock, never, Scope.Scope> = Effect.gen(function*() {

@@ -2,7 +2,7 @@
 import { encodeBody } from "../../protocol/Frame.ts"
 import { readFromServer, type ToServer } from "../../protocol/MeetFrames.ts"
 import type { FrameQuota } from "../../protocol/Routes.ts"
-import type { MeetingFrames, MeetingListener } from "../../services/Meeting.ts"
+import type { MeetingFrames, MeetingListener } from "../../services/network/Meeting.ts"
 import type { MeetingCommand } from "../../webrtc/Driver.ts"
 
 interface Owner {

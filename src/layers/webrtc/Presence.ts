@@ -3,7 +3,7 @@ import type { Roster } from "../../core/routes/Announcing.ts"
 import { Crowd } from "../../core/tab/Crowd.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { MeetingBody } from "../../protocol/Meeting.ts"
-import type { MeetingService } from "../../services/Meeting.ts"
+import type { MeetingService } from "../../services/network/Meeting.ts"
 
 interface Presence {
   /** Kept up to date by a tab. */

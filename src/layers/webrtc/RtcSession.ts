@@ -5,7 +5,7 @@
 import { Carrier, Multipath } from "../../core/routes/Multipath.ts"
 import { decode, encode, type Packet, PacketKind } from "../../core/routes/Packets.ts"
 import { joined } from "../../protocol/Bytes.ts"
-import type { Neighbour } from "../../services/Meeting.ts"
+import type { Neighbour } from "../../services/network/Meeting.ts"
 import { channelClosed, Kind, type RtcCommand, type RtcRole } from "../../webrtc/Driver.ts"
 import type { Detours } from "./Detours.ts"
 import { presenceAt } from "./Presence.ts"

@@ -1,10 +1,10 @@
 /** The Worker's half of a tab's transport. The other half is `webrtc/PageBridge`. */
 import { Layer } from "effect"
-import type { BeatChannel } from "../../services/BeatChannel.ts"
 import type { Discovery } from "../../services/Discovery.ts"
-import type { Meeting } from "../../services/Meeting.ts"
 import type { MessageQueues } from "../../services/MessageQueues.ts"
-import { labelled } from "../../services/NodeLabels.ts"
+import type { BeatChannel } from "../../services/network/BeatChannel.ts"
+import type { Meeting } from "../../services/network/Meeting.ts"
+import { labelled } from "../../services/node/NodeLabels.ts"
 import type { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import * as Bridge from "../../webrtc/Bridge.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"

@@ -18,7 +18,7 @@ import * as Namesakes from "../../layers/runner/Namesakes.ts"
 import { isReserved } from "../../layers/runner/RoomJournal.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
-import type { ClusterStorageError } from "../../services/ClusterStorage.ts"
+import type { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
 
 /** The room that a runner of the game would continue under this name, or why it cannot be read. */
 export type StoredState = { readonly room: RoomId } & ({ readonly state: RoomState } | { readonly problem: string })

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { basename, join, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { games } from "../../games/index.ts"
-import { Told } from "../../services/Told.ts"
+import { Told } from "../../services/node/Told.ts"
 import { ownFile } from "../cli/ChildNode.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 

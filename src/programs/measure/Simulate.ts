@@ -7,7 +7,7 @@ import { Clock, Console, Duration, Effect, Option, Random, type Scope } from "ef
 import { availableParallelism } from "node:os"
 import type { AnyGame } from "../../games/Game.ts"
 import { games } from "../../games/index.ts"
-import { Told } from "../../services/Told.ts"
+import { Told } from "../../services/node/Told.ts"
 import { type FaultKind, faultKinds } from "../../simulation/faults/Fault.ts"
 import { strictSchemasOf } from "../../simulation/moves/GeneratedBot.ts"
 import * as Rollout from "../../simulation/Rollout.ts"

@@ -11,7 +11,7 @@ import * as Invitation from "../../protocol/Invitation.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import { plainUrl } from "../../protocol/Pasted.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
-import { Told } from "../../services/Told.ts"
+import { Told } from "../../services/node/Told.ts"
 import * as SecretOption from "../cli/SecretOption.ts"
 
 class InvitationError extends Told<InvitationError>()("InvitationError", {}) {}

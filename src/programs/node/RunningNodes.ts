@@ -6,7 +6,7 @@ import { Effect, type Scope } from "effect"
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { stateDirectory } from "../../layers/node/StateDirectory.ts"
-import { NearbyPages } from "../../services/NearbyPages.ts"
+import { NearbyPages } from "../../services/http/NearbyPages.ts"
 
 const directory = Effect.map(stateDirectory, (state) => join(state, "nodes"))
 

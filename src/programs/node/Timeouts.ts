@@ -1,6 +1,6 @@
 /** A node's timing settings from the environment, for machines and networks that are slower than a LAN. */
 import { Config, Effect } from "effect"
-import { ClusterConfig, type Timeouts } from "../../services/ClusterConfig.ts"
+import { ClusterConfig, type Timeouts } from "../../services/node/ClusterConfig.ts"
 import { StartError } from "./NodeProgram.ts"
 
 const names = Object.keys(ClusterConfig.defaults).filter((name) => name.endsWith("Ms"))

@@ -5,7 +5,7 @@
 import * as Room from "../../core/Room.ts"
 import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
-import type { JournalService } from "../../services/Journal.ts"
+import type { JournalService } from "../../services/storage/Journal.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import { mayDropTicks, shownOf, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"

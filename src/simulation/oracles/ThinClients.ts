@@ -1,6 +1,6 @@
 /** Checks promise 2 for thin clients, which outlive the servers they connect to. */
 import { equals, type Reign, type ReignRef } from "../../protocol/Reign.ts"
-import type { ShownView } from "../../services/GameClient.ts"
+import type { ShownView } from "../../services/clients/GameClient.ts"
 import type { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import type { Known } from "./Known.ts"
 import { Setbacks } from "./Setbacks.ts"

@@ -2,8 +2,8 @@
 import { Context, Effect, type Scope } from "effect"
 import type { Disk } from "../../layers/raft/RaftStorageMemory.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import type { NodeStatus } from "../../services/NodeStatus.ts"
-import { Organs } from "../../services/Organs.ts"
+import type { NodeStatus } from "../../services/node/NodeStatus.ts"
+import { Organs } from "../../services/node/Organs.ts"
 import { type ProcessOptions, SimulatedProcess } from "../SimulatedProcess.ts"
 import type { VirtualProcess } from "../time/VirtualScheduler.ts"
 

@@ -1,7 +1,7 @@
 /** Carries out a plan for a simulated cluster, and draws the random plans. `ShardedSimulation` is its public part. */
 import { Context, Deferred, Effect, Fiber } from "effect"
 import { RoomId } from "../../protocol/Ids.ts"
-import { NodeStatus } from "../../services/NodeStatus.ts"
+import { NodeStatus } from "../../services/node/NodeStatus.ts"
 import { Chance } from "../time/Chance.ts"
 import * as VirtualTime from "../time/VirtualTime.ts"
 import * as Deploys from "./Deploys.ts"

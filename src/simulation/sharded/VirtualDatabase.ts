@@ -5,7 +5,7 @@
 import { Effect, Layer } from "effect"
 import { Store } from "../../core/standby/Store.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { ClusterStorage, type ClusterStorageService } from "../../services/ClusterStorage.ts"
+import { ClusterStorage, type ClusterStorageService } from "../../services/cluster/ClusterStorage.ts"
 import type { VirtualClock } from "../time/VirtualClock.ts"
 
 const outageMs = 6_000

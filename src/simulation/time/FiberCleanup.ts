@@ -1,6 +1,6 @@
 /** Releases the fibers that are left over at the end of a run. */
 import { Effect, Exit, Fiber, FiberId } from "effect"
-import { Organs } from "../../services/Organs.ts"
+import { Organs } from "../../services/node/Organs.ts"
 
 /**
  * The fibers of a finished run or a crashed process never resume, but Effect keeps every unfinished root fiber and all

@@ -10,9 +10,9 @@ import * as BackendRoutes from "../../../src/layers/rooms/BackendRoutes.ts"
 import * as RoomsOverPort from "../../../src/layers/rooms/RoomsOverPort.ts"
 import { noNode } from "../../../src/protocol/BackendRecord.ts"
 import type { RoomChange } from "../../../src/protocol/RoomChange.ts"
-import { CurrentGame } from "../../../src/services/CurrentGame.ts"
-import { RoomPort, type RoomPortService } from "../../../src/services/RoomPort.ts"
-import { RoomsError } from "../../../src/services/RoomsError.ts"
+import { RoomPort, type RoomPortService } from "../../../src/services/clients/RoomPort.ts"
+import { RoomsError } from "../../../src/services/clients/RoomsError.ts"
+import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 
 const roomWith = (room: string, ...accounts: ReadonlyArray<string>): Room.RoomState =>

@@ -13,7 +13,7 @@ import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { bodyReader } from "../../../src/protocol/Reading.ts"
 import type { RoomChange } from "../../../src/protocol/RoomChange.ts"
 import { exactGuard } from "../../../src/protocol/Validation.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { fail, gameWith, note, type Notes, supervisorOf } from "../faults/supervised.ts"
 import { reignOf, room } from "../logs.ts"
 

@@ -10,7 +10,7 @@ import { rulesOf } from "../../../src/core/updates/RulesId.ts"
 import { type AnyGame, emit } from "../../../src/games/index.ts"
 import { RoomSnapshot } from "../../../src/protocol/Event.ts"
 import { exactGuard } from "../../../src/protocol/Validation.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { reignOf, room } from "../logs.ts"
 
 const reign = reignOf(1)

@@ -3,8 +3,8 @@ import { assert, it } from "vitest"
 import { Pong } from "../../../src/games/index.ts"
 import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
-import { CurrentGame } from "../../../src/services/CurrentGame.ts"
-import { GameClient, SeatError } from "../../../src/services/GameClient.ts"
+import { GameClient, SeatError } from "../../../src/services/clients/GameClient.ts"
+import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 
 it("a bot that loses its seat fails with the SeatError and logs no unhandled error", async () => {
   const lost = new SeatError({ reason: "started", detail: "The match has started." })

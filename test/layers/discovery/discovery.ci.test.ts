@@ -22,9 +22,9 @@ import * as DiscoveryUdp from "../../../src/layers/discovery/DiscoveryUdp.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
 import { freshMac } from "../../../src/layers/udp/DatagramsDgram.ts"
 import { type Announcement, announcementBytesMax, protocolVersion } from "../../../src/protocol/Discovery.ts"
-import { Application } from "../../../src/services/Application.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { Discovery, type DiscoveryError, type DiscoveryService } from "../../../src/services/Discovery.ts"
+import { Application } from "../../../src/services/node/Application.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 
 const place = (n: number) => ({ address: `127.0.2.${n}`, port: 1000 + n })

@@ -7,7 +7,7 @@ import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../src/core/raft/Entry.ts"
 import * as RaftGroupStorageKept from "../../../src/layers/group/RaftGroupStorageKept.ts"
 import { GroupId, PeerId } from "../../../src/protocol/Ids.ts"
-import { RaftGroupStorage } from "../../../src/services/RaftGroupStorage.ts"
+import { RaftGroupStorage } from "../../../src/services/consensus/RaftGroupStorage.ts"
 import { children } from "../../setup/children.ts"
 import { inDirectory } from "../raft/inDirectory.ts"
 

@@ -11,7 +11,7 @@ import * as NodeIdentityFresh from "../../../src/layers/identity/NodeIdentityFre
 import * as NodeIdentityKept from "../../../src/layers/identity/NodeIdentityKept.ts"
 import { Epoch, Name, PeerId } from "../../../src/protocol/Ids.ts"
 import type { Reign } from "../../../src/protocol/Reign.ts"
-import { type Identity, type IdentityError, NodeIdentity } from "../../../src/services/NodeIdentity.ts"
+import { type Identity, type IdentityError, NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 import { children } from "../../setup/children.ts"
 import { slow } from "../../setup/slow.ts"

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import * as NodeIdentityKept from "../../../src/layers/identity/NodeIdentityKept.ts"
 import { Epoch } from "../../../src/protocol/Ids.ts"
-import { NodeIdentity } from "../../../src/services/NodeIdentity.ts"
+import { NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
 
 const [directory, what] = process.argv.slice(2)
 

@@ -18,7 +18,7 @@ import * as Remains from "../../../src/layers/port/Remains.ts"
 import { noNode } from "../../../src/protocol/BackendRecord.ts"
 import { bucketCount, perBucketMax } from "../../../src/protocol/Deletion.ts"
 import type { Epoch, RoomId } from "../../../src/protocol/Ids.ts"
-import { DesyncReports } from "../../../src/services/DesyncReports.ts"
+import { DesyncReports } from "../../../src/services/storage/DesyncReports.ts"
 import { gameWith } from "../../matrix/game.ts"
 
 const [game, room, reign] = [gameWith([]), "table" as RoomId, { epoch: 1 as Epoch, host: noNode }]

@@ -8,8 +8,8 @@ import * as ManagedMesh from "../../../src/layers/links/ManagedMesh.ts"
 import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
-import { Application } from "../../../src/services/Application.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { Application } from "../../../src/services/node/Application.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
 
 const node = (n: number) =>

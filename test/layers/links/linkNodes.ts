@@ -6,8 +6,8 @@ import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFix
 import type { LinkOptions, LinksLayer } from "../../../src/layers/links/LinkPlace.ts"
 import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
 import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
-import { Application } from "../../../src/services/Application.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { Application } from "../../../src/services/node/Application.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { idOf, type NodeOptions, RawConnection, type Wiring } from "../../../src/testing/LinkNodes.ts"
 
 export type WiringOf = (options: (node: NodeOptions) => LinkOptions) => Wiring

@@ -2,7 +2,7 @@
 import { Context, Effect, Layer, Logger, LogLevel } from "effect"
 import { assert, test } from "vitest"
 import * as LanNode from "../../../src/layers/node/LanNode.ts"
-import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import { tallyAt, tallyOf } from "../../cluster/tally.ts"
 import { Lan } from "../../process/nodes.ts"

@@ -10,7 +10,7 @@ import { plain } from "../../../src/programs/cli/Ink.ts"
 import * as StatusText from "../../../src/programs/look/Status.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { encodeFrame } from "../../../src/protocol/Frame.ts"
-import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import { Lan } from "../../process/nodes.ts"
 

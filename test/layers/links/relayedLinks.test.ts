@@ -9,7 +9,7 @@ import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesB
 import { lengthBytes } from "../../../src/protocol/Frame.ts"
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
-import { type Detector, FailureDetector, type HealthChange } from "../../../src/services/FailureDetector.ts"
+import { type Detector, FailureDetector, type HealthChange } from "../../../src/services/network/FailureDetector.ts"
 import { type Links, PeerLinks } from "../../../src/services/PeerLinks.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"

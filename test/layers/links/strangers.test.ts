@@ -10,8 +10,8 @@ import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFix
 import * as PeerLinksTcp from "../../../src/layers/links/PeerLinksTcp.ts"
 import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
 import { type Announcement, protocolVersion } from "../../../src/protocol/Discovery.ts"
-import { Application } from "../../../src/services/Application.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { Application } from "../../../src/services/node/Application.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 

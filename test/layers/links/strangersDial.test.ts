@@ -7,9 +7,9 @@ import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesB
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
 import { membersMax } from "../../../src/protocol/Reign.ts"
-import { usual } from "../../../src/services/AddressLimits.ts"
-import { Application } from "../../../src/services/Application.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { usual } from "../../../src/services/clients/AddressLimits.ts"
+import { Application } from "../../../src/services/node/Application.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
 
 /** A node at 10.0.0.1, and a way to connect to it from any address as node n. */

@@ -3,8 +3,8 @@ import assert from "node:assert/strict"
 import { test } from "vitest"
 import { Gather } from "../../../src/games/Gather.ts"
 import { rehearse } from "../../../src/layers/node/Rehearsal.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
-import { CurrentGame } from "../../../src/services/CurrentGame.ts"
+import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 
 test.each([false, true])(

@@ -8,7 +8,7 @@ import * as NodeIdentityKept from "../../../src/layers/identity/NodeIdentityKept
 import * as PageServerHttp from "../../../src/layers/page/PageServerHttp.ts"
 import * as PageStoreFile from "../../../src/layers/page/PageStoreFile.ts"
 import * as PageStore from "../../../src/layers/screens/PageStore.ts"
-import { PageServer } from "../../../src/services/PageServer.ts"
+import { PageServer } from "../../../src/services/http/PageServer.ts"
 import { house, settle } from "../screens/screensHouse.ts"
 
 const scratch = (): string => {

@@ -7,7 +7,7 @@ import { join } from "node:path"
 import { WebSocket } from "ws"
 import * as PageServerHttp from "../../../src/layers/page/PageServerHttp.ts"
 import { Status } from "../../../src/protocol/Status.ts"
-import { SharedPage } from "../../../src/services/SharedPage.ts"
+import { SharedPage } from "../../../src/services/http/SharedPage.ts"
 import { keyOf, sessionOf } from "../screens/screenClient.ts"
 import { get, house, upgrade } from "./gatewayHouse.ts"
 

@@ -1,7 +1,7 @@
 /** When a leader tells its followers of commits, in virtual time. */
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { MessageTap } from "../../../src/services/Tracing.ts"
+import { MessageTap } from "../../../src/services/node/Tracing.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"

@@ -1,5 +1,5 @@
 /** State machines for tests: an append-only list of texts, and a register. */
-import type { StateMachineService } from "../../../src/services/StateMachine.ts"
+import type { StateMachineService } from "../../../src/services/consensus/StateMachine.ts"
 import type { Input, Output } from "../../linearizability/Register.ts"
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value))

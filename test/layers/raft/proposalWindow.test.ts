@@ -3,7 +3,7 @@ import { Effect, Either } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Command from "../../../src/layers/raft/Command.ts"
 import { ProposalWindow } from "../../../src/layers/raft/ProposalWindow.ts"
-import type { RaftLogError } from "../../../src/services/RaftLog.ts"
+import type { RaftLogError } from "../../../src/services/consensus/RaftLog.ts"
 
 const body = (n: number) => Uint8Array.of(n)
 

@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Effect, Fiber, Logger, LogLevel, Stream } from "effect"
 import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
-import { RaftStorageError } from "../../../src/services/RaftStorage.ts"
+import { RaftStorageError } from "../../../src/services/consensus/RaftStorage.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"

@@ -1,7 +1,7 @@
 /** Runs the storage suite on a disk without faults. */
 import { Effect, Layer } from "effect"
 import type { Stored } from "../../../src/core/raft/Entry.ts"
-import { RaftStorage } from "../../../src/services/RaftStorage.ts"
+import { RaftStorage } from "../../../src/services/consensus/RaftStorage.ts"
 import { conformance, type Disk } from "./storageConformance.ts"
 import { applied } from "./storageModel.ts"
 

@@ -8,7 +8,7 @@ import {
   type RaftStorageError,
   type RaftStorageService,
   type StoredWrite
-} from "../../../src/services/RaftStorage.ts"
+} from "../../../src/services/consensus/RaftStorage.ts"
 import { fc } from "../../setup/chance.ts"
 import { soaked } from "../../setup/soak.ts"
 import { bytesOf, historyOf, idOf, statesOf } from "./storageModel.ts"

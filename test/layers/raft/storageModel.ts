@@ -5,7 +5,7 @@
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import type { Entry, Snapshot, Stored } from "../../../src/core/raft/Entry.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
-import type { StoredWrite } from "../../../src/services/RaftStorage.ts"
+import type { StoredWrite } from "../../../src/services/consensus/RaftStorage.ts"
 
 /** The node id for a small number. */
 export const idOf = (n: number): PeerId => `00000000-0000-4000-8000-${String(n).padStart(12, "0")}` as PeerId

@@ -11,19 +11,19 @@ import { PeerId } from "../../../src/protocol/Ids.ts"
 import type { HostChanged, Lost, NodeView } from "../../../src/protocol/Session.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
 import type { RoomView, SeatView } from "../../../src/protocol/View.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
-import { CurrentGame } from "../../../src/services/CurrentGame.ts"
-import type { Place } from "../../../src/services/Discovery.ts"
-import { Election, type ElectionService } from "../../../src/services/Election.ts"
 import {
   type ClusterView,
   GameClient,
   type Notice,
   SeatError,
   type ShownView
-} from "../../../src/services/GameClient.ts"
-import { NodeIdentity } from "../../../src/services/NodeIdentity.ts"
-import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+} from "../../../src/services/clients/GameClient.ts"
+import type { Place } from "../../../src/services/Discovery.ts"
+import { Election, type ElectionService } from "../../../src/services/Election.ts"
+import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
+import { NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
+import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 
 export const peer = (number: number): PeerId =>
   Schema.decodeSync(PeerId)(`${String(number).padStart(8, "0")}-0000-4000-8000-000000000000`)

@@ -6,9 +6,14 @@ import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { type FromNode, readFromNode } from "../../../src/protocol/ViewBits.ts"
-import { type Client, GameClient } from "../../../src/services/GameClient.ts"
-import { Rejections } from "../../../src/services/Rejections.ts"
-import { type AttachedScreen, type ScreenEnd, Screens, type ScreenSocket } from "../../../src/services/Screens.ts"
+import { type Client, GameClient } from "../../../src/services/clients/GameClient.ts"
+import { Rejections } from "../../../src/services/clients/Rejections.ts"
+import {
+  type AttachedScreen,
+  type ScreenEnd,
+  Screens,
+  type ScreenSocket
+} from "../../../src/services/clients/Screens.ts"
 import { MemoryGame, type MemoryGameOptions } from "./memoryGame.ts"
 import type { Saying } from "./screenClient.ts"
 

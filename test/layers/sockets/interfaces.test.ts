@@ -6,8 +6,8 @@ import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFix
 import { InterfaceCache, interfaceCache, type Interfaces } from "../../../src/layers/sockets/Interfaces.ts"
 import * as Networks from "../../../src/layers/sockets/Networks.ts"
 import type { Beat } from "../../../src/protocol/Beat.ts"
-import { BeatChannel } from "../../../src/services/BeatChannel.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { BeatChannel } from "../../../src/services/network/BeatChannel.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 
 const on = (address: string): Interfaces => ({

@@ -8,9 +8,9 @@ import { Directory } from "../../../src/layers/tab/Directory.ts"
 import { layer, PartyMoves } from "../../../src/layers/tab/PartyMoves.ts"
 import { TabSetup } from "../../../src/layers/tab/TabSetup.ts"
 import * as Invitation from "../../../src/protocol/Invitation.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
-import { NodeIdentity } from "../../../src/services/NodeIdentity.ts"
-import { WiderParty } from "../../../src/services/WiderParty.ts"
+import { NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
+import { WiderParty } from "../../../src/services/tab/WiderParty.ts"
 
 const tabs = [1, 2, 3, 4].map((n) => keyPairOf(new Uint8Array(32).fill(n)))
   .map((keyPair) => ({ keyPair, peerId: idOfKey(keyPair.publicKey), key: bytesToHex(keyPair.publicKey) }))

@@ -6,7 +6,7 @@ import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
 import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
-import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { slow } from "../../setup/slow.ts"
 
 const status = Effect.flatMap(NodeStatus, (node) => node.status)

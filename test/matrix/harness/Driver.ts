@@ -9,7 +9,7 @@ import type { Answers, CallName, RequestOf } from "../../../src/protocol/BackupC
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
-import type { ClusterSettings } from "../../../src/services/ClusterConfig.ts"
+import type { ClusterSettings } from "../../../src/services/node/ClusterConfig.ts"
 import type { Server } from "./endpoint.ts"
 
 /** What an operator deploys. */

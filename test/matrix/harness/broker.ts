@@ -4,7 +4,7 @@ import * as DiscoveryBroker from "../../../src/layers/broker/DiscoveryBroker.ts"
 import * as PeerLinksBroker from "../../../src/layers/broker/PeerLinksBroker.ts"
 import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
 import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
-import { Broker, type SubjectTaker } from "../../../src/services/Broker.ts"
+import { Broker, type SubjectTaker } from "../../../src/services/network/Broker.ts"
 import type { Thread, World } from "../../evenings/World.ts"
 import type { Cuts } from "./Cuts.ts"
 

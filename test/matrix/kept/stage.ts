@@ -1,8 +1,8 @@
 /** What the stories about rollbacks, forgotten migrations and backups share. */
 import { Layer } from "effect"
 import type { ClientError, Room } from "../../../src/client/index.ts"
-import * as DiskHealth from "../../../src/services/DiskHealth.ts"
-import { Deployment } from "../../../src/services/RuleErrors.ts"
+import { Deployment } from "../../../src/services/host/RuleErrors.ts"
+import * as DiskHealth from "../../../src/services/storage/DiskHealth.ts"
 import type { Release } from "../harness/Driver.ts"
 import type { Running } from "../harness/Running.ts"
 import { type Rules, rulesFor, type State } from "../ledger/game.ts"

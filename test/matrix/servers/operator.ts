@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { Status } from "../../../src/protocol/Status.ts"
 import type { VoterChange } from "../../../src/protocol/Voters.ts"
 import { Election } from "../../../src/services/Election.ts"
-import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { promise } from "../../evenings/World.ts"
 import type { Stage } from "../ways.ts"
 

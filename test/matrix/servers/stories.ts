@@ -1,7 +1,7 @@
 /** Stories about the membership of durable servers. */
 import { Stream } from "effect"
 import assert from "node:assert/strict"
-import { GameClient } from "../../../src/services/GameClient.ts"
+import { GameClient } from "../../../src/services/clients/GameClient.ts"
 import { promise } from "../../evenings/World.ts"
 import { rulesFor, type State } from "../ledger/game.ts"
 import { entriesOf } from "../ledger/History.ts"

@@ -6,7 +6,7 @@ import type { Options } from "../../../src/layers/cluster/voters/VoterLife.ts"
 import * as RaftStorageMemory from "../../../src/layers/raft/RaftStorageMemory.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
 import type { VoterChange } from "../../../src/protocol/Voters.ts"
-import { Organs } from "../../../src/services/Organs.ts"
+import { Organs } from "../../../src/services/node/Organs.ts"
 import { fleet, game } from "../fleet.ts"
 
 interface Setup extends Options {

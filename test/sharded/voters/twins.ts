@@ -1,8 +1,8 @@
 /** Runners with random ids that share a database, and find another member at their own address. */
 import { Context, Effect, Layer, Option } from "effect"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
-import { ClusterStorage } from "../../../src/services/ClusterStorage.ts"
-import { Organs } from "../../../src/services/Organs.ts"
+import { ClusterStorage } from "../../../src/services/cluster/ClusterStorage.ts"
+import { Organs } from "../../../src/services/node/Organs.ts"
 import { VirtualDatabase } from "../../../src/simulation/sharded/VirtualDatabase.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { bot, fleet, game, settle } from "../fleet.ts"

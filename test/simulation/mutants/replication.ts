@@ -207,7 +207,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "stopping a node whose supervised fiber has died",
     edits: [
       edit(
-        "services/Organs.ts",
+        "services/node/Organs.ts",
         "Deferred.fail(failure, new OrganError({ organ, detail: detailOf(organ, cause) }))",
         "Effect.void"
       )

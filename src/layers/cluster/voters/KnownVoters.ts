@@ -5,7 +5,7 @@ import * as Overview from "../../../core/voters/Overview.ts"
 import type { Introduction } from "../../../protocol/Handshake.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { Founding, LogReport, Presence, Runner, VoterChange, VotersStatus } from "../../../protocol/Voters.ts"
-import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
+import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { Affiliation, type AffiliationService } from "../../links/Affiliation.ts"
 
 const conflictPrefix = "two separately founded clusters"

@@ -11,7 +11,7 @@ import { PeerId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { formatOfBody, formats, formatUpTo, tooNew } from "../../../protocol/StoredFormat.ts"
 import { Origin } from "../../../protocol/Voters.ts"
-import { RaftStorageError, type RaftStorageService } from "../../../services/RaftStorage.ts"
+import { RaftStorageError, type RaftStorageService } from "../../../services/consensus/RaftStorage.ts"
 import { refusalOf } from "../StorageMachine.ts"
 
 export interface Label {

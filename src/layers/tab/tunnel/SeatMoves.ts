@@ -4,8 +4,8 @@ import { setBounded } from "../../../core/BoundedMap.ts"
 import type { MoveTime } from "../../../core/sequencer/Absences.ts"
 import { type Card, cardsMax } from "../../../protocol/Card.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
-import { ClusterConfig, type Timeouts } from "../../../services/ClusterConfig.ts"
-import { MovingSeats } from "../../../services/MovingSeats.ts"
+import { MovingSeats } from "../../../services/host/MovingSeats.ts"
+import { ClusterConfig, type Timeouts } from "../../../services/node/ClusterConfig.ts"
 import { Directory } from "../Directory.ts"
 
 /** Enough to notice a silent replica and, without a spare, to negotiate a new link. */

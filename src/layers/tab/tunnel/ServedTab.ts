@@ -3,8 +3,8 @@ import type { Source } from "../../../core/admission/Source.ts"
 import { Joiner, split } from "../../../core/tunnel/Pieces.ts"
 import { bodyBytesMax } from "../../../protocol/Frame.ts"
 import { type FromReplica, isPiece, type ToReplica } from "../../../protocol/Tunnel.ts"
-import type { AttachedScreen, ScreensService } from "../../../services/Screens.ts"
-import type { TabBots } from "../../../services/TabBots.ts"
+import type { AttachedScreen, ScreensService } from "../../../services/clients/Screens.ts"
+import type { TabBots } from "../../../services/tab/TabBots.ts"
 
 /** This much may be on its way or unconfirmed before it counts as a backlog. */
 const windowBytes = 64 * 1024

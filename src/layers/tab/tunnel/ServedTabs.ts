@@ -1,7 +1,7 @@
 /** The tabs whose pages this tab's engine serves, including its own. */
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { type FromReplica, isPiece, type ToReplica } from "../../../protocol/Tunnel.ts"
-import type { ScreensService } from "../../../services/Screens.ts"
+import type { ScreensService } from "../../../services/clients/Screens.ts"
 import { ServedTab } from "./ServedTab.ts"
 
 export class ServedTabs {

@@ -9,7 +9,14 @@ import { RoomStatus } from "../../../protocol/Listing.ts"
 import type { Discarded } from "../../../protocol/Operation.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { RoomsClient } from "../../../server/RoomsClient.ts"
-import type { Erasure, Player, RecordingList, RoomChanged, RoomInfo, RoomPage } from "../../../services/BackendCalls.ts"
+import type {
+  Erasure,
+  Player,
+  RecordingList,
+  RoomChanged,
+  RoomInfo,
+  RoomPage
+} from "../../../services/clients/BackendCalls.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Ink from "../../cli/Ink.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { createInterface } from "node:readline"
 import { pathToFileURL } from "node:url"
-import { Told } from "../../../services/Told.ts"
+import { Told } from "../../../services/node/Told.ts"
 import * as ChildNode from "../../cli/ChildNode.ts"
 
 /** The demo cannot start or continue. `detail` says why. */

@@ -11,7 +11,7 @@ import { closedWithScope, isSecret, urlOf } from "../../../layers/http/RequestCh
 import { listen } from "../../../layers/links/LinkPlace.ts"
 import * as Guarded from "../../../layers/sockets/Guarded.ts"
 import type { DemoState } from "../../../protocol/FailoverDemo.ts"
-import { GatewayError } from "../../../services/PageServer.ts"
+import { GatewayError } from "../../../services/http/PageServer.ts"
 
 export interface Controls {
   /** The pages of the running nodes, with their keys. A visitor is sent to the first. */

@@ -4,7 +4,7 @@ import type { ChildProcess } from "node:child_process"
 import { recordsIn } from "../../../core/trace/Merge.ts"
 import { Status } from "../../../protocol/Status.ts"
 import type { NodeRecord } from "../../../protocol/Trace.ts"
-import { Told } from "../../../services/Told.ts"
+import { Told } from "../../../services/node/Told.ts"
 import * as ChildNode from "../../cli/ChildNode.ts"
 
 export class BenchError extends Told<BenchError>()("BenchError", {}) {}

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react"
-import type { RecordingList } from "../../../services/BackendCalls.ts"
+import type { RecordingList } from "../../../services/clients/BackendCalls.ts"
 import { fetchRecording, saveRecording } from "../Calls.ts"
 import type { Load } from "../DevTools.tsx"
 import { useAttempt } from "../Notices.tsx"

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react"
-import type { RecordingList, RoomInfo, RoomPage, RoomStatus } from "../../../services/BackendCalls.ts"
+import type { RecordingList, RoomInfo, RoomPage, RoomStatus } from "../../../services/clients/BackendCalls.ts"
 import { linkTo } from "../Route.ts"
 import { useAnswer } from "../useAnswer.ts"
 import { date } from "../values/Text.ts"

@@ -1,0 +1,79 @@
+/** The shared storage that holds a cluster's runner registry and room journals. Ticks never wait for it. */
+import { Context, type Effect, Schema } from "effect"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type {
+  Command,
+  DueQuery,
+  DueRoom,
+  JournalRow,
+  ListedRoom,
+  NamesQuery,
+  Purge,
+  Registry,
+  Search,
+  SearchPage,
+  Transfer
+} from "../../protocol/Registry.ts"
+import { Told } from "../node/Told.ts"
+
+/**
+ * A storage operation failed.
+ * - `away`: the storage is not responding, or cannot do this at present. The operation may still take effect.
+ * - `refused`: the storage will keep refusing until the problem in `detail` is fixed.
+ */
+export class ClusterStorageError
+  extends Told<ClusterStorageError>()("ClusterStorageError", { reason: Schema.Literal("away", "refused") })
+{}
+
+/** What a storage needs for games with migrations, deadlines or a lifetime. */
+export interface StoredRooms {
+  /** The groups that have rows in the journal. */
+  readonly groups: Effect.Effect<ReadonlyArray<string>, ClusterStorageError>
+  /**
+   * Does all of this or nothing, and returns which: stores the row as `append` would, adds the mark of a moved room (see
+   * `movedEpoch`) to the old group unless that is the same one, and removes the old listing.
+   */
+  readonly transfer: (transfer: Transfer) => Effect.Effect<boolean, ClusterStorageError>
+  readonly due: (query: DueQuery) => Effect.Effect<ReadonlyArray<DueRoom>, ClusterStorageError>
+  /** In any order that stays the same. */
+  readonly names: (query: NamesQuery) => Effect.Effect<ReadonlyArray<RoomId>, ClusterStorageError>
+  /** The listed rooms of all groups in which the account has a seat: the first `ownRoomsMax` after `after`, by name. */
+  readonly listed: (accountId: string, after?: RoomId) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
+  /** Whether it has no space for another listed room. */
+  readonly isFull: Effect.Effect<boolean, ClusterStorageError>
+  /** A backend needs it to list and delete rooms. */
+  readonly search?: ((search: Search) => Effect.Effect<SearchPage, ClusterStorageError>) | undefined
+  /** Does all of it or nothing, and returns which. A backend needs it to delete rooms. */
+  readonly purge?: ((purge: Purge) => Effect.Effect<boolean, ClusterStorageError>) | undefined
+  /** When a dump of the storage was last restored, or 0. It is known after the first `commit`. @internal */
+  readonly restoredAtMs?: () => number
+  /** How much it can hold of unfinished rooms, if that is limited. @internal */
+  readonly bytesMax?: number
+}
+
+/** All operations are linearizable. */
+export interface ClusterStorageService {
+  /**
+   * How long, in milliseconds, runners that can all reach each other keep running during a storage outage. It is the
+   * same for all runners, and 0 if the runners themselves are the storage.
+   */
+  readonly outageMs: number
+  readonly registry: Effect.Effect<Registry, ClusterStorageError>
+  /** Applies a command (see `core/standby/Registry`) and returns a registry that includes its effect. */
+  readonly commit: (command: Command) => Effect.Effect<Registry, ClusterStorageError>
+  /**
+   * Stores the rows whose epoch matches their shard's. Returns false if any row was fenced off. A snapshot replaces its
+   * room's older rows.
+   */
+  readonly append: (group: string, rows: ReadonlyArray<JournalRow>) => Effect.Effect<boolean, ClusterStorageError>
+  /** A room's rows, ordered by epoch and then by sequence number. */
+  readonly journal: (group: string, room: RoomId) => Effect.Effect<ReadonlyArray<JournalRow>, ClusterStorageError>
+  /**
+   * Fails if a `commit` or an `append` would fail now, and changes nothing. Runners call it about once a second. Without
+   * it, an idle runner appends an empty list of rows instead.
+   */
+  readonly probe?: Effect.Effect<void, ClusterStorageError> | undefined
+  readonly rooms?: StoredRooms | undefined
+}
+
+export class ClusterStorage extends Context.Tag("hostless/ClusterStorage")<ClusterStorage, ClusterStorageService>() {}

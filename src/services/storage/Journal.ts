@@ -1,0 +1,101 @@
+/**
+ * Persists every event that a node applies, so that a match survives the loss of all its machines and can be replayed.
+ * A journal never delays a tick or stops its node. The default journal stores nothing.
+ */
+import { Context, Effect, Schema } from "effect"
+import type { Segment } from "../../core/journal/Segment.ts"
+import type { Held } from "../../core/journal/WriteAhead.ts"
+import type { Reservation } from "../../core/Namesakes.ts"
+import type { Return } from "../../core/Renewal.ts"
+import type { RoomState } from "../../core/Room.ts"
+import type { Cut, Event, Head } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Recording, Trouble } from "../../protocol/Journal.ts"
+import { Told } from "../node/Told.ts"
+
+/** `disk`: a disk operation failed. `format`: the journal was written in another release's format. */
+export class JournalError extends Told<JournalError>()("JournalError", { reason: Schema.Literal("disk", "format") }) {}
+
+export interface JournalService {
+  /**
+   * The journal's contents at start-up. `isWhole` is true if nothing that it had confirmed as stored is known to be
+   * missing. Each room names its rules. Those of other rules are neither converted nor validated.
+   */
+  readonly found: Held & {
+    readonly isWhole: boolean
+    /** Set if an older build has run on this storage in between. @internal */
+    readonly returned?: Return | undefined
+    /** The matches that keep their names closed until they get a migration. @internal */
+    readonly reserved?: ReadonlyArray<Reservation>
+    /** Set if this tab has followed the match until now, as a light client, so that this is no restart. @internal */
+    readonly isCurrent?: boolean
+    /** How much play light clients may have given up when they continued without their replicas. @internal */
+    readonly abandonedMs?: number
+    /** @deprecated Never set, because the host migrates the rooms. */
+    readonly before?: ReadonlyArray<RoomState>
+    /** @deprecated Never set. These rooms are in `rooms`. */
+    readonly unmigrated?: ReadonlyArray<
+      { readonly old: RoomState; readonly problem?: string; readonly events: ReadonlyArray<Event> | null }
+    >
+    /** The rooms that exist, but cannot be loaded. @internal */
+    readonly blocked?: ReadonlyArray<Head>
+  }
+  /** Durably stores the head that `current` returns for a blocked room, or that the room is no longer blocked. @internal */
+  readonly keepBlocked?: (room: RoomId, current: () => Head | undefined) => Effect.Effect<void>
+  /**
+   * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the
+   * earlier state. Never blocks: once 4,800 of a room's events are queued for the disk, a snapshot replaces them, which
+   * leaves a gap in replays.
+   */
+  readonly append: (state: RoomState, event: Event | null) => void
+  /** Call it when the node follows a host by state records. An event implies it. See `found.isWhole`. @internal */
+  readonly caughtUp?: () => void
+  /** Records that a room ended at `end` while this node was not following it. */
+  readonly conclude: (end: Head) => void
+  /** Leaves a room out of later checkpoints, because it is stored elsewhere. A restart may still find it. */
+  readonly release?: (room: RoomId) => void
+  /**
+   * Call this before appending a snapshot that undoes play. It keeps the room's history so far as a recording of its own
+   * and returns that recording's id, or null if there is no history. `seed` is the snapshot's.
+   */
+  readonly keepUndone?: (room: RoomId, seed: number) => string | null
+  /** The last event of a room that is stored safely enough to show to clients. Infinity if there is no need to wait. */
+  readonly keptUpTo: (room: RoomId) => number
+  /**
+   * Schedules an effect to run once everything appended so far is stored, and returns immediately. If more than 1,024
+   * effects are pending, the oldest is dropped. Actions and effects count as stored once they are synced. A journal that has
+   * stopped runs nothing until it resumes, unless play continues unsaved.
+   */
+  readonly onceKept: (effect: Effect.Effect<unknown>) => Effect.Effect<unknown>
+  /** Like `onceKept`, but the logs that need no sync are sent first. @internal */
+  readonly acknowledge?: (
+    cuts: ReadonlyArray<Cut>,
+    send: (cuts: ReadonlyArray<Cut>) => Effect.Effect<unknown>
+  ) => Effect.Effect<unknown>
+  /** False while the journal has stopped, or clients see moves that it has not written. @internal */
+  readonly isSaving?: () => boolean
+  /**
+   * Runs the effect whenever more events have been stored, for the lifetime of the journal. The effect must be fast.
+   */
+  readonly watch: (effect: Effect.Effect<unknown>) => void
+  readonly trouble: () => Trouble | null
+  /** The rooms that can be replayed, newest first. */
+  readonly recordings: Effect.Effect<ReadonlyArray<Recording>, JournalError>
+  /** Reads a recording, with its snapshots, as far as this version has played it. Empty if the id is unknown. */
+  readonly read: (id: string) => Effect.Effect<ReadonlyArray<Segment>, JournalError>
+}
+
+/** A journal that stores nothing. */
+export const noJournal: JournalService = {
+  found: { rooms: [], ends: [], isWhole: false },
+  append: () => {},
+  conclude: () => {},
+  keptUpTo: () => Infinity,
+  onceKept: (effect) => effect,
+  watch: () => {},
+  trouble: () => null,
+  recordings: Effect.succeed([]),
+  read: () => Effect.succeed([])
+}
+
+export class Journal extends Context.Reference<Journal>()("hostless/Journal", { defaultValue: () => noJournal }) {}

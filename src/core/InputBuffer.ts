@@ -6,6 +6,7 @@ import { type AppliedInput, inputsPerTickMax } from "../protocol/Event.ts"
 import type { InputNumber, SeatId } from "../protocol/Ids.ts"
 import { inputsPerMessageMax, type NumberedInput } from "../protocol/Input.ts"
 import { eventsWeightMax, weightOf } from "./codec/Weight.ts"
+import { isAscending, violated } from "./Violated.ts"
 
 /** A seat gets no further input into a tick once its inputs there have this weight. */
 const seatWeightMax = 4_096
@@ -13,10 +14,11 @@ const seatWeightMax = 4_096
 const none: ReadonlyArray<AppliedInput> = []
 
 export class InputBuffer {
+  /** Each seat's inputs, with consecutive numbers. A queue has from 1 to `inputsPerMessageMax` of them. */
   private waiting = new Map<SeatId, Array<NumberedInput>>()
   /** The tick of each waiting input, in ascending order, for the seats whose inputs have one. */
   private readonly ticks = new Map<SeatId, ReadonlyArray<number>>()
-  /** Most ticks have no inputs, and this spares them a read of the map. */
+  /** True only if no input waits. Most ticks have no inputs, and this spares them a read of the map. */
   private isEmpty = true
 
   /**
@@ -120,4 +122,22 @@ export class InputBuffer {
     this.waiting.delete(seat)
     this.ticks.delete(seat)
   }
+}
+
+/** Describes each violated invariant. */
+export const invariants = (buffer: InputBuffer): ReadonlyArray<string> => {
+  const waiting = buffer["waiting"]
+  const queues = [...waiting.values()]
+  return violated({
+    "a seat's waiting inputs are consecutive": queues.every((queue) =>
+      queue.every(([number], at) => number === queue[0]![0] + at)
+    ),
+    "a seat's queue is neither empty nor too long": queues.every(({ length }) =>
+      length > 0 && length <= inputsPerMessageMax
+    ),
+    "each scheduled input has one tick, in ascending order": [...buffer["ticks"]].every(([seat, ticks]) =>
+      ticks.length === waiting.get(seat)?.length && isAscending(ticks)
+    ),
+    "a buffer that is marked as empty has no inputs": !buffer["isEmpty"] || waiting.size === 0
+  })
 }

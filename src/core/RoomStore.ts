@@ -8,10 +8,12 @@ import type { RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import { setBounded } from "./BoundedMap.ts"
 import { ChangedRooms, type Tracker } from "./ChangedRooms.ts"
+import { invariants as inputInvariants } from "./InputBuffer.ts"
 import { LiveRoom } from "./LiveRoom.ts"
 import { RecentEvents } from "./RecentEvents.ts"
 import * as Room from "./Room.ts"
 import type { RoomState } from "./Room.ts"
+import { violated } from "./Violated.ts"
 import { isWornOut } from "./Wear.ts"
 
 /** The maximum number of states waiting to be shown. Beyond it, the oldest are skipped. */
@@ -27,10 +29,15 @@ export interface StoredRoom {
 
 /** A room with its log. */
 class LoggedRoom extends LiveRoom implements StoredRoom {
+  /** After a snapshot has replaced the log, this may be from the other history, and even ahead of `state`. */
   shown: RoomState | null = null
-  /** The states after `shown`, oldest first. */
+  /**
+   * The states that clients have not seen, oldest first. They are consecutive, end with `state` and number at most
+   * `unshownMax`. The list is empty only if `state` itself is shown.
+   */
   private unshown: Array<RoomState> = []
 
+  /** `recent` always ends at `state`. */
   constructor(state: RoomState, readonly recent: RecentEvents) {
     super(state)
   }
@@ -85,13 +92,14 @@ export class RoomStore {
   readonly changes: ChangedRooms = new ChangedRooms()
   /** The most rooms that it holds. @internal */
   limit: number = roomsMax
+  /** Each room is held under the name in its state. */
   private readonly rooms = new Map<RoomId, LoggedRoom>()
   /**
    * The heads of ended rooms. They stop a node that missed the end from reviving the room, and let a new room of the
    * same name continue the numbering so that its log counts as newer.
    */
   private readonly ends = new Map<RoomId, Head>()
-  /** Cached, because `ids` is called every tick. */
+  /** The keys of `rooms`, or null after they have changed. Cached, because `ids` is called every tick. */
   private sorted: ReadonlyArray<RoomId> | null = null
 
   /** `remembered` is the number of recent events to keep per room. */
@@ -192,3 +200,24 @@ export class RoomStore {
     setBounded(this.ends, room, { ...end, ended: true }, roomsMax)
   }
 }
+
+/** Describes each violated invariant of the store, and of the inputs that wait in its rooms. */
+export const invariants = (rooms: HeldRooms): ReadonlyArray<string> =>
+  rooms.ids().flatMap((id) => {
+    const room = rooms.get(id) as LoggedRoom | undefined
+    if (room === undefined) return ["every listed room is held"]
+    const { inputs, recent, state } = room
+    const unshown = room["unshown"]
+    return [
+      ...violated({
+        "a room is held under its own name": state.room === id,
+        "the recent events end at the latest state": recent.after(state)?.length === 0,
+        "the unshown states are consecutive, and end with the latest": unshown.every(({ seq }, at) =>
+          seq === state.seq - (unshown.length - 1 - at)
+        ),
+        "at most unshownMax states wait to be shown": unshown.length <= unshownMax,
+        "the latest state is shown or waits to be": unshown.length > 0 || room.shown === state
+      }),
+      ...inputInvariants(inputs)
+    ]
+  })

@@ -345,7 +345,10 @@ export const RoomSnapshot = Schema.Struct({
   clock: Clock,
   /** The reign that ordered event `seq`. */
   reign: ReignRef,
-  /** The room's recent reigns, oldest first. Comparing two lineages shows where two logs diverged. */
+  /**
+   * The room's recent reigns, oldest first, ending with `reign`. Their events and clocks ascend, and none is beyond `seq`
+   * or `clock`. Comparing two lineages shows where two logs diverged.
+   */
   lineage: Schema.Array(LineageEntry).pipe(Schema.minItems(1), Schema.maxItems(lineageMax)),
   /** `[seq, nonce]` for each recent `reigned` event that has a nonce. */
   nonces: optional(Schema.Array(Schema.Tuple(Seq, Count)).pipe(Schema.maxItems(lineageMax))),
@@ -355,12 +358,14 @@ export const RoomSnapshot = Schema.Struct({
   /** The options that the room was opened with, or that its lobby has chosen since. */
   options: Schema.NullOr(RoomOptions),
   ended: Schema.Boolean,
-  /** Set if the room is over for its players, and ends once its effects have been handled. */
+  /** Set if the room is over for its players, and ends once its effects have been handled. It has no seats. */
   closing: optional(Schema.Literal(true)),
   /** Set if the room ended while it had players. */
   why: optional(EndReason),
   predecessor: optional(Predecessor),
+  /** Above the number of every seat, until it reaches `seatIdMax`. */
   nextSeat: SeatId,
+  /** No two have the same number, and no `awaySince` is beyond `clock`. */
   seats: Schema.Array(SeatRecord).pipe(Schema.maxItems(seatsMax)),
   /** Null for drop-in games, which have no matches. */
   match: Schema.NullOr(Match),
@@ -368,7 +373,7 @@ export const RoomSnapshot = Schema.Struct({
   moderation: optional(Moderation),
   /** The aliases of removed players. */
   barredAliases: optional(Moderation.fields.barred),
-  /** Set if the game has actions. */
+  /** Set if the game has actions. A sender has at most one receipt. Their events ascend, and none is beyond `seq`. */
   receipts: optional(Receipts),
   /** Set if the room's effects are delivered. */
   outbox: optional(Outbox),

@@ -1,6 +1,6 @@
 /** The host's buffer of inputs for the next tick. */
 import { assert, describe, it } from "vitest"
-import { InputBuffer } from "../../src/core/InputBuffer.ts"
+import { InputBuffer, invariants } from "../../src/core/InputBuffer.ts"
 import { inputsPerTickMax } from "../../src/protocol/Event.ts"
 import type { InputNumber, SeatId } from "../../src/protocol/Ids.ts"
 import { inputsPerMessageMax, type NumberedInput } from "../../src/protocol/Input.ts"
@@ -22,11 +22,13 @@ describe("buffered inputs", () => {
       let applied = 0
       for (const [first, count, tick] of messages) {
         buffer.offer(seat(1), applied as InputNumber, numbered(first + 1, first + count))
+        assert.isEmpty(invariants(buffer))
         if (!tick) continue
         for (const number of numbersOf(buffer.take(perSeat))) {
           assert.strictEqual(number, applied + 1)
           applied = number
         }
+        assert.isEmpty(invariants(buffer))
       }
     }))
   })

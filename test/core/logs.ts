@@ -1,6 +1,7 @@
 /** Random room logs as a host would order them: numbered without gaps, across several reigns. */
 import * as Room from "../../src/core/Room.ts"
 import type { RoomState } from "../../src/core/Room.ts"
+import { invariants } from "../../src/core/RoomInvariants.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
@@ -83,6 +84,9 @@ export const foldAll = (events: ReadonlyArray<Event>, from: RoomState | null = n
   for (const event of events) {
     const next = Room.apply(rules, state, event, reignOf(1))
     if (typeof next === "string") throw new Error(`event ${event.seq} (${event._tag}) is refused: ${next}`)
+    for (const what of invariants(next)) {
+      throw new Error(`event ${event.seq} (${event._tag}) breaks an invariant: ${what}`)
+    }
     state = next
   }
   return state!

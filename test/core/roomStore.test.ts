@@ -3,7 +3,7 @@ import { assert, describe, it } from "vitest"
 import * as Held from "../../src/core/Held.ts"
 import { RecentEvents } from "../../src/core/RecentEvents.ts"
 import * as Room from "../../src/core/Room.ts"
-import { RoomStore } from "../../src/core/RoomStore.ts"
+import { invariants, RoomStore } from "../../src/core/RoomStore.ts"
 import { type Event, roomsMax } from "../../src/protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import { fc } from "../setup/chance.ts"
@@ -15,7 +15,10 @@ const tick = (seq: number): Event => ({ _tag: "tick", seq: seq as Seq, inputs: [
 /** A store loaded with this log. */
 const storeOf = (events: ReadonlyArray<Event>, remembered?: number): RoomStore => {
   const store = new RoomStore(rules, remembered)
-  for (const event of events) store.append(room, event, reignOf(1))
+  for (const event of events) {
+    store.append(room, event, reignOf(1))
+    assert.isEmpty(invariants(store))
+  }
   return store
 }
 

@@ -3,8 +3,10 @@ import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Actions from "../../src/core/Actions.ts"
 import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
+import { invariants as inputInvariants } from "../../src/core/InputBuffer.ts"
 import { LiveRoom } from "../../src/core/LiveRoom.ts"
 import * as Room from "../../src/core/Room.ts"
+import { invariants } from "../../src/core/RoomInvariants.ts"
 import * as ActionQueue from "../../src/core/screen/ActionQueue.ts"
 import { Sequencer } from "../../src/core/sequencer/Sequencer.ts"
 import { type AnyGame, define, refuse } from "../../src/games/Game.ts"
@@ -32,6 +34,7 @@ const hosted = (game: AnyGame, settings = ClusterConfig.defaults) => {
     append: (drafts: ReadonlyArray<Room.Draft>) => {
       for (const draft of drafts) {
         room.state = Room.apply(game, room.state, Room.numbered(draft, room.state), reign) as never
+        assert.isEmpty([...invariants(room.state), ...inputInvariants(room.inputs)])
       }
     },
     request: (request: object, from = node) => room.append(sequencer.request(room, from, request as never) as never)

@@ -5,12 +5,17 @@ import { livePeers, type State } from "./State.ts"
 
 /** Describes each violated invariant. */
 export const invariants = (state: State): ReadonlyArray<string> => {
-  const { accepted, departed, highest, peers, self } = state
+  const { accepted, believed, departed, highest, newest, peers, self } = state
   const broken: Array<string> = []
   const must = (holds: boolean, what: string): unknown => holds || broken.push(what)
   must(!peers.has(self), "a node is not its own peer")
   must(departed.size <= Reigns.membersMax, "at most membersMax departed peers are remembered")
   must(accepted === null || highest >= accepted.epoch, "the accepted reign's epoch has been seen")
+  must(accepted === null || believed >= accepted.epoch, "the accepted reign's epoch is believed")
+  must(
+    accepted === null || (newest !== null && Reigns.compare(newest, accepted) >= 0),
+    "the newest reign is not older than the accepted one"
+  )
   inPhase(state, must)
   return broken
 }

@@ -129,23 +129,31 @@ export interface Claiming extends Grounds {
 export interface State extends Grounds {
   readonly self: PeerId
   readonly options: Options
+  /** A follower has accepted another node's reign, a host its own, and a claim is for a higher epoch than `accepted`. */
   readonly phase: Phase
   readonly accepted: Reign | null
-  /** The accepted reign's host has reported that it does not host that reign. */
+  /** The accepted reign's host has reported that it does not host that reign. Never true while following. */
   readonly void: boolean
-  /** With a quorum: the newest reign accepted by this node or by one of that reign's members. Claims are counted there. */
+  /**
+   * With a quorum: the newest reign accepted by this node or by one of that reign's members. Claims are counted there. It
+   * is never older than `accepted`.
+   */
   readonly newest: Reign | null
   /** With a quorum: the last reign from a different lineage whose claim this node refused. */
   readonly foreign: Reign | null
-  /** The highest epoch seen anywhere, own claims included: the next claim is above it. */
+  /** The highest epoch seen anywhere, own claims included, so at least the accepted one. The next claim is above it. */
   readonly highest: Epoch
   /**
    * Epochs up to one step above this are plausible. It is the accepted epoch, or a later one that a peer insists on
    * (see `EpochLimits`).
    */
   readonly believed: number
+  /** Never includes `self`. Every peer that `phase` waits for is here. */
   readonly peers: ReadonlyMap<PeerId, PeerState>
-  /** Nodes that have left or are leaving. With a quorum, they are removed from the next reign's members. */
+  /**
+   * Nodes that have left or are leaving, at most `membersMax`. With a quorum, they are removed from the next reign's
+   * members.
+   */
   readonly departed: ReadonlySet<PeerId>
   /** Why the host was lost, for the next claim. */
   readonly lossCause: ReignCause

@@ -11,6 +11,7 @@ import { eventsWeightMax } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { needsRecord, recordLagMaxMs } from "../updates/StateRecords.ts"
+import { isAscending, violated } from "../Violated.ts"
 import { isWornOut } from "../Wear.ts"
 import { isPlainTick, needsSync } from "./Durability.ts"
 import { EventBatch } from "./EventBatch.ts"
@@ -64,20 +65,30 @@ const recordsOf = ({ ends, rooms }: Held): ReadonlyArray<Record> => [
 export class WriteAhead {
   /** Events dropped because the disk was too slow. A snapshot replaces them. */
   shed = 0
-  /** The rooms with a waiting change that must survive a power cut (see `Durability`). @internal */
+  /** The rooms with a waiting change that must survive a power cut (see `Durability`). All are in `waiting`. @internal */
   readonly roomsToSync = new Set<RoomId>()
-  /** Whether the waiting changes are more than one batch of plain ticks for each room. @internal */
+  /** Whether the waiting changes are more than one batch of plain ticks for each room. False if none wait. @internal */
   isWriteDue = false
+  /** The state of each open room after its last change, whether or not that is written. None has ended. */
   private readonly newest = new Map<RoomId, RoomState>()
+  /**
+   * The changes since the last `take`, oldest first. A batch begins where the one before it ends, unless it begins with a
+   * snapshot. An open room's last batch ends with its state in `newest`.
+   */
   private waiting: Changes = new Map()
+  /** The changes of the last `take`, until they are `kept`. */
   private onItsWay: Changes | null = null
-  /** The rooms as of the last `take`. */
+  /**
+   * The open rooms as of the last `take`, which the next checkpoint holds. A room without waiting changes is here exactly
+   * if it is in `newest`.
+   */
   private readonly rooms = new Map<RoomId, RoomState>()
   private readonly ends = new Map<RoomId, Head>()
-  /** Rooms that leave the log once their waiting changes have been taken. */
+  /** Rooms that leave the log once their waiting changes have been taken. All are in `waiting`. */
   private readonly released = new Set<RoomId>()
+  /** Each room's batches since the last checkpoint, at most `unarchivedMax`. */
   private unarchived = new Map<RoomId, Array<EventBatch>>()
-  /** The rooms whose taken events are ahead of their last state record, the longest first. */
+  /** The rooms whose taken events are ahead of their last state record, in ascending order of `sinceMs`. */
   private readonly unrecorded = new Map<RoomId, { readonly sinceMs: number; state: RoomState }>()
 
   /** When `take` has a state record to return even without a change. */
@@ -295,4 +306,42 @@ const keptBefore = (changes: ReadonlyArray<EventBatch | Head> | undefined): numb
       : 0
   }
   return seq
+}
+
+/** Whether each batch begins where the one before it ends, unless it begins with a snapshot. */
+const areContiguous = (changes: ReadonlyArray<EventBatch | Head>): boolean =>
+  changes.every((change, at) => {
+    if (at === 0 || !(change instanceof EventBatch) || change.isNew) return true
+    const before = changes[at - 1]
+    return before instanceof EventBatch && before.to.seq === change.from.seq
+  })
+
+/** Describes each violated invariant. */
+export const invariants = (log: WriteAhead): ReadonlyArray<string> => {
+  const waiting = log["waiting"]
+  const newest = log["newest"]
+  const rooms = log["rooms"]
+  const isWaiting = (room: RoomId): boolean => waiting.has(room)
+  return violated({
+    "a room's waiting events have no gap": [...waiting.values()].every(areContiguous),
+    "a room's waiting changes end with its newest state": [...newest].every(([room, state]) => {
+      const last = waiting.get(room)?.at(-1)
+      return !isWaiting(room) || (last instanceof EventBatch && last.to === state)
+    }),
+    "a room without waiting changes is in the next checkpoint exactly if it is open": [
+      ...newest.keys(),
+      ...rooms.keys()
+    ]
+      .every((room) => isWaiting(room) || newest.has(room) === rooms.has(room)),
+    "no ended room is kept as an open one": [...newest.values(), ...rooms.values()].every(({ ended }) => !ended),
+    "only a room with waiting changes awaits a sync or its release": [...log.roomsToSync, ...log["released"]].every(
+      isWaiting
+    ),
+    "a write is due only while changes wait": !log.isWriteDue || log.hasWaiting,
+    "the rooms that need a state record are in order of age": isAscending(
+      Array.from(log["unrecorded"].values(), ({ sinceMs }) => sinceMs)
+    ),
+    "at most unarchivedMax batches of a room wait for the archive": [...log["unarchived"].values()]
+      .every(({ length }) => length <= unarchivedMax)
+  })
 }

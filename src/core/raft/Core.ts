@@ -20,12 +20,15 @@ export type Ignoring = "old-term" | "has-leader"
 
 export class Core {
   role: Role = "follower"
+  /** At least the term of the log's last entry, and on a leader equal to it. */
   term: number
+  /** The vote in `term`. A candidate or leader has voted for itself. */
   vote: PeerId | null
+  /** The leader of `term`, if known. It is `self` exactly while this node leads. */
   leader: PeerId | null = null
-  /** All entries up to here are committed. */
+  /** All entries up to here are committed. `log.snapshot.index <= commit <= log.lastIndex`. */
   commit: number
-  /** All entries up to here have been output for applying. */
+  /** All entries up to here have been output for applying. `handed <= commit`. */
   handed: number
   /** Ticks since the node last heard from a leader, started an election or, as leader, checked its quorum. */
   electionElapsed = 0
@@ -40,12 +43,13 @@ export class Core {
   readonly votes = new Map<PeerId, boolean>()
   /** Whether the current election was requested by the leader. */
   byTransfer = false
-  /** On the leader, the progress of each member, including itself. */
+  /** On the leader, the progress of each member, including itself. Empty on any other node, as is `leavers`. */
   readonly progress = new Map<PeerId, Progress>()
   /** On the leader, recently removed members that still need to learn of their removal. */
   readonly leavers = new Map<PeerId, Progress>()
   /** On the leader, the index of the first entry of its term. */
   termStart = 0
+  /** The node to which the leader is handing over. Null on any other node. */
   transferee: PeerId | null = null
   uncommittedBytes = 0
   readonly reads: Reads

@@ -53,8 +53,12 @@ export type Mode = "probe" | "replicate" | "snapshot"
 
 export class Progress {
   mode: Mode = "probe"
+  /** The follower's log is known to match the leader's up to here. */
   match = 0
-  /** The index of the next entry to send. Always above `match`. */
+  /**
+   * The index of the next entry to send. Always above `match`, and at most one beyond the leader's last entry. The leader's
+   * record of itself does not use it.
+   */
   next: number
   /** Whether the follower has responded since the last quorum check. `wasActive` covers the period before. */
   active = true

@@ -32,11 +32,11 @@ export class Writes {
   private snapshot: Snapshot | null = null
   /** The log up to here is on disk or being written. */
   private handed: number
-  /** The index up to which the disk matches the in-memory log. */
+  /** The index up to which the disk matches the in-memory log, so never beyond that log's end. */
   lastIndex: number
   /** The index of the latest snapshot on disk. */
   snapshotIndex: number
-  /** The term on disk. `vote` is the vote on disk. */
+  /** The term on disk, which is at most the node's. `vote` is the vote on disk. */
   term: number
   vote: PeerId | null
   /** The commit index on disk. */

@@ -4,13 +4,14 @@
  */
 import { Effect, Layer, Mailbox, Option } from "effect"
 import { headerOf } from "../../core/journal/Records.ts"
-import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
+import { invariants, type WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
 import { logFormatVersion } from "../../protocol/Journal.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import { Invariants } from "../../services/node/Invariants.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { errand } from "../../services/node/Organs.ts"
 import { DiskHealth } from "../../services/storage/DiskHealth.ts"
@@ -94,7 +95,10 @@ export const make = Effect.fnUntraced(function*(
   const clock = yield* Effect.clock
   const work = Effect.unsafeMakeLatch(false)
   const pacing = yield* TickDeferral.pacing(log, work)
+  const { check } = yield* Invariants
+  const checkLog = (): void => check("journal", invariants, log)
   const writer = new JournalWriter({
+    checkLog,
     disk,
     files,
     log,
@@ -117,14 +121,19 @@ export const make = Effect.fnUntraced(function*(
     append: (state, event) => {
       writer.hasApplied ||= event !== null
       log.append(state, event)
+      checkLog()
       pacing.appended()
     },
     caughtUp: () => void (writer.hasApplied = true),
     conclude: (end) => {
       log.conclude(end)
+      checkLog()
       work.unsafeOpen()
     },
-    release: (room) => log.release(room),
+    release: (room) => {
+      log.release(room)
+      checkLog()
+    },
     keepUndone: (room, seed) => {
       // An undone history is archived at once, since only the archive records that it was undone.
       writer.isUrgent ||= log.newestOf(room) !== undefined

@@ -88,6 +88,8 @@ export interface Dependencies {
   readonly disk: Disk
   readonly files: ReturnType<typeof LogFiles.make>
   readonly log: WriteAhead
+  /** Checks the log's invariants, in tests and simulations. */
+  readonly checkLog: () => void
   readonly sync: "100ms" | "actions" | "ack" | "off"
   readonly quorum: boolean
   readonly health: DiskReports | null
@@ -303,6 +305,7 @@ export class JournalWriter {
       const isLast = this.checkpointAtMs !== Infinity && (sinceMs >= this.checkpointAtMs || this.isUrgent)
       const written = files.write(isLast || pacing.isDeferring() ? log.take() : log.take(sinceMs))
       const checkpoint = isLast ? files.checkpoint(log) : null
+      this.deps.checkLog()
       this.isUrgent &&= !isLast
       this.unrecorded.unsafeOpen()
       busy.unsafeOpen()

@@ -6,6 +6,7 @@ import { Effect, Layer, Random, Stream } from "effect"
 import { initial, isVoter } from "../../core/raft/Configuration.ts"
 import type { Change } from "../../core/raft/ConfigurationChange.ts"
 import { fresh, type Stored } from "../../core/raft/Entry.ts"
+import { invariants } from "../../core/raft/Invariants.ts"
 import type { Refusal } from "../../core/raft/Raft.ts"
 import * as CoreRandom from "../../core/Random.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -16,6 +17,7 @@ import { StateMachine, type StateMachineService } from "../../services/consensus
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { Activity, paced } from "../../services/node/Activity.ts"
+import { Invariants } from "../../services/node/Invariants.ts"
 import { organ, repeatedly } from "../../services/node/Organs.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { DiskHealth } from "../../services/storage/DiskHealth.ts"
@@ -222,6 +224,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
   const wake = (): void => void (isTurning || work.unsafeOpen())
   let stopped: RaftLogError | null = null
 
+  const { check } = yield* Invariants
   const makeNonce = yield* nonces
   const node = new RaftNode(
     channel.self,
@@ -251,6 +254,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
     input()
     isTurning = false
     node.turn()
+    check("raft", invariants, node.raft)
     if (node.writes.length > 0) disk.unsafeOpen()
     return send()
   }

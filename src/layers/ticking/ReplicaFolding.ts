@@ -9,7 +9,7 @@ import { Folding } from "../../core/replica/Folding.ts"
 import { Interregna } from "../../core/replica/Interregna.ts"
 import type { ReignChange } from "../../core/replica/ReignHistory.ts"
 import { weigh } from "../../core/replica/Weighing.ts"
-import { type HeldRooms, trackerOf } from "../../core/RoomStore.ts"
+import { type HeldRooms, invariants, trackerOf } from "../../core/RoomStore.ts"
 import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
 import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
 import type { Cut } from "../../protocol/Event.ts"
@@ -25,6 +25,7 @@ import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { Inspector } from "../../services/node/Inspector.ts"
+import { Invariants } from "../../services/node/Invariants.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as Supervision from "../faults/Supervision.ts"
@@ -129,11 +130,13 @@ export const layer = Layer.scopedContext(
           noticeDelayMs
         )
       ), yield* idleUntil(nowMs))
+    const { check } = yield* Invariants
     const reached = new Reached()
     const folded: Following.Dependencies["restored"] = (state, reign) => {
       const mayRest = state.stranded !== undefined || (game.lifetime !== undefined && !hasPlayers(state))
       interregna.folded(state.room, reign, state.clock, nowMs(), mayRest)
       reached.look(rooms)
+      check("replica", invariants, rooms)
     }
     const undone = yield* UndonePlay.make(notices)
     const dev = yield* DevHooks

@@ -4,6 +4,7 @@
  */
 import { isMissed } from "../../core/replica/Missed.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { invariants as roomInvariants } from "../../core/RoomInvariants.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign } from "../../protocol/Reign.ts"
@@ -221,6 +222,7 @@ export class Oracles {
       this.actions.folded(known, state)
       this.order.folded(known, state)
       this.effects.folded(known, state)
+      for (const what of roomInvariants(state)) this.world.fail("invariant", `${known.node.name}: room: ${what}`)
       if (this.world.isCommitted) this.effects.shown(state)
       known.state = state
     }

@@ -2,6 +2,7 @@
 import { Equal, Utils } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import { contains, type RoomState } from "../../core/Room.ts"
+import { invariants as roomInvariants } from "../../core/RoomInvariants.ts"
 import { locksOf } from "../../core/standby/Registry.ts"
 import { hash } from "../../core/StateHash.ts"
 import { shardOf } from "../../layers/cluster/Ring.ts"
@@ -251,6 +252,7 @@ export class Owners {
 
   released(state: RoomState, ageMs: number, nowMs: number): void {
     const { ended, reign: { epoch, host }, room, seq } = state
+    for (const what of roomInvariants(state)) this.fail(`invariant: room ${room}: ${what}`)
     // A room's final event keeps the reign that ordered it, whichever runner shows it.
     if (ended) return
     const reigns = this.reigns.get(room) ?? new Map<number, Reign>()

@@ -1,6 +1,7 @@
 /** An in-memory cluster. Messages are queued until the test delivers them, and disks sync immediately by default. */
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { type Entry, fresh, type Snapshot, type Stored } from "../../../src/core/raft/Entry.ts"
+import { invariants } from "../../../src/core/raft/Invariants.ts"
 import type { Message, MessageOf } from "../../../src/core/raft/Message.ts"
 import { defaults, type Options } from "../../../src/core/raft/Options.ts"
 import type { Read, Write } from "../../../src/core/raft/Output.ts"
@@ -67,6 +68,7 @@ export class Node {
 
   settle(): void {
     const { committed, messages, more, reads, restore, write } = this.raft.take()
+    for (const what of invariants(this.raft)) throw new Error(`${this.id} breaks an invariant: ${what}`)
     for (const { message, to } of messages) this.cluster.sent.push({ from: this.id, to, message })
     if (restore !== null) this.restored.push(restore)
     this.entries.push(...committed)

@@ -3,6 +3,7 @@ import { assert, describe, it } from "vitest"
 import { type End, Folding, shownAs } from "../../../src/core/replica/Folding.ts"
 import * as Room from "../../../src/core/Room.ts"
 import type { RoomState } from "../../../src/core/Room.ts"
+import { invariants } from "../../../src/core/RoomStore.ts"
 import type { Event } from "../../../src/protocol/Event.ts"
 import type { RoomId, Seq } from "../../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../../src/protocol/Reign.ts"
@@ -39,9 +40,15 @@ const make = () => {
     ended: []
   }
   const isInput = (input: unknown) => typeof (input as { readonly add: unknown }).add === "number"
-  const folding = new Folding(rules, isInput, {
-    folded: ({ seq }) => told.folded.push(seq),
-    shown: (state) => told.shown.push(state),
+  const folding: Folding = new Folding(rules, isInput, {
+    folded: ({ seq }) => {
+      told.folded.push(seq)
+      assert.isEmpty(invariants(folding.rooms))
+    },
+    shown: (state) => {
+      told.shown.push(state)
+      assert.isEmpty(invariants(folding.rooms))
+    },
     lost: (_, lost) => told.lost.push(lost),
     ended: (end) => told.ended.push(end)
   })

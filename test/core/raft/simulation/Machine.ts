@@ -1,6 +1,7 @@
 /** A node's process and disk: drives the Raft core and is the target of faults. */
 import type { Configuration } from "../../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../../src/core/raft/Entry.ts"
+import { invariants } from "../../../../src/core/raft/Invariants.ts"
 import type { Options } from "../../../../src/core/raft/Options.ts"
 import type { Envelope, Write } from "../../../../src/core/raft/Output.ts"
 import { Raft } from "../../../../src/core/raft/Raft.ts"
@@ -20,6 +21,8 @@ export interface World {
   readonly send: (from: PeerId, envelope: Envelope) => void
   readonly up: () => Iterable<Raft>
   readonly counts: Counts
+  /** False for a mutant's script, in which a node's own invariants would report the fault before the oracle can. */
+  readonly checksInvariants: boolean
 }
 
 /** Coverage counters. A simulation proves nothing about events that never occur in it. */
@@ -169,5 +172,7 @@ export class Machine {
       this.world.counts.truncations++
     }
     oracle.stepped(raft, this.seen, this.world.up())
+    if (!this.world.checksInvariants) return
+    for (const what of invariants(raft)) throw new Violation(what, this.id)
   }
 }

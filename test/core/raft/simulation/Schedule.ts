@@ -143,6 +143,7 @@ export class Schedule {
       options: { ...options, appendEntriesMax: layout ? 1 : 1 + this.below(options.appendEntriesMax) },
       chance,
       counts: this.counts,
+      checksInvariants: layout === undefined,
       up: () => this.up(),
       send: (from, { message, to }) => {
         this.oracle.sent(from, to, message)

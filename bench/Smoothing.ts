@@ -1,8 +1,8 @@
 /** `npm run bench -- smoothing`: the position error of remote objects under each smoothing method. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
-import * as Course from "../src/core/smoothing/Course.ts"
-import { methods } from "../src/core/smoothing/RemoteObject.ts"
+import * as Course from "../src/core/client/smoothing/Course.ts"
+import { methods } from "../src/core/client/smoothing/RemoteObject.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 

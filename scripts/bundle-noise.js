@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 /**
- * Regenerates src/core/noise/Library.ts from the `noise-handshake` package.
+ * Regenerates src/core/network/noise/Library.ts from the `noise-handshake` package.
  *
  * That package requires libsodium, a large native addon, and a library cannot replace a dependency's dependency in its
  * users' installations or bundlers. So its code is bundled into the source, with its imports pointed at
- * src/core/noise/Primitives.ts. The override in package.json keeps the addon out of this repository's node_modules too.
+ * src/core/network/noise/Primitives.ts. The override in package.json keeps the addon out of this repository's node_modules too.
  */
 import { buildSync } from "esbuild"
 import { readFileSync, writeFileSync } from "node:fs"
@@ -12,7 +12,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
-export const libraryPath = join(root, "src", "core", "noise", "Library.ts")
+export const libraryPath = join(root, "src", "core", "network", "noise", "Library.ts")
 
 /** @returns {string} */
 export const library = () => {

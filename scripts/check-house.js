@@ -108,7 +108,7 @@ const floors = [
 const floorOf = (folder) => floors.findIndex((folders) => folders.includes(folder))
 
 /** The parts of the client that `hostless/client` does not publish. */
-const clientInternals = /^src\/(?:client\/(?!index\.ts$)|core\/(?:screen|tab)\/|webrtc\/|services\/)/
+const clientInternals = /^src\/(?:client\/(?!index\.ts$)|core\/(?:client\/session|tab)\/|webrtc\/|services\/)/
 
 /** The modules that run only on Node. */
 const onNode = new Set(["layers", "simulation", "testing", "programs", "vite", "attach"])

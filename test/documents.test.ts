@@ -51,10 +51,10 @@ test("the reference names every member of a game and of its context", () => {
 })
 
 test("the page on define names every further member of the contract, and every function that wraps a state", () => {
-  const members = ["src/games/Contract.ts", "src/core/Rules.ts"].flatMap((path) =>
+  const members = ["src/games/Contract.ts", "src/core/room/Rules.ts"].flatMap((path) =>
     read(path).match(/(?<=readonly )\w+(?=\??:)/g)!
   )
-  const wrappers = read("src/core/Commands.ts").match(/\w+(?= = <const Given)/g)!
+  const wrappers = read("src/core/room/Commands.ts").match(/\w+(?= = <const Given)/g)!
   assert.includeMembers([...members, ...wrappers], ["onWake", "lateJoin", "think", "emit"])
   const named = new Set([...namedIn("docs/reference.md"), ...namedIn("docs/define.md")])
   assert.deepEqual([...members, ...wrappers].filter((name) => !named.has(name)), [])

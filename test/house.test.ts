@@ -71,7 +71,7 @@ describe("import rules", () => {
   })
 
   it("the built-in page may import the public client, but none of its internals", () => {
-    const modules = ["client/index", "client/Client", "client/tab/Slots", "core/screen/Step", "webrtc/Clock"]
+    const modules = ["client/index", "client/Client", "client/tab/Slots", "core/client/session/Step", "webrtc/Clock"]
     expectTold({
       ...Object.fromEntries(modules.map((name) => [`src/${name}.ts`, "export const a = 1\n"])),
       "src/web/app/B.tsx": modules.map((name) => `import type { a } from "../../${name}.ts"\n`).join("")

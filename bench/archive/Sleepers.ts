@@ -1,7 +1,7 @@
 /** Makes the files of many sleeping rooms without playing in them. */
-import * as Room from "../../src/core/Room.ts"
-import { digest } from "../../src/core/SeatTokens.ts"
-import { listingOf } from "../../src/core/sequencer/Sleep.ts"
+import { listingOf } from "../../src/core/host/sequencer/Sleep.ts"
+import * as Room from "../../src/core/room/Room.ts"
+import { digest } from "../../src/core/room/SeatTokens.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"

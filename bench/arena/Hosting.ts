@@ -1,8 +1,8 @@
 /** Replays a bot match through the host's code for applying events and producing messages, without sockets. */
-import * as Room from "../../src/core/Room.ts"
-import { RoomFeed } from "../../src/core/screen/RoomFeed.ts"
-import { type ViewCodec, viewCodec } from "../../src/core/screen/ViewCodec.ts"
-import { ViewSender } from "../../src/core/screen/ViewSender.ts"
+import { RoomFeed } from "../../src/core/client/session/RoomFeed.ts"
+import { type ViewCodec, viewCodec } from "../../src/core/client/session/ViewCodec.ts"
+import { ViewSender } from "../../src/core/client/session/ViewSender.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"

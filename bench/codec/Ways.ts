@@ -1,7 +1,7 @@
 /** The view encodings under test: MessagePack, and bit-packed deltas against the last view or a predicted view. */
-import { BitWriter, readAll } from "../../src/core/codec/Bits.ts"
-import { type Codec, compile } from "../../src/core/codec/Codec.ts"
-import * as Delta from "../../src/core/Delta.ts"
+import { BitWriter, readAll } from "../../src/core/data/codec/Bits.ts"
+import { type Codec, compile } from "../../src/core/data/codec/Codec.ts"
+import * as Delta from "../../src/core/data/Delta.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { GatherView } from "../../src/games/gather/Schemas.ts"
 import { Gather, Pong } from "../../src/games/index.ts"

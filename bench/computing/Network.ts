@@ -1,5 +1,5 @@
 /** A seeded network model that gives the input latency of each architecture. */
-import { source } from "../../src/core/Random.ts"
+import { source } from "../../src/core/data/Random.ts"
 import * as Figures from "../../src/programs/cli/Figures.ts"
 
 export interface Network {

@@ -1,6 +1,6 @@
 /** A game played by its bots and recorded tick by tick, as the workload for every architecture. */
-import { source } from "../../src/core/Random.ts"
-import * as StateHash from "../../src/core/StateHash.ts"
+import { source } from "../../src/core/data/Random.ts"
+import * as StateHash from "../../src/core/data/StateHash.ts"
 import type { AnyGame, SeatInput } from "../../src/games/Game.ts"
 import { SeatId } from "../../src/protocol/Ids.ts"
 

@@ -1,7 +1,7 @@
 /** One match of the arena on a real node in virtual time, and how the players' frames differed from the host's ticks. */
 import { Context, Effect, Layer, Scope } from "effect"
 import type { Endpoint } from "../../src/client/Transport.ts"
-import { sourceOf } from "../../src/core/admission/Source.ts"
+import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"

@@ -3,7 +3,7 @@
  * 0.5.0, because a game from `game()` cannot change its kind of prediction afterwards.
  */
 import { Schema } from "effect"
-import { announce, stateOf } from "../../src/core/Commands.ts"
+import { announce, stateOf } from "../../src/core/room/Commands.ts"
 import type { AnyGame, SeatInput } from "../../src/games/Game.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 import arena from "../../test/compat/releases/0.5.0/templates/arena/game.ts"

@@ -3,8 +3,8 @@
  */
 import { Effect, type Scope } from "effect"
 import { WebSocket } from "ws"
-import * as Session from "../../src/core/screen/State.ts"
-import { step } from "../../src/core/screen/Step.ts"
+import * as Session from "../../src/core/client/session/State.ts"
+import { step } from "../../src/core/client/session/Step.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"

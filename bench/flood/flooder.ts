@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto"
 import { createSocket } from "node:dgram"
 import { connect, type Socket } from "node:net"
 import { constants, setPriority } from "node:os"
-import { encode, encodeData } from "../../src/core/udp/Packet.ts"
+import { encode, encodeData } from "../../src/core/network/udp/Packet.ts"
 import { encodeBody, encodeFrame } from "../../src/protocol/Frame.ts"
 import type { Flood } from "./Flood.ts"
 

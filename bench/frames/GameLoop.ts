@@ -1,5 +1,5 @@
 /** A typical game loop: a fixed frame rate, with each frame blocking the thread for a while. */
-import { source } from "../../src/core/Random.ts"
+import { source } from "../../src/core/data/Random.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import type { GatherInput } from "../../src/games/gather/Schemas.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"

@@ -5,7 +5,7 @@
 import { NodeRuntime } from "@effect/platform-node"
 import { Effect, type Scope } from "effect"
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads"
-import { source } from "../../src/core/Random.ts"
+import { source } from "../../src/core/data/Random.ts"
 import { GameLoop } from "./GameLoop.ts"
 import type { Answered, Asked, Heard, Measure, Setup } from "./Protocol.ts"
 import * as RaftSide from "./RaftSide.ts"

@@ -1,9 +1,9 @@
 /** Checks the options of `attach`, and completes them from the environment. Errors never quote a value, which may be secret. */
 import { Either, Predicate, Schema } from "effect"
 import { readFileSync } from "node:fs"
-import { further } from "../core/admission/Allowances.ts"
-import { decodeText } from "../core/text/TextFile.ts"
-import { tidy } from "../core/text/Typed.ts"
+import { decodeText } from "../core/data/text/TextFile.ts"
+import { tidy } from "../core/data/text/Typed.ts"
+import { further } from "../core/network/admission/Allowances.ts"
 import { type AnyGame, define } from "../games/Game.ts"
 import * as Proxies from "../layers/http/Proxies.ts"
 import { outsideOf } from "../layers/http/RequestChecks.ts"

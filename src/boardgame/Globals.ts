@@ -3,7 +3,7 @@
  * the same results. While the game's code runs, both therefore come from the room's log.
  */
 // oxlint-disable no-restricted-globals -- The clock is replaced here, not read.
-import { replace, restore } from "../core/faults/Replacements.ts"
+import { replace, restore } from "../core/host/faults/Replacements.ts"
 
 export interface Globals {
   /** Since 1970. */

@@ -1,8 +1,8 @@
 /** Turns a boardgame.io game into rules: a room holds one match, whose `playerID`s its seats claim. */
 import type { AiEnumerate, Game, State } from "boardgame.io"
 import { Schema } from "effect"
-import { actionBytesCeiling } from "../core/ClientValues.ts"
-import type { Lifetime } from "../core/Rules.ts"
+import { actionBytesCeiling } from "../core/data/ClientValues.ts"
+import type { Lifetime } from "../core/room/Rules.ts"
 import type { Context, PlayerContext } from "../games/form/Context.ts"
 import type { BotContext, ContextGame, Upgrade } from "../games/form/Form.ts"
 import { game } from "../games/form/Game.ts"

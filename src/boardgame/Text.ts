@@ -2,7 +2,7 @@
  * boardgame.io's values as JSON text. They are not plain data as hostless defines it: they may hold `undefined` and NaN, any
  * key and any depth, and a game may rely on the order of their keys, which a view's delta does not keep.
  */
-import { kindOf } from "../core/Plain.ts"
+import { kindOf } from "../core/data/Plain.ts"
 
 /** Begins a string that stands for a value that JSON lacks. A real string that begins with it gets a second one. */
 const mark = "\u0000"

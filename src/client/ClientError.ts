@@ -1,6 +1,6 @@
 /** The errors of `hostless/client`. */
-import type { ActionFailure } from "../core/screen/ActionQueue.ts"
-import type { Refusal } from "../core/screen/State.ts"
+import type { ActionFailure } from "../core/client/session/ActionQueue.ts"
+import type { Refusal } from "../core/client/session/State.ts"
 
 /** Why a connection, a seat, an input or an action failed. */
 export type ClientErrorReason =

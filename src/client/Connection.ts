@@ -2,9 +2,9 @@
  * A client's connection to a node. It reconnects whenever it breaks, and asks its owner for another node if this one
  * stays down. `NodeLink` holds the policy.
  */
-import * as KeepAlive from "../core/screen/KeepAlive.ts"
-import * as NodeLink from "../core/screen/NodeLink.ts"
-import { PieceReader } from "../core/screen/PieceReader.ts"
+import * as KeepAlive from "../core/client/session/KeepAlive.ts"
+import * as NodeLink from "../core/client/session/NodeLink.ts"
+import { PieceReader } from "../core/client/session/PieceReader.ts"
 import { encodeBody } from "../protocol/Frame.ts"
 import { readPiece } from "../protocol/Pieces.ts"
 import type { ScreenMessage } from "../protocol/Session.ts"

@@ -1,6 +1,6 @@
 /** What a room has in addition if its game comes from `game()`: named moves, and the public part of the rules' context. */
-import { isTimer } from "../core/context/TimerKeys.ts"
-import type { ReceivedView } from "../core/screen/Views.ts"
+import type { ReceivedView } from "../core/client/session/Views.ts"
+import { isTimer } from "../core/room/context/TimerKeys.ts"
 import type { ContextGame, MatchEnd, MoveCalls } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { ClientError } from "./ClientError.ts"

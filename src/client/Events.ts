@@ -1,7 +1,7 @@
 /** Passes the events that the rules have announced to the app's listeners. */
-import { Expectations, type Predicted } from "../core/prediction/Expectations.ts"
-import { hear, type Heard, type Hearing } from "../core/screen/Hearing.ts"
-import { seatIn } from "../core/screen/State.ts"
+import { Expectations, type Predicted } from "../core/client/prediction/Expectations.ts"
+import { hear, type Heard, type Hearing } from "../core/client/session/Hearing.ts"
+import { seatIn } from "../core/client/session/State.ts"
 import type { Client } from "./Client.ts"
 import { Listeners } from "./Listeners.ts"
 import type { EventInfo, EventOptions } from "./Room.ts"

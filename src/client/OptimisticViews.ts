@@ -1,7 +1,7 @@
 /** Shows the player's pending actions in the room's views, by the game's `predictAction`. */
-import type { ActionQueue } from "../core/screen/ActionQueue.ts"
-import { type Unconfirmed, unconfirmed } from "../core/screen/Unconfirmed.ts"
-import type { ReceivedView } from "../core/screen/Views.ts"
+import type { ActionQueue } from "../core/client/session/ActionQueue.ts"
+import { type Unconfirmed, unconfirmed } from "../core/client/session/Unconfirmed.ts"
+import type { ReceivedView } from "../core/client/session/Views.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomState } from "./Room.ts"

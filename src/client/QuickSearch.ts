@@ -1,5 +1,5 @@
-/** A client's side of quick match, from the first request until the player's match begins (see `core/WaitingRooms`). */
-import { isOpen } from "../core/Match.ts"
+/** A client's side of quick match, from the first request until the player's match begins (see `core/host/WaitingRooms`). */
+import { isOpen } from "../core/room/Match.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { ScreenMessage } from "../protocol/Session.ts"

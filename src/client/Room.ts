@@ -1,7 +1,7 @@
 /** The public types of a connected room. */
-import type { PredictionMeasures } from "../core/prediction/Predictor.ts"
-import type { Download } from "../core/screen/PieceReader.ts"
-import type { Points } from "../core/smoothing/Smoothing.ts"
+import type { PredictionMeasures } from "../core/client/prediction/Predictor.ts"
+import type { Download } from "../core/client/session/PieceReader.ts"
+import type { Points } from "../core/client/smoothing/Smoothing.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions, Stage } from "../protocol/Match.ts"
 import type { BotLevel } from "../protocol/Session.ts"

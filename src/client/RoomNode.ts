@@ -1,5 +1,5 @@
 /** A room's node: whether it fits the app, its link, when to leave it, and how to find another. */
-import * as NodeLink from "../core/screen/NodeLink.ts"
+import * as NodeLink from "../core/client/session/NodeLink.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import type { Welcome } from "../protocol/Session.ts"

@@ -1,6 +1,6 @@
 /** Makes sure that every rollback and every change of host reaches the app or, failing that, the player. */
-import type { Output } from "../core/screen/State.ts"
-import type { ReceivedView } from "../core/screen/Views.ts"
+import type { Output } from "../core/client/session/State.ts"
+import type { ReceivedView } from "../core/client/session/Views.ts"
 import type { HostChanged } from "../protocol/Session.ts"
 import type { Client } from "./Client.ts"
 import { Listeners } from "./Listeners.ts"

@@ -1,7 +1,7 @@
 /** The public types of `openSession`, for front ends that need more than a `Room`. */
-import type { NodeLink } from "../core/screen/NodeLink.ts"
-import type { Download } from "../core/screen/PieceReader.ts"
-import type { Viewed } from "../core/screen/ViewCodec.ts"
+import type { NodeLink } from "../core/client/session/NodeLink.ts"
+import type { Download } from "../core/client/session/PieceReader.ts"
+import type { Viewed } from "../core/client/session/ViewCodec.ts"
 import type { Profile, RoomId, SeatToken } from "../protocol/Ids.ts"
 import type { TokenChain } from "../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Welcome } from "../protocol/Session.ts"

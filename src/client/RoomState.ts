@@ -1,8 +1,8 @@
 /** Derives the public values of a room from a client. */
-import { isSame } from "../core/prediction/Same.ts"
+import type { ReceivedView } from "../core/client/session/Views.ts"
+import { isSame } from "../core/data/Same.ts"
 import { majority } from "../core/raft/Quorum.ts"
-import { optionRulesOf } from "../core/Rules.ts"
-import type { ReceivedView } from "../core/screen/Views.ts"
+import { optionRulesOf } from "../core/room/Rules.ts"
 import { seenFrom } from "../core/tab/Viewpoint.ts"
 import type { ContextGame } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"

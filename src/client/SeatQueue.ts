@@ -1,5 +1,5 @@
 /** A client's wait for a free seat. Between tabs, the players also take turns (see `core/tab/Turns`). */
-import { isOpen } from "../core/Match.ts"
+import { isOpen } from "../core/room/Match.ts"
 import { mayTake, mustGiveWay, type Table } from "../core/tab/Turns.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { Client } from "./Client.ts"

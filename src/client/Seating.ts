@@ -1,7 +1,7 @@
 /** The room and seat that an app wants. They are stored, so that a reload resumes them. */
-import { playerOptionsProblem } from "../core/context/PlayerOptions.ts"
-import { optionRulesOf } from "../core/Rules.ts"
-import type { Played } from "../core/screen/Positions.ts"
+import type { Played } from "../core/client/session/Positions.ts"
+import { playerOptionsProblem } from "../core/room/context/PlayerOptions.ts"
+import { optionRulesOf } from "../core/room/Rules.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { mainRoom, nameOf, type RoomId, type SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"

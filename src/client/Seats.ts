@@ -8,9 +8,9 @@
  *   there up to 0.4.0, and are now in the `MatchIndex`.
  */
 import { Schema } from "effect"
-import { playerColors } from "../core/PlayerColors.ts"
-import * as KeptSeats from "../core/screen/KeptSeats.ts"
-import type { TokenStore } from "../core/screen/TokenChain.ts"
+import * as KeptSeats from "../core/client/session/KeptSeats.ts"
+import type { TokenStore } from "../core/client/session/TokenChain.ts"
+import { playerColors } from "../core/room/PlayerColors.ts"
 import { mainRoom, Profile, RoomId, SeatToken } from "../protocol/Ids.ts"
 import { TokenChain } from "../protocol/SeatTokens.ts"
 import { guard } from "../protocol/Validation.ts"

@@ -93,7 +93,7 @@ export class SignIn {
     const sent = answer._tag === "signed-out" && answer.reason === "expired" ? undefined : line.sent.shift()
     if (answer._tag === "signed-out") return this.signedOut(line, answer)
     const renewInMs = answer.renewInMs ?? Infinity
-    // This inverts `renewInMs` of `core/SignIn`.
+    // This inverts `renewInMs` of `core/host/SignIn`.
     const untilMs = this.clock.dateMs() + renewInMs + Math.min(30_000, renewInMs / 3)
     this.accepted = { token: sent?.token ?? null, untilMs }
     line.wasIn = true

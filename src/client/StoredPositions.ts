@@ -1,10 +1,10 @@
 /**
- * Where a page stores how far it has seen each room (see `core/screen/Positions`). `played:ROOM` is beside the seat.
+ * Where a page stores how far it has seen each room (see `core/client/session/Positions`). `played:ROOM` is beside the seat.
  * Closing a tab clears `sessionStorage`, so there is a copy in `localStorage`, where `played` lists the rooms.
  */
 import { Schema } from "effect"
-import type { PositionStore } from "../core/screen/Positions.ts"
-import { continues } from "../core/screen/Views.ts"
+import type { PositionStore } from "../core/client/session/Positions.ts"
+import { continues } from "../core/client/session/Views.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import { StoredPosition } from "../protocol/StoredPosition.ts"
 import { guard } from "../protocol/Validation.ts"

@@ -1,5 +1,5 @@
 /** The interface between a client and whatever carries its messages, such as a WebSocket. */
-import type { Door } from "../core/screen/NodeLink.ts"
+import type { Door } from "../core/client/session/NodeLink.ts"
 
 /** How long a nearby node may take to answer an HTTP request. */
 export const answerMsMax = 1_500

@@ -1,5 +1,5 @@
 /** Connects an app to a room. */
-import type { Download } from "../core/screen/PieceReader.ts"
+import type { Download } from "../core/client/session/PieceReader.ts"
 import type { ContextGame } from "../games/form/Form.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"

@@ -9,10 +9,10 @@
  * room.setReady()
  * ```
  */
+export type { PredictionMeasures } from "../core/client/prediction/Predictor.ts"
+export type { Download } from "../core/client/session/PieceReader.ts"
+export type { Point, Points } from "../core/client/smoothing/Smoothing.ts"
 export type { Explanation } from "../core/diagnosis/Explain.ts"
-export type { PredictionMeasures } from "../core/prediction/Predictor.ts"
-export type { Download } from "../core/screen/PieceReader.ts"
-export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 export type { MatchEnd } from "../games/form/Form.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
 export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"

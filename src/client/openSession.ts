@@ -1,8 +1,8 @@
 /** Opens a client at once, for front ends that draw their own lobby and connection screens, as the built-in page does. */
 import { Struct } from "effect"
-import { predicts } from "../core/prediction/PredictedRules.ts"
-import { offered } from "../core/screen/KeptSeats.ts"
-import type { Viewed } from "../core/screen/ViewCodec.ts"
+import { offered } from "../core/client/session/KeptSeats.ts"
+import type { Viewed } from "../core/client/session/ViewCodec.ts"
+import { predicts } from "../core/room/PredictedRules.ts"
 import type { Party } from "../core/tab/Joining.ts"
 import { ownId, seatsOf, seenFrom } from "../core/tab/Viewpoint.ts"
 import type { AnyGame } from "../games/Game.ts"

@@ -2,14 +2,14 @@
  * Decides what becomes of a room that other rules have run, wherever it was stored. Pure. A host calls it once it has the
  * end of the room's log, and logs the result as one entry.
  */
-import { noReceipts } from "../core/Actions.ts"
-import { accountsIn, idsOf, withFormer } from "../core/backend/Record.ts"
-import { shifted } from "../core/faults/Suspended.ts"
-import { isUnused } from "../core/Namesakes.ts"
-import { reigned, type RoomState } from "../core/Room.ts"
-import * as RoomTime from "../core/RoomTime.ts"
-import { mayRun, originOf } from "../core/updates/RulesId.ts"
-import * as UndoPoints from "../core/updates/UndoPoints.ts"
+import { mayRun, originOf } from "../core/host/RulesId.ts"
+import { isUnused } from "../core/replication/updates/Namesakes.ts"
+import * as UndoPoints from "../core/replication/updates/UndoPoints.ts"
+import { noReceipts } from "../core/room/Actions.ts"
+import { accountsIn, idsOf, withFormer } from "../core/room/BackendRecord.ts"
+import { reigned, type RoomState } from "../core/room/Room.ts"
+import * as RoomTime from "../core/room/RoomTime.ts"
+import { shifted } from "../core/room/Suspended.ts"
 import type { EventOf } from "../protocol/Event.ts"
 import type { Seq } from "../protocol/Ids.ts"
 import { equals } from "../protocol/Reign.ts"

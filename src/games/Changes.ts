@@ -1,8 +1,8 @@
 /** A migration that loops costs a host its role. If every epoch tried it again, no host would last, so a process tries it once. */
-import { setBounded } from "../core/BoundedMap.ts"
-import type { RoomState } from "../core/Room.ts"
-import { hash } from "../core/StateHash.ts"
-import { mayRun, originOf } from "../core/updates/RulesId.ts"
+import { setBounded } from "../core/data/BoundedMap.ts"
+import { hash } from "../core/data/StateHash.ts"
+import { mayRun, originOf } from "../core/host/RulesId.ts"
+import type { RoomState } from "../core/room/Room.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { RulesId } from "../protocol/RulesId.ts"

@@ -11,7 +11,7 @@
  *   and records, but no classes, Maps, Dates or `undefined`.
  */
 import type { Schema } from "effect"
-import type { Rules } from "../core/Rules.ts"
+import type { Rules } from "../core/room/Rules.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 

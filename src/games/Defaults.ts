@@ -1,6 +1,6 @@
 /** The members that `define` adds to a game that lacks them. Stored matches depend on them, so they never change. */
 import { Schema } from "effect"
-import { asStandIn } from "../core/Stepless.ts"
+import { asStandIn } from "../core/room/Stepless.ts"
 import type { AnyGame, Outcome } from "./Contract.ts"
 
 const unchanged = (state: unknown): unknown => state

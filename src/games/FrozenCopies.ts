@@ -8,9 +8,9 @@ import {
   narrowed,
   noEntries,
   noFields
-} from "../core/checks/Counterparts.ts"
-import { kindOf, stateDepthMax } from "../core/Plain.ts"
-import { isContainer, isEqual, sameBytes } from "../core/StateHash.ts"
+} from "../core/data/checks/Counterparts.ts"
+import { kindOf, stateDepthMax } from "../core/data/Plain.ts"
+import { isContainer, isEqual, sameBytes } from "../core/data/StateHash.ts"
 
 type List = ReadonlyArray<unknown>
 

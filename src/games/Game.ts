@@ -1,8 +1,8 @@
 /** `define`, which infers the types of a game from its schemas. `Contract.ts` says what a game must keep to. */
-import type { WithCommands } from "../core/Commands.ts"
-import type { Answer, CommandContext, ErasedAccount, Lobby, Refusal, SeatInput } from "../core/Rules.ts"
-import * as Seats from "../core/Seats.ts"
-import type { SecretRandom } from "../core/SecretRandom.ts"
+import type { SecretRandom } from "../core/data/SecretRandom.ts"
+import type { WithCommands } from "../core/room/Commands.ts"
+import type { Answer, CommandContext, ErasedAccount, Lobby, Refusal, SeatInput } from "../core/room/Rules.ts"
+import * as Seats from "../core/room/Seats.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { AnyGame, Backend, Bot, Game, MatchRules, Migration } from "./Contract.ts"
@@ -10,7 +10,7 @@ import { withDefaults } from "./Defaults.ts"
 import { check } from "./GameChecks.ts"
 import { type SchemaOf, withEffectSchemas } from "./StandardSchemas.ts"
 
-export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
+export { type Refusal, refuse, type SeatInput } from "../core/room/Rules.ts"
 export type { AnyGame, Backend, Bot, Game, MatchRules, Migration, Outcome, PredictionOptions } from "./Contract.ts"
 
 /** A value with literals of every kind. As a contextual type, it keeps a rule's literals from being widened. */

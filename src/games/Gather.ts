@@ -7,7 +7,7 @@
  * moves by one of a few fixed strides per axis. That needs only addition and clamping, which every engine computes
  * identically, so prediction matches the host exactly.
  */
-import * as Random from "../core/Random.ts"
+import * as Random from "../core/data/Random.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import { define, type Outcome, type SeatInput } from "./Game.ts"
 import { gatherBot } from "./gather/Bot.ts"

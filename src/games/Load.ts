@@ -1,5 +1,5 @@
 /** Decides whether a stored room can continue under the running game. Pure. */
-import type { RoomState } from "../core/Room.ts"
+import type { RoomState } from "../core/room/Room.ts"
 import { stateGuard } from "../protocol/Validation.ts"
 import type { AnyGame } from "./Game.ts"
 import { contentCheck } from "./StateProblems.ts"

@@ -1,6 +1,6 @@
 /** Finds members of a game that `define` ignores, and the ones that they may stand for. */
 import { distance } from "fastest-levenshtein"
-import { isSame } from "../core/prediction/Same.ts"
+import { isSame } from "../core/data/Same.ts"
 import type { AnyGame, MatchRules } from "./Contract.ts"
 import { defaults } from "./Defaults.ts"
 import { lettersOf } from "./form/Spelling.ts"

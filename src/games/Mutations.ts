@@ -2,10 +2,10 @@
  * Detects rules that change their state in place. Comparing the state with a copy finds every change and its field.
  * Freezing the state is cheaper and finds the line, but misses bytes, and the writes of code that is not in strict mode.
  */
-import { type Fields, narrowed, noFields } from "../core/checks/Counterparts.ts"
-import { kindOf, stateDepthMax, statePath } from "../core/Plain.ts"
-import { firstDifferences, isContainer } from "../core/StateHash.ts"
-import { withMarkOf } from "../core/Stepless.ts"
+import { type Fields, narrowed, noFields } from "../core/data/checks/Counterparts.ts"
+import { kindOf, stateDepthMax, statePath } from "../core/data/Plain.ts"
+import { firstDifferences, isContainer } from "../core/data/StateHash.ts"
+import { withMarkOf } from "../core/room/Stepless.ts"
 import type { AnyGame } from "./Game.ts"
 
 /** A rule that takes the state as its first argument. */

@@ -12,7 +12,7 @@
  * - When a player leaves, their side becomes a wall. The last remaining player wins.
  */
 import { Record, Schema } from "effect"
-import * as Random from "../core/Random.ts"
+import * as Random from "../core/data/Random.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import { define, type Outcome, type SeatInput } from "./Game.ts"
 import { type Flight, fly, restingBall, serve, speedAfter, struck, turnedToGuards } from "./pong/Ball.ts"

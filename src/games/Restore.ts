@@ -2,8 +2,8 @@
  * Turns a room from a backup into the entry with which its new host continues it. The log keeps its numbers and its lineage,
  * so a client can tell what the backup lacks. The entry's salt gives new play new keys.
  */
-import { renewed } from "../core/Renewal.ts"
-import type { RoomState } from "../core/Room.ts"
+import { renewed } from "../core/room/Renewal.ts"
+import type { RoomState } from "../core/room/Room.ts"
 import type { Seq } from "../protocol/Ids.ts"
 import type { Restored } from "../protocol/Operation.ts"
 import { type Change, decide, type Options, strand } from "./Change.ts"

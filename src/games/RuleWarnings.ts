@@ -4,9 +4,9 @@
  * log or to measure, so these are not errors. `Math.sin` and its like show only when two JavaScript engines meet.
  */
 // oxlint-disable no-restricted-globals -- They are watched here, not read.
-import { commandsOf } from "../core/Commands.ts"
-import { writtenName } from "../core/context/RuleNames.ts"
-import * as Maths from "../core/Maths.ts"
+import * as Maths from "../core/data/Maths.ts"
+import { commandsOf } from "../core/room/Commands.ts"
+import { writtenName } from "../core/room/context/RuleNames.ts"
 import type { AnyGame } from "./Game.ts"
 import { framesOf, type Rule, wrapRules } from "./Mutations.ts"
 

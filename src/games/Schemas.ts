@@ -36,5 +36,5 @@ export const flag = optional(Schema.Literal(true))
 
 const Word = Schema.Int.pipe(Schema.between(0, 0xffffffff))
 
-/** The state of `core/Random`. */
+/** The state of `core/data/Random`. */
 export const Random = Schema.Tuple(Word, Word, Word, Word)

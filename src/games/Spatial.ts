@@ -6,7 +6,7 @@
  * privateView: (state, seat) => ({ food: Spatial.near(state.food, state.players[seat], 400) })
  * ```
  */
-import { ruleReturns } from "../core/RuleReturns.ts"
+import { ruleReturns } from "../core/room/RuleReturns.ts"
 import {
   type Box,
   checkCoordinate,

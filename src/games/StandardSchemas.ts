@@ -4,7 +4,7 @@
  */
 import type { StandardJSONSchemaV1, StandardSchemaV1 } from "@standard-schema/spec"
 import { Predicate, Schema } from "effect"
-import { firstDifferences, hash, isEqual } from "../core/StateHash.ts"
+import { firstDifferences, hash, isEqual } from "../core/data/StateHash.ts"
 import { foreignMark } from "../protocol/ForeignMark.ts"
 import { outlineFrom } from "../protocol/Outline.ts"
 

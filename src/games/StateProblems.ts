@@ -1,5 +1,5 @@
 /** Explains why other nodes could not take over a game's state. */
-import { findNotPlain, statePath } from "../core/Plain.ts"
+import { findNotPlain, statePath } from "../core/data/Plain.ts"
 import { bodyBytesMax, encodeBody } from "../protocol/Frame.ts"
 import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { stateGuard } from "../protocol/Validation.ts"

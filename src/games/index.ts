@@ -9,6 +9,7 @@
  * ```
  */
 export { Schema } from "effect"
+export * as Maths from "../core/data/Maths.ts"
 export {
   announce,
   closeRoom,
@@ -18,8 +19,7 @@ export {
   setDeadline,
   setOptions,
   type WithCommands
-} from "../core/Commands.ts"
-export * as Maths from "../core/Maths.ts"
+} from "../core/room/Commands.ts"
 export {
   type Answer,
   type CommandContext,
@@ -27,7 +27,7 @@ export {
   type Lifetime,
   type Lobby,
   reasonOf
-} from "../core/Rules.ts"
+} from "../core/room/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
 export type { Context, Dice, LobbyContext, Player, PlayerContext, TimerContext } from "./form/Context.ts"
 export type { Draft } from "./form/Drafts.ts"

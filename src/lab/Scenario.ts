@@ -1,5 +1,5 @@
 /** Parses a lab scenario (docs/lab.md). The same text always produces the same run. */
-import { plainSpelling } from "../core/text/Typed.ts"
+import { plainSpelling } from "../core/data/text/Typed.ts"
 import { appendEntriesMax } from "../protocol/Raft.ts"
 import type { Kind } from "../protocol/Trace.ts"
 

@@ -1,5 +1,5 @@
 /** The page's recording of the last five minutes of a run, so that any moment in it can be shown instantly. */
-import { countUpTo, Recording } from "../core/trace/Recording.ts"
+import { countUpTo, Recording } from "../core/diagnosis/trace/Recording.ts"
 import type { Frame, NodeState, Update } from "./Messages.ts"
 import { lanes } from "./Scenario.ts"
 

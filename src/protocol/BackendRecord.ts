@@ -25,7 +25,7 @@ export const keyBytes = 16
 export const keysPerPage = 100
 export const keyPagesMax = 200
 
-/** The keys of consecutive commands. See `core/backend/CommandKeys.ts`. */
+/** The keys of consecutive commands. See `core/room/CommandKeys.ts`. */
 export const KeyPage = Schema.Struct({
   /** When the last of them was applied, in milliseconds since 1970. */
   atMs: Count,

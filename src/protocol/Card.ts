@@ -35,7 +35,7 @@ export const Card = Schema.Struct({
   replicas: optional(Schema.Union(Schema.Int.pipe(Schema.positive()), Schema.Literal("all"))),
   /** Set by the coordinator while roles are changing. */
   plan: optional(Plan),
-  /** Whether the tab offers to start its engine without a coordinator (see `core/roles/SelfPromotion`). */
+  /** Whether the tab offers to start its engine without a coordinator (see `core/tab/roles/SelfPromotion`). */
   bids: optional(Schema.Boolean),
   isLeaving: optional(Schema.Boolean),
   /** Whether the browser's storage is failing. */
@@ -44,7 +44,7 @@ export const Card = Schema.Struct({
   host: optional(PeerId),
   /** Whether this replica has caught up with a host, so that it could continue the match. */
   holdsMatch: optional(Schema.Boolean),
-  /** Whether this replica gets the host's events seconds late (see `core/roles/Lag`). */
+  /** Whether this replica gets the host's events seconds late (see `core/tab/roles/Lag`). */
   isBehind: optional(Schema.Boolean),
   /** Whether the tab has failed to load the engine. */
   lacksEngine: optional(Schema.Boolean),
@@ -55,7 +55,7 @@ export const Card = Schema.Struct({
   awaits: optional(Schema.Array(PeerId).pipe(Schema.maxItems(awaitsMax))),
   /** Set if the tab has no reason to wait for anybody, or its player has chosen not to. */
   isReady: optional(Schema.Boolean),
-  /** Set without a host, if replicas may have used epochs beyond `position` (see `core/checkpoints/UsedEpochs`). */
+  /** Set without a host, if replicas may have used epochs beyond `position` (see `core/tab/checkpoints/UsedEpochs`). */
   usedEpoch: optional(Count),
   /** How many light clients take their checkpoints from this replica. */
   heirs: optional(Count),

@@ -150,7 +150,7 @@ export type CommittedSnapshot = typeof CommittedSnapshot.Type
 /** Why a room is stranded. */
 const problem = optional(Schema.String)
 
-/** The state of a log from `verdictFormat` on. See `core/committed/RecordedRooms`. */
+/** The state of a log from `verdictFormat` on. See `core/replication/committed/RecordedRooms`. */
 const Records = Schema.Struct({
   epoch: Schema.NullOr(Reigns),
   inForce: Schema.NullOr(RulesId),

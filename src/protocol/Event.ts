@@ -38,7 +38,7 @@ const account = optional(Account)
 const aliases = optional(Schema.Array(TokenHash).pipe(Schema.maxItems(2)))
 /** What the player has brought along. It needs `eventFormat` 3. */
 const playerOptions = optional(RoomOptions)
-/** A reign's random number. See `core/Nonces.ts`. */
+/** A reign's random number. See `core/room/Nonces.ts`. */
 const nonce = optional(Count)
 /** Set if the reign's host logs only events that it has applied. If one of them fails, the fault is the reader's alone. */
 const isTried = optional(Schema.Literal(true))
@@ -187,7 +187,7 @@ const Resumed = Schema.TaggedStruct("resumed", {
   repair: optional(Schema.Struct({ call: Count, game: Schema.Unknown }))
 })
 
-/** A command from the backend. `mark` stands for its key (see `core/backend/CommandKeys.ts`). */
+/** A command from the backend. `mark` stands for its key (see `core/room/CommandKeys.ts`). */
 const Commanded = Schema.TaggedStruct("commanded", {
   ...numbered,
   command: Schema.Unknown,

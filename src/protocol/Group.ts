@@ -15,7 +15,7 @@ const Members = Schema.Array(PeerId).pipe(Schema.maxItems(membersMax))
 /** Whether any player is present. If it is missing, one counts as present. */
 const seated = optional(Schema.Boolean)
 
-/** Decides which group survives when two meet (see `core/Weight`). The higher group id wins a tie. */
+/** Decides which group survives when two meet (see `core/election/Weight`). The higher group id wins a tie. */
 export const GroupWeight = Schema.Struct({ recoveries: Count, seated, voters: Count, seq: Count, group: GroupId })
 export type GroupWeight = typeof GroupWeight.Type
 
@@ -101,7 +101,7 @@ export const Recover = Schema.TaggedStruct("recover", { group: GroupId })
 /** Invites the nodes of a match into a new group, whose voters are the members in the sender's `stake`. */
 export const Regroup = Schema.TaggedStruct("regroup", { group: GroupId, stake: Stake })
 
-/** An entry in the log of durable servers (see `core/group/Roster`). */
+/** An entry in the log of durable servers (see `core/election/group/Roster`). */
 export const Roster = Schema.Struct({
   servers: Schema.Array(Schema.Struct({ id: PeerId, name: Name, address: Schema.NullOr(Schema.String) })),
   /** The servers whose vote an operator has taken away. */

@@ -82,7 +82,7 @@ export const PlainRecord = Schema.Union(
 )
 export type PlainRecord = typeof PlainRecord.Type
 
-/** A state record in a write-ahead log (see `core/updates/StateRecords`). Its frame limits its size. */
+/** A state record in a write-ahead log (see `core/room/StateRecords`). Its frame limits its size. */
 export const StoredState = Schema.Struct({ room: RoomId, bytes: bytesUpTo(2 ** 24), sum: optional(Count) })
 
 /** One room's history in a journal. `id` is the room's name and seed, such as `main-3fa1c2d0`. */

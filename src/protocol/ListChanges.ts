@@ -1,4 +1,4 @@
-/** A list of rooms, described by its changes from the previous one. `core/screen/RoomChanges` makes and applies them. */
+/** A list of rooms, described by its changes from the previous one. `core/client/session/RoomChanges` makes and applies them. */
 import { Schema } from "effect"
 import { Count } from "./Ids.ts"
 

@@ -1,5 +1,5 @@
 /**
- * The body format for part of a node's message to a client (see `core/screen/FlowControl`). The format byte is followed by
+ * The body format for part of a node's message to a client (see `core/client/session/FlowControl`). The format byte is followed by
  * a byte of flags, the number of a report that the client has to send (0 for none), and the length of the whole message in
  * four bytes. The pieces of two messages never mix, but whole messages may come between them.
  */

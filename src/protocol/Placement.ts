@@ -1,4 +1,4 @@
-/** What a room records once a dev node has put it into a position. See `core/timeline/Placement.ts`. */
+/** What a room records once a dev node has put it into a position. See `core/room/Placement.ts`. */
 import { Schema } from "effect"
 import { type PeerId, Seq } from "./Ids.ts"
 import { Outbox, Settlement } from "./Outbox.ts"

@@ -49,7 +49,7 @@ export const Member = Schema.Struct({
   isUnused: flag,
   /** The registry version at which it was asked to prove that it is alive. Reset to 0 once it has. */
   challenged: Count,
-  /** The last challenge that came from a successor which cannot reach it (`core/standby/Handover`). */
+  /** The last challenge that came from a successor which cannot reach it (`core/cluster/Membership`). */
   awaited: optional(Count)
 })
 export type Member = typeof Member.Type
@@ -98,7 +98,7 @@ export const LockChange = Schema.Struct({ shard: Shard, turn: Count, standby: Sc
 export type LockChange = typeof LockChange.Type
 
 /**
- * The registry's commands; see `core/standby/Registry`. Each names the state it was based on, so it is safe if delayed
+ * The registry's commands; see `core/cluster/Registry`. Each names the state it was based on, so it is safe if delayed
  * or repeated.
  */
 export const Command = Schema.Union(

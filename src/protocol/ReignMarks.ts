@@ -1,6 +1,6 @@
 /**
  * A server that starts from a copy of its storage repeats epochs, so a room's lineage can look the same after other play.
- * These marks tell the two apart (see `core/Nonces`).
+ * These marks tell the two apart (see `core/room/Nonces`).
  */
 import { Schema } from "effect"
 import { Count } from "./Ids.ts"

@@ -55,7 +55,7 @@ const Reached = Cuts.pipe(Schema.minItems(1))
 /** A cumulative acknowledgement: the node has applied and holds the logs up to these positions. */
 export const Held = Schema.TaggedStruct("held", { reign: ReignRef, logs: Reached })
 
-/** `Held` in bit-packed form (`core/codec/Logs`), for a host that sends `packed` events. */
+/** `Held` in bit-packed form (`core/data/codec/Logs`), for a host that sends `packed` events. */
 export const Holds = Schema.TaggedStruct("holds", { bits: bytesUpTo(bodyBytesMax) })
 
 /**
@@ -125,7 +125,7 @@ export const Events = Schema.TaggedStruct("events", {
   logs: Schema.Array(LogEvents).pipe(Schema.minItems(1), Schema.maxItems(roomsMax))
 })
 
-/** `Events` in bit-packed form (`core/codec/Logs`). `asks` requests an immediate acknowledgement. */
+/** `Events` in bit-packed form (`core/data/codec/Logs`). `asks` requests an immediate acknowledgement. */
 export const Packed = Schema.TaggedStruct("packed", { asks: Schema.Boolean, bits: bytesUpTo(bodyBytesMax) })
 
 /** A room's state, which replaces all events up to its `seq` and whatever the node held before. */
@@ -138,7 +138,7 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
   compared: optional(RoomSnapshot)
 })
 
-/** State records, which a follower with other rules gets instead of events (`core/updates/StateRecords`). */
+/** State records, which a follower with other rules gets instead of events (`core/room/StateRecords`). */
 const Records = Schema.TaggedStruct("records", {
   reign: ReignRef,
   records: Schema.Array(

@@ -16,7 +16,7 @@ export const RoomTime = Schema.Struct({
   deadlineMs: Schema.NullOr(Ms),
   /** Since when each absent player has been away. */
   away: Schema.Array(Schema.Tuple(SeatId, Ms)).pipe(Schema.maxItems(256)),
-  /** For how long each seat has paused this match. Without it, a deadline runs during a pause (see `core/Pauses`). */
+  /** For how long each seat has paused this match. Without it, a deadline runs during a pause (see `core/room/Pauses`). */
   pauses: optional(Schema.Array(Schema.Tuple(SeatId, Ms)).pipe(Schema.maxItems(256)))
 })
 export type RoomTime = typeof RoomTime.Type

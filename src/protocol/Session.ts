@@ -300,7 +300,7 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
   own: optional(OwnView)
 })
 
-/** `patch` (core/Delta) turns view `base` into view `number`. */
+/** `patch` (core/data/Delta) turns view `base` into view `number`. */
 export const Delta = Schema.TaggedStruct("delta", {
   subscription: Subscription,
   epoch: Epoch,

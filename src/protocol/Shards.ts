@@ -17,7 +17,7 @@ import { RoomSummary } from "./Session.ts"
 
 const upTo = <A, I>(most: number, item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(most))
 
-/** Bit-packed events of several rooms (`core/codec/Logs`), with the epoch of each room's events. */
+/** Bit-packed events of several rooms (`core/data/codec/Logs`), with the epoch of each room's events. */
 const logs = { bits: bytesUpTo(bodyBytesMax), epochs: upTo(roomsMax, Epoch) }
 
 /**
@@ -57,7 +57,7 @@ export const ShardMessage = Schema.Union(
     shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)),
     fingerprint
   }),
-  // Owner to a standby or gateway with other rules (`core/updates/StateRecords`). For a gateway, `to` and `step` are 0.
+  // Owner to a standby or gateway with other rules (`core/room/StateRecords`). For a gateway, `to` and `step` are 0.
   Schema.TaggedStruct("record", {
     to: Count,
     room: RoomId,

@@ -21,7 +21,7 @@ export const Cause = Schema.Struct({
   rule: Text,
   /** Set if the rule did not return: the revision of the rules, which must not run in this room again. */
   loopsIn: optional(Text),
-  /** The failure and the play before it. See `core/recording/Stored.ts`. */
+  /** The failure and the play before it. See `core/host/recording/Stored.ts`. */
   recording: optional(bytesUpTo(recordingBytesMax))
 })
 export type Cause = typeof Cause.Type

@@ -72,7 +72,7 @@ export const NodeRecord = Schema.Struct({
   peers: Schema.Array(Schema.Tuple(PeerId, Name)),
   /** Pairs of a conversation and a message tag. */
   tags: Schema.Array(Schema.Tuple(Text, Text)),
-  /** Three little-endian doubles per message; see `core/trace/MessageRing`. */
+  /** Three little-endian doubles per message; see `core/diagnosis/trace/MessageRing`. */
   messages: bytesUpTo(bodyBytesMax),
   /** The contents of some messages, by their index in `messages`. */
   details: Schema.Array(Schema.Tuple(Count, Text)),

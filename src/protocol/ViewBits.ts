@@ -1,7 +1,7 @@
 /**
  * The compact body format for views, which are the most frequent message. The format byte is followed by LEB128
  * varints: the subscription, the ack of the client's own seat, the epoch, the view's number, and the distance back to
- * its base view (0 for a full view). The rest is written by `core/codec`.
+ * its base view (0 for a full view). The rest is written by `core/data/codec`.
  *
  * If the client's own part of the view has changed (see `OwnView`), the body starts with another format byte, the
  * length of that part and its bits. The second edition has its own pair of format bytes.

@@ -1,6 +1,6 @@
 /** The Promise client over the HTTP API. It needs only `fetch`. */
 /* oxlint-disable no-restricted-globals, no-restricted-properties -- it runs in a backend, outside any node */
-import { describe } from "../core/text/Thrown.ts"
+import { describe } from "../core/data/text/Thrown.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { fromJson, toJson } from "../protocol/PlainData.ts"
 import { type CallName, methodsOver, type Request, requestOf, returnsFile } from "./CallArguments.ts"

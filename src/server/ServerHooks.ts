@@ -1,5 +1,5 @@
 /** The hooks of a server file. They use promises; `layers/backend/ServerFile` turns them into services. */
-import type { Refusal } from "../core/Rules.ts"
+import type { Refusal } from "../core/room/Rules.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
 import type { Attempt, MatchResult } from "../services/host/EffectHandler.ts"

@@ -9,7 +9,7 @@
  * })
  * ```
  */
-export { type Refusal, refuse } from "../core/Rules.ts"
+export { type Refusal, refuse } from "../core/room/Rules.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
 export type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
 export type {

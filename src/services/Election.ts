@@ -3,7 +3,7 @@
  * epoch and never returns to an older reign.
  */
 import { Context, type Effect, type Stream } from "effect"
-import type { Standing } from "../core/group/Electing.ts"
+import type { Standing } from "../core/election/group/Electing.ts"
 import type { HandOver, Weight } from "../protocol/Bully.ts"
 import type { Cut } from "../protocol/Event.ts"
 import type { PeerId } from "../protocol/Ids.ts"
@@ -23,7 +23,7 @@ export type { Cut }
  */
 export type Role = Standing["role"]
 
-export type { Standing } from "../core/group/Electing.ts"
+export type { Standing } from "../core/election/group/Electing.ts"
 
 /** A request (a "wish" in this API) for the game server to hand over to a peer once that peer has caught up. */
 export interface HandOverWish {

@@ -1,6 +1,6 @@
 /** Describes a delivered packet in one readable line. */
-import * as Chunks from "../core/udp/Chunks.ts"
-import * as Packet from "../core/udp/Packet.ts"
+import * as Chunks from "../core/network/udp/Chunks.ts"
+import * as Packet from "../core/network/udp/Packet.ts"
 import type { Delivery } from "../layers/virtual/VirtualNetwork.ts"
 import { formatSealed, FrameError, lengthBytes } from "../protocol/Frame.ts"
 import { decodeLinkBody } from "../protocol/LinkBody.ts"

@@ -2,11 +2,11 @@
  * Promise 5: once faults stop, the cluster settles within a time limit, keeps playing, and leaks no fibers at shutdown.
  */
 import { Duration, Effect } from "effect"
-import { votersKept } from "../core/group/Roster.ts"
-import * as Match from "../core/Match.ts"
-import * as Room from "../core/Room.ts"
-import type { RoomState } from "../core/Room.ts"
-import { mayIdle } from "../core/Stepless.ts"
+import { votersKept } from "../core/election/group/Roster.ts"
+import * as Match from "../core/room/Match.ts"
+import * as Room from "../core/room/Room.ts"
+import type { RoomState } from "../core/room/Room.ts"
+import { mayIdle } from "../core/room/Stepless.ts"
 import { equals } from "../protocol/Reign.ts"
 import { type Known, stateOf } from "./oracles/Known.ts"
 import type { Oracles } from "./oracles/Oracles.ts"

@@ -1,6 +1,6 @@
 /** Stands in for a server file: it is slow, sometimes fails, and answers with random values of the game's schema. */
 import { Arbitrary, Duration, Effect, FastCheck } from "effect"
-import { source } from "../core/Random.ts"
+import { source } from "../core/data/Random.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { foreignOf } from "../protocol/ForeignMark.ts"
 import { type Attempt, EffectError, type EffectHandlerService } from "../services/host/EffectHandler.ts"

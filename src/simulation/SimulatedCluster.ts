@@ -1,5 +1,5 @@
 /** The machines of a run, their processes, and the operations that faults perform on them. */
-import type { RoomState } from "../core/Room.ts"
+import type { RoomState } from "../core/room/Room.ts"
 import { listenMsAfter } from "../core/tab/Settings.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { VirtualLan } from "../layers/virtual/VirtualLan.ts"

@@ -1,7 +1,7 @@
 /** A node of a simulated cluster: the real services on a virtual LAN, with bots as its players. */
 import { Context, Effect, FiberId, Layer, Runtime, type Scope, Stream } from "effect"
-import { longestOf } from "../core/health/Path.ts"
-import type { RoomState } from "../core/Room.ts"
+import { longestOf } from "../core/election/health/Path.ts"
+import type { RoomState } from "../core/room/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 import * as HostPlacement from "../layers/engine/HostPlacement.ts"
 import * as Shutdown from "../layers/engine/Shutdown.ts"

@@ -1,6 +1,6 @@
 /** A thin client of a simulated server cluster, played by a bot. */
 import { Effect, Layer, Stream } from "effect"
-import type { Listener } from "../core/screen/Hearing.ts"
+import type { Listener } from "../core/client/session/Hearing.ts"
 import type { AnyGame } from "../games/Game.ts"
 import * as VirtualClients from "../layers/virtual/VirtualClients.ts"
 import { mainRoom } from "../protocol/Ids.ts"

@@ -12,7 +12,7 @@ import {
   type Scope,
   Supervisor
 } from "effect"
-import { digest } from "../core/SeatTokens.ts"
+import { digest } from "../core/room/SeatTokens.ts"
 import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import type { VirtualLan } from "../layers/virtual/VirtualLan.ts"
 import { mainRoom, type PeerId, type SeatToken } from "../protocol/Ids.ts"

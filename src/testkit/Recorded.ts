@@ -1,8 +1,8 @@
 /** Runs the file of a recording under the rules that are being tested. */
-import { Cursor } from "../core/recording/Cursor.ts"
-import type { RoomState } from "../core/Room.ts"
-import { decodeText, misreadingOf } from "../core/text/TextFile.ts"
-import { misfitsIn } from "../core/timeline/Misfits.ts"
+import { decodeText, misreadingOf } from "../core/data/text/TextFile.ts"
+import { misfitsIn } from "../core/diagnosis/timeline/Misfits.ts"
+import { Cursor } from "../core/host/recording/Cursor.ts"
+import type { RoomState } from "../core/room/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { migrate, migratesFrom } from "../games/Migrate.ts"
 import { readRecording } from "../protocol/RecordingFile.ts"

@@ -1,5 +1,5 @@
 /** The public types of a test room. */
-import type { Answer } from "../core/Rules.ts"
+import type { Answer } from "../core/room/Rules.ts"
 import type { Draft } from "../games/form/Drafts.ts"
 import type { ContextGame, MatchEnd, MoveCalls } from "../games/form/Form.ts"
 import type { AnyGame, Outcome } from "../games/Game.ts"

@@ -4,7 +4,7 @@ import { isAbsolute } from "node:path"
 import { fileURLToPath } from "node:url"
 import { stripVTControlCharacters } from "node:util"
 import type { ErrorPayload, ViteDevServer } from "vite"
-import { setBounded } from "../core/BoundedMap.ts"
+import { setBounded } from "../core/data/BoundedMap.ts"
 import type { Problem, ReportOf } from "../protocol/DevChannel.ts"
 
 type Place = Required<NonNullable<ErrorPayload["err"]["loc"]>>

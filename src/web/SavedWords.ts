@@ -1,6 +1,6 @@
 /** How the start screen and the built-in page describe a saved match, in the browser's language. */
 import type { SavedMatch } from "../client/index.ts"
-import { inLanguage } from "../core/Language.ts"
+import { inLanguage } from "../core/data/text/Language.ts"
 
 const namesMax = 4
 

@@ -9,10 +9,10 @@
 // oxlint-disable typescript/no-explicit-any -- defaults of type parameters: a table of scenes holds scenes of any games
 import type { Schema } from "effect"
 import type * as PhaserTypes from "phaser"
-import type { Point, Points } from "../core/smoothing/Smoothing.ts"
+import type { Point, Points } from "../core/client/smoothing/Smoothing.ts"
 import type { Stage as MatchStage } from "../protocol/Match.ts"
 
-export type { Point, Points } from "../core/smoothing/Smoothing.ts"
+export type { Point, Points } from "../core/client/smoothing/Smoothing.ts"
 
 /**
  * The parts of a game that a scene needs. Pass a complete `Game`, or just `{ name }`. Without `View`, the page

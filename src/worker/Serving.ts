@@ -1,8 +1,8 @@
 /** Runs a `TabNode` for the page that started it. */
 import { Cause, Context, Effect, Exit, type Mailbox, Predicate, Redacted, Schema } from "effect"
 import type { Answer, FromWorker, Order, Question, Start, ToWorker } from "../client/tab/Messages.ts"
-import { isRelayed } from "../core/roles/Fitness.ts"
 import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
+import { isRelayed } from "../core/tab/roles/Fitness.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { Directory, type DirectoryService } from "../layers/tab/Directory.ts"
 import { PartyLinks } from "../layers/tab/PartyLinks.ts"

@@ -1,7 +1,7 @@
 /** Connects a tab's node to the Worker in which it runs. */
 import { Effect, Logger, LogLevel, Mailbox } from "effect"
 import type { FromWorker, Question, ToWorker } from "../client/tab/Messages.ts"
-import { install } from "../core/faults/TimeLimit.ts"
+import { install } from "../core/host/faults/TimeLimit.ts"
 import * as LoopTimer from "../core/tab/LoopTimer.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"

@@ -1,7 +1,7 @@
 /** One suite for the sequencer's three drivers: a host, a committed log and a runner. */
 import { Effect, Fiber, type Scope } from "effect"
 import { assert, describe, it } from "vitest"
-import * as InputLedger from "../../src/core/InputLedger.ts"
+import * as InputLedger from "../../src/core/room/InputLedger.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"

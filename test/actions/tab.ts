@@ -1,7 +1,7 @@
 /** A browser tab: the real client session, over an in-memory connection or a WebSocket. */
 import { Effect } from "effect"
-import * as Session from "../../src/core/screen/State.ts"
-import { step } from "../../src/core/screen/Step.ts"
+import * as Session from "../../src/core/client/session/State.ts"
+import { step } from "../../src/core/client/session/Step.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"

@@ -29,7 +29,9 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a limit on vacated rooms",
-    edits: [edit("core/admission/RoomCharges.ts", "moveIfFits(charge, charge.holder,", "move(charge, charge.holder,")],
+    edits: [
+      edit("core/network/admission/RoomCharges.ts", "moveIfFits(charge, charge.holder,", "move(charge, charge.holder,")
+    ],
     scenario: "leaving frees a lobby's quota, but a loop cannot fill the server",
     caughtBy: /^admitted/
   }

@@ -13,13 +13,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping effects at a takeover",
-    edits: [edit("core/Outbox.ts", "...state.outbox, salt }", "...state.outbox, salt, ...{ pending: [] } }")],
+    edits: [edit("core/room/Outbox.ts", "...state.outbox, salt }", "...state.outbox, salt, ...{ pending: [] } }")],
     scenario: { game: "market", durationMs: 4_000, faults: [at(2_000, crash(C))] },
     caughtBy: /^effects: .* dropped the effect/
   },
   {
     lacks: "a new salt in each epoch",
-    edits: [edit("core/Outbox.ts", "...state.outbox, salt }", "...{ salt }, ...state.outbox }")],
+    edits: [edit("core/room/Outbox.ts", "...state.outbox, salt }", "...{ salt }, ...state.outbox }")],
     scenario: split,
     caughtBy: /^effects: .* for another effect/
   }

@@ -1,7 +1,7 @@
 /** The rules' side of effects and lobbies, without a node. */
 import { assert, it } from "vitest"
-import * as QuickMatch from "../../src/core/QuickMatch.ts"
-import * as Room from "../../src/core/Room.ts"
+import * as QuickMatch from "../../src/core/room/QuickMatch.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import { type AnyGame, define, emit, Pong, refuse, setOptions } from "../../src/games/index.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import type { MatchRequest } from "../../src/protocol/QuickMatch.ts"

@@ -1,7 +1,7 @@
 /** Mistakes in a server file. */
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import { lacksData, verified } from "../../src/core/SignIn.ts"
+import { lacksData, verified } from "../../src/core/host/SignIn.ts"
 import { misplacedHook, misplacedHookInGame } from "../../src/programs/node/ServerOption.ts"
 import { shop } from "./shop.ts"
 

@@ -1,4 +1,4 @@
-import { continues } from "../../src/core/screen/Views.ts"
+import { continues } from "../../src/core/client/session/Views.ts"
 import { soaked } from "../setup/soak.ts"
 import { isPainted, join, known, until } from "./browsing.ts"
 import { ada, bo, cleo, evening, everyOrder } from "./evening.ts"

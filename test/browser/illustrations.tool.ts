@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"
 import { assert, describe, it, onTestFinished } from "vitest"
-import * as Replay from "../../src/core/replay/Replay.ts"
+import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 import { Lan, Run, sleep, temporaryDirectory } from "../process/nodes.ts"

@@ -1,7 +1,7 @@
 /** Every state of the built-in page, and the screens that it must fit. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert } from "vitest"
-import * as Match from "../../src/core/Match.ts"
+import * as Match from "../../src/core/room/Match.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { gatherRules } from "../../src/games/gather/Field.ts"
 import type { GatherState } from "../../src/games/gather/Schemas.ts"

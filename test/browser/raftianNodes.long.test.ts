@@ -1,7 +1,7 @@
 /** Raftian on real nodes with a page on each, while the leader's process is killed in mid-game. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
-import * as StateHash from "../../src/core/StateHash.ts"
+import * as StateHash from "../../src/core/data/StateHash.ts"
 import type { RaftianView } from "../../src/games/raftian/Schemas.ts"
 import { eventually, Lan, type RealNode, temporaryDirectory, untilAll } from "../process/nodes.ts"
 import { soaked } from "../setup/soak.ts"

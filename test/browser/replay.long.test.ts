@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, it } from "vitest"
-import * as Replay from "../../src/core/replay/Replay.ts"
+import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 import { Run, temporaryDirectory } from "../process/nodes.ts"

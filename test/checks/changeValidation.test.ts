@@ -1,7 +1,7 @@
 /** A check of only the changes must agree with a check of the whole value. */
 import { Arbitrary, Schema } from "effect"
 import { assert, it } from "vitest"
-import { changeGuard, exactChangeGuard } from "../../src/core/checks/ChangeValidation.ts"
+import { changeGuard, exactChangeGuard } from "../../src/core/data/checks/ChangeValidation.ts"
 import { exactGuard } from "../../src/protocol/Validation.ts"
 import { fc } from "../setup/chance.ts"
 

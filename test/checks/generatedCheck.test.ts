@@ -1,8 +1,8 @@
 /** The generated check may doubt a good state, but must never confirm a bad one or underestimate its growth. */
 import { Arbitrary, Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
-import { generatedChecks } from "../../src/core/checks/GeneratedCheck.ts"
-import { findNotPlain } from "../../src/core/Plain.ts"
+import { generatedChecks } from "../../src/core/data/checks/GeneratedCheck.ts"
+import { findNotPlain } from "../../src/core/data/Plain.ts"
 import { games } from "../../src/games/index.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { stateGuard } from "../../src/protocol/Validation.ts"

@@ -2,18 +2,22 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./rules.ts"
 
-const [views, digests, purity] = ["core/checks/ViewChecks.ts", "core/checks/Digests.ts", "simulation/oracles/Rules.ts"]
+const [views, digests, purity] = [
+  "core/data/checks/ViewChecks.ts",
+  "core/room/Digests.ts",
+  "simulation/oracles/Rules.ts"
+]
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "checking a shared view as it is sent",
-    edits: [edit("core/screen/RoomFeed.ts", "!isPackedDelta &&", "false &&")],
+    edits: [edit("core/client/session/RoomFeed.ts", "!isPackedDelta &&", "false &&")],
     scenario: "a mutated object does not leak through the shared view",
     caughtBy: /^leak/
   },
   {
     lacks: "checking a private view as it is sent",
-    edits: [edit("core/screen/ViewSender.ts", "!isPackedDelta &&", "false &&")],
+    edits: [edit("core/client/session/ViewSender.ts", "!isPackedDelta &&", "false &&")],
     scenario: "a mutated object does not leak through a private view",
     caughtBy: /^leak/
   },

@@ -1,7 +1,7 @@
 /** `connect`, `host` and `GameClientRemote` behind one interface. */
 import { Context, Effect, Exit, Layer, Runtime, Scope, Stream } from "effect"
 import type { ClientError, Room } from "../../src/client/index.ts"
-import type { PositionStore } from "../../src/core/screen/Positions.ts"
+import type { PositionStore } from "../../src/core/client/session/Positions.ts"
 import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
 import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"

@@ -8,7 +8,7 @@ import {
   reloadForUpdate,
   type StorageLike
 } from "../../src/client/index.ts"
-import { sourceOf } from "../../src/core/admission/Source.ts"
+import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { Pong } from "../../src/games/Pong.ts"
 import * as ScreensServed from "../../src/layers/screens/ScreensServed.ts"

@@ -2,7 +2,7 @@
 import { Context, Effect, Layer, Scope } from "effect"
 import { connectIn, type ConnectOptions } from "../../src/client/connect.ts"
 import type { Endpoint } from "../../src/client/index.ts"
-import { sourceOf } from "../../src/core/admission/Source.ts"
+import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as ScreensServed from "../../src/layers/screens/ScreensServed.ts"
 import { Rejections } from "../../src/services/clients/Rejections.ts"

@@ -1,6 +1,6 @@
 import { Struct } from "effect"
 import { assert, it } from "vitest"
-import { sourceOf } from "../../src/core/admission/Source.ts"
+import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { readPiece } from "../../src/protocol/Pieces.ts"
 import { bodyReader } from "../../src/protocol/Reading.ts"

@@ -1,7 +1,7 @@
 /** What a replay says about the change of host after a restart. */
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
-import { marksOf } from "../../src/core/replay/Marks.ts"
+import { marksOf } from "../../src/core/diagnosis/replay/Marks.ts"
 import { idOf } from "../../src/layers/journal/Disk.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import { Journal } from "../../src/services/storage/Journal.ts"

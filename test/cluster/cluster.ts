@@ -1,7 +1,7 @@
 /** Clusters of whole nodes in one process, on a virtual LAN, in virtual time. */
 import { Context, Effect, Exit, Fiber, Layer, Scope, Stream, Supervisor } from "effect"
-import { chainInput } from "../../src/core/InputLedger.ts"
-import * as Room from "../../src/core/Room.ts"
+import { chainInput } from "../../src/core/room/InputLedger.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"

@@ -1,7 +1,7 @@
 /** Restarting after every node was down. */
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
-import * as Room from "../../src/core/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, lostOf, makeCluster, mistakes, stateOf } from "./cluster.ts"

@@ -1,8 +1,8 @@
 /** A node that diverges from its host finds out where. */
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, it } from "vitest"
-import { ofDesync } from "../../src/core/replay/Diff.ts"
-import * as Replay from "../../src/core/replay/Replay.ts"
+import { ofDesync } from "../../src/core/diagnosis/replay/Diff.ts"
+import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { DesyncReports } from "../../src/services/storage/DesyncReports.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, differentStates, makeCluster, statusOf } from "./cluster.ts"

@@ -1,7 +1,7 @@
 /** Rooms that end during play, because the game's rules throw or a peer forged their counters. */
 import { Effect, flow, Logger, LogLevel } from "effect"
 import { assert, describe } from "vitest"
-import type * as Room from "../../src/core/Room.ts"
+import type * as Room from "../../src/core/room/Room.ts"
 import { countMax, mainRoom, type Seq } from "../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../src/protocol/Reign.ts"
 import { Deployment } from "../../src/services/host/RuleErrors.ts"

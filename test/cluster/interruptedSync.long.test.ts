@@ -1,7 +1,7 @@
 /** The node with the newest log fails while the first host after an update is reading the logs. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { contains } from "../../src/core/Room.ts"
+import { contains } from "../../src/core/room/Room.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { advance } from "./cluster.ts"
 import { continues, rollOut, test, v2 } from "./updatedMachines.ts"

@@ -1,7 +1,7 @@
 /** With a quorum, nodes can shut down one after another, and the rest keep playing down to the last one. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import * as Random from "../../src/core/Random.ts"
+import * as Random from "../../src/core/data/Random.ts"
 import { soaked } from "../setup/soak.ts"
 import { inTime } from "./checks.ts"
 import { advance, type Cluster, makeCluster, statusOf } from "./cluster.ts"

@@ -1,7 +1,7 @@
 /** What a node must forget when a partition heals or a peer falls silent. */
 import { Effect } from "effect"
 import { assert } from "vitest"
-import { hashToken } from "../../src/core/SeatTokens.ts"
+import { hashToken } from "../../src/core/room/SeatTokens.ts"
 import { type InputNumber, mainRoom, type SeatId, type SeatToken } from "../../src/protocol/Ids.ts"
 import { ref, type ReignRef } from "../../src/protocol/Reign.ts"
 import { inTime } from "./checks.ts"

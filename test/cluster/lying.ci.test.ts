@@ -7,7 +7,7 @@
  */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { claimEveryMs, claimMax } from "../../src/core/EpochLimits.ts"
+import { claimEveryMs, claimMax } from "../../src/core/election/EpochLimits.ts"
 import { invalidMax, invalidWindowMs } from "../../src/layers/links/LinkProtocol.ts"
 import { countMax, type Epoch, mainRoom, type Seq } from "../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../src/protocol/Reign.ts"

@@ -1,8 +1,8 @@
 /** Replication from a host to a follower, with one side real and the other controlled by the test. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
-import { logsCodec } from "../../src/core/codec/Logs.ts"
-import * as Room from "../../src/core/Room.ts"
+import { logsCodec } from "../../src/core/data/codec/Logs.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { Event, Head } from "../../src/protocol/Event.ts"
 import { mainRoom, type Seq } from "../../src/protocol/Ids.ts"
 import { equals, ref, type Reign, type ReignRef } from "../../src/protocol/Reign.ts"

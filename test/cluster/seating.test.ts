@@ -1,7 +1,7 @@
 /** How a real host handles seat requests from a test-controlled peer. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
-import { hashToken } from "../../src/core/SeatTokens.ts"
+import { hashToken } from "../../src/core/room/SeatTokens.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { SeatRecord } from "../../src/protocol/Event.ts"
 import {

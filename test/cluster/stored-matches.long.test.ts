@@ -1,7 +1,7 @@
 /** A stored match against one that has only just begun, and how its loss is reported. */
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
-import * as Room from "../../src/core/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import { Journal } from "../../src/services/storage/Journal.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"

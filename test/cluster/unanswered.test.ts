@@ -1,6 +1,6 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { ofUnanswered } from "../../src/core/Advice.ts"
+import { ofUnanswered } from "../../src/core/diagnosis/Advice.ts"
 import { inTime, settledOn } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 

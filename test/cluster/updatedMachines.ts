@@ -1,7 +1,7 @@
 /** Three of the matrix's nodes for tests of updates. Each has its own player, and leaves the voters when it stops. */
 import { Effect, Exit, Scope, Stream } from "effect"
 import { assert, it } from "vitest"
-import * as Room from "../../src/core/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { VirtualLan } from "../../src/layers/virtual/VirtualLan.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../src/protocol/Ids.ts"

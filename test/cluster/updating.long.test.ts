@@ -1,7 +1,7 @@
 /** Nodes with journals restart one by one with a newer version of their game. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import * as Room from "../../src/core/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { advance } from "./cluster.ts"
 import { continues, faulty, orders, rollOut, test, v1, v2, v3 } from "./updatedMachines.ts"

@@ -1,10 +1,10 @@
 /** A tab's storage as 0.4.0 leaves it, after Ada has tapped once in version 1. */
 import { Effect } from "effect"
-import { begun } from "../../src/core/group/Carryover.ts"
+import { begun } from "../../src/core/election/group/Carryover.ts"
+import { rulesOf } from "../../src/core/host/RulesId.ts"
 import { initial } from "../../src/core/raft/Configuration.ts"
 import { fresh } from "../../src/core/raft/Entry.ts"
-import { digest } from "../../src/core/SeatTokens.ts"
-import { rulesOf } from "../../src/core/updates/RulesId.ts"
+import { digest } from "../../src/core/room/SeatTokens.ts"
 import { encodeCommand } from "../../src/layers/committed/Commands.ts"
 import { RoomsMachine } from "../../src/layers/committed/RoomsMachine.ts"
 import { encodeCarryover } from "../../src/layers/committed/Snapshots.ts"

@@ -1,7 +1,7 @@
 /** The state machines and proposers of a committed game, with a log whose order the test decides. */
 import { Effect, Schema } from "effect"
-import { Supervisor } from "../../src/core/faults/Supervisor.ts"
-import type { Failure } from "../../src/core/faults/Trial.ts"
+import { Supervisor } from "../../src/core/host/faults/Supervisor.ts"
+import type { Failure } from "../../src/core/host/faults/Trial.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { decodeOutcomes } from "../../src/layers/committed/Commands.ts"
 import type { Origin } from "../../src/layers/committed/EarlierRooms.ts"

@@ -6,7 +6,7 @@ const mutant = (lacks: string, scenario: Scenario, caughtBy: RegExp, ...edits: M
   { lacks, scenario, caughtBy, edits }
 )
 
-const core = "core/committed/RecordedRooms.ts"
+const core = "core/replication/committed/RecordedRooms.ts"
 const [machine, vetting] = ["layers/committed/RoomsMachine.ts", "layers/committed/Vetting.ts"]
 const earlier = "layers/committed/EarlierRooms.ts"
 const change = "other rules keep a room, and continue it without the requests of the earlier ones"

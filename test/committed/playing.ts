@@ -1,7 +1,7 @@
 /** Clusters that play a committed game, and assertions for the nodes that survive a scenario. */
 import { Context, Effect } from "effect"
 import { assert } from "vitest"
-import * as Room from "../../src/core/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 import { NodeStatus } from "../../src/services/node/NodeStatus.ts"

@@ -1,6 +1,6 @@
 /** A committed log means the same on every node, whatever its rules are and wherever they fail. */
 import { strict as assert } from "node:assert"
-import { install, RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
+import { install, RuleTimeout } from "../../src/core/host/faults/TimeLimit.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { logOf, type Node, nodeOf } from "./machines.ts"
 

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import * as Delta from "../../src/core/Delta.ts"
+import * as Delta from "../../src/core/data/Delta.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { fc } from "../setup/chance.ts"
 

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
-import * as InputLedger from "../../src/core/InputLedger.ts"
-import { type Acknowledged, chainInput, sendAgainAfterMs, type Verdict } from "../../src/core/InputLedger.ts"
+import * as InputLedger from "../../src/core/room/InputLedger.ts"
+import { type Acknowledged, chainInput, sendAgainAfterMs, type Verdict } from "../../src/core/room/InputLedger.ts"
 import { fc } from "../setup/chance.ts"
 
 /** A mutable wrapper around a ledger. */

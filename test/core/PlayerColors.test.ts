@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { playerColors, unlike } from "../../src/core/PlayerColors.ts"
+import { playerColors, unlike } from "../../src/core/room/PlayerColors.ts"
 
 describe("players' colours", () => {
   it("are all different, with one for every possible seat", () => {

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { aheadMsMax, Prediction, slowAfterMs } from "../../src/core/Prediction.ts"
+import { aheadMsMax, Prediction, slowAfterMs } from "../../src/core/client/prediction/Prediction.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { gatherRules } from "../../src/games/gather/Field.ts"
 import type { GatherInput, GatherState, GatherView } from "../../src/games/gather/Schemas.ts"

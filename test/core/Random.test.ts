@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import * as Random from "../../src/core/Random.ts"
+import * as Random from "../../src/core/data/Random.ts"
 import { fc } from "../setup/chance.ts"
 
 const draw = <A>(

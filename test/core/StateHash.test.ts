@@ -2,7 +2,7 @@ import { pack, unpack } from "msgpackr"
 import { deepStrictEqual } from "node:assert"
 import { isDeepStrictEqual } from "node:util"
 import { assert, describe, it } from "vitest"
-import * as StateHash from "../../src/core/StateHash.ts"
+import * as StateHash from "../../src/core/data/StateHash.ts"
 import { fc } from "../setup/chance.ts"
 
 const { value: json } = fc.letrec<{ value: unknown }>((tie) => ({

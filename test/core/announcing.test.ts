@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { Announcing, type Roster, type Standing } from "../../src/core/routes/Announcing.ts"
+import { Announcing, type Roster, type Standing } from "../../src/core/network/routes/Announcing.ts"
 
 const rosterOf = (...standings: ReadonlyArray<Standing>): Roster =>
   new Map(standings.map((standing, at) => [`endpoint ${at}`, standing]))

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, test } from "vitest"
-import * as BotProfiles from "../../src/core/BotProfiles.ts"
+import * as BotProfiles from "../../src/core/host/BotProfiles.ts"
 import { PeerId, Profile } from "../../src/protocol/Ids.ts"
 
 const node = (n: number): PeerId => PeerId.make(`${n.toString(16).padStart(8, "0")}-0000-4000-8000-000000000000`)

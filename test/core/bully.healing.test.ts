@@ -1,6 +1,6 @@
 /** Healing between two hosts, handover, and preemption by a higher node. */
 import { assert, describe, it } from "vitest"
-import * as Weight from "../../src/core/Weight.ts"
+import * as Weight from "../../src/core/election/Weight.ts"
 import {
   accepted,
   coordinator,

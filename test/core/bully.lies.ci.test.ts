@@ -1,6 +1,6 @@
 /** No sequence of messages from a peer can block the others, whatever numbers it contains. */
 import { assert, describe, it } from "vitest"
-import { claimMax, stepMax, wordMax } from "../../src/core/EpochLimits.ts"
+import { claimMax, stepMax, wordMax } from "../../src/core/election/EpochLimits.ts"
 import { countMax } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import { lie } from "../../src/simulation/faults/Lies.ts"

@@ -1,7 +1,7 @@
 /** Successive rooms with the same name in a committed log. */
 import { assert, it } from "vitest"
-import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
-import * as Room from "../../src/core/Room.ts"
+import { CommittedRooms } from "../../src/core/replication/committed/CommittedRooms.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { CommittedRequest } from "../../src/protocol/Committed.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { reignOf, rules as tally } from "./logs.ts"

@@ -1,7 +1,7 @@
 import { assert, it } from "vitest"
-import { Patience, slackWithin } from "../../src/core/routes/Patience.ts"
+import { Patience, slackWithin } from "../../src/core/network/routes/Patience.ts"
 import { Crowd } from "../../src/core/tab/Crowd.ts"
-import { ReplicaChoice } from "../../src/core/tunnel/ReplicaChoice.ts"
+import { ReplicaChoice } from "../../src/core/tab/ReplicaChoice.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 
 it("a party counts as a crowd until it has played without the others for a minute", () => {

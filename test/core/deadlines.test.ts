@@ -1,6 +1,6 @@
 import { FastCheck as fc } from "effect"
 import { assert, it } from "vitest"
-import { Deadlines } from "../../src/core/Deadlines.ts"
+import { Deadlines } from "../../src/core/data/Deadlines.ts"
 
 const step = fc.tuple(fc.constantFrom("set", "advance", "delete", "take"), fc.nat(20), fc.nat(100))
 

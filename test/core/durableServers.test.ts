@@ -1,8 +1,8 @@
 import { assert, describe, it } from "vitest"
-import * as Changes from "../../src/core/group/Changes.ts"
-import * as Listed from "../../src/core/group/Listed.ts"
-import { verdict } from "../../src/core/group/Meeting.ts"
-import * as Roster from "../../src/core/group/Roster.ts"
+import * as Changes from "../../src/core/election/group/Changes.ts"
+import * as Listed from "../../src/core/election/group/Listed.ts"
+import { verdict } from "../../src/core/election/group/Meeting.ts"
+import * as Roster from "../../src/core/election/group/Roster.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 
 const [a, b, c] = [..."abc"] as [PeerId, PeerId, PeerId]

@@ -2,8 +2,8 @@
  * One node's view of electing a host through a Raft group: proposing, accepting and verifying reigns, and handing over.
  */
 import { assert, describe, it } from "vitest"
-import { Electing, noteAgainMs } from "../../src/core/group/Electing.ts"
-import type { Declared, Place } from "../../src/core/group/Reigning.ts"
+import { Electing, noteAgainMs } from "../../src/core/election/group/Electing.ts"
+import type { Declared, Place } from "../../src/core/election/group/Reigning.ts"
 import { type Epoch, PeerId } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
-import { initial, type Linked } from "../../src/core/health/State.ts"
-import { step } from "../../src/core/health/Step.ts"
+import { initial, type Linked } from "../../src/core/election/health/State.ts"
+import { step } from "../../src/core/election/health/Step.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 
 const peerId = "B" as PeerId

@@ -1,10 +1,10 @@
 /** The allowance of a path, and the timeouts that grow by it. */
 import { assert, describe, it } from "vitest"
-import * as Path from "../../src/core/health/Path.ts"
-import * as Timeouts from "../../src/core/health/Timeouts.ts"
+import * as Path from "../../src/core/election/health/Path.ts"
+import * as Timeouts from "../../src/core/election/health/Timeouts.ts"
+import { Newcomers } from "../../src/core/network/Twins.ts"
 import { Followers } from "../../src/core/sync/Followers.ts"
 import * as Sync from "../../src/core/sync/Sync.ts"
-import { Newcomers } from "../../src/core/Twins.ts"
 import { MuteLinks } from "../../src/layers/group/MuteLinks.ts"
 import { Screen } from "../../src/layers/screens/Screen.ts"
 import { mainRoom, type PeerId, type Seq } from "../../src/protocol/Ids.ts"

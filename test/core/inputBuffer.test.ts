@@ -1,6 +1,6 @@
 /** The host's buffer of inputs for the next tick. */
 import { assert, describe, it } from "vitest"
-import { InputBuffer, invariants } from "../../src/core/InputBuffer.ts"
+import { InputBuffer, invariants } from "../../src/core/host/InputBuffer.ts"
 import { inputsPerTickMax } from "../../src/protocol/Event.ts"
 import type { InputNumber, SeatId } from "../../src/protocol/Ids.ts"
 import { inputsPerMessageMax, type NumberedInput } from "../../src/protocol/Input.ts"

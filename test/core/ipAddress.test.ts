@@ -1,6 +1,6 @@
 import { isIPv6 } from "node:net"
 import { assert, it } from "vitest"
-import * as IpAddress from "../../src/core/IpAddress.ts"
+import * as IpAddress from "../../src/core/network/IpAddress.ts"
 
 it("recognises the same IPv6 addresses as Node", () => {
   const valid = ["::", "fe80::1%br-lan.7", "::1.2.3.4", "::1:2:3:4:5:6:7", "1:2:3:4:5:6:1.2.3.4", "FD00::"]

@@ -1,7 +1,7 @@
 import { FastCheck as fc } from "effect"
 import { applyPatch } from "rfc6902"
 import { assert, it } from "vitest"
-import { jsonPatch } from "../../src/core/JsonPatch.ts"
+import { jsonPatch } from "../../src/core/data/JsonPatch.ts"
 import { toJson } from "../../src/protocol/PlainData.ts"
 
 const { value } = fc.letrec((tie) => ({

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { goneAfterMs, listenMs, LobbyBook, placeOf } from "../../src/core/LobbyBook.ts"
+import { goneAfterMs, listenMs, LobbyBook, placeOf } from "../../src/core/network/LobbyBook.ts"
 import { type Here, lobbyMembersMax } from "../../src/protocol/Lobby.ts"
 
 const keyOf = (n: number) => `${n.toString(16).padStart(8, "0")}-0000-4000-8000-000000000000`

@@ -1,7 +1,7 @@
 /** The lifecycle of a match: lobby, play, end and rematch. */
 import { assert, describe, it } from "vitest"
-import * as Match from "../../src/core/Match.ts"
-import * as Room from "../../src/core/Room.ts"
+import * as Match from "../../src/core/room/Match.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { Seq } from "../../src/protocol/Ids.ts"
 import { fc } from "../setup/chance.ts"

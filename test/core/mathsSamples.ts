@@ -1,7 +1,7 @@
 /** Arguments for the deterministic functions, and a digest of their results. It runs in Node and in browsers. */
-import { atan2, cos, exp, pow, sin } from "../../src/core/Maths.ts"
-import * as Random from "../../src/core/Random.ts"
-import { chain } from "../../src/core/StateHash.ts"
+import { atan2, cos, exp, pow, sin } from "../../src/core/data/Maths.ts"
+import * as Random from "../../src/core/data/Random.ts"
+import { chain } from "../../src/core/data/StateHash.ts"
 
 export const functions = { sin, cos, atan2, pow, exp }
 export const names = ["sin", "cos", "atan2", "pow", "exp"] as const

@@ -9,7 +9,7 @@ import {
   refusals,
   subscribersMax,
   topicsMax
-} from "../../src/core/MeetRelay.ts"
+} from "../../src/core/network/MeetRelay.ts"
 import type { ClientMessage, NostrEvent } from "../../src/protocol/Nostr.ts"
 
 const eventOf = (topic: string, kind = 20_001): NostrEvent => ({

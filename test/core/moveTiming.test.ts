@@ -1,6 +1,6 @@
 /** When an owner starts a planned move. */
 import { assert, describe, it } from "vitest"
-import { MoveTiming, waitMsMax } from "../../src/core/standby/MoveTiming.ts"
+import { MoveTiming, waitMsMax } from "../../src/core/cluster/MoveTiming.ts"
 
 describe("a planned move", () => {
   it("starts at once while steps are acknowledged promptly, and otherwise once they have been for a while", () => {

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs"
 import { assert, describe, it } from "vitest"
 import { library, libraryPath } from "../../scripts/bundle-noise.js"
-import { DatagramCipher, StreamCipher } from "../../src/core/noise/Ciphers.ts"
-import * as Envelope from "../../src/core/noise/Envelope.ts"
-import { NoiseHandshake } from "../../src/core/noise/Handshake.ts"
-import { keyPairOf, portableKeyPair } from "../../src/core/noise/KeyPair.ts"
+import { DatagramCipher, StreamCipher } from "../../src/core/network/noise/Ciphers.ts"
+import * as Envelope from "../../src/core/network/noise/Envelope.ts"
+import { NoiseHandshake } from "../../src/core/network/noise/Handshake.ts"
+import { keyPairOf, portableKeyPair } from "../../src/core/network/noise/KeyPair.ts"
 
 const filled = (byte: number) => new Uint8Array(32).fill(byte)
 const text = (words: string) => new TextEncoder().encode(words)

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { OwnedShard } from "../../src/core/standby/OwnedShard.ts"
+import { OwnedShard } from "../../src/core/cluster/OwnedShard.ts"
 import type { Epoch } from "../../src/protocol/Ids.ts"
 
 // Found by `npm run bench -- shards --seed 700163`.

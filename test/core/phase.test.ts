@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { type Marks, phaseOf } from "../../src/core/Phase.ts"
+import { type Marks, phaseOf } from "../../src/core/room/Phase.ts"
 
 const allowed = (marks: object) =>
   Object.entries(phaseOf({ ended: false, ...marks } as Marks)).flatMap(([name, isAllowed]) => isAllowed ? name : [])

@@ -1,8 +1,8 @@
 /** How addresses map to sources, and the quota of each. */
 import { assert, describe, it } from "vitest"
-import { Quota } from "../../src/core/admission/Quota.ts"
-import { sourceOf, strangerOf } from "../../src/core/admission/Source.ts"
-import { WaitingRoom } from "../../src/core/admission/WaitingRoom.ts"
+import { Quota } from "../../src/core/network/admission/Quota.ts"
+import { sourceOf, strangerOf } from "../../src/core/network/admission/Source.ts"
+import { WaitingRoom } from "../../src/core/network/admission/WaitingRoom.ts"
 import { fc } from "../setup/chance.ts"
 
 describe("a source", () => {

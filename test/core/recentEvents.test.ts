@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { RecentEvents } from "../../src/core/RecentEvents.ts"
+import { RecentEvents } from "../../src/core/replication/RecentEvents.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { Seq } from "../../src/protocol/Ids.ts"
 import { fc } from "../setup/chance.ts"

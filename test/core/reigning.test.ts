@@ -1,7 +1,7 @@
 /** How a group's log determines the reign, and which voter changes are allowed during it. */
 import { assert, describe, it } from "vitest"
-import { mayChange } from "../../src/core/group/Electing.ts"
-import * as Reigning from "../../src/core/group/Reigning.ts"
+import { mayChange } from "../../src/core/election/group/Electing.ts"
+import * as Reigning from "../../src/core/election/group/Reigning.ts"
 import { type Epoch, PeerId } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { restingOf } from "../../src/core/screen/RestOffer.ts"
+import { restingOf } from "../../src/core/client/session/RestOffer.ts"
 import { define, games, Schema } from "../../src/games/index.ts"
 
 const match = {

@@ -1,9 +1,9 @@
 /** A node's rooms, their recent events, and how much of them clients may see. */
 import { assert, describe, it } from "vitest"
-import * as Held from "../../src/core/Held.ts"
-import { RecentEvents } from "../../src/core/RecentEvents.ts"
-import * as Room from "../../src/core/Room.ts"
-import { invariants, RoomStore } from "../../src/core/RoomStore.ts"
+import * as Held from "../../src/core/replication/Held.ts"
+import { RecentEvents } from "../../src/core/replication/RecentEvents.ts"
+import { invariants, RoomStore } from "../../src/core/replication/RoomStore.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import { type Event, roomsMax } from "../../src/protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import { fc } from "../setup/chance.ts"

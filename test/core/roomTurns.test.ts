@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
-import { eventsWeightMax } from "../../src/core/codec/Weight.ts"
-import { RoomTurns } from "../../src/core/sequencer/RoomTurns.ts"
+import { eventsWeightMax } from "../../src/core/data/codec/Weight.ts"
+import { RoomTurns } from "../../src/core/host/sequencer/RoomTurns.ts"
 
 const rooms = ["a", "b", "c", "d", "e"]
 

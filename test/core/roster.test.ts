@@ -1,7 +1,7 @@
 /** Merging the decisions of a private cluster's moderators. */
 import { assert, describe, it } from "vitest"
-import { KnownMembers, presentForMs } from "../../src/core/members/KnownMembers.ts"
-import * as Rosters from "../../src/core/members/Roster.ts"
+import { KnownMembers, presentForMs } from "../../src/core/network/KnownMembers.ts"
+import * as Rosters from "../../src/core/network/MemberRoster.ts"
 import { PeerId } from "../../src/protocol/Ids.ts"
 import { knownMax, type Roster } from "../../src/protocol/Members.ts"
 import { FastCheck } from "../setup/chance.ts"

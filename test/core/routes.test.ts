@@ -6,11 +6,11 @@ import {
   framesPerSecond,
   overheadBytes,
   roomsPerAddress
-} from "../../src/core/routes/FrameRelay.ts"
-import { hourMs } from "../../src/core/routes/HourlyQuota.ts"
-import { Ladder, Path } from "../../src/core/routes/Ladder.ts"
-import { Sequence } from "../../src/core/routes/Multipath.ts"
-import { Upgrades } from "../../src/core/routes/Upgrades.ts"
+} from "../../src/core/network/routes/FrameRelay.ts"
+import { hourMs } from "../../src/core/network/routes/HourlyQuota.ts"
+import { Ladder, Path } from "../../src/core/network/routes/Ladder.ts"
+import { Sequence } from "../../src/core/network/routes/Multipath.ts"
+import { Upgrades } from "../../src/core/network/routes/Upgrades.ts"
 import type { FromServer } from "../../src/protocol/MeetFrames.ts"
 import type { Route } from "../../src/protocol/Routes.ts"
 

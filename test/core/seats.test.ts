@@ -1,7 +1,7 @@
 /** Seat assignment. */
 import { assert, describe, it } from "vitest"
-import type { Draft, RoomState } from "../../src/core/Room.ts"
-import * as Seats from "../../src/core/Seats.ts"
+import type { Draft, RoomState } from "../../src/core/room/Room.ts"
+import * as Seats from "../../src/core/room/Seats.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { PeerId, Seq, TokenHash } from "../../src/protocol/Ids.ts"
 import { foldAll, reignOf, room } from "./logs.ts"

@@ -1,7 +1,7 @@
 /** The schema fingerprint that nodes compare before they play together. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { shapeHash } from "../../src/core/Shape.ts"
+import { shapeHash } from "../../src/core/data/Shape.ts"
 import { games } from "../../src/games/index.ts"
 
 const of = (schema: Schema.Schema.All): number => shapeHash([schema])

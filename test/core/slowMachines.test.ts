@@ -1,7 +1,7 @@
 /** How a node detects CPU starvation, on its own machine and on others. */
 import { assert, describe, it } from "vitest"
-import { RunningTime } from "../../src/core/health/RunningTime.ts"
-import { TooSlow } from "../../src/core/health/TooSlow.ts"
+import { RunningTime } from "../../src/core/election/health/RunningTime.ts"
+import { TooSlow } from "../../src/core/election/health/TooSlow.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 
 describe("a node's running time", () => {

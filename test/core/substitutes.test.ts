@@ -1,9 +1,9 @@
 /** Bots play for absent players. */
 import { Schema } from "effect"
 import { afterEach, assert, it } from "vitest"
-import { LiveRoom } from "../../src/core/LiveRoom.ts"
-import type { RoomState } from "../../src/core/Room.ts"
-import { Substitutes } from "../../src/core/sequencer/Substitutes.ts"
+import { LiveRoom } from "../../src/core/host/LiveRoom.ts"
+import { Substitutes } from "../../src/core/host/sequencer/Substitutes.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import { raceOf } from "../cluster/race.ts"
 
 const real = Math.random

@@ -1,5 +1,5 @@
 import { assert, test } from "vitest"
-import { loggable } from "../../src/core/text/Thrown.ts"
+import { loggable } from "../../src/core/data/text/Thrown.ts"
 
 test.each([
   ["rejected eyJhbGc.e30.c2ln twice", "rejected [token] twice"],

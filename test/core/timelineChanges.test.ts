@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { changesOf } from "../../src/core/timeline/Changes.ts"
+import { changesOf } from "../../src/core/diagnosis/timeline/Changes.ts"
 import type { Position } from "../../src/protocol/Inspection.ts"
 
 const between = (a: unknown, b: unknown) => changesOf({ state: a } as Position, { state: b } as Position)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
-import { Liveness } from "../../src/core/tunnel/Liveness.ts"
-import { Joiner, split } from "../../src/core/tunnel/Pieces.ts"
-import { type Candidate, ReplicaChoice } from "../../src/core/tunnel/ReplicaChoice.ts"
+import { type Candidate, ReplicaChoice } from "../../src/core/tab/ReplicaChoice.ts"
+import { Liveness } from "../../src/core/tab/TunnelLiveness.ts"
+import { Joiner, split } from "../../src/core/tab/TunnelPieces.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 

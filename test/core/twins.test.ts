@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { answerWithinMs, mayBeTwins, Newcomers, processOf, stops } from "../../src/core/Twins.ts"
+import { answerWithinMs, mayBeTwins, Newcomers, processOf, stops } from "../../src/core/network/Twins.ts"
 
 const startedAt = (ms: number, digit: string, incarnation = 1) => ({
   incarnation,

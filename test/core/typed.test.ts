@@ -1,7 +1,7 @@
 import { assert, describe, it } from "vitest"
-import { originOf } from "../../src/core/eventrelay/Origins.ts"
-import { decodeText } from "../../src/core/text/TextFile.ts"
-import { tidy } from "../../src/core/text/Typed.ts"
+import { decodeText } from "../../src/core/data/text/TextFile.ts"
+import { tidy } from "../../src/core/data/text/Typed.ts"
+import { originOf } from "../../src/core/network/eventrelay/Origins.ts"
 import { lengthMax, parse, withLine } from "../../src/lab/Scenario.ts"
 
 describe("a typed value", () => {

@@ -1,7 +1,7 @@
 /** Each side of the UDP channels in isolation: all arrival orders, and the memory that a hostile sender can use. */
 import { assert, describe, it } from "vitest"
-import type { Fragment, Segment } from "../../src/core/udp/Chunks.ts"
-import { CongestionWindow, windowMax, windowMin } from "../../src/core/udp/CongestionWindow.ts"
+import type { Fragment, Segment } from "../../src/core/network/udp/Chunks.ts"
+import { CongestionWindow, windowMax, windowMin } from "../../src/core/network/udp/CongestionWindow.ts"
 import {
   fragmentsMax,
   newestBytesMax,
@@ -9,9 +9,9 @@ import {
   NewestReceiver,
   NewestSender,
   newestWindow
-} from "../../src/core/udp/Newest.ts"
-import { RoundTrip, timeoutMsFirst, timeoutMsMax, timeoutMsMin } from "../../src/core/udp/RoundTrip.ts"
-import { segmentBytesMax, StreamReceiver, StreamSender, streamWindow } from "../../src/core/udp/Stream.ts"
+} from "../../src/core/network/udp/Newest.ts"
+import { RoundTrip, timeoutMsFirst, timeoutMsMax, timeoutMsMin } from "../../src/core/network/udp/RoundTrip.ts"
+import { segmentBytesMax, StreamReceiver, StreamSender, streamWindow } from "../../src/core/network/udp/Stream.ts"
 import { fc } from "../setup/chance.ts"
 
 const room = 2_000

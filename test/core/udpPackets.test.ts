@@ -1,6 +1,6 @@
 /** The UDP wire format: packets round-trip, and anything else is rejected. */
 import { assert, describe, it } from "vitest"
-import { AddressValidation, cookieLifetimeMs } from "../../src/core/udp/AddressValidation.ts"
+import { AddressValidation, cookieLifetimeMs } from "../../src/core/network/udp/AddressValidation.ts"
 import {
   type Ack,
   ackReserveBytes,
@@ -9,10 +9,10 @@ import {
   ChunkWriter,
   contentOverheadBytes,
   parse as parseChunks
-} from "../../src/core/udp/Chunks.ts"
-import { Connection } from "../../src/core/udp/Connection.ts"
-import { crc32c } from "../../src/core/udp/Crc32c.ts"
-import { Dial } from "../../src/core/udp/Dial.ts"
+} from "../../src/core/network/udp/Chunks.ts"
+import { Connection } from "../../src/core/network/udp/Connection.ts"
+import { crc32c } from "../../src/core/network/udp/Crc32c.ts"
+import { Dial } from "../../src/core/network/udp/Dial.ts"
 import {
   chunksBytesMax,
   cookieBytes,
@@ -21,8 +21,8 @@ import {
   encodeData,
   type Packet,
   parse
-} from "../../src/core/udp/Packet.ts"
-import { Receipts } from "../../src/core/udp/Receipts.ts"
+} from "../../src/core/network/udp/Packet.ts"
+import { Receipts } from "../../src/core/network/udp/Receipts.ts"
 import { fc } from "../setup/chance.ts"
 
 const uint = (bits: number) => fc.nat().map((n) => n % 2 ** bits)

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { type Carriers, type Steps, Ways } from "../../src/core/Ways.ts"
+import { type Carriers, type Steps, Ways } from "../../src/core/network/Ways.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import { carriersMax } from "../../src/protocol/Relay.ts"
 

@@ -2,7 +2,7 @@
 import { Effect, Stream } from "effect"
 import { assert, it, vi } from "vitest"
 import type { Room } from "../../src/client/index.ts"
-import { fatal } from "../../src/core/faults/Revision.ts"
+import { fatal } from "../../src/core/host/faults/Revision.ts"
 import { type AnyGame, Gather } from "../../src/games/index.ts"
 import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"

@@ -1,4 +1,4 @@
-import * as Room from "../../src/core/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import { reignOf, room } from "../core/logs.ts"
 

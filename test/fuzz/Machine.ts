@@ -1,7 +1,7 @@
 /** A UDP endpoint for the fuzz targets. */
 import { strict as assert } from "node:assert"
 import { createHash } from "node:crypto"
-import { crc32c } from "../../src/core/udp/Crc32c.ts"
+import { crc32c } from "../../src/core/network/udp/Crc32c.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "../../src/layers/udp/Datagrams.ts"
 import { UdpEndpoint } from "../../src/layers/udp/UdpEndpoint.ts"
 import type { Place } from "../../src/services/Discovery.ts"

@@ -1,7 +1,7 @@
 /** The handshake and the record reader of private clusters. All keys are fixed, so that a recorded stream is valid. */
 import { strict as assert } from "node:assert"
-import { NoiseHandshake } from "../../src/core/noise/Handshake.ts"
-import { keyPairOf } from "../../src/core/noise/KeyPair.ts"
+import { NoiseHandshake } from "../../src/core/network/noise/Handshake.ts"
+import { keyPairOf } from "../../src/core/network/noise/KeyPair.ts"
 import { SealedLink } from "../../src/layers/links/SealedLink.ts"
 import { joined } from "../../src/protocol/Bytes.ts"
 import { FrameError, frameOf } from "../../src/protocol/Frame.ts"

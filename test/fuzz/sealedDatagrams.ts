@@ -1,7 +1,7 @@
 /** The encrypted datagrams of thin clients. All keys are fixed, so that recorded datagrams are valid. */
 import { strict as assert } from "node:assert"
-import { keyPairOf } from "../../src/core/noise/KeyPair.ts"
-import { Sealing } from "../../src/core/udp/Sealing.ts"
+import { keyPairOf } from "../../src/core/network/noise/KeyPair.ts"
+import { Sealing } from "../../src/core/network/udp/Sealing.ts"
 import { joined } from "../../src/protocol/Bytes.ts"
 import { frameOf } from "../../src/protocol/Frame.ts"
 import { bodiesOf } from "./Mutation.ts"

@@ -3,9 +3,9 @@
  * client, and what the second encrypts. Neither may change what the first client and the server deliver to each other.
  */
 import { strict as assert } from "node:assert"
-import * as PlayerKeys from "../../src/core/noise/PlayerKeys.ts"
-import { headerBytes } from "../../src/core/udp/Packet.ts"
-import { damagedMax } from "../../src/core/udp/Sealing.ts"
+import * as PlayerKeys from "../../src/core/network/noise/PlayerKeys.ts"
+import { headerBytes } from "../../src/core/network/udp/Packet.ts"
+import { damagedMax } from "../../src/core/network/udp/Sealing.ts"
 import type { UdpConnection } from "../../src/layers/udp/UdpConnection.ts"
 import { joined } from "../../src/protocol/Bytes.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"

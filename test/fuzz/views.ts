@@ -1,7 +1,7 @@
 /** A room's bit-packed views as a client receives them: a full view, then deltas. */
-import { BitWriter } from "../../src/core/codec/Bits.ts"
-import * as Room from "../../src/core/Room.ts"
-import { viewCodec } from "../../src/core/screen/ViewCodec.ts"
+import { viewCodec } from "../../src/core/client/session/ViewCodec.ts"
+import { BitWriter } from "../../src/core/data/codec/Bits.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { frameOf } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"

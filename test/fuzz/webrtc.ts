@@ -1,8 +1,8 @@
 /** Fuzz targets for what relays and WebRTC peers send. */
 import { strict as assert } from "node:assert"
-import * as Envelope from "../../src/core/noise/Envelope.ts"
-import { Carrier, Multipath } from "../../src/core/routes/Multipath.ts"
-import * as Packets from "../../src/core/routes/Packets.ts"
+import * as Envelope from "../../src/core/network/noise/Envelope.ts"
+import { Carrier, Multipath } from "../../src/core/network/routes/Multipath.ts"
+import * as Packets from "../../src/core/network/routes/Packets.ts"
 import * as MeetingCipher from "../../src/layers/webrtc/MeetingCipher.ts"
 import { messageBytesMax, RtcStream, windowBytes } from "../../src/layers/webrtc/RtcStream.ts"
 import { encodeFrame, frameOf } from "../../src/protocol/Frame.ts"

@@ -1,5 +1,5 @@
 /** Runs games with a bot in each seat. Inputs arrive some time after the view they respond to, as on a network. */
-import * as Random from "../../src/core/Random.ts"
+import * as Random from "../../src/core/data/Random.ts"
 import type { Game, SeatInput } from "../../src/games/index.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 

@@ -1,8 +1,8 @@
 /** Mistakes in a game's rules are reported with their field, value or line. */
 import { Effect, Either, Logger, Option, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { type Development, withDevelopment } from "../../src/core/faults/Development.ts"
-import type { RoomState } from "../../src/core/Room.ts"
+import { type Development, withDevelopment } from "../../src/core/host/faults/Development.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import { type AnyGame, define, games, setDeadline } from "../../src/games/index.ts"
 import { contentCheck } from "../../src/games/StateProblems.ts"
 import * as StateAudit from "../../src/layers/ticking/StateAudit.ts"

@@ -1,7 +1,7 @@
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import * as StateHash from "../../src/core/StateHash.ts"
+import * as StateHash from "../../src/core/data/StateHash.ts"
 import { Pong, type PongState } from "../../src/games/index.ts"
 import { fly, speedAfter } from "../../src/games/pong/Ball.ts"
 import {

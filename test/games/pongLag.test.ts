@@ -1,7 +1,7 @@
 /** Pong's lag compensation. */
 import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { gameShape } from "../../src/core/Shape.ts"
+import { gameShape } from "../../src/core/data/Shape.ts"
 import { define } from "../../src/games/Game.ts"
 import { Pong, type PongState } from "../../src/games/index.ts"
 import * as RoomSet from "../../src/programs/rules/RoomSet.ts"

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import * as Random from "../../src/core/Random.ts"
+import * as Random from "../../src/core/data/Random.ts"
 import { Raftian, type RaftianInput, type RaftianState } from "../../src/games/index.ts"
 import { isInGame } from "../../src/games/raftian/Schemas.ts"
 import { botsPlay } from "./bots.ts"

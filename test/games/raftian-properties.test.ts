@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import * as StateHash from "../../src/core/StateHash.ts"
+import * as StateHash from "../../src/core/data/StateHash.ts"
 import { Raftian, type RaftianState } from "../../src/games/index.ts"
 import { isInGame } from "../../src/games/raftian/Schemas.ts"
 import { fc } from "../setup/chance.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { stateOf } from "../../src/core/Commands.ts"
+import { stateOf } from "../../src/core/room/Commands.ts"
 import { announce, define, Random, Schema, Spatial } from "../../src/games/index.ts"
 import { fc } from "../setup/chance.ts"
 

@@ -1,7 +1,7 @@
 /** A field that is `undefined` counts as missing, and nodes, `testRoom` and `simulate` agree on which states are valid. */
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
-import { asStored } from "../../src/core/StoredForm.ts"
+import { asStored } from "../../src/core/data/StoredForm.ts"
 import { type AnyGame, emit } from "../../src/games/index.ts"
 import { load } from "../../src/games/Load.ts"
 import { migrate } from "../../src/games/Migrate.ts"

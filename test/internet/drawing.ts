@@ -1,7 +1,7 @@
 /** Measures how far from its true position a follower's client draws the host's player in Gather. */
 import { Context, Effect } from "effect"
-import { foresee, viewCodec } from "../../src/core/screen/ViewCodec.ts"
-import { foreseenMsMax, type Point, Smoothing } from "../../src/core/smoothing/Smoothing.ts"
+import { foresee, viewCodec } from "../../src/core/client/session/ViewCodec.ts"
+import { foreseenMsMax, type Point, Smoothing } from "../../src/core/client/smoothing/Smoothing.ts"
 import { Gather, type GatherView } from "../../src/games/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"

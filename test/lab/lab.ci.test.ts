@@ -1,9 +1,9 @@
 /** The lab without a browser: scenarios, runs, traces, the diagram. */
 import { assert, test } from "vitest"
-import { merge } from "../../src/core/trace/Merge.ts"
-import { MessageRing } from "../../src/core/trace/MessageRing.ts"
-import { why } from "../../src/core/trace/Why.ts"
-import { inEnglish } from "../../src/core/trace/Words.ts"
+import { merge } from "../../src/core/diagnosis/trace/Merge.ts"
+import { MessageRing } from "../../src/core/diagnosis/trace/MessageRing.ts"
+import { why } from "../../src/core/diagnosis/trace/Why.ts"
+import { inEnglish } from "../../src/core/diagnosis/trace/Words.ts"
 import { Run } from "../../src/lab/run/Run.ts"
 import { parse } from "../../src/lab/Scenario.ts"
 import { Tape } from "../../src/lab/Tape.ts"

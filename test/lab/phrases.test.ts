@@ -1,7 +1,7 @@
 /** The debug panel's translations cover its own texts and those of a real failover. */
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
-import { describeTiming, descriptions } from "../../src/core/trace/Words.ts"
+import { describeTiming, descriptions } from "../../src/core/diagnosis/trace/Words.ts"
 import { translatorOf } from "../../src/web/app/debug/translate.ts"
 import { played, scenarioOf } from "./probes.ts"
 

@@ -1,5 +1,5 @@
 /** Counts what the tabs of a classroom send, and how often they wake. */
-import { decode } from "../../src/core/routes/Packets.ts"
+import { decode } from "../../src/core/network/routes/Packets.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { Substitutes } from "../../src/simulation/Substitutes.ts"
 import { Kind } from "../../src/webrtc/Driver.ts"

@@ -1,8 +1,8 @@
 /** A node without any of a tab's layers, which joins a classroom as `hostless serve` would. */
 import { Effect, Layer } from "effect"
 import * as Link from "../../src/client/tab/Link.ts"
-import { idOfKey } from "../../src/core/noise/KeyedId.ts"
-import { keyPairOf } from "../../src/core/noise/KeyPair.ts"
+import { idOfKey } from "../../src/core/network/noise/KeyedId.ts"
+import { keyPairOf } from "../../src/core/network/noise/KeyPair.ts"
 import { tabSettings } from "../../src/core/tab/Settings.ts"
 import * as EngineBully from "../../src/layers/engine/EngineBully.ts"
 import * as WebRtcWorker from "../../src/layers/webrtc/WebRtcWorker.ts"

@@ -1,5 +1,5 @@
 /** Connects a classroom's tabs, all at one address, to the real rules of `hostless meet` with its default limits. */
-import { overheadBytes } from "../../src/core/routes/FrameRelay.ts"
+import { overheadBytes } from "../../src/core/network/routes/FrameRelay.ts"
 import { defaults } from "../../src/layers/meet/MeetServer.ts"
 import * as MeetSessions from "../../src/layers/meet/MeetSessions.ts"
 import * as Nostr from "../../src/webrtc/Nostr.ts"

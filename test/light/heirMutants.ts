@@ -11,7 +11,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "skipping the epochs that a light client has not seen",
-    edits: [edit("core/checkpoints/UsedEpochs.ts", " + unseenEpochs", "")],
+    edits: [edit("core/tab/checkpoints/UsedEpochs.ts", " + unseenEpochs", "")],
     scenario: "the replicas change hosts just before they die",
     caughtBy: /is used twice/
   },
@@ -23,19 +23,19 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "an only replica stepping down after a freeze",
-    edits: [edit("core/bully/Verification.ts", "draft.moment.hadLightClients?.()", "false")],
+    edits: [edit("core/election/bully/Verification.ts", "draft.moment.hadLightClients?.()", "false")],
     scenario: "the only replica wakes after its client has played on and left",
     caughtBy: /until P1 waits for P2/
   },
   {
     lacks: "the precedence of continued play over an abandoned log",
-    edits: [edit("core/sync/ColdStart.ts", "ticks > 0 &&", "false &&")],
+    edits: [edit("core/replication/ColdStart.ts", "ticks > 0 &&", "false &&")],
     scenario: "an abandoned log returns with its heir",
     caughtBy: /^Confirmed notes are lost|was not told/
   },
   {
     lacks: "counting light clients when a split heals",
-    edits: [edit("core/bully/Healing.ts", "moment.lightClientsAt?.(node) ?? 0", "0")],
+    edits: [edit("core/election/bully/Healing.ts", "moment.lightClientsAt?.(node) ?? 0", "0")],
     scenario: "a split heals between equal numbers of replicas",
     caughtBy: /^The larger side has lost/
   }

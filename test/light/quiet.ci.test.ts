@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { setDeadline } from "../../src/core/Commands.ts"
+import { setDeadline } from "../../src/core/room/Commands.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { slow } from "../setup/slow.ts"
 import { census, type Rates } from "./Census.ts"

@@ -1,7 +1,7 @@
 /** A site publishes new rules while a party with light clients is playing. */
 import { assert, it } from "vitest"
-import { withSource } from "../../src/core/faults/Revision.ts"
-import { lossReportedWithinMs } from "../../src/core/screen/Losses.ts"
+import { lossReportedWithinMs } from "../../src/core/client/session/Losses.ts"
+import { withSource } from "../../src/core/host/faults/Revision.ts"
 import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom, type Ledger, ledgerGame } from "./Classroom.ts"
 

@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./absences.ts"
 
-const positions = "core/screen/Positions.ts"
+const positions = "core/client/session/Positions.ts"
 const recovery = "a minority is recovered without her move"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
@@ -20,7 +20,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "withholding a first view that is behind",
-    edits: [edit("core/screen/Views.ts", "isBehind?.(view)", "false")],
+    edits: [edit("core/client/session/Views.ts", "isBehind?.(view)", "false")],
     scenario: { way: "committed", title: "all nodes restart, hers first" },
     caughtBy: /^stale/
   },

@@ -1,7 +1,7 @@
 /** A room that a node cannot load stays closed, and costs no other room anything. */
 import { Schema } from "effect"
 import { assert, it, vi } from "vitest"
-import { StateCheck } from "../../src/core/faults/StateCheck.ts"
+import { StateCheck } from "../../src/core/host/faults/StateCheck.ts"
 import { deploy, failures } from "./bugs.ts"
 import { type Action, rulesFor, type State } from "./ledger/game.ts"
 import { type Mode, modes } from "./modes.ts"

@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./clocks.ts"
 
-const policy = "core/sleep/Expiry.ts"
+const policy = "core/host/Expiry.ts"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {

@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./deployClients.ts"
 
-const policy = "core/screen/Deploys.ts"
+const policy = "core/client/session/Deploys.ts"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {

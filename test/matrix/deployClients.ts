@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import type { Room } from "../../src/client/index.ts"
-import { withSource } from "../../src/core/faults/Revision.ts"
+import { withSource } from "../../src/core/host/faults/Revision.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { World } from "../evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"

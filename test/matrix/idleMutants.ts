@@ -5,7 +5,7 @@ import type { Scenario } from "./idle.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "logging the progress of an absence",
-    edits: [edit("core/sequencer/Timers.ts", "Math.max(5_000, periodMs / 10)", "periodMs")],
+    edits: [edit("core/host/sequencer/Timers.ts", "Math.max(5_000, periodMs / 10)", "periodMs")],
     scenario: { way: "servers", title: "a deadline and an absence run on through a failover" },
     caughtBy: /^seat/
   },
@@ -47,7 +47,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "counting skipped ticks in a log's length",
-    edits: [edit("core/sync/ColdStart.ts", "Math.max(seq, clock ?? 0)", "seq")],
+    edits: [edit("core/replication/ColdStart.ts", "Math.max(seq, clock ?? 0)", "seq")],
     scenario: { way: "servers", title: "a stored match of a few moves replaces one that an empty node has just begun" },
     caughtBy: /^stored match/
   }

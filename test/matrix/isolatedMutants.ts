@@ -2,7 +2,7 @@
 import { type Edit, edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./isolated.ts"
 
-const membership = "core/standby/Membership.ts"
+const membership = "core/cluster/Membership.ts"
 const killed = "one instance is killed"
 
 const mutant = (lacks: string, title: Scenario["title"], caughtBy: RegExp, change: Edit): Mutant<Scenario> => ({
@@ -18,7 +18,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     killed,
     /^lost/,
     edit(
-      "core/standby/Membership.ts",
+      "core/cluster/Membership.ts",
       "this.isAwaited(nowMs) || (this.others.length",
       "(this.others.length"
     )

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { applyPatch } from "rfc6902"
 import { assert } from "vitest"
-import { sourceOf } from "../../src/core/admission/Source.ts"
+import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import { JsonPlayer } from "../../src/layers/json/JsonPlayer.ts"
 import { JsonMessage, type State } from "../../src/protocol/JsonSession.ts"
 import type { World } from "../evenings/World.ts"

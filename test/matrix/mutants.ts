@@ -5,7 +5,7 @@ import type { Scenario } from "./stories.ts"
 
 /** Every engine acknowledges this one move, but does not apply it. */
 const dropOneMove = edit(
-  "core/Actions.ts",
+  "core/room/Actions.ts",
   ": after(rules, now, by, action)",
   ": action.move === 'Bo-2' ? now : after(rules, now, by, action)"
 )
@@ -27,13 +27,15 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the sequencer's deduplication of actions",
-    edits: [edit("core/sequencer/Requests.ts", "Actions.resultOf(state, sender, request) !== null", "false")],
+    edits: [edit("core/host/sequencer/Requests.ts", "Actions.resultOf(state, sender, request) !== null", "false")],
     scenario: bursts,
     caughtBy: /^repeated:/
   },
   {
     lacks: "keeping receipts across a change of host",
-    edits: [edit("core/Room.ts", "reign: event.reign,\n", "reign: event.reign,\nreceipts: Actions.noReceipts(0),\n")],
+    edits: [
+      edit("core/room/Room.ts", "reign: event.reign,\n", "reign: event.reign,\nreceipts: Actions.noReceipts(0),\n")
+    ],
     scenario: bursts,
     caughtBy: /^repeated:/
   }

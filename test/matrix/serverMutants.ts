@@ -4,7 +4,7 @@ import type { Scenario } from "./servers/histories.ts"
 
 const meeting = "layers/group/GroupLeading.ts"
 const state = "layers/group/GroupState.ts"
-const noMajority = edit("core/group/Listed.ts", "Math.max(0, majority(total) - (total - absent.length))", "0")
+const noMajority = edit("core/election/group/Listed.ts", "Math.max(0, majority(total) - (total - absent.length))", "0")
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -45,7 +45,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "removing the voter that a newcomer replaces",
-    edits: [edit("core/group/Roster.ts", "isDecided || voter === undefined", "true")],
+    edits: [edit("core/election/group/Roster.ts", "isDecided || voter === undefined", "true")],
     scenario: { kind: "damage" },
     caughtBy: /^stuck:/
   }

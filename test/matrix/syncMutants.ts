@@ -2,7 +2,7 @@
 import { type Edit, edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./syncStories.ts"
 
-const [policy, journal] = ["core/journal/Durability.ts", "layers/journal/JournalWriter.ts"]
+const [policy, journal] = ["core/room/Durability.ts", "layers/journal/JournalWriter.ts"]
 const engine = "layers/runner/RunnerEngine.ts"
 
 const unheld = edit(journal, "background.written(this.writing)", "background.written([])")
@@ -36,7 +36,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   unsynced(
     "a snapshot",
     edit(
-      "core/journal/WriteAhead.ts",
+      "core/storage/journal/WriteAhead.ts",
       "if (event === null || before === undefined ||",
       "if (event !== null && before !== undefined &&"
     )
@@ -112,7 +112,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping three voters",
-    edits: [edit("core/group/Changes.ts", "voters.length <= votersKept", "false")],
+    edits: [edit("core/election/group/Changes.ts", "voters.length <= votersKept", "false")],
     scenario: { rule: "the third voter is not removed, however long it is absent" },
     caughtBy: /^removed:/
   }

@@ -1,9 +1,9 @@
 /** Single rules about durability, in states that a story seldom arranges. Each throws its finding. */
 import { Effect } from "effect"
 import assert from "node:assert/strict"
-import * as Changes from "../../src/core/group/Changes.ts"
-import { WriteAhead } from "../../src/core/journal/WriteAhead.ts"
-import * as Room from "../../src/core/Room.ts"
+import * as Changes from "../../src/core/election/group/Changes.ts"
+import * as Room from "../../src/core/room/Room.ts"
+import { WriteAhead } from "../../src/core/storage/journal/WriteAhead.ts"
 import { emit } from "../../src/games/index.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import { scan } from "../../src/layers/sleeping/Scanning.ts"

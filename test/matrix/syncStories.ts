@@ -2,7 +2,7 @@
 import { Effect, Layer } from "effect"
 import assert from "node:assert/strict"
 import type { Room } from "../../src/client/index.ts"
-import { Store } from "../../src/core/standby/Store.ts"
+import { Store } from "../../src/core/cluster/Store.ts"
 import { emit } from "../../src/games/index.ts"
 import { groupOf, shardOf } from "../../src/layers/cluster/Ring.ts"
 import { PageStore } from "../../src/layers/screens/PageStore.ts"

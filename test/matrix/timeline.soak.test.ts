@@ -1,9 +1,9 @@
 /** Seeded histories that mix the inspector's controls with moves, arrivals, departures and crashes. */
 import assert from "node:assert/strict"
 import { it } from "vitest"
-import { source } from "../../src/core/Random.ts"
-import { Cursor } from "../../src/core/recording/Cursor.ts"
-import { unpinned } from "../../src/core/timeline/Travel.ts"
+import { source } from "../../src/core/data/Random.ts"
+import { unpinned } from "../../src/core/diagnosis/timeline/Travel.ts"
+import { Cursor } from "../../src/core/host/recording/Cursor.ts"
 import type { Recording } from "../../src/protocol/Recording.ts"
 import { readRecording } from "../../src/protocol/RecordingFile.ts"
 import { freshSeeds } from "../setup/soak.ts"

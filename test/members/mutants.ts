@@ -9,8 +9,8 @@ const mutant = (lacks: string, scenario: Scenario, caughtBy: RegExp, ...edits: M
   edits
 })
 
-const [roster, known] = ["core/members/Roster.ts", "core/members/KnownMembers.ts"]
-const [overLinks, sealing] = ["layers/links/MembersLinks.ts", "core/udp/Sealing.ts"]
+const [roster, known] = ["core/network/MemberRoster.ts", "core/network/KnownMembers.ts"]
+const [overLinks, sealing] = ["layers/links/MembersLinks.ts", "core/network/udp/Sealing.ts"]
 
 const staysOut = "a removed node stays out, also with a fresh key and after the host is killed"
 const healing = "a removal reaches the other side of a partition when it heals"
@@ -77,7 +77,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the token to move a seat",
     moving,
     /the seat is not at node 1/,
-    edit("core/Seats.ts", "record.awaySince === null : needsProof", "record.awaySince === null : false")
+    edit("core/room/Seats.ts", "record.awaySince === null : needsProof", "record.awaySince === null : false")
   ),
   mutant(
     "the token to move a committed seat",
@@ -89,13 +89,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the check of a seat's proof",
     moving,
     /the seat is not at node 1/,
-    edit("core/SeatTokens.ts", "(current?.hash ?? tokenHash)", "tokenHash")
+    edit("core/room/SeatTokens.ts", "(current?.hash ?? tokenHash)", "tokenHash")
   ),
   mutant(
     "replacing a seat's token",
     moving,
     /the token stays/,
-    edit("core/Seats.ts", "[{ ...event, current: next }]", "[event]")
+    edit("core/room/Seats.ts", "[{ ...event, current: next }]", "[event]")
   ),
   mutant(
     "a fresh salt for a derived token",
@@ -131,7 +131,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the replay window of a thin client's datagrams",
     "replayed, altered and plain datagrams are all rejected",
     /a forged datagram was accepted/,
-    edit("core/noise/Ciphers.ts", "accepted[counter % accepted.length] = counter", "")
+    edit("core/network/noise/Ciphers.ts", "accepted[counter % accepted.length] = counter", "")
   ),
   mutant(
     "binding a handshake to its connection",

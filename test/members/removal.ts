@@ -1,7 +1,7 @@
 /** Locking a private cluster and removing its nodes. Each scenario throws if a promise is broken. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
-import { succeedAfterMs } from "../../src/core/members/KnownMembers.ts"
+import { succeedAfterMs } from "../../src/core/network/KnownMembers.ts"
 import { Raftian } from "../../src/games/Raftian.ts"
 import { advance, agreedHost, idOf, lostOf, setbacks, stateOf, statusOf } from "../cluster/cluster.ts"
 import { privateCluster } from "./nodes.ts"

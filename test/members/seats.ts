@@ -1,7 +1,7 @@
 /** Moving a seat needs its current token and replaces it, in ticking and in committed games. */
 import { Context, Effect, Fiber, Stream } from "effect"
 import { strict as assert } from "node:assert"
-import { hashToken } from "../../src/core/SeatTokens.ts"
+import { hashToken } from "../../src/core/room/SeatTokens.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { Raftian } from "../../src/games/Raftian.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"

@@ -1,7 +1,7 @@
 /** The clock of a predicting client, against a model of a host at 60 Hz and the path to it. */
 import { assert, it } from "vitest"
-import { InputClock } from "../../src/core/prediction/InputClock.ts"
-import { source } from "../../src/core/Random.ts"
+import { InputClock } from "../../src/core/client/prediction/InputClock.ts"
+import { source } from "../../src/core/data/Random.ts"
 
 const tickMs = 1_000 / 60
 

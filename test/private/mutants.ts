@@ -63,7 +63,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "an altered record is not delivered",
     "an altered record was delivered",
     edit(
-      "core/noise/Ciphers.ts",
+      "core/network/noise/Ciphers.ts",
       "cipherAt(key, counter).decrypt(sealed)",
       "cipherAt(key, counter).encrypt(sealed.subarray(0, -16)).subarray(0, -16)"
     )
@@ -72,13 +72,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "a stream's counter",
     "a repeated record is not delivered",
     "a repeated record was delivered",
-    edit("core/noise/Ciphers.ts", "this.counter += 1", "return")
+    edit("core/network/noise/Ciphers.ts", "this.counter += 1", "return")
   ),
   mutant(
     "the replay window of heartbeats",
     "only fresh heartbeats from their sender are heard",
     "a stale heartbeat was heard",
-    edit("core/noise/Ciphers.ts", "counter <= this.newest - accepted.length", "false")
+    edit("core/network/noise/Ciphers.ts", "counter <= this.newest - accepted.length", "false")
   ),
   mutant(
     "refusing plain heartbeats",
@@ -120,7 +120,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "a guest's wait in bully elections",
     "a guest founds no game, with bully elections",
     "a guest founded a game",
-    edit("core/bully/Draft.ts", "this.state.options.guest === true", "false")
+    edit("core/election/bully/Draft.ts", "this.state.options.guest === true", "false")
   ),
   mutant(
     "a guest's wait for a Raft group",

@@ -1,6 +1,6 @@
 /** Nodes of private clusters on a virtual LAN. */
 import { Context, Effect, Layer, Schedule, type Scope, Stream } from "effect"
-import type { KeyPair } from "../../src/core/noise/KeyPair.ts"
+import type { KeyPair } from "../../src/core/network/noise/KeyPair.ts"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBounded.ts"
 import type { VirtualLan } from "../../src/layers/virtual/VirtualLan.ts"

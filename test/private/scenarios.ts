@@ -1,9 +1,9 @@
 /** The promises of a private cluster. Each scenario runs real nodes in virtual time, and throws if one is broken. */
 import { Effect, Logger, LogLevel, Redacted, type Scope } from "effect"
 import { strict as assert } from "node:assert"
-import { NoiseHandshake } from "../../src/core/noise/Handshake.ts"
-import { idOfKey } from "../../src/core/noise/KeyedId.ts"
-import { keyPairOf } from "../../src/core/noise/KeyPair.ts"
+import { NoiseHandshake } from "../../src/core/network/noise/Handshake.ts"
+import { idOfKey } from "../../src/core/network/noise/KeyedId.ts"
+import { keyPairOf } from "../../src/core/network/noise/KeyPair.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import * as DiscoveryTable from "../../src/layers/discovery/DiscoveryTable.ts"

@@ -1,7 +1,7 @@
 /** Kinds of invalid traffic, and raw clients that send it to a node's ports. */
 import { randomUUID } from "node:crypto"
 import * as Net from "node:net"
-import { shapeHash } from "../../src/core/Shape.ts"
+import { shapeHash } from "../../src/core/data/Shape.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { sealed } from "../../src/layers/health/BeatIntake.ts"
 import { Handshake } from "../../src/layers/links/LinkProtocol.ts"

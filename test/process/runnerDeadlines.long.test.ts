@@ -1,5 +1,5 @@
 import { assert, test } from "vitest"
-import type { RoomState } from "../../src/core/Room.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import { decodeBody } from "../../src/protocol/Frame.ts"
 import { eventually } from "./nodes.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"

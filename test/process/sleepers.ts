@@ -1,7 +1,7 @@
 /** Sleeping rooms on real runners and PostgreSQL. Most are copies of one that was played through the public client. */
 import pg from "pg"
-import type { RoomState } from "../../src/core/Room.ts"
-import { locksOf } from "../../src/core/standby/Registry.ts"
+import { locksOf } from "../../src/core/cluster/Registry.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import { groupOf, shardOf } from "../../src/layers/cluster/Ring.ts"
 import { statementsOf } from "../../src/layers/postgres/PostgresStatements.ts"
 import { settingsOf } from "../../src/layers/postgres/PostgresValues.ts"

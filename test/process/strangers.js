@@ -70,7 +70,7 @@ const answered = (/** @type {string} */ from) =>
 /** The number of UDP connections that one address gets. */
 const udpAccepted = async (/** @type {string} */ from, /** @type {number} */ count) => {
   const { createSocket } = await import("node:dgram")
-  const { encode, parse } = await built("core/udp/Packet.js")
+  const { encode, parse } = await built("core/network/udp/Packet.js")
   const socket = createSocket("udp4")
   const accepted = new Set()
   socket.on("message", (datagram) => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
-import { chainInput } from "../../src/core/InputLedger.ts"
+import { chainInput } from "../../src/core/room/InputLedger.ts"
 import * as BotAccounts from "../../src/programs/measure/bench/BotAccounts.ts"
 
 /** Writes a bot log with these lines, and reads its account. */

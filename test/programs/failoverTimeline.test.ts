@@ -1,7 +1,7 @@
 import { Effect, Option } from "effect"
 import assert from "node:assert/strict"
 import { describe, test } from "vitest"
-import { MessageRing } from "../../src/core/trace/MessageRing.ts"
+import { MessageRing } from "../../src/core/diagnosis/trace/MessageRing.ts"
 import * as Against from "../../src/programs/measure/bench/Against.ts"
 import * as Timeline from "../../src/programs/measure/bench/failover/Timeline.ts"
 import { PeerId } from "../../src/protocol/Ids.ts"

@@ -1,6 +1,6 @@
 /** Loops that `hostless build` has guarded, under the Worker's timer. */
 import { assert, describe, it, onTestFinished } from "vitest"
-import { attempt, attemptEach, Failed, install, observed, RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
+import { attempt, attemptEach, Failed, install, observed, RuleTimeout } from "../../src/core/host/faults/TimeLimit.ts"
 import * as LoopTimer from "../../src/core/tab/LoopTimer.ts"
 import { withLoopGuards } from "../../src/programs/make/site/LoopGuards.ts"
 

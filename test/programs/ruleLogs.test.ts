@@ -1,6 +1,6 @@
 /** A dev node reports each line of its rules once, however often they run. */
 import { assert, it } from "vitest"
-import { withDevelopment } from "../../src/core/faults/Development.ts"
+import { withDevelopment } from "../../src/core/host/faults/Development.ts"
 import { RuleLogs } from "../../src/programs/play/dev/RuleLogs.ts"
 import * as MutationWatch from "../../src/programs/rules/MutationWatch.ts"
 import { fail, gameWith, Host } from "../core/faults/supervised.ts"

@@ -1,7 +1,7 @@
 /** Plays a whole card game in virtual time, and records everything that an opponent and two spectators receive. */
 import { Effect, Layer } from "effect"
 import { assert } from "vitest"
-import { viewCodec } from "../../src/core/screen/ViewCodec.ts"
+import { viewCodec } from "../../src/core/client/session/ViewCodec.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { type InputNumber, mainRoom, type SeatId } from "../../src/protocol/Ids.ts"
 import { openTab, playerOf, type Tab } from "../actions/tab.ts"

@@ -4,7 +4,7 @@
  */
 import * as FastCheck from "effect/FastCheck"
 import * as fc from "fast-check"
-import { source } from "../../src/core/Random.ts"
+import { source } from "../../src/core/data/Random.ts"
 
 export const testSeed = Number(process.env["TEST_SEED"] ?? 1)
 

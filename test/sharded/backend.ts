@@ -1,9 +1,9 @@
 /** Stories about a backend's calls that only runners have. The shared ones are in the matrix. */
 import { Context, Effect, Fiber, Layer, Schema, type Scope } from "effect"
 import assert from "node:assert/strict"
-import { locksOf, memberOf } from "../../src/core/standby/Registry.ts"
-import type { Store } from "../../src/core/standby/Store.ts"
-import { decodeState } from "../../src/core/updates/StateRecords.ts"
+import { locksOf, memberOf } from "../../src/core/cluster/Registry.ts"
+import type { Store } from "../../src/core/cluster/Store.ts"
+import { decodeState } from "../../src/core/room/StateRecords.ts"
 import { type AnyGame, emit } from "../../src/games/index.ts"
 import * as ClusterStorageRaft from "../../src/layers/cluster/ClusterStorageRaft.ts"
 import { groupOf, shardOf } from "../../src/layers/cluster/Ring.ts"

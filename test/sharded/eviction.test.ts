@@ -1,8 +1,8 @@
 /** What the embedded storage gives up when it is full, and what it says first. */
 import { Effect, Logger } from "effect"
 import { assert, it } from "vitest"
-import { empty } from "../../src/core/standby/Registry.ts"
-import { Store } from "../../src/core/standby/Store.ts"
+import { empty } from "../../src/core/cluster/Registry.ts"
+import { Store } from "../../src/core/cluster/Store.ts"
 import * as StoragePressure from "../../src/layers/cluster/StoragePressure.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import type { Epoch, RoomId, Seq } from "../../src/protocol/Ids.ts"

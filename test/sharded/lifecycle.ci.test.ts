@@ -1,7 +1,7 @@
 /** What runners do with stored rooms that they cannot simply continue. */
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
-import * as Room from "../../src/core/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import { restore, snapshotRow } from "../../src/layers/runner/RoomJournal.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"

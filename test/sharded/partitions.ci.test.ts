@@ -1,7 +1,7 @@
 /** Runners and gateways under partial partitions, in virtual time. */
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, it } from "vitest"
-import type { CutChange } from "../../src/core/standby/Cuts.ts"
+import type { CutChange } from "../../src/core/cluster/Cuts.ts"
 import { Routes } from "../../src/layers/cluster/Routes.ts"
 import { between } from "../../src/simulation/sharded/Partition.ts"
 import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"

@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
-import { Membership } from "../../src/core/standby/Membership.ts"
-import { empty } from "../../src/core/standby/Registry.ts"
+import { Membership } from "../../src/core/cluster/Membership.ts"
+import { empty } from "../../src/core/cluster/Registry.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import type { Lock, Member } from "../../src/protocol/Registry.ts"
 

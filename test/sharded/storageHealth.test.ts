@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { StorageHealth } from "../../src/core/standby/StorageHealth.ts"
+import { StorageHealth } from "../../src/core/cluster/StorageHealth.ts"
 
 describe("storage health", () => {
   it("does not let one kind of write hide the failure of another", () => {

@@ -1,7 +1,7 @@
 /** A runner that has never held a room gets no allowance for a database outage, so its successor need not wait. */
 import { assert, describe, it } from "vitest"
-import { leaseMs, Membership } from "../../src/core/standby/Membership.ts"
-import { apply, empty } from "../../src/core/standby/Registry.ts"
+import { leaseMs, Membership } from "../../src/core/cluster/Membership.ts"
+import { apply, empty } from "../../src/core/cluster/Registry.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import type { Applicant } from "../../src/protocol/Registry.ts"
 

@@ -1,6 +1,6 @@
 /** The oracle's record of which states descend from which, after two copies of a node have hosted one epoch. */
 import { assert, it } from "vitest"
-import type { RoomState } from "../../src/core/Room.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import { Branches } from "../../src/simulation/oracles/Undone.ts"
 import type { SimulatedNode } from "../../src/simulation/SimulatedNode.ts"
 import { reignOf } from "../core/logs.ts"

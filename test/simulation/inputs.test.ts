@@ -1,7 +1,7 @@
 /** The oracle that tracks the inputs that players send. */
 import { assert, describe, it } from "vitest"
-import { chainInput } from "../../src/core/InputLedger.ts"
-import type { RoomState } from "../../src/core/Room.ts"
+import { chainInput } from "../../src/core/room/InputLedger.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import type { BotRecord } from "../../src/layers/clients/BotsPlaying.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 import { InputOracle } from "../../src/simulation/oracles/Inputs.ts"

@@ -1,6 +1,6 @@
 /** The fault `lies` falsifies only numbers that a host can check, or that cost no events. */
 import { assert, it } from "vitest"
-import { compareHeads } from "../../src/core/Room.ts"
+import { compareHeads } from "../../src/core/room/Room.ts"
 import { encodeFrame, lengthBytes } from "../../src/protocol/Frame.ts"
 import { decodeLinkBody } from "../../src/protocol/LinkBody.ts"
 import { Liars } from "../../src/simulation/faults/Lies.ts"

@@ -1,8 +1,8 @@
 /** Generated moves find planted bugs in games without a bot, and shrink to the moves that matter. */
 import { assert, it } from "vitest"
-import { source } from "../../src/core/Random.ts"
-import { Cursor } from "../../src/core/recording/Cursor.ts"
-import { recordedFailure } from "../../src/core/recording/Failures.ts"
+import { source } from "../../src/core/data/Random.ts"
+import { Cursor } from "../../src/core/host/recording/Cursor.ts"
+import { recordedFailure } from "../../src/core/host/recording/Failures.ts"
 import { type AnyGame, define, emit, games, refuse, Schema, setDeadline } from "../../src/games/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import type { Recording } from "../../src/protocol/Recording.ts"

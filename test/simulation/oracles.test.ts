@@ -1,6 +1,6 @@
 /** Where the oracles of logs and clients draw the line: each case is allowed, and a similar one is reported. */
 import { assert, describe, it } from "vitest"
-import type { RoomState } from "../../src/core/Room.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import type { ShownView } from "../../src/services/clients/GameClient.ts"
 import { Disturbances } from "../../src/simulation/faults/Disturbances.ts"
 import { ClientOracle } from "../../src/simulation/oracles/Clients.ts"

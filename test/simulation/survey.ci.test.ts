@@ -1,7 +1,7 @@
 /** Generated moves find rules that refuse everything, games that get stuck, and states that break the game's invariant. */
 import { assert, it } from "vitest"
-import { Cursor } from "../../src/core/recording/Cursor.ts"
-import { recordedFailure } from "../../src/core/recording/Failures.ts"
+import { Cursor } from "../../src/core/host/recording/Cursor.ts"
+import { recordedFailure } from "../../src/core/host/recording/Failures.ts"
 import { type AnyGame, define, game, move, refuse, Schema, setDeadline } from "../../src/games/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { findDeadEnd } from "../../src/simulation/moves/DeadEnds.ts"

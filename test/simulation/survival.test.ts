@@ -1,6 +1,6 @@
 /** Each fault excuses only the play that it can reach. */
 import { assert, it } from "vitest"
-import type { RoomState } from "../../src/core/Room.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import { Memory } from "../../src/simulation/oracles/Memory.ts"
 import { SurvivalOracle } from "../../src/simulation/oracles/Survival.ts"
 import { Syncs } from "../../src/simulation/oracles/Syncs.ts"

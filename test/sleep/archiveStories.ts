@@ -1,5 +1,5 @@
 /** Servers with enough sleeping rooms for a stored index and for batches. */
-import type { RoomState } from "../../src/core/Room.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import { NodeStatus } from "../../src/services/node/NodeStatus.ts"
 import { check } from "./check.ts"

@@ -1,9 +1,9 @@
 /** What the stored index of sleeping rooms promises. A rule fails with `<promise>: <detail>`. */
 import { Effect, Logger, LogLevel } from "effect"
 import { annsRooms, sleepers } from "../../bench/archive/Sleepers.ts"
-import type { RoomState } from "../../src/core/Room.ts"
-import { matches } from "../../src/core/sleep/Listings.ts"
-import { outranksIn } from "../../src/core/sleep/Marks.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
+import { matches } from "../../src/core/storage/sleep/Listings.ts"
+import { outranksIn } from "../../src/core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as ArchiveFiles from "../../src/layers/sleeping/ArchiveFiles.ts"

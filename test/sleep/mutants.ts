@@ -46,7 +46,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "keeping an absent player's seat for its lifetime",
     edits: [
-      edit("core/sequencer/Lifecycle.ts", "lifetime !== undefined || isQuickRoom(room) ||", "isQuickRoom(room) ||")
+      edit("core/host/sequencer/Lifecycle.ts", "lifetime !== undefined || isQuickRoom(room) ||", "isQuickRoom(room) ||")
     ],
     scenario: { name: "a room sleeps, and keeps its seats and its deadline across a long downtime" },
     caughtBy: /^refusal/
@@ -133,13 +133,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "preferring a much longer log without a quorum",
-    edits: [edit("core/sleep/Marks.ts", "!quorum && isClearlyLonger(older, newer)", "false")],
+    edits: [edit("core/storage/sleep/Marks.ts", "!quorum && isClearlyLonger(older, newer)", "false")],
     scenario: { name: "an old state that a lone server woke yields to the longer log" },
     caughtBy: /^moves/
   },
   {
     lacks: "telling an unrelated room from a successor",
-    edits: [edit("core/sleep/Marks.ts", "if (newer.isSuccessor && newer.seq > older.seq)", "if (true)")],
+    edits: [edit("core/storage/sleep/Marks.ts", "if (newer.isSuccessor && newer.seq > older.seq)", "if (true)")],
     scenario: { name: "a room that an empty server opened alone never replaces another" },
     caughtBy: /^moves/
   },

@@ -1,8 +1,8 @@
 /** The pure parts of sleeping rooms. `stories.ts` tests them on whole servers. */
 import { Effect, TestClock, TestContext } from "effect"
 import { assert, test } from "vitest"
-import { outranksIn } from "../../src/core/sleep/Marks.ts"
-import { SleeperIndex } from "../../src/core/sleep/SleeperIndex.ts"
+import { outranksIn } from "../../src/core/storage/sleep/Marks.ts"
+import { SleeperIndex } from "../../src/core/storage/sleep/SleeperIndex.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import * as SleepStore from "../../src/layers/sleeping/SleepStore.ts"

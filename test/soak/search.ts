@@ -1,5 +1,5 @@
 /** Runs the jobs of one search until its time is up. */
-import { source } from "../../src/core/Random.ts"
+import { source } from "../../src/core/data/Random.ts"
 
 /** Returns a shell command that fails if it finds a fault. It may use up to `seedsPerJob` consecutive seeds. */
 export type Job = (seed: number) => string

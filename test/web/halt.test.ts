@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import type * as NodeLink from "../../src/core/screen/NodeLink.ts"
+import type * as NodeLink from "../../src/core/client/session/NodeLink.ts"
 import * as Halt from "../../src/web/app/play/Halt.ts"
 
 const around = (standing: NodeLink.Standing, of: Partial<Halt.NodeContext> = {}): Halt.NodeContext => ({

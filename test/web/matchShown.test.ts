@@ -1,6 +1,6 @@
 /** The match as the page shows it. */
 import { assert, describe, it } from "vitest"
-import { opened } from "../../src/core/Match.ts"
+import { opened } from "../../src/core/room/Match.ts"
 import type { RoomView } from "../../src/protocol/View.ts"
 import { matchShown } from "../../src/web/app/play/MatchShown.ts"
 import { listed } from "../../src/web/app/words/words.ts"

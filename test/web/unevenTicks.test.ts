@@ -1,7 +1,7 @@
 /** Motion when the host's timers are coarse, as on Windows, so that ticks arrive early, late and in pairs. */
 import { assert, describe, it } from "vitest"
-import { Prediction } from "../../src/core/Prediction.ts"
-import { Smoothing } from "../../src/core/smoothing/Smoothing.ts"
+import { Prediction } from "../../src/core/client/prediction/Prediction.ts"
+import { Smoothing } from "../../src/core/client/smoothing/Smoothing.ts"
 
 const tickMs = 1000 / 60
 const timerMs = 15.625

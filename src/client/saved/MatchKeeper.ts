@@ -1,5 +1,5 @@
 /** Keeps a room's entry in the `MatchIndex` up to date, and finds the seat that a closed tab has left behind. */
-import { offeredMs } from "../../core/screen/KeptSeats.ts"
+import { offeredMs } from "../../core/client/session/KeptSeats.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, nameOf, type RoomId, type SeatId } from "../../protocol/Ids.ts"
 import { isShowing, roomIdOf } from "../../protocol/RoomName.ts"

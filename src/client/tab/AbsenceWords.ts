@@ -1,5 +1,5 @@
 /** The question to a player who has returned before the others, in the browser's language. */
-import { inLanguage } from "../../core/Language.ts"
+import { inLanguage } from "../../core/data/text/Language.ts"
 import type { Absence } from "./TabStatus.ts"
 
 const english = {

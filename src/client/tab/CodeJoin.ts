@@ -1,7 +1,7 @@
 /** The guest's side of joining by code (see `core/tab/CodeCheck`). */
 import { randomBytes } from "@noble/hashes/utils.js"
-import * as Envelope from "../../core/noise/Envelope.ts"
-import { keyBytes, keyPairOf } from "../../core/noise/KeyPair.ts"
+import * as Envelope from "../../core/network/noise/Envelope.ts"
+import { keyBytes, keyPairOf } from "../../core/network/noise/KeyPair.ts"
 import { agree, type Agreement, commitmentOf, meetingOf } from "../../core/tab/CodeCheck.ts"
 import { codeLifeMs } from "../../core/tab/Doorkeeper.ts"
 import { wordsOf } from "../../core/tab/PictureWords.ts"

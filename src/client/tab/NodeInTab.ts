@@ -4,7 +4,7 @@
  */
 import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import { Either, Redacted } from "effect"
-import * as Envelope from "../../core/noise/Envelope.ts"
+import * as Envelope from "../../core/network/noise/Envelope.ts"
 import type { OwnSeat, Party } from "../../core/tab/Joining.ts"
 import type { Own } from "../../core/tab/Matches.ts"
 import * as Invitation from "../../protocol/Invitation.ts"

@@ -1,5 +1,5 @@
 /** Finds the files that `hostless build` adds to a page. */
-import type { Download } from "../../core/screen/PieceReader.ts"
+import type { Download } from "../../core/client/session/PieceReader.ts"
 import type { Room } from "../Room.ts"
 import type { Announce } from "../RoomNotices.ts"
 import type { CodeOffer } from "./CodeOffer.ts"

@@ -1,7 +1,7 @@
 /** Encrypted messages on a meeting topic, for the page itself rather than its node. */
 import { randomBytes } from "@noble/hashes/utils.js"
 import type { Schema } from "effect"
-import * as Envelope from "../../core/noise/Envelope.ts"
+import * as Envelope from "../../core/network/noise/Envelope.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { MeetingCommand, MeetingDriver, MeetingEvent, RelayStatus } from "../../webrtc/Driver.ts"

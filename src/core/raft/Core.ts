@@ -1,6 +1,6 @@
 /** A node's state, and the transitions that all roles share. */
 import type { PeerId } from "../../protocol/Ids.ts"
-import { nextInt, type Random } from "../Random.ts"
+import { nextInt, type Random } from "../data/Random.ts"
 import type { Stored } from "./Entry.ts"
 import { Log } from "./Log.ts"
 import type { Message } from "./Message.ts"

@@ -2,7 +2,7 @@
  * Detects a leader whose log cannot be reconciled with this node's. Raft rules that out unless a node has forgotten a vote
  * or an entry, as one that runs from a copied or restored data directory has.
  */
-import { crc32c } from "../udp/Crc32c.ts"
+import { crc32c } from "../network/udp/Crc32c.ts"
 import type { Core } from "./Core.ts"
 import type { Entry } from "./Entry.ts"
 import type { Message } from "./Message.ts"

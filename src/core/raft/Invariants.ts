@@ -2,7 +2,7 @@
  * The invariants of one Raft node. They hold after every call, whatever messages arrive. `Core`, `Writes` and `Progress`
  * state them beside their fields. The properties of a whole cluster are left to the simulators' oracles.
  */
-import { violated } from "../Violated.ts"
+import { violated } from "../data/Violated.ts"
 import type { Raft } from "./Raft.ts"
 
 /** Describes each violated invariant. */

@@ -9,7 +9,7 @@
  * lost in a crash is harmless, as long as writes reach the disk in order.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
-import type { Random } from "../Random.ts"
+import type { Random } from "../data/Random.ts"
 import { type Configuration, isVoter } from "./Configuration.ts"
 import type { ChangeRefusal, ChangeRequest } from "./ConfigurationChange.ts"
 import { Core, type Ignoring, type Role } from "./Core.ts"

@@ -4,10 +4,10 @@
  */
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
-import * as Held from "../Held.ts"
 import { majority } from "../raft/Quorum.ts"
-import type { RoomStore } from "../RoomStore.ts"
-import { RecordFeed } from "../updates/RecordFeed.ts"
+import * as Held from "../replication/Held.ts"
+import type { RoomStore } from "../replication/RoomStore.ts"
+import { RecordFeed } from "../replication/updates/RecordFeed.ts"
 import type { Quorum } from "./Sync.ts"
 import type { Context } from "./Sync.ts"
 

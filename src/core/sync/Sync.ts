@@ -9,12 +9,12 @@
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Reign } from "../../protocol/Reign.ts"
-import { longestOf } from "../health/Path.ts"
-import { resentMs } from "../health/Stalled.ts"
+import { longestOf } from "../election/health/Path.ts"
+import { resentMs } from "../election/health/Stalled.ts"
 import { majority } from "../raft/Quorum.ts"
-import { compareHeads } from "../Room.ts"
-import { isEndOf } from "../RoomStore.ts"
-import * as ColdStart from "./ColdStart.ts"
+import * as ColdStart from "../replication/ColdStart.ts"
+import { isEndOf } from "../replication/RoomStore.ts"
+import { compareHeads } from "../room/Room.ts"
 
 /** How long a sync waits for answers from suspected peers, plus the allowance of their paths. */
 export const suspectsAskedMs = 300

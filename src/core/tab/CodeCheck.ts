@@ -8,7 +8,7 @@ import { sha256 } from "@noble/hashes/sha2.js"
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js"
 import { joined } from "../../protocol/Bytes.ts"
 import { deriveKey } from "../../protocol/Invitation.ts"
-import type { KeyPair } from "../noise/KeyPair.ts"
+import type { KeyPair } from "../network/noise/KeyPair.ts"
 
 /** 64 emoji that differ in shape, and that all supported browsers have. */
 export const pictures: ReadonlyArray<string> = Array.from(

@@ -1,8 +1,8 @@
 /** The admitting side of joining by code (see `CodeCheck`). It only ever answers, so a lost message is asked for again. */
 import { utf8ToBytes } from "@noble/hashes/utils.js"
 import type { CodeMessage } from "../../protocol/Party.ts"
-import * as Envelope from "../noise/Envelope.ts"
-import { keyBytes, type KeyPair, keyPairOf } from "../noise/KeyPair.ts"
+import * as Envelope from "../network/noise/Envelope.ts"
+import { keyBytes, type KeyPair, keyPairOf } from "../network/noise/KeyPair.ts"
 import { agree, type Agreement, commitmentOf } from "./CodeCheck.ts"
 
 export const codeLifeMs = 10 * 60_000

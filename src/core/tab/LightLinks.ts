@@ -1,6 +1,6 @@
 /** Decides when a light client calls for replicas, and which of its links it closes. Times are monotonic milliseconds. */
 import type { PeerId } from "../../protocol/Ids.ts"
-import { Announcing, type Roster } from "../routes/Announcing.ts"
+import { Announcing, type Roster } from "../network/routes/Announcing.ts"
 import type { Crowd } from "./Crowd.ts"
 
 /** A link outlives its use for this long, so that the seats on it can move first. */

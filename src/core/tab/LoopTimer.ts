@@ -1,5 +1,5 @@
 /** A browser cannot interrupt a function, so `hostless build` makes each loop of the rules call this timer, which throws. */
-import { type Interrupter, RuleTimeout, slowMs, timedOut } from "../faults/TimeLimit.ts"
+import { type Interrupter, RuleTimeout, slowMs, timedOut } from "../host/faults/TimeLimit.ts"
 
 /** The name of the global function that the loops call. */
 export const loopHook = "hostlessLoop"

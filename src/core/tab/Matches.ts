@@ -4,7 +4,7 @@
  * because a phone's monotonic clock stops while it sleeps.
  */
 import { echoesMax, playersListedMax, type Signpost, type Standing } from "../../protocol/Party.ts"
-import { TokenBucket } from "../admission/TokenBucket.ts"
+import { TokenBucket } from "../network/admission/TokenBucket.ts"
 import type { Person } from "./Joining.ts"
 
 export interface Own {

@@ -1,5 +1,5 @@
 /** The names of the pictures that confirm a code, for a call, a screen reader or a device that lacks the emoji. */
-import { inLanguage } from "../Language.ts"
+import { inLanguage } from "../data/text/Language.ts"
 import { pictures } from "./CodeCheck.ts"
 
 /** In the order of `pictures`. An underscore stands for a space. */

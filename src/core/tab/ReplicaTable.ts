@@ -5,7 +5,7 @@
 import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/ReignRef.ts"
-import { setBounded } from "../BoundedMap.ts"
+import { setBounded } from "../data/BoundedMap.ts"
 
 /** Long enough for two roll calls. */
 const answerWithinMs = 8_000

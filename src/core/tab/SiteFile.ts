@@ -1,5 +1,5 @@
 /** The one reader of `hostless.json`, in which a site names its relays, and its STUN and TURN servers. */
-import { decodeText } from "../text/TextFile.ts"
+import { decodeText } from "../data/text/TextFile.ts"
 import { problemOfReplicas, type ReplicaCount } from "./ReplicaCount.ts"
 
 /** The contents of `hostless.json`. */

@@ -1,6 +1,6 @@
 /** Lets a rule change an immutable state in place. Mutative drafts arrays and records, and this module adds byte arrays. */
 import { create, isDraft } from "mutative"
-import { isContainer, sameBytes } from "../../core/StateHash.ts"
+import { isContainer, sameBytes } from "../../core/data/StateHash.ts"
 
 /** A value that may be changed in place. */
 export type Draft<A> = A extends Uint8Array | string | number | boolean | null | undefined ? A

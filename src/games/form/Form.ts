@@ -1,5 +1,5 @@
 /** The argument and the result of `game`, whose types follow from its schemas. */
-import type { Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/Rules.ts"
+import type { Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Backend, Game, PredictionOptions } from "../Contract.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"

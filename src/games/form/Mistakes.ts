@@ -1,8 +1,8 @@
 /** Names the mistakes in a definition, in the words of `game`. The checks that it shares with `define` follow later. */
 import { Predicate } from "effect"
-import { check, fitsExactly } from "../../core/ClientValues.ts"
-import { isContainer } from "../../core/StateHash.ts"
-import { asStored } from "../../core/StoredForm.ts"
+import { check, fitsExactly } from "../../core/data/ClientValues.ts"
+import { isContainer } from "../../core/data/StateHash.ts"
+import { asStored } from "../../core/data/StoredForm.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { schemaMistake } from "../StandardSchemas.ts"

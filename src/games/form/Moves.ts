@@ -1,5 +1,5 @@
 /** Turns the calls of a game's named moves into actions. */
-import type { ContextRules } from "../../core/Rules.ts"
+import type { ContextRules } from "../../core/room/Rules.ts"
 
 /** A move without an argument ignores one, so that it can be the handler of a click. */
 export const movesOf = <Outcome>(

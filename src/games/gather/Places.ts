@@ -1,5 +1,5 @@
 /** Chooses free positions for new items and players. */
-import * as Random from "../../core/Random.ts"
+import * as Random from "../../core/data/Random.ts"
 import { distanceSquared, gatherRules, overlap, xMax, yMax } from "./Field.ts"
 import type { GatherPlace, GatherState } from "./Schemas.ts"
 

@@ -2,7 +2,7 @@
  * Pong's ball physics. Collision detection is continuous: the ball moves from one contact with a paddle or edge to the
  * next, each at its exact time within the tick, so it never tunnels at any speed.
  */
-import * as Random from "../../core/Random.ts"
+import * as Random from "../../core/data/Random.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import {
   along,

@@ -1,6 +1,6 @@
 /** Pong's schemas for options, inputs, views and states. */
 import { Schema } from "effect"
-import { unhashed } from "../../core/Shape.ts"
+import { unhashed } from "../../core/data/Shape.ts"
 import { optional } from "../../protocol/Optional.ts"
 import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, Random, Seat, seatsIn, strict } from "../Schemas.ts"

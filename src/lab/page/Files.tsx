@@ -1,8 +1,8 @@
 /** Opening, saving and sharing. */
 import { type JSX, useRef } from "react"
-import { decodeText } from "../../core/text/TextFile.ts"
-import { mermaidOf } from "../../core/trace/Recording.ts"
-import { isRoutine } from "../../core/trace/Words.ts"
+import { decodeText } from "../../core/data/text/TextFile.ts"
+import { mermaidOf } from "../../core/diagnosis/trace/Recording.ts"
+import { isRoutine } from "../../core/diagnosis/trace/Words.ts"
 import { Diagram } from "../../web/diagram/Diagram.ts"
 import { download } from "../../web/diagram/download.ts"
 import { palettes } from "../../web/diagram/Palette.ts"

@@ -2,8 +2,8 @@
  * Playback state: the runs, the current time and the actions on them. The scenario text is the source of truth for a
  * run.
  */
-import { countUpTo, Recording } from "../../core/trace/Recording.ts"
-import { why } from "../../core/trace/Why.ts"
+import { countUpTo, Recording } from "../../core/diagnosis/trace/Recording.ts"
+import { why } from "../../core/diagnosis/trace/Why.ts"
 import type { Entry, Trace } from "../../protocol/Trace.ts"
 import { download } from "../../web/diagram/download.ts"
 import { isShown, type Outlook } from "../../web/diagram/Labels.ts"

@@ -1,6 +1,6 @@
 /** The runs, side by side, and the playback controls. */
 import type { JSX } from "react"
-import { timeOf } from "../../core/trace/Words.ts"
+import { timeOf } from "../../core/diagnosis/trace/Words.ts"
 import { DiagramView } from "../../web/diagram/DiagramView.tsx"
 import { colorOf } from "../../web/diagram/Palette.ts"
 import { usePalette } from "../../web/diagram/useCanvas.ts"

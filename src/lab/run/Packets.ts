@@ -1,8 +1,8 @@
 /** Describes packets on the virtual network, using the program's own decoders. */
-import { Unreadable } from "../../core/codec/Bits.ts"
-import { logsCodec, unpackHeld } from "../../core/codec/Logs.ts"
-import { captionOf, numbered } from "../../core/trace/Captions.ts"
-import { detailOf, nameOf, tagOf } from "../../core/trace/Words.ts"
+import { Unreadable } from "../../core/data/codec/Bits.ts"
+import { logsCodec, unpackHeld } from "../../core/data/codec/Logs.ts"
+import { captionOf, numbered } from "../../core/diagnosis/trace/Captions.ts"
+import { detailOf, nameOf, tagOf } from "../../core/diagnosis/trace/Words.ts"
 import { Gather } from "../../games/Gather.ts"
 import { decodeBody, lengthBytes } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

@@ -1,6 +1,6 @@
 /** Computes the contents of each lane's miniature game view. */
-import { Prediction } from "../../core/Prediction.ts"
-import { type Points, Smoothing } from "../../core/smoothing/Smoothing.ts"
+import { Prediction } from "../../core/client/prediction/Prediction.ts"
+import { type Points, Smoothing } from "../../core/client/smoothing/Smoothing.ts"
 import { Gather } from "../../games/Gather.ts"
 import type { GatherInput, GatherView } from "../../games/gather/Schemas.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"

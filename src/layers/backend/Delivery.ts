@@ -3,10 +3,10 @@
  * stays in the room's outbox, so a node that takes over repeats it with the same key.
  */
 import { Duration, Effect, Metric, MetricLabel, Schedule, type Scope } from "effect"
-import { check } from "../../core/ClientValues.ts"
-import * as Outbox from "../../core/Outbox.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { loggable } from "../../core/text/Thrown.ts"
+import { check } from "../../core/data/ClientValues.ts"
+import { loggable } from "../../core/data/text/Thrown.ts"
+import * as Outbox from "../../core/room/Outbox.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { readable, type RoomId } from "../../protocol/Ids.ts"
 import { failureLengthMax, type Pending, type Settlement } from "../../protocol/Outbox.ts"

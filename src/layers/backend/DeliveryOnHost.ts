@@ -1,7 +1,7 @@
 /** Delivers effects on the elected host of a mesh or of servers. */
 import { Effect, Layer, Option } from "effect"
-import { pendingIn } from "../../core/Outbox.ts"
-import * as Room from "../../core/Room.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
+import * as Room from "../../core/room/Room.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { Election } from "../../services/Election.ts"
 import { GameServer } from "../../services/GameServer.ts"

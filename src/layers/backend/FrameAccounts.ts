@@ -1,7 +1,7 @@
 /** Lets the inspector's frames play as any account on a dev node. One browser can usually sign in as only one. */
 import { Effect, Layer, type Schema } from "effect"
 import { createHmac } from "node:crypto"
-import { dataOf } from "../../core/SignIn.ts"
+import { dataOf } from "../../core/host/SignIn.ts"
 import { Accounts, type AccountsService } from "../../services/clients/Accounts.ts"
 import { isSecret } from "../http/RequestChecks.ts"
 

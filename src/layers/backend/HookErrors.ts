@@ -1,7 +1,7 @@
 /** Contains, counts and logs the errors of a server file's hooks. */
 import { Cause, Clock, Effect, Metric, MetricLabel } from "effect"
-import { LogLimiter } from "../../core/admission/LogLimiter.ts"
-import { describe, loggable } from "../../core/text/Thrown.ts"
+import { describe, loggable } from "../../core/data/text/Thrown.ts"
+import { LogLimiter } from "../../core/network/admission/LogLimiter.ts"
 import type { ServerHooks } from "../../server/ServerHooks.ts"
 import * as NodeLabels from "../../services/node/NodeLabels.ts"
 

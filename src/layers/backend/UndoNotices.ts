@@ -1,8 +1,8 @@
 /** Calls `onUndo` before a room is undone. The room stays as it is until then, so a host that takes over repeats the call. */
 import { Effect, Schedule, type Scope } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
-import { isUnused } from "../../core/Namesakes.ts"
-import { type Withdrawal, withdrawalOf } from "../../core/updates/Withdrawal.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import { isUnused } from "../../core/replication/updates/Namesakes.ts"
+import { type Withdrawal, withdrawalOf } from "../../core/replication/updates/Withdrawal.ts"
 import type { Change } from "../../games/Change.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import { EffectError } from "../../services/host/EffectHandler.ts"

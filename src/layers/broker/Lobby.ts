@@ -4,7 +4,7 @@
  */
 import { Effect, Schedule, type Scope, type Stream } from "effect"
 import { createHash, randomUUID } from "node:crypto"
-import { LobbyBook } from "../../core/LobbyBook.ts"
+import { LobbyBook } from "../../core/network/LobbyBook.ts"
 import { Here, lobbyBytesMax, LobbyList, type LobbyMember, type LobbyPlace } from "../../protocol/Lobby.ts"
 import { jsonReader } from "../../protocol/Reading.ts"
 import { Broker, type BrokerError } from "../../services/network/Broker.ts"

@@ -11,7 +11,7 @@ import {
 } from "@nats-io/transport-node"
 import { Effect, Redacted } from "effect"
 import { isIP } from "node:net"
-import { datagramBytesMax } from "../../core/udp/Packet.ts"
+import { datagramBytesMax } from "../../core/network/udp/Packet.ts"
 import { BrokerError } from "../../services/network/Broker.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost, refused } from "./BrokerDriver.ts"
 import type { BrokerUrl } from "./BrokerUrl.ts"

@@ -1,5 +1,5 @@
 /**
- * Peer links through a broker, using the UDP link protocol (`core/udp`) with subjects in place of sockets. Lost
+ * Peer links through a broker, using the UDP link protocol (`core/network/udp`) with subjects in place of sockets. Lost
  * messages are retransmitted and duplicates dropped. A dead process is detected by the next datagram sent to it,
  * because its subject has no subscriber. During a broker outage, links pause without losing data.
  */

@@ -1,9 +1,9 @@
 /** Builds the `ClusterView` that a node shows its clients, from its links, failure detector, election and rooms. */
 import { Effect } from "effect"
+import { Deploys } from "../../core/client/session/Deploys.ts"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { Deploys } from "../../core/screen/Deploys.ts"
-import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
+import { isSame, rulesOf } from "../../core/host/RulesId.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { type AnyGame, seatsMax } from "../../games/Game.ts"
 import { nameOf, type PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"

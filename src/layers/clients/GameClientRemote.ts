@@ -3,8 +3,8 @@
  * fails, to another with the same seat token. It learns from the servers which game they run.
  */
 import { Context, Deferred, Effect, Layer, type Scope } from "effect"
-import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
-import { viewCodec } from "../../core/screen/ViewCodec.ts"
+import { viewCodec } from "../../core/client/session/ViewCodec.ts"
+import * as PlayerKeys from "../../core/network/noise/PlayerKeys.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import { type Client, GameClient } from "../../services/clients/GameClient.ts"

@@ -3,8 +3,8 @@
  * rooms pass through to the wrapped client.
  */
 import { Context, Effect, Layer, Stream } from "effect"
-import { Playback } from "../../core/replay/Playback.ts"
-import type { Sequel } from "../../core/replay/Sequel.ts"
+import { Playback } from "../../core/diagnosis/replay/Playback.ts"
+import type { Sequel } from "../../core/diagnosis/replay/Sequel.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing, showingPrefix } from "../../protocol/RoomName.ts"
 import {

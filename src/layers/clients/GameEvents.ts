@@ -1,6 +1,6 @@
 /** The events that a game's rules `announce`, for Effect programs. */
 import { Effect, Stream } from "effect"
-import { hear, type Heard } from "../../core/screen/Hearing.ts"
+import { hear, type Heard } from "../../core/client/session/Hearing.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { GameClient, type HeldSeat, type ShownView } from "../../services/clients/GameClient.ts"
 

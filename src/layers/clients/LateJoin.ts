@@ -1,6 +1,6 @@
 /** A player who joins during a match watches it, and plays from the next one. */
 import { Effect, Stream } from "effect"
-import { isOpen } from "../../core/Match.ts"
+import { isOpen } from "../../core/room/Match.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { GameClient, SeatError } from "../../services/clients/GameClient.ts"
 import { retry } from "../queues/Retry.ts"

@@ -1,9 +1,9 @@
 /** Sends the actions of a bot or program that runs on a node or gateway, and reads their results from its replica. */
 import { Effect } from "effect"
-import * as Actions from "../../core/Actions.ts"
-import { sendAgainAfterMs } from "../../core/InputLedger.ts"
-import type { RoomState } from "../../core/Room.ts"
-import * as ActionQueue from "../../core/screen/ActionQueue.ts"
+import * as ActionQueue from "../../core/client/session/ActionQueue.ts"
+import * as Actions from "../../core/room/Actions.ts"
+import { sendAgainAfterMs } from "../../core/room/InputLedger.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type * as Action from "../../protocol/Action.ts"
 import type { RoomId, SeatToken } from "../../protocol/Ids.ts"

@@ -1,7 +1,7 @@
 /** Sends a moderator's actions to the host, repeating each until the room's state shows it. */
 import { Duration, Effect } from "effect"
-import * as Moderation from "../../core/Moderation.ts"
-import * as Boundary from "../../core/sequencer/Boundary.ts"
+import * as Boundary from "../../core/host/sequencer/Boundary.ts"
+import * as Moderation from "../../core/room/Moderation.ts"
 import type { TokenHash } from "../../protocol/Ids.ts"
 import { type Client, ModerationError } from "../../services/clients/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"

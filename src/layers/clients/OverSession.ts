@@ -1,8 +1,8 @@
 /** `GameClient` on top of a thin client's session. */
 import { Clock, Deferred, Effect, Stream } from "effect"
-import { stripped } from "../../core/ClientValues.ts"
-import { playedOf } from "../../core/screen/Positions.ts"
-import * as Session from "../../core/screen/State.ts"
+import { playedOf } from "../../core/client/session/Positions.ts"
+import * as Session from "../../core/client/session/State.ts"
+import { stripped } from "../../core/data/ClientValues.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { SeatError } from "../../services/clients/GameClient.ts"

@@ -1,6 +1,6 @@
 /** `OwnRooms` on a node, which holds every room of its cluster. */
 import { Effect, Layer } from "effect"
-import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
+import { listingOf, ownRoom } from "../../core/host/sequencer/Sleep.ts"
 import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
 import { OwnRooms } from "../../services/clients/OwnRooms.ts"
 import { Election } from "../../services/Election.ts"

@@ -1,6 +1,6 @@
 /** Connects the callers of `action` with the results that an `ActionQueue` reports. */
 import { Effect, Exit } from "effect"
-import type { Settled } from "../../core/screen/ActionQueue.ts"
+import type { Settled } from "../../core/client/session/ActionQueue.ts"
 import { ActionError } from "../../services/clients/GameClient.ts"
 
 export class PendingActions {

@@ -1,6 +1,6 @@
 /** `RoomFinder` on a node, and the part of it that a gateway shares. */
 import { Duration, Effect, Layer, Option, Schedule } from "effect"
-import { emptyRoomMs } from "../../core/sequencer/Lifecycle.ts"
+import { emptyRoomMs } from "../../core/host/sequencer/Lifecycle.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { createCode, isQuickRoom, roomOfCode } from "../../protocol/Unlisted.ts"
 import { GameClient } from "../../services/clients/GameClient.ts"

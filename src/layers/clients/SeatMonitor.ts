@@ -1,7 +1,7 @@
 /** Checks the seats that this node holds against their rooms. It visits only the rooms that have changed, or have an unsettled seat. */
 import { Effect } from "effect"
-import type { Tracker } from "../../core/ChangedRooms.ts"
-import type { RoomState } from "../../core/Room.ts"
+import type { Tracker } from "../../core/replication/ChangedRooms.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 

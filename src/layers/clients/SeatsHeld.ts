@@ -1,14 +1,14 @@
 /**
  * Holds seats for this node's players: requests each seat until the log shows it, monitors it, and gives it up when its
- * player leaves. The decisions are made in `core/screen/HeldSeat`.
+ * player leaves. The decisions are made in `core/client/session/HeldSeat`.
  */
 import { Clock, Duration, Effect, Scope } from "effect"
-import type * as Room from "../../core/Room.ts"
-import { optionRulesOf } from "../../core/Rules.ts"
-import * as HeldSeats from "../../core/screen/HeldSeat.ts"
-import type { Player } from "../../core/screen/State.ts"
-import { Tenure } from "../../core/screen/Tenure.ts"
-import type { Claim } from "../../core/SeatTokens.ts"
+import * as HeldSeats from "../../core/client/session/HeldSeat.ts"
+import type { Player } from "../../core/client/session/State.ts"
+import { Tenure } from "../../core/client/session/Tenure.ts"
+import type * as Room from "../../core/room/Room.ts"
+import { optionRulesOf } from "../../core/room/Rules.ts"
+import type { Claim } from "../../core/room/SeatTokens.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"

@@ -1,6 +1,6 @@
 /** Asks a cluster's servers for their listed rooms. It needs no copy of their game, because it enters no room. */
 import { Deferred, Effect } from "effect"
-import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
+import * as PlayerKeys from "../../core/network/noise/PlayerKeys.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { RoomSummary, Welcome } from "../../protocol/Session.ts"
 import { SecureRandom } from "../../services/network/SecureRandom.ts"

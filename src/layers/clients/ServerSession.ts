@@ -3,7 +3,7 @@
  * the newest-wins channel, and everything else the reliable stream.
  */
 import { Effect } from "effect"
-import * as KeepAlive from "../../core/screen/KeepAlive.ts"
+import * as KeepAlive from "../../core/client/session/KeepAlive.ts"
 import { bodyBytesMax, encodeBody, encodeFrame, FrameSplitter } from "../../protocol/Frame.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../protocol/ViewBits.ts"

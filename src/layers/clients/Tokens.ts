@@ -1,11 +1,11 @@
 /** The secrets that identify a seat's player or a sender of actions. */
 import { Effect, Encoding } from "effect"
-import type { TokenStore } from "../../core/screen/TokenChain.ts"
+import type { TokenStore } from "../../core/client/session/TokenChain.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { SeatToken } from "../../protocol/Ids.ts"
 import type { TokenChain } from "../../protocol/SeatTokens.ts"
 
-export { hashToken } from "../../core/SeatTokens.ts"
+export { hashToken } from "../../core/room/SeatTokens.ts"
 
 /** From the system's secure generator, which the simulator replaces with a seeded one. */
 export const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))

@@ -1,10 +1,10 @@
 /**
- * Drives `core/standby/Idleness`. Most of an idle process's CPU time goes to waking up, so its tasks share one timer. The
+ * Drives `core/cluster/Idleness`. Most of an idle process's CPU time goes to waking up, so its tasks share one timer. The
  * timer is aligned to the wall clock, so that the peers' messages arrive together too; correctness does not depend on this.
  */
 import { Duration, Effect, Layer } from "effect"
-import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/standby/Idleness.ts"
-import { alignedPauseMs } from "../../core/standby/WakeUps.ts"
+import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/cluster/Idleness.ts"
+import { alignedPauseMs } from "../../core/cluster/WakeUps.ts"
 import { Activity, type ActivityService } from "../../services/node/Activity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { organ, repeatedly } from "../../services/node/Organs.ts"

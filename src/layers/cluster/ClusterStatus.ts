@@ -1,7 +1,7 @@
 /** Builds the status of a runner or gateway in the same shape as that of any other node. */
 import { Clock, Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { locksOf } from "../../core/standby/Registry.ts"
+import { locksOf } from "../../core/cluster/Registry.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { Clock as Ticks, Epoch, Seq } from "../../protocol/Ids.ts"
 import { Counters, type ElectionStatus, type ShardingStatus, type Status } from "../../protocol/Status.ts"
 import type { VotersStatus } from "../../protocol/Voters.ts"
@@ -28,7 +28,7 @@ export interface Own
   readonly counters: Partial<Counters> & { readonly inputsInvalid?: number }
 }
 
-/** The `waitsFor` of `core/standby/Handover`. */
+/** The `waitsFor` of `core/cluster/Membership`. */
 export const handover = "the old runners, which it cannot reach, to stop"
 
 const zeros = Object.fromEntries(Object.keys(Counters.fields).map((name) => [name, 0])) as Counters

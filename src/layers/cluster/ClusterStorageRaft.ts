@@ -3,8 +3,8 @@
  * voter.
  */
 import { Effect, Layer, Random, Schema } from "effect"
-import { listedBytesMax, type Store } from "../../core/standby/Store.ts"
-import { fitnessOf } from "../../core/voters/Overview.ts"
+import { listedBytesMax, type Store } from "../../core/cluster/Store.ts"
+import { fitnessOf } from "../../core/cluster/voters/Overview.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { type PeerId, RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

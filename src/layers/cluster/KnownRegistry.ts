@@ -1,6 +1,6 @@
 /** The newest registry that this process has received, from the storage or from a runner. */
 import { Context, Effect, Layer } from "effect"
-import { empty, isSound } from "../../core/standby/Registry.ts"
+import { empty, isSound } from "../../core/cluster/Registry.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { Registry } from "../../protocol/Registry.ts"

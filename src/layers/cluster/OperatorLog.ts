@@ -1,7 +1,7 @@
 /** Writes a runner's or gateway's events to the log, at a limited rate. */
 import { Effect, Runtime } from "effect"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import type { LogEvent } from "../../core/standby/RegistryEvents.ts"
+import type { LogEvent } from "../../core/cluster/RegistryEvents.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 
 /** The burst is enough for a full cluster to join at once. */

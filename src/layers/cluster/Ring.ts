@@ -4,8 +4,8 @@
  */
 import * as RunnerAddress from "@effect/cluster/RunnerAddress"
 import { Hash, HashRing } from "effect"
-import { gameShape } from "../../core/Shape.ts"
-import { locksOf } from "../../core/standby/Registry.ts"
+import { locksOf } from "../../core/cluster/Registry.ts"
+import { gameShape } from "../../core/data/Shape.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"

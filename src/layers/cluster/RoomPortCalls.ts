@@ -1,6 +1,6 @@
 /** `RoomPort` on a gateway or a runner. It sends each call to the runner that can answer it (`runner/PortAnswers`). */
 import { Effect, Random, Schedule } from "effect"
-import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { locksOf, memberOf } from "../../core/cluster/Registry.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Outcome, Stop } from "../../protocol/Operation.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCalls.ts"

@@ -3,7 +3,7 @@
  * cluster whose network is still connected works as if nothing were cut.
  */
 import { Context, Effect, Layer } from "effect"
-import { type CutChange, Cuts, type Sighting } from "../../core/standby/Cuts.ts"
+import { type CutChange, Cuts, type Sighting } from "../../core/cluster/Cuts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"

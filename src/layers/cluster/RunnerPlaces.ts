@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { createHash } from "node:crypto"
 import { isIP } from "node:net"
-import type { Entry } from "../../core/voters/Listed.ts"
+import type { Entry } from "../../core/cluster/voters/Listed.ts"
 import { PeerId } from "../../protocol/Ids.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"

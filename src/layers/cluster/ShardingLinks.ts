@@ -77,7 +77,7 @@ export const serve = Effect.map(
 
 /**
  * A `RunnerStorage` that lists a group's runners and holds no locks, which is all that a gateway needs. Membership is
- * managed by `core/standby/Membership`, so registrations from `Sharding` are ignored. `Sharding` does require `self` to
+ * managed by `core/cluster/Membership`, so registrations from `Sharding` are ignored. `Sharding` does require `self` to
  * be in the list.
  */
 export const listing = (registry: () => Registry, group: string, self: Self | null): RunnerStorage["Type"] => {

@@ -1,7 +1,7 @@
 /** The registry and journal as a Raft state machine. A request larger than one command is split into pieces. */
 import { Schema } from "effect"
+import { Store } from "../../core/cluster/Store.ts"
 import type { Stored } from "../../core/raft/Entry.ts"
-import { Store } from "../../core/standby/Store.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { Count, PeerId } from "../../protocol/Ids.ts"

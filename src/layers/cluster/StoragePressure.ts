@@ -1,6 +1,6 @@
 /** Warns before the Raft storage has to evict unfinished rooms, and reports it when it has. */
 import { Effect } from "effect"
-import type { Store } from "../../core/standby/Store.ts"
+import type { Store } from "../../core/cluster/Store.ts"
 
 const lookEveryMs = 5_000
 const warnEveryMs = 3_600_000

@@ -3,8 +3,8 @@
  * cannot write to the room's shard. It sends its state to the present owner, which keeps it (see `runner/UndoneRows`).
  */
 import { Effect, Schedule } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { locksOf, memberOf } from "../../core/cluster/Registry.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { runner } from "../../services/node/Organs.ts"

@@ -1,5 +1,5 @@
 /** The bytes of a committed game's commands, and of their results. */
-import { split } from "../../core/committed/Fragments.ts"
+import { split } from "../../core/replication/committed/Fragments.ts"
 import { Command, type Outcome, Outcomes, verdictFormat } from "../../protocol/Committed.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"

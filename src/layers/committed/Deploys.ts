@@ -1,9 +1,9 @@
-/** A committed node's part in a deploy: which rules should run (see `core/updates/Rollout`), and who should lead. */
+/** A committed node's part in a deploy: which rules should run (see `core/replication/updates/Rollout`), and who should lead. */
 import { Context, Effect, Layer } from "effect"
-import { isUnused } from "../../core/Namesakes.ts"
-import type { RoomState } from "../../core/Room.ts"
-import * as Rollout from "../../core/updates/Rollout.ts"
-import { isSame, originOf } from "../../core/updates/RulesId.ts"
+import { isSame, originOf } from "../../core/host/RulesId.ts"
+import { isUnused } from "../../core/replication/updates/Namesakes.ts"
+import * as Rollout from "../../core/replication/updates/Rollout.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import * as Change from "../../games/Change.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { compare } from "../../protocol/Reign.ts"

@@ -2,10 +2,10 @@
  * The part of a committed log that has a format of 0.4.0 or earlier. Only the version that has ordered its commands can
  * apply them. Any other keeps them unapplied, and knows the rooms only if it has the tip that 0.4.0 stored for them.
  */
-import { encodeRoom } from "../../core/committed/RoomBytes.ts"
-import { CommittedRooms, type Observer } from "../../core/CommittedRooms.ts"
-import * as Carryover from "../../core/group/Carryover.ts"
-import { isSame, withRules } from "../../core/updates/RulesId.ts"
+import * as Carryover from "../../core/election/group/Carryover.ts"
+import { isSame, withRules } from "../../core/host/RulesId.ts"
+import { CommittedRooms, type Observer } from "../../core/replication/committed/CommittedRooms.ts"
+import { encodeRoom } from "../../core/replication/committed/RoomBytes.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { contentCheck } from "../../games/StateProblems.ts"
 import type { Awaiting } from "../../protocol/Carryover.ts"

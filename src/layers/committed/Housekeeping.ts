@@ -3,9 +3,15 @@
  * expire old seats and rooms. Synchronous.
  */
 import { Struct } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
-import { emptyKeptMs, isAbandoned, keepsAllSeats, seatExpiry, type SeatRules } from "../../core/sequencer/Lifecycle.ts"
+import { absentAfterMs, missingBy } from "../../core/host/sequencer/Absences.ts"
+import {
+  emptyKeptMs,
+  isAbandoned,
+  keepsAllSeats,
+  seatExpiry,
+  type SeatRules
+} from "../../core/host/sequencer/Lifecycle.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { CommittedRequest, CommittedRequestOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { vacantNode } from "../../protocol/Placement.ts"

@@ -1,10 +1,10 @@
 /** The `RaftGroupStorage` as a committed game uses it. It gives `Rooms` the origin of each log, and keeps replaced logs. */
 import { Effect, Layer } from "effect"
-import { ageOf } from "../../core/group/Carryover.ts"
+import { ageOf } from "../../core/election/group/Carryover.ts"
 import type { Entry, Stored } from "../../core/raft/Entry.ts"
 import type { Bounds } from "../../core/raft/Sessions.ts"
-import { outlives } from "../../core/replica/Losses.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { outlives } from "../../core/replication/replica/Losses.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { LogCopy } from "../../services/consensus/LogCopy.ts"
 import {
   type EarlierLog,

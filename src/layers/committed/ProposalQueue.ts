@@ -2,9 +2,9 @@
  * Queues the operations (`CommittedRequest`) that this node will propose. Only one command is in flight at a time, which keeps
  * operations in order; anything that arrives meanwhile is batched into the next. Synchronous.
  */
-import { setBounded } from "../../core/BoundedMap.ts"
-import { InputBuffer } from "../../core/InputBuffer.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import { InputBuffer } from "../../core/host/InputBuffer.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { type CommittedRequest, type Logged, type Outcome, requestsPerCommandMax } from "../../protocol/Committed.ts"
 import type { AppliedInput } from "../../protocol/Event.ts"
 import type { InputNumber, PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"

@@ -3,8 +3,8 @@
  * with no rooms and applies that group's log.
  */
 import { Context, Effect, Layer } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
+import { rulesOf } from "../../core/host/RulesId.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"

@@ -4,12 +4,12 @@
  * A log begins in the formats of earlier releases. Two commands switch it to records. The first closes the earlier part,
  * so that no move can follow the states that the second then supplies.
  */
-import * as Fragments from "../../core/committed/Fragments.ts"
-import { RecordedRooms, type RecordObserver } from "../../core/committed/RecordedRooms.ts"
-import type { CommittedRooms } from "../../core/CommittedRooms.ts"
-import { sourceOf } from "../../core/faults/Revision.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { isSame, mayRun } from "../../core/updates/RulesId.ts"
+import { sourceOf } from "../../core/host/faults/Revision.ts"
+import { isSame, mayRun } from "../../core/host/RulesId.ts"
+import type { CommittedRooms } from "../../core/replication/committed/CommittedRooms.ts"
+import * as Fragments from "../../core/replication/committed/Fragments.ts"
+import { RecordedRooms, type RecordObserver } from "../../core/replication/committed/RecordedRooms.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"
 import { LogSnapshot, type Outcome, verdictFormat } from "../../protocol/Committed.ts"

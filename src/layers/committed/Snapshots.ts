@@ -3,8 +3,8 @@
  * hold. Such a room is stored flattened, so that it spoils no other room and every node still restores the same state.
  */
 import { Either, Option, Schema } from "effect"
-import { flatten, unflatten } from "../../core/codec/Flat.ts"
-import type { Unreadable } from "../../core/CommittedRooms.ts"
+import { flatten, unflatten } from "../../core/data/codec/Flat.ts"
+import type { Unreadable } from "../../core/replication/committed/CommittedRooms.ts"
 import { CarryoverRecord, format } from "../../protocol/Carryover.ts"
 import { CommittedSnapshot } from "../../protocol/Committed.ts"
 import { roomsMax, RoomSnapshot } from "../../protocol/Event.ts"

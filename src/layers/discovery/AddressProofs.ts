@@ -3,8 +3,8 @@
  * per challenge. Replies are rate limited per port and per address, because the source may be forged.
  */
 import { Either, Encoding } from "effect"
-import { KeyRateLimiter } from "../../core/admission/KeyRateLimiter.ts"
-import { AddressValidation, type Mac } from "../../core/udp/AddressValidation.ts"
+import { KeyRateLimiter } from "../../core/network/admission/KeyRateLimiter.ts"
+import { AddressValidation, type Mac } from "../../core/network/udp/AddressValidation.ts"
 import { protocolVersion, type Prove } from "../../protocol/Discovery.ts"
 
 /** Reply limits per `windowMs`, for one address and port and for one address. A reply is at most 250 bytes. */

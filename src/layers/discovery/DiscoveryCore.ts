@@ -1,6 +1,6 @@
 /** Discovery over any medium that can broadcast and reply: decides when to announce and which datagrams to answer. */
 import { Effect, Option, Random, Stream } from "effect"
-import type { Mac } from "../../core/udp/AddressValidation.ts"
+import type { Mac } from "../../core/network/udp/AddressValidation.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
 import { ClientPort } from "../../services/clients/ClientPort.ts"
 import type { DiscoveryService, Place } from "../../services/Discovery.ts"

@@ -4,9 +4,9 @@
  * `SourceTable`).
  */
 import { Schema } from "effect"
-import { type Limits, SourceTable } from "../../core/admission/SourceTable.ts"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import type { Mac } from "../../core/udp/AddressValidation.ts"
+import { type Limits, SourceTable } from "../../core/network/admission/SourceTable.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
+import type { Mac } from "../../core/network/udp/AddressValidation.ts"
 import {
   Announcement,
   announcementBytesMax,

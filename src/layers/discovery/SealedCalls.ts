@@ -2,7 +2,7 @@
  * The discovery datagrams of a private cluster: a fixed prefix, then the usual JSON, padded and encrypted. Nodes use a
  * key from the invitation. Thin clients use one from the player key, with which they can search but not announce.
  */
-import * as Envelope from "../../core/noise/Envelope.ts"
+import * as Envelope from "../../core/network/noise/Envelope.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { announcementBytesMax } from "../../protocol/Discovery.ts"
 import * as Invitation from "../../protocol/Invitation.ts"

@@ -1,7 +1,7 @@
 /** Finds servers over any medium that can broadcast: decides when to search and which servers to remember. */
 import { Effect, Schedule } from "effect"
-import { type Limits, SourceTable } from "../../core/admission/SourceTable.ts"
-import type { Mac } from "../../core/udp/AddressValidation.ts"
+import { type Limits, SourceTable } from "../../core/network/admission/SourceTable.ts"
+import type { Mac } from "../../core/network/udp/AddressValidation.ts"
 import { announcementBytesMax, protocolVersion, type Seek } from "../../protocol/Discovery.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { Place } from "../../services/Discovery.ts"

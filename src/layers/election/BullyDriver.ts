@@ -1,12 +1,12 @@
 /**
- * Implements `Election` with the bully algorithm. It drives `core/bully` with events from the links, the failure
+ * Implements `Election` with the bully algorithm. It drives `core/election/bully` with events from the links, the failure
  * detector and the clock. One fiber runs the steps; everything else only posts inputs to its mailbox.
  */
 import { Clock, Deferred, Effect, Layer, Mailbox, PubSub, Stream } from "effect"
-import { invariants } from "../../core/bully/Invariants.ts"
-import type { Input } from "../../core/bully/State.ts"
-import * as Bully from "../../core/bully/State.ts"
-import { step } from "../../core/bully/Step.ts"
+import { invariants } from "../../core/election/bully/Invariants.ts"
+import type { Input } from "../../core/election/bully/State.ts"
+import * as Bully from "../../core/election/bully/State.ts"
+import { step } from "../../core/election/bully/Step.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, ref, type Reign } from "../../protocol/Reign.ts"
 import { Election, type ElectionService, type Standing } from "../../services/Election.ts"

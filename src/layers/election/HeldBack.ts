@@ -1,6 +1,6 @@
 /** Keeps a node from becoming the host while others may hold a newer match. */
 import { Context, Effect } from "effect"
-import { waitMs } from "../../core/health/CutOff.ts"
+import { waitMs } from "../../core/election/health/CutOff.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { PeerHealth } from "../../services/network/FailureDetector.ts"
 import { Stalls } from "../../services/network/Stalls.ts"

@@ -1,6 +1,6 @@
 /** Explains why there is no host: the broker is unavailable, or a majority is missing. */
 import { Effect } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"

@@ -2,7 +2,7 @@
  * A host's first COORDINATOR can overtake the news that its link is up, and the election then ignores it. The host does not
  * repeat it to a restarted node, whose heartbeats already report that reign, so it must be delivered again.
  */
-import type { Input, State } from "../../core/bully/State.ts"
+import type { Input, State } from "../../core/election/bully/State.ts"
 import { equals } from "../../protocol/Reign.ts"
 
 /** Creates a function that takes each input, and returns the inputs to apply in its place. */

@@ -3,11 +3,11 @@
  * and stays the host while it leads. One fiber runs the steps; everything else only posts to its mailbox.
  */
 import { Deferred, Duration, Effect, FiberHandle, Mailbox, PubSub, Stream } from "effect"
-import { Electing } from "../../core/group/Electing.ts"
-import type { Declared } from "../../core/group/Reigning.ts"
-import { longestOf } from "../../core/health/Path.ts"
-import * as Timeouts from "../../core/health/Timeouts.ts"
-import { preemptor } from "../../core/Preemption.ts"
+import { Electing } from "../../core/election/group/Electing.ts"
+import type { Declared } from "../../core/election/group/Reigning.ts"
+import { longestOf } from "../../core/election/health/Path.ts"
+import * as Timeouts from "../../core/election/health/Timeouts.ts"
+import { preemptor } from "../../core/election/Preemption.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import { type PeerId, Seq } from "../../protocol/Ids.ts"
 import { ref, type ReignRef } from "../../protocol/Reign.ts"

@@ -1,6 +1,6 @@
 /** Makes a host hand over when `Placement` finds a follower that is clearly closer to the other members. */
 import { Effect, Layer } from "effect"
-import { Placement } from "../../core/health/Placement.ts"
+import { Placement } from "../../core/election/health/Placement.ts"
 import { type Candidate, isAsFit } from "../../core/tab/HostChoice.ts"
 import type { Reach } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

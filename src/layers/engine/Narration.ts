@@ -1,6 +1,6 @@
 /** Describes a node's observations and decisions in sentences, as notes for a trace. */
 import { Effect, Stream } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { Note } from "../../protocol/Trace.ts"
 import { Election, type Standing } from "../../services/Election.ts"

@@ -1,6 +1,6 @@
 /** The players in a node's status. */
-import type { Supervisor } from "../../core/faults/Supervisor.ts"
-import type { RoomState } from "../../core/Room.ts"
+import type { Supervisor } from "../../core/host/faults/Supervisor.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Contract.ts"
 import type { Status } from "../../protocol/Status.ts"
 import { hasSecrets } from "../../protocol/View.ts"

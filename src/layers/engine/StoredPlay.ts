@@ -1,7 +1,7 @@
 /** Lets the election find out whether this node holds play, which a meeting with another cluster must never replace. */
 import { Effect, Layer } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { showsMoves } from "../../core/sleep/Marks.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { showsMoves } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

@@ -3,8 +3,8 @@
  * mostly at the requester.
  */
 import { Context, Effect, Layer } from "effect"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import { MessageRing } from "../../core/trace/MessageRing.ts"
+import { MessageRing } from "../../core/diagnosis/trace/MessageRing.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { Count } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

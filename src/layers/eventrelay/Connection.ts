@@ -2,9 +2,9 @@
  * One relay connection, with limits in both directions. A client that exceeds its rate limit is not read for a moment,
  * so TCP backpressure slows it down. A slow reader skips outdated events, and is disconnected if that is not enough.
  */
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import type { Client } from "../../core/eventrelay/Channel.ts"
-import { Outbox } from "../../core/eventrelay/Outbox.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
+import type { Client } from "../../core/network/eventrelay/Channel.ts"
+import { Outbox } from "../../core/network/eventrelay/Outbox.ts"
 import { lineBytesMax, type Reason } from "../../protocol/EventRelay.ts"
 import { LineSplitter, tooLong } from "../../protocol/LineSplitter.ts"
 import type { Wire } from "./RelayWire.ts"

@@ -1,6 +1,6 @@
 /** A TCP client for the event relay. */
 import { Deferred, Effect, Layer, Stream } from "effect"
-import { ClientLoop, type DialEnd, type Dialled } from "../../core/eventrelay/ClientLoop.ts"
+import { ClientLoop, type DialEnd, type Dialled } from "../../core/network/eventrelay/ClientLoop.ts"
 import { relayLineBytesMax } from "../../protocol/EventRelay.ts"
 import { LineSplitter, tooLong } from "../../protocol/LineSplitter.ts"
 import { usualPorts } from "../../protocol/Ports.ts"

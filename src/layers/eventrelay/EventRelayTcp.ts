@@ -3,8 +3,8 @@
  * per address, each client's sending rate, and the output buffered per client and in total.
  */
 import { Effect, Layer, Runtime } from "effect"
-import * as Hub from "../../core/eventrelay/Hub.ts"
-import { originOf } from "../../core/eventrelay/Origins.ts"
+import * as Hub from "../../core/network/eventrelay/Hub.ts"
+import { originOf } from "../../core/network/eventrelay/Origins.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { EventRelay, EventRelayError } from "../../services/http/EventRelay.ts"
 import { listen } from "../links/LinkPlace.ts"

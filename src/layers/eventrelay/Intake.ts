@@ -3,9 +3,9 @@
  * WebSocket handshake) from JSON lines.
  */
 import type { Server, Socket } from "node:net"
-import { Quota } from "../../core/admission/Quota.ts"
-import { type Source, sourceOf } from "../../core/admission/Source.ts"
-import { bye } from "../../core/eventrelay/Lines.ts"
+import { Quota } from "../../core/network/admission/Quota.ts"
+import { type Source, sourceOf } from "../../core/network/admission/Source.ts"
+import { bye } from "../../core/network/eventrelay/Lines.ts"
 import type { Reason } from "../../protocol/EventRelay.ts"
 import * as Gate from "../sockets/Gate.ts"
 import * as Warnings from "../sockets/Warnings.ts"

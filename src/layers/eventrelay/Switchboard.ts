@@ -1,9 +1,9 @@
 /** Drives the relay's pure `Hub`: feeds it connection events and the event loop lag, and carries out its outputs. */
 import { randomUUID } from "node:crypto"
 import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks"
-import type { Source } from "../../core/admission/Source.ts"
-import type { Client } from "../../core/eventrelay/Channel.ts"
-import type { Hub, Output } from "../../core/eventrelay/Hub.ts"
+import type { Source } from "../../core/network/admission/Source.ts"
+import type { Client } from "../../core/network/eventrelay/Channel.ts"
+import type { Hub, Output } from "../../core/network/eventrelay/Hub.ts"
 import { ClientId, type Reason } from "../../protocol/EventRelay.ts"
 import type { EventRelayStanding } from "../../services/http/EventRelay.ts"
 import { Connection, type ConnectionLimits, type ConnectionOwner } from "./Connection.ts"

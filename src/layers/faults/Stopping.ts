@@ -1,7 +1,7 @@
 /** Applies a step of `hostless backup --stop` to this process, and logs it. */
 import { Effect } from "effect"
-import { stopMessages } from "../../core/backend/PlayStop.ts"
-import type { Supervisor } from "../../core/faults/Supervisor.ts"
+import { stopMessages } from "../../core/host/backend/PlayStop.ts"
+import type { Supervisor } from "../../core/host/faults/Supervisor.ts"
 import type { Stop } from "../../protocol/Operation.ts"
 
 export const stopHere = ({ stop }: Supervisor, request: Stop): Effect.Effect<boolean> =>

@@ -1,7 +1,7 @@
 /** Connects a node's `Supervisor` to its clock, its log and its peers. */
 import { Effect, Schedule } from "effect"
-import { type Halt, Supervisor } from "../../core/faults/Supervisor.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
+import { type Halt, Supervisor } from "../../core/host/faults/Supervisor.ts"
+import { rulesOf } from "../../core/host/RulesId.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

@@ -3,8 +3,8 @@
  * wants to play.
  */
 import { Effect, Either, PubSub, Stream } from "effect"
-import { trackerOf } from "../../core/RoomStore.ts"
-import { shardedLimit } from "../../core/sequencer/Lifecycle.ts"
+import { shardedLimit } from "../../core/host/sequencer/Lifecycle.ts"
+import { trackerOf } from "../../core/replication/RoomStore.ts"
 import type { Epoch, RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { isBackendRoom } from "../../protocol/Unlisted.ts"

@@ -1,6 +1,6 @@
 /** Reports the rooms that a gateway's version of the game cannot show. */
 import { Deferred, Effect, FiberId } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { SeatError } from "../../services/clients/GameClient.ts"
 import type { PlacementError } from "../../services/cluster/RoomPlacement.ts"
 import type { Attached } from "./AttachedRooms.ts"

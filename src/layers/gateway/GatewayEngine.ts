@@ -1,7 +1,7 @@
 /** The core of a gateway: a `GameClient` for the rooms of all runners. It holds no state that the runners lack. */
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer, SubscriptionRef } from "effect"
-import { isRetiring } from "../../core/standby/Registry.ts"
+import { isRetiring } from "../../core/cluster/Registry.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessage, ShardMessageOf } from "../../protocol/Shards.ts"
 import { Accounts } from "../../services/clients/Accounts.ts"

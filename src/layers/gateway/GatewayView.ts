@@ -3,9 +3,9 @@
  * gateways.
  */
 import { Effect, Struct } from "effect"
-import * as RoomChanges from "../../core/screen/RoomChanges.ts"
-import { ConditionTimer } from "../../core/standby/ConditionTimer.ts"
-import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import * as RoomChanges from "../../core/client/session/RoomChanges.ts"
+import { ConditionTimer } from "../../core/cluster/ConditionTimer.ts"
+import { locksOf, memberOf } from "../../core/cluster/Registry.ts"
 import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Member, Registry } from "../../protocol/Registry.ts"
 import { membersMax } from "../../protocol/Reign.ts"

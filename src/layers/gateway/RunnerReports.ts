@@ -1,5 +1,5 @@
 /** The runners' lobbies on a gateway, and what they mean for the admission of its clients. */
-import * as RoomChanges from "../../core/screen/RoomChanges.ts"
+import * as RoomChanges from "../../core/client/session/RoomChanges.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { RoomSummary } from "../../protocol/Session.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"

@@ -1,8 +1,8 @@
 /** `group.json`: which group a node belongs to and, for a committed game, which rules its log was written under. */
 import { Effect, Schema } from "effect"
 import { join } from "node:path"
-import { type LogUse, onlyBy } from "../../core/committed/LogUse.ts"
-import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
+import { isRelated, rulesOf } from "../../core/host/RulesId.ts"
+import { type LogUse, onlyBy } from "../../core/replication/committed/LogUse.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { Count, GroupId } from "../../protocol/Ids.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"

@@ -1,8 +1,8 @@
 /** The steps of a node that is not a leader: finding a group, finding its leader and becoming a member. */
 import { Effect } from "effect"
-import * as Founding from "../../core/group/Founding.ts"
-import type { PeerReports } from "../../core/group/PeerReports.ts"
-import { heardStage } from "../../core/group/Stage.ts"
+import * as Founding from "../../core/election/group/Founding.ts"
+import type { PeerReports } from "../../core/election/group/PeerReports.ts"
+import { heardStage } from "../../core/election/group/Stage.ts"
 import type { Presence } from "../../protocol/Group.ts"
 import type { RaftStorageError } from "../../services/consensus/RaftStorage.ts"
 import type { ClusterSettings } from "../../services/node/ClusterConfig.ts"

@@ -1,12 +1,12 @@
 /** The steps of a group's leader: adding and removing members one at a time, and merging with other groups. */
 import { Effect } from "effect"
-import * as Changes from "../../core/group/Changes.ts"
-import { seesCluster } from "../../core/group/Founding.ts"
-import * as Listed from "../../core/group/Listed.ts"
-import * as Meeting from "../../core/group/Meeting.ts"
-import { weightOf } from "../../core/group/PeerReports.ts"
-import { isSameMatch } from "../../core/group/Regrouping.ts"
-import * as Roster from "../../core/group/Roster.ts"
+import * as Changes from "../../core/election/group/Changes.ts"
+import { seesCluster } from "../../core/election/group/Founding.ts"
+import * as Listed from "../../core/election/group/Listed.ts"
+import * as Meeting from "../../core/election/group/Meeting.ts"
+import { weightOf } from "../../core/election/group/PeerReports.ts"
+import { isSameMatch } from "../../core/election/group/Regrouping.ts"
+import * as Roster from "../../core/election/group/Roster.ts"
 import type { Join } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
@@ -17,7 +17,7 @@ import { againMs, type GroupState } from "./GroupState.ts"
 const boundMs = 3_000
 
 /**
- * Carries out what `core/group/Meeting` decides when a leader meets another group.
+ * Carries out what `core/election/group/Meeting` decides when a leader meets another group.
  *
  * `announce` reports this node's membership to the group's user.
  */

@@ -1,7 +1,7 @@
 /** A node's membership of one group: the group's Raft log, and the state derived from it. */
 import type { Scope } from "effect"
-import { clusterId } from "../../core/group/Founding.ts"
-import { type Stage, stageOf } from "../../core/group/Stage.ts"
+import { clusterId } from "../../core/election/group/Founding.ts"
+import { type Stage, stageOf } from "../../core/election/group/Stage.ts"
 import { isJoint } from "../../core/raft/Configuration.ts"
 import type { Roster } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"

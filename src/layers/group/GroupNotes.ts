@@ -1,6 +1,6 @@
 /** The control entries in a group's log: its dissolution, its recoveries, its roster, and the latest note from the group's user. */
 import { Schema } from "effect"
-import { empty } from "../../core/group/Roster.ts"
+import { empty } from "../../core/election/group/Roster.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { dissolvedMax, Roster } from "../../protocol/Group.ts"
 import { GroupId } from "../../protocol/Ids.ts"

@@ -2,8 +2,8 @@
  * What a node knows about its peers' groups: where each says it is, what it has requested, and which members are
  * missing.
  */
-import { setBounded } from "../../core/BoundedMap.ts"
-import type { Absence } from "../../core/group/Changes.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import type { Absence } from "../../core/election/group/Changes.ts"
 import { dissolvedMax, type GroupMessage, type Presence } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { Envelope } from "../../services/MessageQueues.ts"

@@ -1,6 +1,6 @@
-/** Carries out what `core/group/Regrouping` decides: moving to the group of the match's host, or starting a new one. */
+/** Carries out what `core/election/group/Regrouping` decides: moving to the group of the match's host, or starting a new one. */
 import { Effect } from "effect"
-import * as Regrouping from "../../core/group/Regrouping.ts"
+import * as Regrouping from "../../core/election/group/Regrouping.ts"
 import type { GroupId } from "../../protocol/Ids.ts"
 import type { GroupLifecycle } from "./GroupLifecycle.ts"
 import type { GroupMembership } from "./GroupMembership.ts"

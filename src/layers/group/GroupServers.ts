@@ -1,7 +1,7 @@
 /** Implements `Servers`, and with it `hostless voters` on `serve`. */
 import { Effect } from "effect"
-import { seesCluster } from "../../core/group/Founding.ts"
-import * as Roster from "../../core/group/Roster.ts"
+import { seesCluster } from "../../core/election/group/Founding.ts"
+import * as Roster from "../../core/election/group/Roster.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import type { RosterChange } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

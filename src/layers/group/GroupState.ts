@@ -3,12 +3,12 @@
  * has sent them.
  */
 import { Effect } from "effect"
-import { clusterId } from "../../core/group/Founding.ts"
-import * as Listed from "../../core/group/Listed.ts"
-import { successor } from "../../core/group/Recovering.ts"
-import { isSameMatch, type Situation } from "../../core/group/Regrouping.ts"
-import type { Members, Server } from "../../core/group/Roster.ts"
-import { longestOf } from "../../core/health/Path.ts"
+import { clusterId } from "../../core/election/group/Founding.ts"
+import * as Listed from "../../core/election/group/Listed.ts"
+import { successor } from "../../core/election/group/Recovering.ts"
+import { isSameMatch, type Situation } from "../../core/election/group/Regrouping.ts"
+import type { Members, Server } from "../../core/election/group/Roster.ts"
+import { longestOf } from "../../core/election/health/Path.ts"
 import type { Join, Phase, Presence, Stake } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { PeerHealth } from "../../services/network/FailureDetector.ts"

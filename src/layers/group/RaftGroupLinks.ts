@@ -1,9 +1,9 @@
 /**
  * Implements `RaftGroup` over peer links. One fiber checks this node's membership, its peers' reports and the missing
- * members, and carries out what `core/group` decides. The group's Raft log runs alongside it.
+ * members, and carries out what `core/election/group` decides. The group's Raft log runs alongside it.
  */
 import { Effect, Exit, Layer, Scope, Stream } from "effect"
-import { longestOf } from "../../core/health/Path.ts"
+import { longestOf } from "../../core/election/health/Path.ts"
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/consensus/RaftGroup.ts"

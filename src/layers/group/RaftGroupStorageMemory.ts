@@ -3,8 +3,8 @@
  * simulations.
  */
 import { Effect, Layer, Option, Struct } from "effect"
-import { type LogUse, onlyBy, openedBy } from "../../core/committed/LogUse.ts"
-import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
+import { isRelated, rulesOf } from "../../core/host/RulesId.ts"
+import { type LogUse, onlyBy, openedBy } from "../../core/replication/committed/LogUse.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import {
   type KeptGroup,

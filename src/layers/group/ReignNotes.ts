@@ -1,6 +1,6 @@
 /** Encodes the reigns that leaders record in their group's log. */
 import { Either, Schema } from "effect"
-import type { Declared } from "../../core/group/Reigning.ts"
+import type { Declared } from "../../core/election/group/Reigning.ts"
 import { Declaration } from "../../protocol/Reign.ts"
 import type { Note } from "../../services/consensus/RaftGroup.ts"
 

@@ -1,6 +1,6 @@
 /** Sends heartbeats ("beats") as UDP datagrams. */
 import { Effect, Layer } from "effect"
-import { deafFactor } from "../../core/health/State.ts"
+import { deafFactor } from "../../core/election/health/State.ts"
 import type { Beat } from "../../protocol/Beat.ts"
 import { BeatChannel, BeatError } from "../../services/network/BeatChannel.ts"
 import type { NodeIdentity } from "../../services/network/NodeIdentity.ts"

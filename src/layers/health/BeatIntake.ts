@@ -4,8 +4,8 @@
  * look old. In a private cluster it is encrypted and authenticated instead.
  */
 import { Chunk, Effect, Mailbox } from "effect"
-import { crc32c } from "../../core/udp/Crc32c.ts"
-import { viewOf } from "../../core/udp/Packet.ts"
+import { crc32c } from "../../core/network/udp/Crc32c.ts"
+import { viewOf } from "../../core/network/udp/Packet.ts"
 import { Beat, beatBytesMax } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { encodeBody } from "../../protocol/Frame.ts"

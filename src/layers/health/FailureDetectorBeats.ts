@@ -1,12 +1,12 @@
 /**
  * Implements `FailureDetector` with heartbeats, sent as datagrams if the transport has them and over the links
- * otherwise. It drives `core/health` with link changes, heartbeats and time.
+ * otherwise. It drives `core/election/health` with link changes, heartbeats and time.
  */
 import { Duration, Effect, Layer } from "effect"
-import * as Path from "../../core/health/Path.ts"
-import * as Health from "../../core/health/State.ts"
-import { reachOf, step } from "../../core/health/Step.ts"
-import { TooSlow } from "../../core/health/TooSlow.ts"
+import * as Path from "../../core/election/health/Path.ts"
+import * as Health from "../../core/election/health/State.ts"
+import { reachOf, step } from "../../core/election/health/Step.ts"
+import { TooSlow } from "../../core/election/health/TooSlow.ts"
 import type { Beat } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

@@ -3,7 +3,7 @@
  * also counts as a stall, because a node that can reach no peers is effectively stopped.
  */
 import { Clock, Duration, Effect, Layer, PubSub, Stream } from "effect"
-import { RunningTime } from "../../core/health/RunningTime.ts"
+import { RunningTime } from "../../core/election/health/RunningTime.ts"
 import { Medium } from "../../services/network/Medium.ts"
 import { Stalls } from "../../services/network/Stalls.ts"
 import { Activity } from "../../services/node/Activity.ts"

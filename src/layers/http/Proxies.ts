@@ -2,7 +2,7 @@
 import ipaddr from "ipaddr.js"
 import type { IncomingHttpHeaders } from "node:http"
 import { isIP } from "node:net"
-import { type Source, strangerOf } from "../../core/admission/Source.ts"
+import { type Source, strangerOf } from "../../core/network/admission/Source.ts"
 import { isLoopback, plain } from "../sockets/Networks.ts"
 
 export const hopsMax = 16

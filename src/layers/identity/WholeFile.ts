@@ -3,7 +3,7 @@ import { Either } from "effect"
 import { randomBytes } from "node:crypto"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
-import { decodeText } from "../../core/text/TextFile.ts"
+import { decodeText } from "../../core/data/text/TextFile.ts"
 
 /** Replaces the file atomically and durably. If it throws, no temporary file is left behind. */
 export const replace = async (directory: string, name: string, contents: string | Uint8Array): Promise<void> => {

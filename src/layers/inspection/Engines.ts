@@ -1,8 +1,8 @@
 /** How the inspector orders events: at the host of a game that ticks, or at the leader of a committed log. */
 import { Effect } from "effect"
-import type { Verdict } from "../../core/faults/Trial.ts"
-import type { Draft, RoomState } from "../../core/Room.ts"
-import { optionRulesOf } from "../../core/Rules.ts"
+import type { Verdict } from "../../core/host/faults/Trial.ts"
+import type { Draft, RoomState } from "../../core/room/Room.ts"
+import { optionRulesOf } from "../../core/room/Rules.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { DevContext, Leader } from "../ticking/DevHooks.ts"
 import type { Host } from "../ticking/SleepHooks.ts"

@@ -1,8 +1,8 @@
 /** Computes the states of a timeline in short turns, so that the node keeps ticking and its peers keep hearing from it. */
 import { Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { describe } from "../../core/text/Thrown.ts"
-import type { Failure, Timeline } from "../../core/timeline/Timeline.ts"
+import { describe } from "../../core/data/text/Thrown.ts"
+import type { Failure, Timeline } from "../../core/diagnosis/timeline/Timeline.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { RoomsError } from "../../services/clients/RoomsError.ts"
 
 /** Runs rules for the inspector's sake, so that their logs and times do not count as play. */

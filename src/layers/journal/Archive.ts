@@ -2,12 +2,12 @@
  * The archive: events that leave the write-ahead log go into per-room files, for replays, until retention removes them.
  */
 import { Clock, Effect, Option } from "effect"
-import type { EventBatch } from "../../core/journal/EventBatch.ts"
-import { type Frame, FrameWriter } from "../../core/journal/Frames.ts"
-import * as Mentions from "../../core/journal/Mentions.ts"
-import { type RecordedGame, withoutSecrets } from "../../core/journal/Recorded.ts"
-import * as Records from "../../core/journal/Records.ts"
-import * as Segment from "../../core/journal/Segment.ts"
+import { type RecordedGame, withoutSecrets } from "../../core/room/Recorded.ts"
+import type { EventBatch } from "../../core/storage/journal/EventBatch.ts"
+import { type Frame, FrameWriter } from "../../core/storage/journal/Frames.ts"
+import * as Mentions from "../../core/storage/journal/Mentions.ts"
+import * as Records from "../../core/storage/journal/Records.ts"
+import * as Segment from "../../core/storage/journal/Segment.ts"
 import { ArchiveIndex } from "./ArchiveIndex.ts"
 import { appendSynced, archiveName, type Disk, type FileInfo, idOf, type Numbered, undoneIdOf } from "./Disk.ts"
 

@@ -5,7 +5,7 @@
  * so a crash, an older release or a restored backup only makes the next search slower.
  */
 import { Effect, Option, Schema } from "effect"
-import { hash } from "../../core/StateHash.ts"
+import { hash } from "../../core/data/StateHash.ts"
 import type { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk, FileInfo } from "./Disk.ts"
 

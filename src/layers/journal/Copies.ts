@@ -1,7 +1,7 @@
 /** Plans the copies of logs that a start keeps, and reports them. It writes nothing. */
 import { Effect } from "effect"
-import { matchesIn } from "../../core/journal/LogReader.ts"
-import type { Restoring } from "../../core/journal/Restoring.ts"
+import { matchesIn } from "../../core/storage/journal/LogReader.ts"
+import type { Restoring } from "../../core/storage/journal/Restoring.ts"
 import { idOf, type Moved, movedName } from "./Disk.ts"
 import type { StoredLog } from "./StoredLog.ts"
 

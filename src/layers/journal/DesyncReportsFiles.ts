@@ -1,7 +1,7 @@
 /** `DesyncReports` stored in a directory. The last eight reports are kept. */
 import { Clock, Effect, Layer } from "effect"
 import { join } from "node:path"
-import { extension } from "../../core/replay/Replay.ts"
+import { extension } from "../../core/diagnosis/replay/Replay.ts"
 import { DesyncReports } from "../../services/storage/DesyncReports.ts"
 import { expandHome } from "../identity/UserPath.ts"
 import { diskAt } from "./JournalFiles.ts"

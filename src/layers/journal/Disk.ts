@@ -1,6 +1,6 @@
 /** The storage that a journal needs, one directory of append-only files, and the names of those files. */
 import { Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { Recording } from "../../protocol/Journal.ts"
 import { guard } from "../../protocol/Validation.ts"

@@ -1,7 +1,7 @@
 /** Reads a match from a journal across the versions of its game that have played it. */
 import { Effect } from "effect"
-import type { Segment } from "../../core/journal/Segment.ts"
-import { splitByRules } from "../../core/replay/Changes.ts"
+import { splitByRules } from "../../core/diagnosis/replay/Changes.ts"
+import type { Segment } from "../../core/storage/journal/Segment.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk } from "./Disk.ts"

@@ -1,10 +1,10 @@
 /**
  * `Journal` over any `Disk`, with group commit: everything appended during one write goes into the next.
- * `core/journal/WriteAhead` decides what is written; this module decides when.
+ * `core/storage/journal/WriteAhead` decides what is written; this module decides when.
  */
 import { Effect, Layer, Mailbox, Option } from "effect"
-import { headerOf } from "../../core/journal/Records.ts"
-import { invariants, type WriteAhead } from "../../core/journal/WriteAhead.ts"
+import { headerOf } from "../../core/storage/journal/Records.ts"
+import { invariants, type WriteAhead } from "../../core/storage/journal/WriteAhead.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
 import { logFormatVersion } from "../../protocol/Journal.ts"

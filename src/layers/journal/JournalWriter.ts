@@ -1,6 +1,6 @@
 /** Writes a journal's log to its disk, and knows how much of it clients may see. After a failure it stops, and keeps trying. */
 import { Cause, Deferred, Effect, type Mailbox, Schedule } from "effect"
-import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
+import type { WriteAhead } from "../../core/storage/journal/WriteAhead.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Trouble } from "../../protocol/Journal.ts"

@@ -3,11 +3,11 @@
  * archived.
  */
 import { Effect } from "effect"
-import type { EventBatch } from "../../core/journal/EventBatch.ts"
-import { LogWriter } from "../../core/journal/LogWriter.ts"
-import type { RecordedGame } from "../../core/journal/Recorded.ts"
-import type { Record } from "../../core/journal/Records.ts"
-import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
+import type { RecordedGame } from "../../core/room/Recorded.ts"
+import type { EventBatch } from "../../core/storage/journal/EventBatch.ts"
+import { LogWriter } from "../../core/storage/journal/LogWriter.ts"
+import type { Record } from "../../core/storage/journal/Records.ts"
+import type { WriteAhead } from "../../core/storage/journal/WriteAhead.ts"
 import type { Header } from "../../protocol/Journal.ts"
 import * as Archive from "./Archive.ts"
 import { appendSynced, type Disk, logName, type Numbered } from "./Disk.ts"

@@ -1,6 +1,6 @@
 /** The node and cluster that a write-ahead log belongs to. No other may continue its matches. */
 import { Effect, Option, Schema } from "effect"
-import { hash } from "../../core/StateHash.ts"
+import { hash } from "../../core/data/StateHash.ts"
 import type { Disk } from "./Disk.ts"
 
 export const fileName = "owner"

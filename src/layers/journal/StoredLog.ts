@@ -1,7 +1,7 @@
 /** A file of the write-ahead log as it was read, or one that was moved out of it. */
 import { Effect } from "effect"
-import * as LogReader from "../../core/journal/LogReader.ts"
-import { formatProblem } from "../../core/journal/Records.ts"
+import * as LogReader from "../../core/storage/journal/LogReader.ts"
+import { formatProblem } from "../../core/storage/journal/Records.ts"
 import type { Header } from "../../protocol/Journal.ts"
 import { JournalError } from "../../services/storage/Journal.ts"
 import type { Disk, Numbered } from "./Disk.ts"

@@ -1,7 +1,7 @@
 /** Takes the journal off the path of plain ticks, where each write is expensive. */
 import { Context, Effect } from "effect"
-import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
-import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
+import { recordLagMaxMs } from "../../core/room/StateRecords.ts"
+import type { WriteAhead } from "../../core/storage/journal/WriteAhead.ts"
 
 export interface DeferralSwitch {
   /** Whether plain ticks may be shown before they are written. */

@@ -7,8 +7,8 @@
  * messages reach the `Screen` only together with a sign of life.
  */
 import type { Endpoint, SocketEvents } from "../../client/Transport.ts"
-import type { Source } from "../../core/admission/Source.ts"
-import { SendWindow } from "../../core/SendWindow.ts"
+import type { Source } from "../../core/network/admission/Source.ts"
+import { SendWindow } from "../../core/network/SendWindow.ts"
 import type { JsonMessage } from "../../protocol/JsonSession.ts"
 import { toJson } from "../../protocol/PlainData.ts"
 import type { AttachedScreen, ScreenEnd, ScreenSocket, ScreensService } from "../../services/clients/Screens.ts"

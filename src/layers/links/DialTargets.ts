@@ -5,7 +5,7 @@
  * limited per IP address, and a failure is remembered whatever later announcements claim.
  */
 import { Effect } from "effect"
-import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
+import { SourceBuckets } from "../../core/network/admission/SourceBuckets.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type * as Unanswered from "./Unanswered.ts"

@@ -3,8 +3,8 @@
  * `LinkTable` decides which connection becomes the link to a peer.
  */
 import { Cause, Effect } from "effect"
-import { allowanceAfter } from "../../core/health/Path.ts"
-import type { Carriers } from "../../core/Ways.ts"
+import { allowanceAfter } from "../../core/election/health/Path.ts"
+import type { Carriers } from "../../core/network/Ways.ts"
 import type { Unanswered } from "../../protocol/Discovery.ts"
 import type { Format } from "../../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts"

@@ -3,8 +3,8 @@
  * invalid messages.
  */
 import { Either, ParseResult, Record as Rec, Schema } from "effect"
-import { mayBeTwins } from "../../core/Twins.ts"
-import { isRelated } from "../../core/updates/RulesId.ts"
+import { isRelated } from "../../core/host/RulesId.ts"
+import { mayBeTwins } from "../../core/network/Twins.ts"
 import { type Conversation, conversations, isConversation, type MessageOf } from "../../protocol/Conversation.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { FrameError } from "../../protocol/Frame.ts"

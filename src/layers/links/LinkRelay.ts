@@ -4,8 +4,8 @@
  * keep no state for it.
  */
 import { Schema } from "effect"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import type { Carriers } from "../../core/Ways.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
+import type { Carriers } from "../../core/network/Ways.ts"
 import { frameOf, lengthBytes } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

@@ -1,8 +1,8 @@
 /** A node's links and pending connections, with their quotas. It applies `LinkRules` to each handshake. */
 import { Iterable } from "effect"
-import { type Source, sourceOf } from "../../core/admission/Source.ts"
-import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
-import type { Carriers } from "../../core/Ways.ts"
+import { type Source, sourceOf } from "../../core/network/admission/Source.ts"
+import { WaitingRoom } from "../../core/network/admission/WaitingRoom.ts"
+import type { Carriers } from "../../core/network/Ways.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Peer } from "../../services/PeerLinks.ts"

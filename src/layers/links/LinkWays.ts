@@ -1,10 +1,10 @@
 /**
- * Opens relayed links to nodes that this node cannot reach directly but its peers can. It drives `core/Ways` with link
+ * Opens relayed links to nodes that this node cannot reach directly but its peers can. It drives `core/network/Ways` with link
  * and health changes. Code that uses links can therefore assume that, shortly after any change, all nodes of a
  * connected network are linked.
  */
 import { Effect, FiberMap, Layer } from "effect"
-import { type Steps, Ways } from "../../core/Ways.ts"
+import { type Steps, Ways } from "../../core/network/Ways.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { FailureDetector, type HealthChange } from "../../services/network/FailureDetector.ts"

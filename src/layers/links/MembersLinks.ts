@@ -1,7 +1,7 @@
 /** `ClusterMembers` over the links: exchanges the moderator's decisions with every peer, and enforces them at the gate. */
 import { Context, Deferred, Effect, Layer, Schedule } from "effect"
-import { KnownMembers, named, presentForMs, succeedAfterMs } from "../../core/members/KnownMembers.ts"
-import * as Rosters from "../../core/members/Roster.ts"
+import { KnownMembers, named, presentForMs, succeedAfterMs } from "../../core/network/KnownMembers.ts"
+import * as Rosters from "../../core/network/MemberRoster.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { type PeerId, readable } from "../../protocol/Ids.ts"
 import { knownMax, type Member, Report, type Roster } from "../../protocol/Members.ts"

@@ -1,7 +1,7 @@
 /** The part of a node's introduction that is the same on all its links. */
 import { Effect, Option } from "effect"
-import { processOf } from "../../core/Twins.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
+import { rulesOf } from "../../core/host/RulesId.ts"
+import { processOf } from "../../core/network/Twins.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import { eventFormat } from "../../protocol/Suspension.ts"

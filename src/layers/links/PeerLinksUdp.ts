@@ -1,5 +1,5 @@
 /**
- * Peer links over UDP. `core/udp` builds a reliable stream and a newest-wins channel on datagrams of at most 1,200
+ * Peer links over UDP. `core/network/udp` builds a reliable stream and a newest-wins channel on datagrams of at most 1,200
  * bytes. A killed peer process is detected by the next datagram sent to it, within about 5 ms.
  */
 import { Effect, Layer } from "effect"

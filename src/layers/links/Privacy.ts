@@ -1,9 +1,9 @@
 /** The rules of a private cluster's mesh: which key a node must have for its id, and which keys are admitted. */
 import { Effect, Encoding, Option, Stream } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
-import { NoiseHandshake } from "../../core/noise/Handshake.ts"
-import { idOfKey, isKeyed } from "../../core/noise/KeyedId.ts"
-import { type KeyPair, keyPairOf } from "../../core/noise/KeyPair.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import { NoiseHandshake } from "../../core/network/noise/Handshake.ts"
+import { idOfKey, isKeyed } from "../../core/network/noise/KeyedId.ts"
+import { type KeyPair, keyPairOf } from "../../core/network/noise/KeyPair.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Invitation from "../../protocol/Invitation.ts"

@@ -2,8 +2,8 @@
  * Encrypts heartbeat datagrams with keys from their link's handshake. Only the peer on that link can therefore send one,
  * and a recording is useless on any later link. A datagram starts with four bytes that identify the keys.
  */
-import { DatagramCipher } from "../../core/noise/Ciphers.ts"
-import type { Session } from "../../core/noise/Handshake.ts"
+import { DatagramCipher } from "../../core/network/noise/Ciphers.ts"
+import type { Session } from "../../core/network/noise/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { deriveKey } from "../../protocol/Invitation.ts"
 import type { BeatSeals } from "../../services/network/BeatChannel.ts"

@@ -4,8 +4,8 @@
  *
  * A record is a frame whose body starts with `formatSealed` and the record's kind.
  */
-import { DatagramCipher, StreamCipher, tagBytes } from "../../core/noise/Ciphers.ts"
-import type { NoiseHandshake, Session } from "../../core/noise/Handshake.ts"
+import { DatagramCipher, StreamCipher, tagBytes } from "../../core/network/noise/Ciphers.ts"
+import type { NoiseHandshake, Session } from "../../core/network/noise/Handshake.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { formatSealed, FrameError, FrameSplitter, lengthBytes } from "../../protocol/Frame.ts"
 import type { Outbox } from "../../services/MessageQueues.ts"

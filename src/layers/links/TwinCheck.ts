@@ -1,6 +1,6 @@
-/** Applies `core/Twins` to handshakes: with this node's own id, or with the id of a peer that is already linked. */
+/** Applies `core/network/Twins` to handshakes: with this node's own id, or with the id of a peer that is already linked. */
 import { Schema } from "effect"
-import * as Twins from "../../core/Twins.ts"
+import * as Twins from "../../core/network/Twins.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import { Told } from "../../services/node/Told.ts"
 import type { Link } from "./Link.ts"

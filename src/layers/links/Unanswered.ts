@@ -1,6 +1,6 @@
 /** Tracks nodes that announce themselves but do not answer dials. Each is logged once, and listed until it answers. */
 import { Effect } from "effect"
-import * as Advice from "../../core/Advice.ts"
+import * as Advice from "../../core/diagnosis/Advice.ts"
 import type { Unanswered } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"

@@ -1,8 +1,8 @@
 /** The meeting server: a small Nostr relay, and optionally the game's static folder, on one port. */
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import { Effect, type Scope } from "effect"
-import { siteOf } from "../../core/admission/Source.ts"
-import { signalBytesUsual } from "../../core/MeetRelay.ts"
+import { siteOf } from "../../core/network/admission/Source.ts"
+import { signalBytesUsual } from "../../core/network/MeetRelay.ts"
 import type { LinkError } from "../../services/PeerLinks.ts"
 import * as LimitedServer from "../http/LimitedServer.ts"
 import * as Proxies from "../http/Proxies.ts"

@@ -1,6 +1,6 @@
 /** Decodes a client's WebSocket messages for the two protocols of the meeting server. It does no I/O. */
-import { MeetRelay } from "../../core/MeetRelay.ts"
-import { FrameRelay, type Limits as FrameLimits } from "../../core/routes/FrameRelay.ts"
+import { MeetRelay } from "../../core/network/MeetRelay.ts"
+import { FrameRelay, type Limits as FrameLimits } from "../../core/network/routes/FrameRelay.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { readToServer } from "../../protocol/MeetFrames.ts"
 import { ClientMessage, messageBytesMax } from "../../protocol/Nostr.ts"

@@ -1,7 +1,7 @@
 /** Interrupts rules that do not return. */
 import { Config, Effect, Layer } from "effect"
 import { Script } from "node:vm"
-import { install, type Interrupter, timedOut } from "../../core/faults/TimeLimit.ts"
+import { install, type Interrupter, timedOut } from "../../core/host/faults/TimeLimit.ts"
 import { Watchdog } from "./Watchdog.ts"
 
 const usualMs = 2_000

@@ -6,7 +6,7 @@
 import type * as Inspector from "node:inspector"
 import { getHeapStatistics } from "node:v8"
 import { isMainThread, Worker } from "node:worker_threads"
-import { type Interrupter, RuleTimeout, slowMs, timedOut } from "../../core/faults/TimeLimit.ts"
+import { type Interrupter, RuleTimeout, slowMs, timedOut } from "../../core/host/faults/TimeLimit.ts"
 
 /** What the two threads share. */
 const layout = {

@@ -2,7 +2,7 @@
 import { Effect, Layer, Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import type { Server as Listener, Socket } from "node:net"
-import { originOf } from "../../core/eventrelay/Origins.ts"
+import { originOf } from "../../core/network/eventrelay/Origins.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/http/PageServer.ts"
 import { SharedPage } from "../../services/http/SharedPage.ts"

@@ -1,7 +1,7 @@
 /** The host's side of a backend's change: it wakes the room, orders the events, and answers once they are safe. */
 import { Effect } from "effect"
-import { rejected, type Vacancy } from "../../core/backend/Plan.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { rejected, type Vacancy } from "../../core/host/backend/Plan.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { type Failed, failed } from "../../protocol/PortMessage.ts"
 import type { ChangeAnswer, RoomChange } from "../../protocol/RoomChange.ts"

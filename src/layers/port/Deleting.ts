@@ -1,8 +1,8 @@
 /** A node's own part in a deletion: it drops the match at once, stores the record, and then sweeps up the bytes. */
 import { Effect } from "effect"
-import { accountsIn } from "../../core/backend/Record.ts"
-import { distinct } from "../../core/journal/Mentions.ts"
-import { compareHeads } from "../../core/Room.ts"
+import { accountsIn } from "../../core/room/BackendRecord.ts"
+import { compareHeads } from "../../core/room/Room.ts"
+import { distinct } from "../../core/storage/journal/Mentions.ts"
 import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { accountsOf } from "../../protocol/Listing.ts"

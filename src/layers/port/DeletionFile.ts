@@ -1,6 +1,6 @@
 /** A node's deletions, in one file beside its journal. Each has a line, and gets another once its bytes are gone. */
 import { Effect, Option, Schema } from "effect"
-import { DeletionSet, keyOf } from "../../core/replica/DeletionSet.ts"
+import { DeletionSet, keyOf } from "../../core/replication/replica/DeletionSet.ts"
 import { Deletion } from "../../protocol/Deletion.ts"
 import { appendSynced, type Disk, replace } from "../journal/Disk.ts"
 import { tagOf } from "../journal/Owner.ts"

@@ -1,6 +1,6 @@
 /** A node's answers to the steps of an operator's commands. */
 import { Effect } from "effect"
-import { describeDiscarded } from "../../core/Namesakes.ts"
+import { describeDiscarded } from "../../core/replication/updates/Namesakes.ts"
 import type { Operation, Outcome, Stop } from "../../protocol/Operation.ts"
 import type { Failed } from "../../protocol/PortMessage.ts"
 import { stopHere } from "../faults/Stopping.ts"

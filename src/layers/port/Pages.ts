@@ -1,5 +1,5 @@
 /** Merges the rooms in a node's memory with a page of its sleeping rooms. */
-import { byName, matches } from "../../core/sleep/Listings.ts"
+import { byName, matches } from "../../core/storage/sleep/Listings.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { statusOf } from "../../protocol/Listing.ts"

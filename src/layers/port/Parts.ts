@@ -1,8 +1,8 @@
 /** What the modules of this directory share, and the ways in which a host waits. */
 import { Effect } from "effect"
 import { majority } from "../../core/raft/Quorum.ts"
-import { contains, type RoomState } from "../../core/Room.ts"
-import { isEndOf } from "../../core/RoomStore.ts"
+import { isEndOf } from "../../core/replication/RoomStore.ts"
+import { contains, type RoomState } from "../../core/room/Room.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { type Failed, failed } from "../../protocol/PortMessage.ts"

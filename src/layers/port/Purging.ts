@@ -1,6 +1,6 @@
 /** The host's side of a deletion: it asks every node what it has of a room or an account, and deletes those matches. */
 import { Effect } from "effect"
-import { distinct } from "../../core/journal/Mentions.ts"
+import { distinct } from "../../core/storage/journal/Mentions.ts"
 import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { Search } from "../../protocol/PortMessage.ts"

@@ -1,8 +1,8 @@
 /** The host's answers to a backend's reads. They wake no room. */
 import { Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { listingOf } from "../../core/sequencer/Sleep.ts"
-import { originOf } from "../../core/updates/RulesId.ts"
+import { originOf } from "../../core/host/RulesId.ts"
+import { listingOf } from "../../core/host/sequencer/Sleep.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { failed } from "../../protocol/PortMessage.ts"

@@ -1,9 +1,9 @@
 /** The places where a node keeps copies of matches, apart from the rooms that are in play or asleep. */
 import { Effect } from "effect"
-import * as LogReader from "../../core/journal/LogReader.ts"
-import * as Mentions from "../../core/journal/Mentions.ts"
-import * as Records from "../../core/journal/Records.ts"
-import * as Redaction from "../../core/journal/Redaction.ts"
+import * as LogReader from "../../core/storage/journal/LogReader.ts"
+import * as Mentions from "../../core/storage/journal/Mentions.ts"
+import * as Records from "../../core/storage/journal/Records.ts"
+import * as Redaction from "../../core/storage/journal/Redaction.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId } from "../../protocol/Ids.ts"

@@ -1,8 +1,8 @@
 /** The host's side of `hostless restore`. It logs a room's backup as one entry, like a change of rules. */
 import { Effect } from "effect"
-import { isUnused } from "../../core/Namesakes.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
+import { isUnused } from "../../core/replication/updates/Namesakes.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { sleepersMax } from "../../core/storage/sleep/SleeperIndex.ts"
 import { restoring, resultOf } from "../../games/Restore.ts"
 import type { OutcomeOf, Restored } from "../../protocol/Operation.ts"
 import { type Failed, failed } from "../../protocol/PortMessage.ts"

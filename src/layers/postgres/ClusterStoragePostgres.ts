@@ -4,8 +4,8 @@
  * a pooler may sit in between.
  */
 import { Clock, Effect, Either, Layer, Schedule, Schema } from "effect"
-import { keepsTime } from "../../core/RoomTime.ts"
-import { apply, empty } from "../../core/standby/Registry.ts"
+import { apply, empty } from "../../core/cluster/Registry.ts"
+import { keepsTime } from "../../core/room/RoomTime.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Listing } from "../../protocol/Listing.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

@@ -5,7 +5,7 @@
 import { readFile, stat } from "node:fs/promises"
 import type { ConnectionOptions, SecureVersion } from "node:tls"
 import type Pg from "pg"
-import { decodeText } from "../../core/text/TextFile.ts"
+import { decodeText } from "../../core/data/text/TextFile.ts"
 import { nameMismatch, whyUnverified } from "../sockets/Certificates.ts"
 import { withPort } from "../sockets/Networks.ts"
 import { codeOf, dependsOnTls, lacksTls, Problem, problemOf, standby } from "./PostgresErrors.ts"

@@ -1,6 +1,6 @@
 /** Runs SQL on a database that has the cluster's tables, and decides which failures stop the runner. */
 import { Effect, Runtime } from "effect"
-import type { Access } from "../../core/standby/StorageHealth.ts"
+import type { Access } from "../../core/cluster/StorageHealth.ts"
 import { formats, tooNew } from "../../protocol/StoredFormat.ts"
 import { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
 import { isMissing } from "../sockets/Missing.ts"

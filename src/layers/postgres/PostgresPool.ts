@@ -3,7 +3,7 @@
  * connection that still read from the old primary would make the registry seem to go backwards.
  */
 import type Pg from "pg"
-import type { Access } from "../../core/standby/StorageHealth.ts"
+import type { Access } from "../../core/cluster/StorageHealth.ts"
 import { close, type Connection } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, standby } from "./PostgresErrors.ts"
 import { type BoundStatements, settingsOf, type Statements } from "./PostgresValues.ts"

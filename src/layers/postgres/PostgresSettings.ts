@@ -3,7 +3,7 @@ import { Config, Effect, Either } from "effect"
 import { existsSync, readFileSync } from "node:fs"
 import { homedir, userInfo } from "node:os"
 import { join } from "node:path"
-import { decodeText } from "../../core/text/TextFile.ts"
+import { decodeText } from "../../core/data/text/TextFile.ts"
 import { addressOf, type Keyword, type Keywords, type Pair, parse, variables } from "./PostgresAddress.ts"
 import { refused } from "./PostgresErrors.ts"
 

@@ -1,6 +1,6 @@
 /** Runs a queue of deadlines in one fiber, which sleeps while none is due. */
 import { Duration, Effect, type Scope } from "effect"
-import { Deadlines } from "../../core/Deadlines.ts"
+import { Deadlines } from "../../core/data/Deadlines.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { organ, repeatedly } from "../../services/node/Organs.ts"
 

@@ -1,7 +1,7 @@
 /** Derives a list from a replica's rooms without visiting the quiet ones. */
 import { Effect } from "effect"
-import { RoomIndex } from "../../core/ChangedRooms.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { RoomIndex } from "../../core/replication/ChangedRooms.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type * as Complete from "../../services/node/Complete.ts"
 
 /**

@@ -1,6 +1,6 @@
 /** `KeyValue` on a Raft log. Writes are log commands; reads are confirmed by the leader first. */
 import { Effect, Layer, Schema } from "effect"
-import { Store } from "../../core/kv/Store.ts"
+import { Store } from "../../core/raft/KeyValueStore.ts"
 import { type Json, Operation, Result } from "../../protocol/KeyValue.ts"
 import { reader } from "../../protocol/Reading.ts"
 import { KeyValue, KeyValueError, type KeyValueService } from "../../services/consensus/KeyValue.ts"

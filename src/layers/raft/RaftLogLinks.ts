@@ -3,12 +3,12 @@
  * storage.
  */
 import { Effect, Layer, Random, Stream } from "effect"
+import * as CoreRandom from "../../core/data/Random.ts"
 import { initial, isVoter } from "../../core/raft/Configuration.ts"
 import type { Change } from "../../core/raft/ConfigurationChange.ts"
 import { fresh, type Stored } from "../../core/raft/Entry.ts"
 import { invariants } from "../../core/raft/Invariants.ts"
 import type { Refusal } from "../../core/raft/Raft.ts"
-import * as CoreRandom from "../../core/Random.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { commandBytesMax, type RaftMessage } from "../../protocol/Raft.ts"
 import { type Leadership, RaftLog, RaftLogError, type RaftLogService } from "../../services/consensus/RaftLog.ts"

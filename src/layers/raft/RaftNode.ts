@@ -3,11 +3,11 @@
  * into the core, and a turn collects their output, so that everything since the last turn is batched into one append
  * and one write.
  */
+import type { Random } from "../../core/data/Random.ts"
 import type { Change } from "../../core/raft/ConfigurationChange.ts"
 import type { Stored } from "../../core/raft/Entry.ts"
 import type { Envelope, Write } from "../../core/raft/Output.ts"
 import { Raft } from "../../core/raft/Raft.ts"
-import type { Random } from "../../core/Random.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { proposalsMax, type RaftMessage } from "../../protocol/Raft.ts"
 import type { Leadership, RaftLogError } from "../../services/consensus/RaftLog.ts"

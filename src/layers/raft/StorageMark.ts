@@ -6,7 +6,7 @@
  * it survives a killed process. A database that is behind its mark has lost acknowledged data.
  */
 import * as Fs from "node:fs"
-import { crc32c } from "../../core/udp/Crc32c.ts"
+import { crc32c } from "../../core/network/udp/Crc32c.ts"
 
 const magic = 0x68736d6b
 const bytes = 24

@@ -4,8 +4,8 @@
  * The checksums form a chain: each entry's covers that of the previous entry. The last one therefore verifies the whole
  * log, and a row from an older log cannot go unnoticed in a newer one.
  */
+import { crc32c } from "../../core/network/udp/Crc32c.ts"
 import type { Entry, Snapshot } from "../../core/raft/Entry.ts"
-import { crc32c } from "../../core/udp/Crc32c.ts"
 import { PeerId } from "../../protocol/Ids.ts"
 import { Configuration } from "../../protocol/Raft.ts"
 import { guard } from "../../protocol/Validation.ts"

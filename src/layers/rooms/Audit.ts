@@ -1,6 +1,6 @@
 /** The audit log: one line for each call that changes or exports a room. It holds no contents, and no account's id. */
 import { Cause, Effect, Exit, FiberRef, LogLevel, Option, Record } from "effect"
-import { pseudonymOf } from "../../core/text/Pseudonyms.ts"
+import { pseudonymOf } from "../../core/data/text/Pseudonyms.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { idOfRoom } from "../../protocol/Unlisted.ts"
 import type { CallName } from "../../server/CallArguments.ts"

@@ -1,8 +1,8 @@
 /** The server's side of `hostless backup` and `hostless restore`. Each call handles one page, so its memory is bounded. */
 import { Array as Arr, Effect } from "effect"
-import { isUnused } from "../../core/Namesakes.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { rulesOf, withRules } from "../../core/updates/RulesId.ts"
+import { rulesOf, withRules } from "../../core/host/RulesId.ts"
+import { isUnused } from "../../core/replication/updates/Namesakes.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { restoring } from "../../games/Restore.ts"

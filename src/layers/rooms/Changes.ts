@@ -3,10 +3,10 @@
  * because during a deploy its rules may differ from this node's.
  */
 import { Effect } from "effect"
-import { check } from "../../core/ClientValues.ts"
-import { findNotPlain } from "../../core/Plain.ts"
-import { asStored } from "../../core/StoredForm.ts"
-import { originOf } from "../../core/updates/RulesId.ts"
+import { check } from "../../core/data/ClientValues.ts"
+import { findNotPlain } from "../../core/data/Plain.ts"
+import { asStored } from "../../core/data/StoredForm.ts"
+import { originOf } from "../../core/host/RulesId.ts"
 import { againstLimit, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomChange } from "../../protocol/RoomChange.ts"

@@ -1,9 +1,9 @@
 /** Erases an account: finds the rooms in which it has had a seat, and deletes them or has them forget it. */
 import { Clock, Effect, identity } from "effect"
-import { isShared } from "../../core/backend/Record.ts"
-import { pendingIn } from "../../core/Outbox.ts"
-import { phaseOf } from "../../core/Phase.ts"
-import { listingOf } from "../../core/sequencer/Sleep.ts"
+import { listingOf } from "../../core/host/sequencer/Sleep.ts"
+import { isShared } from "../../core/room/BackendRecord.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
+import { phaseOf } from "../../core/room/Phase.ts"
 import { accountsMax } from "../../protocol/BackendRecord.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { accountsOf, statusOf } from "../../protocol/Listing.ts"

@@ -1,9 +1,9 @@
 /** The calls for recordings. A suspended room holds its own, and the nodes keep the others in memory. */
 import { Clock, Effect } from "effect"
-import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/recording/Finding.ts"
-import { failuresMax } from "../../core/recording/SavedFailures.ts"
-import { bare } from "../../core/recording/Stored.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/host/recording/Finding.ts"
+import { failuresMax } from "../../core/host/recording/SavedFailures.ts"
+import { bare } from "../../core/host/recording/Stored.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { idOfRoom } from "../../protocol/Unlisted.ts"
 import type { RecordingList } from "../../services/clients/BackendCalls.ts"

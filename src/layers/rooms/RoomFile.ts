@@ -1,8 +1,8 @@
 /** The file of an exported room. It is JSON, with the snapshot as MessagePack, which carries every number exactly. */
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Either, Encoding, Option, Schema } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { misreadingOf } from "../../core/text/TextFile.ts"
+import { misreadingOf } from "../../core/data/text/TextFile.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
 import { againstLimit, snapshotBytesMax } from "../../games/StateProblems.ts"

@@ -3,7 +3,7 @@
  * with waiting effects.
  */
 import { Effect } from "effect"
-import { keepsTime } from "../../core/RoomTime.ts"
+import { keepsTime } from "../../core/room/RoomTime.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import * as Waker from "../sleeping/Waker.ts"

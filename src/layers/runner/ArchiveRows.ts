@@ -3,8 +3,8 @@
  * without one is read from its journal, so a game that keeps no time needs no further table.
  */
 import { Array as Arr, Effect } from "effect"
-import { listingOf } from "../../core/sequencer/Sleep.ts"
-import { matches } from "../../core/sleep/Listings.ts"
+import { listingOf } from "../../core/host/sequencer/Sleep.ts"
+import { matches } from "../../core/storage/sleep/Listings.ts"
 import type { ArchiveQuery } from "../../protocol/ArchiveQuery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Listing } from "../../protocol/Listing.ts"

@@ -1,9 +1,9 @@
 /** Applies a backend's change on the room's owner, which loads or opens the room if it has to. */
 import { Effect, Either } from "effect"
-import type { Plan, Vacancy } from "../../core/backend/Plan.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { Sequencer } from "../../core/sequencer/Sequencer.ts"
-import { nameStatus } from "../../core/sleep/Expiry.ts"
+import type { Plan, Vacancy } from "../../core/host/backend/Plan.ts"
+import { nameStatus } from "../../core/host/Expiry.ts"
+import { Sequencer } from "../../core/host/sequencer/Sequencer.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ChangeAnswer, RoomChange } from "../../protocol/RoomChange.ts"
 import type { PlacementError } from "../../services/cluster/RoomPlacement.ts"

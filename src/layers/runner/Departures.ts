@@ -3,7 +3,7 @@
  * plays on here. Otherwise the room is sealed: first in its log, which binds the standby, and then in the storage.
  */
 import { Effect } from "effect"
-import { isRetiring } from "../../core/standby/Registry.ts"
+import { isRetiring } from "../../core/cluster/Registry.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"

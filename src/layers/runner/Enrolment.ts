@@ -1,6 +1,6 @@
-/** Drives `core/standby/Membership`: reads the registry, sends heartbeats (pulses) and commits joins and removals. */
+/** Drives `core/cluster/Membership`: reads the registry, sends heartbeats (pulses) and commits joins and removals. */
 import { Effect } from "effect"
-import { slowBeatEveryMs } from "../../core/standby/Idleness.ts"
+import { slowBeatEveryMs } from "../../core/cluster/Idleness.ts"
 import type { Command } from "../../protocol/Registry.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { organ, runner } from "../../services/node/Organs.ts"

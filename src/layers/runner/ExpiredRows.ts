@@ -1,15 +1,15 @@
 /**
- * The runners' copies of expired rooms (see `core/sleep/Expiry`). A copy is a row of the journal, fenced like its room's
+ * The runners' copies of expired rooms (see `core/host/Expiry`). A copy is a row of the journal, fenced like its room's
  * rows. An expiring room writes nothing until its stored state has been copied, so no crash comes between the two.
  */
 import { Effect } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { digest } from "../../core/SeatTokens.ts"
-import * as Expiry from "../../core/sleep/Expiry.ts"
-import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
-import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
-import { withRules } from "../../core/updates/RulesId.ts"
+import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import * as Expiry from "../../core/host/Expiry.ts"
+import { withRules } from "../../core/host/RulesId.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { digest } from "../../core/room/SeatTokens.ts"
+import { sleepersMax } from "../../core/storage/sleep/SleeperIndex.ts"
 import { load } from "../../games/Load.ts"
 import { copiesListedFromMs, ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import { encodeBody } from "../../protocol/Frame.ts"

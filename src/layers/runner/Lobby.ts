@@ -1,6 +1,6 @@
 /** What a runner tells the gateways of its game version every second: its rooms, the other gateways and its problems. */
 import { Effect, Struct } from "effect"
-import * as RoomChanges from "../../core/screen/RoomChanges.ts"
+import * as RoomChanges from "../../core/client/session/RoomChanges.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { RoomSummary } from "../../protocol/Session.ts"

@@ -2,9 +2,9 @@
  * Finds an account in the journal itself. No listing covers the rooms that have ended or moved, the copies, the games that
  * keep no time, or what earlier releases have stored. Pure.
  */
-import { accountsIn } from "../../core/backend/Record.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { containsBytes } from "../../core/standby/Store.ts"
+import { containsBytes } from "../../core/cluster/Store.ts"
+import { accountsIn } from "../../core/room/BackendRecord.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { pack } from "../../protocol/Msgpack.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"

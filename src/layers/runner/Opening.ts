@@ -1,8 +1,8 @@
 /** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
 import * as Entity from "@effect/cluster/Entity"
 import { Effect, Schema } from "effect"
-import { shardedLimit, suspendedMax } from "../../core/sequencer/Lifecycle.ts"
-import { memberOf } from "../../core/standby/Registry.ts"
+import { memberOf } from "../../core/cluster/Registry.ts"
+import { shardedLimit, suspendedMax } from "../../core/host/sequencer/Lifecycle.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { Capacity } from "../../services/clients/Capacity.ts"

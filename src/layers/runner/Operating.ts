@@ -1,8 +1,8 @@
 /** A runner's answers to the steps of an operator's commands. A restored room is stored without being hosted. */
 import { Effect } from "effect"
-import { describeDiscarded, isUnused } from "../../core/Namesakes.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { withRules } from "../../core/updates/RulesId.ts"
+import { withRules } from "../../core/host/RulesId.ts"
+import { describeDiscarded, isUnused } from "../../core/replication/updates/Namesakes.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { restoring, resultOf } from "../../games/Restore.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Operation, Outcome, Restored } from "../../protocol/Operation.ts"

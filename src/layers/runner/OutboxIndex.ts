@@ -5,9 +5,9 @@
  * The list is a row of the journal. It is fenced like a room's rows, and written with the first row that needs it.
  */
 import { Effect, Schema } from "effect"
-import { pendingIn } from "../../core/Outbox.ts"
-import type { RoomState } from "../../core/Room.ts"
-import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId, type Seq } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

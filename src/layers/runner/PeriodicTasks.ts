@@ -1,6 +1,6 @@
 /** A runner's periodic tasks: ticking rooms, writing the journal and checking states. */
 import { Duration, Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
 import { idleMs } from "../../services/node/Activity.ts"
 import * as NodeLabels from "../../services/node/NodeLabels.ts"

@@ -5,7 +5,7 @@
 import type { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import * as ShardId from "@effect/cluster/ShardId"
 import { Effect } from "effect"
-import { locksOf } from "../../core/standby/Registry.ts"
+import { locksOf } from "../../core/cluster/Registry.ts"
 import { type LockChange, type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { runner } from "../../services/node/Organs.ts"

@@ -1,7 +1,7 @@
 /** A runner's answers to the calls of `cluster/RoomPortCalls`. */
 import { Effect } from "effect"
-import { phaseOf } from "../../core/Phase.ts"
-import { originOf } from "../../core/updates/RulesId.ts"
+import { originOf } from "../../core/host/RulesId.ts"
+import { phaseOf } from "../../core/room/Phase.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCalls.ts"
 import type { PlacementError } from "../../services/cluster/RoomPlacement.ts"

@@ -3,8 +3,8 @@
  * owner and standby, so that neither writes it again. One transaction then replaces all its rows with a tombstone.
  */
 import { Effect } from "effect"
-import { pendingIn } from "../../core/Outbox.ts"
-import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
 import { countMax, type RoomId, type Seq } from "../../protocol/Ids.ts"
 import type { JournalRow, PurgeTarget } from "../../protocol/Registry.ts"
 import type { PortCall, RoomAnswer } from "../../protocol/RoomCalls.ts"

@@ -1,9 +1,9 @@
 /** A runner's periodic tasks for what the storage keeps for a limited time: expired rooms and suspended ones. */
 import { Effect } from "effect"
-import { keepsTime } from "../../core/RoomTime.ts"
-import { suspensionEndMs } from "../../core/sequencer/Lifecycle.ts"
-import * as Expiry from "../../core/sleep/Expiry.ts"
-import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
+import * as Expiry from "../../core/host/Expiry.ts"
+import { suspensionEndMs } from "../../core/host/sequencer/Lifecycle.ts"
+import { keepsTime } from "../../core/room/RoomTime.ts"
 import { copiesListedFromMs, type ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { duePerPage, type DueRoom, type JournalRow } from "../../protocol/Registry.ts"

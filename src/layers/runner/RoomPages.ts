@@ -1,6 +1,6 @@
 /** Lists the cluster's rooms for a backend. Every room is stored before it is hosted, so the archive has them all. */
 import { Effect } from "effect"
-import { matches } from "../../core/sleep/Listings.ts"
+import { matches } from "../../core/storage/sleep/Listings.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ListedRoom, Member } from "../../protocol/Registry.ts"
 import type { PortQuery } from "../../services/clients/RoomPort.ts"

@@ -1,7 +1,7 @@
 /** Turns a room that other rules have run into the entry with which this runner continues it. */
 import { Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { describe } from "../../core/updates/RulesId.ts"
+import { describe } from "../../core/host/RulesId.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import * as Change from "../../games/Change.ts"
 import type { EventOf } from "../../protocol/Event.ts"
 import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"

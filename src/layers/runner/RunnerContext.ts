@@ -1,6 +1,6 @@
 /** The dependencies that all parts of a runner share. */
-import type { RoomState } from "../../core/Room.ts"
-import type { Membership } from "../../core/standby/Membership.ts"
+import type { Membership } from "../../core/cluster/Membership.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import type { Post } from "../cluster/Post.ts"

@@ -1,6 +1,6 @@
 /** Delivers the effects of a runner's rooms. */
 import { Effect } from "effect"
-import { pendingIn } from "../../core/Outbox.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
 import { EffectHandler, unhandled } from "../../services/host/EffectHandler.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import * as Delivery from "../backend/Delivery.ts"

@@ -1,9 +1,9 @@
 /** Starts the parts of a runner that move rooms between its memory, the storage and other versions of the game. */
 import { Effect } from "effect"
-import { keepsTime } from "../../core/RoomTime.ts"
-import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
-import { isRetiring } from "../../core/standby/Registry.ts"
-import { withRules } from "../../core/updates/RulesId.ts"
+import { isRetiring } from "../../core/cluster/Registry.ts"
+import { withRules } from "../../core/host/RulesId.ts"
+import { listingOf, ownRoom } from "../../core/host/sequencer/Sleep.ts"
+import { keepsTime } from "../../core/room/RoomTime.ts"
 import { ownRoomsMax, pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
 import type { ListedRoom } from "../../protocol/Registry.ts"
 import type { PortCall, RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"

@@ -3,14 +3,14 @@
  * the end of a problem with reads or writes are each logged once.
  */
 import { Effect } from "effect"
-import type { Membership } from "../../core/standby/Membership.ts"
+import type { Membership } from "../../core/cluster/Membership.ts"
 import {
   type Access,
   accessOf,
   type Operation,
   StorageHealth,
   type StorageProblems
-} from "../../core/standby/StorageHealth.ts"
+} from "../../core/cluster/StorageHealth.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Command, JournalRow, Registry } from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type StoredRooms } from "../../services/cluster/ClusterStorage.ts"

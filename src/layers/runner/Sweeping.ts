@@ -5,10 +5,10 @@
  * - Those that an earlier release has stored without a state record.
  */
 import { Effect } from "effect"
-import { isUnused } from "../../core/Namesakes.ts"
-import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
-import { closedRooms } from "../../core/updates/Rollout.ts"
-import { originOf } from "../../core/updates/RulesId.ts"
+import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
+import { originOf } from "../../core/host/RulesId.ts"
+import { isUnused } from "../../core/replication/updates/Namesakes.ts"
+import { closedRooms } from "../../core/replication/updates/Rollout.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { duePerPage } from "../../protocol/Registry.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"

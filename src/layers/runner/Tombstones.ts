@@ -2,8 +2,8 @@
  * What the journal keeps of a deleted room. Its tombstone is an empty room that has ended, so the next room of that name
  * continues its numbers. That room replaces the tombstone, so a second row records when the deletion happened. Pure.
  */
-import type { RoomState } from "../../core/Room.ts"
-import { digest } from "../../core/SeatTokens.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { digest } from "../../core/room/SeatTokens.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { type Clock, Count, type RoomId, type SeatId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

@@ -4,10 +4,10 @@
  * Hold the room's lock. Everything fails with `away` if it has to be tried again.
  */
 import { Effect } from "effect"
-import { isUnused, reservationOf, whyReserved } from "../../core/Namesakes.ts"
-import { phaseOf } from "../../core/Phase.ts"
-import type { RoomState } from "../../core/Room.ts"
-import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
+import { isUnused, reservationOf, whyReserved } from "../../core/replication/updates/Namesakes.ts"
+import { phaseOf } from "../../core/room/Phase.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { PlacementError } from "../../services/cluster/RoomPlacement.ts"
 import { versionOf } from "../cluster/Ring.ts"

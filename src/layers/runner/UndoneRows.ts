@@ -3,10 +3,10 @@
  * and the storage deletes it like any room that is no longer written.
  */
 import { Effect } from "effect"
-import * as Losses from "../../core/replica/Losses.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { digest } from "../../core/SeatTokens.ts"
-import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
+import * as Losses from "../../core/replication/replica/Losses.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { digest } from "../../core/room/SeatTokens.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"

@@ -1,8 +1,8 @@
 /** What a runner knows about the other groups of its game: which have runners, and which have stored rooms. */
 import { Effect } from "effect"
-import { awaitsMigration } from "../../core/Namesakes.ts"
-import { returnedAtMs } from "../../core/Renewal.ts"
-import { isRetiring, locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { isRetiring, locksOf, memberOf } from "../../core/cluster/Registry.ts"
+import { awaitsMigration } from "../../core/replication/updates/Namesakes.ts"
+import { returnedAtMs } from "../../core/room/Renewal.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Registry } from "../../protocol/Registry.ts"
 import { ClusterStorage } from "../../services/cluster/ClusterStorage.ts"

@@ -1,9 +1,9 @@
 /** Quotas on the seats taken and the rooms opened through this node. Returning to one's own seat is never refused. */
 import { Deferred, Effect, Exit, type Scope } from "effect"
-import type { Holder } from "../../core/admission/Allowances.ts"
-import { kindOf, RoomCharges } from "../../core/admission/RoomCharges.ts"
-import { SeatCharges } from "../../core/admission/SeatCharges.ts"
-import { suspendedMax } from "../../core/sequencer/Lifecycle.ts"
+import { suspendedMax } from "../../core/host/sequencer/Lifecycle.ts"
+import type { Holder } from "../../core/network/admission/Allowances.ts"
+import { kindOf, RoomCharges } from "../../core/network/admission/RoomCharges.ts"
+import { SeatCharges } from "../../core/network/admission/SeatCharges.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import type { RoomSummary } from "../../protocol/Session.ts"
 import { Capacity } from "../../services/clients/Capacity.ts"

@@ -4,8 +4,8 @@
  * before the game starts.
  */
 import { Context, Effect, Layer, type Scope } from "effect"
-import { sourceOf } from "../../core/admission/Source.ts"
-import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
+import { sourceOf } from "../../core/network/admission/Source.ts"
+import * as PlayerKeys from "../../core/network/noise/PlayerKeys.ts"
 import { FrameError, frameOf, FrameSplitter, strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { AddressLimits } from "../../services/clients/AddressLimits.ts"

@@ -1,9 +1,9 @@
 /** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
 import { Effect } from "effect"
-import { LogLimiter } from "../../core/admission/LogLimiter.ts"
-import { playerOptionsProblem } from "../../core/context/PlayerOptions.ts"
-import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { loggable } from "../../core/text/Thrown.ts"
+import { loggable } from "../../core/data/text/Thrown.ts"
+import * as Boundary from "../../core/host/sequencer/Boundary.ts"
+import { LogLimiter } from "../../core/network/admission/LogLimiter.ts"
+import { playerOptionsProblem } from "../../core/room/context/PlayerOptions.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { decodeBody, FrameError } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"

@@ -1,6 +1,6 @@
 /** One view of the cluster, in the forms that its clients may see. Each message is encoded lazily, and only once. */
-import * as RoomChanges from "../../core/screen/RoomChanges.ts"
-import { hash } from "../../core/StateHash.ts"
+import * as RoomChanges from "../../core/client/session/RoomChanges.ts"
+import { hash } from "../../core/data/StateHash.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Cluster, Elsewhere, RoomSummary } from "../../protocol/Session.ts"

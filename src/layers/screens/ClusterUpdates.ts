@@ -3,7 +3,7 @@
  * that has not asked for changes gets the whole view each time. An unlisted room appears only in the view of its own clients.
  */
 import { Effect, Iterable } from "effect"
-import { isOpen } from "../../core/Match.ts"
+import { isOpen } from "../../core/room/Match.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
 import type { RoomListOption } from "../../protocol/SessionRequests.ts"
 import type { ClusterView } from "../../services/clients/GameClient.ts"

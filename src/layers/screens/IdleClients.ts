@@ -1,6 +1,6 @@
 /** Serves the clients that depend on a steady flow of views, which an idle room does not have. */
 import type { Effect } from "effect"
-import type { RoomFeed } from "../../core/screen/RoomFeed.ts"
+import type { RoomFeed } from "../../core/client/session/RoomFeed.ts"
 import type { Client } from "../../services/clients/GameClient.ts"
 import { encode, type Screen } from "./Screen.ts"
 

@@ -3,8 +3,8 @@
  * With a data directory they return after a restart.
  */
 import { Effect, Fiber, Option, Stream } from "effect"
-import type { Holder } from "../../core/admission/Allowances.ts"
-import * as BotProfiles from "../../core/BotProfiles.ts"
+import * as BotProfiles from "../../core/host/BotProfiles.ts"
+import type { Holder } from "../../core/network/admission/Allowances.ts"
 import { mainRoom, type PeerId, type RoomId, type SeatId, type SeatToken } from "../../protocol/Ids.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
 import type { SavedBot } from "../../protocol/Tunnel.ts"

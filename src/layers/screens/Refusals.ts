@@ -1,6 +1,6 @@
 /** Turns a `SeatError` into a message that clients of every release understand. */
-import { faultRefusal } from "../../core/sequencer/Requests.ts"
-import { withoutCause } from "../../core/text/Disclosure.ts"
+import { withoutCause } from "../../core/data/text/Disclosure.ts"
+import { faultRefusal } from "../../core/host/sequencer/Requests.ts"
 import type { Result } from "../../protocol/Action.ts"
 import type { SeatError } from "../../services/clients/GameClient.ts"
 import { encode, type Screen } from "./Screen.ts"

@@ -3,12 +3,12 @@
  * of all rooms are sent in one pass per tick.
  */
 import { Effect, FiberMap } from "effect"
-import { admits } from "../../core/backend/Record.ts"
-import { oversizedError, OversizedViews } from "../../core/screen/OversizedViews.ts"
-import { RoomFeed } from "../../core/screen/RoomFeed.ts"
-import type { Fault } from "../../core/screen/State.ts"
-import { viewCodec } from "../../core/screen/ViewCodec.ts"
-import { tokenOfAccount } from "../../core/SeatTokens.ts"
+import { oversizedError, OversizedViews } from "../../core/client/session/OversizedViews.ts"
+import { RoomFeed } from "../../core/client/session/RoomFeed.ts"
+import type { Fault } from "../../core/client/session/State.ts"
+import { viewCodec } from "../../core/client/session/ViewCodec.ts"
+import { admits } from "../../core/room/BackendRecord.ts"
+import { tokenOfAccount } from "../../core/room/SeatTokens.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { SeatError, type ShownView } from "../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

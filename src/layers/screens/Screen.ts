@@ -3,13 +3,13 @@
  * when it catches up. One that stops reading is disconnected. Clients since 0.6.0 report their progress (`FlowControl`); for
  * the others, only the socket's buffer shows a backlog.
  */
-import type { Source } from "../../core/admission/Source.ts"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import * as Path from "../../core/health/Path.ts"
-import { FlowControl } from "../../core/screen/FlowControl.ts"
-import { pingEveryMs } from "../../core/screen/Pings.ts"
-import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
-import { ViewSender } from "../../core/screen/ViewSender.ts"
+import { FlowControl } from "../../core/client/session/FlowControl.ts"
+import { pingEveryMs } from "../../core/client/session/Pings.ts"
+import type { RoomFeed, Watcher } from "../../core/client/session/RoomFeed.ts"
+import { ViewSender } from "../../core/client/session/ViewSender.ts"
+import * as Path from "../../core/election/health/Path.ts"
+import type { Source } from "../../core/network/admission/Source.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 import type { Account } from "../../protocol/Account.ts"
 import type { Result } from "../../protocol/Action.ts"
 import { encodeBody } from "../../protocol/Frame.ts"

@@ -1,9 +1,9 @@
 /** Forwards one client's actions to the host, and returns their results once the room shows them. */
 import type { Effect } from "effect"
-import * as Actions from "../../core/Actions.ts"
-import type { Watcher } from "../../core/screen/RoomFeed.ts"
-import { tokenOfAccount } from "../../core/SeatTokens.ts"
-import * as Boundary from "../../core/sequencer/Boundary.ts"
+import type { Watcher } from "../../core/client/session/RoomFeed.ts"
+import * as Boundary from "../../core/host/sequencer/Boundary.ts"
+import * as Actions from "../../core/room/Actions.ts"
+import { tokenOfAccount } from "../../core/room/SeatTokens.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Result } from "../../protocol/Action.ts"
 import type { RoomId } from "../../protocol/Ids.ts"

@@ -3,10 +3,10 @@
  * client is silent. A client whose pings arrive in time is not visited in between.
  */
 import { Effect } from "effect"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import * as Timeouts from "../../core/health/Timeouts.ts"
-import { mayRest } from "../../core/screen/Pings.ts"
-import { restingOf } from "../../core/screen/RestOffer.ts"
+import { mayRest } from "../../core/client/session/Pings.ts"
+import { restingOf } from "../../core/client/session/RestOffer.ts"
+import * as Timeouts from "../../core/election/health/Timeouts.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Activity, paced, tabIdleMs } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"

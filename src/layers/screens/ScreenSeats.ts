@@ -3,9 +3,9 @@
  * time.
  */
 import { Effect, Fiber } from "effect"
-import type { Player } from "../../core/screen/State.ts"
-import { tokenOfAccount } from "../../core/SeatTokens.ts"
-import * as Boundary from "../../core/sequencer/Boundary.ts"
+import type { Player } from "../../core/client/session/State.ts"
+import * as Boundary from "../../core/host/sequencer/Boundary.ts"
+import { tokenOfAccount } from "../../core/room/SeatTokens.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { SeatError } from "../../services/clients/GameClient.ts"

@@ -1,7 +1,7 @@
 /** Checks that a seat's inputs were applied exactly once and in order, using the running hash in each view. */
-import { type Acknowledged, follows, type Numbered } from "../../core/InputLedger.ts"
-import { continues, type Position } from "../../core/screen/Views.ts"
-import { hash } from "../../core/StateHash.ts"
+import { continues, type Position } from "../../core/client/session/Views.ts"
+import { hash } from "../../core/data/StateHash.ts"
+import { type Acknowledged, follows, type Numbered } from "../../core/room/InputLedger.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { inputsPerMessageMax } from "../../protocol/Input.ts"
 import type { RoomView } from "../../protocol/View.ts"

@@ -4,8 +4,8 @@
  * that keeps sending them is disconnected.
  */
 import { Effect, Stream } from "effect"
-import type { Source } from "../../core/admission/Source.ts"
-import { mayIdle } from "../../core/Stepless.ts"
+import type { Source } from "../../core/network/admission/Source.ts"
+import { mayIdle } from "../../core/room/Stepless.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Client } from "../../services/clients/GameClient.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/clients/Screens.ts"

@@ -1,9 +1,9 @@
 /** Checks clients' tokens with `Accounts`, and takes their access away when a token expires. */
 import { Data, Effect } from "effect"
-import type { Holder } from "../../core/admission/Allowances.ts"
-import { LogLimiter } from "../../core/admission/LogLimiter.ts"
-import { lacksData, renewInMs, verified } from "../../core/SignIn.ts"
-import { loggable } from "../../core/text/Thrown.ts"
+import { loggable } from "../../core/data/text/Thrown.ts"
+import { lacksData, renewInMs, verified } from "../../core/host/SignIn.ts"
+import type { Holder } from "../../core/network/admission/Allowances.ts"
+import { LogLimiter } from "../../core/network/admission/LogLimiter.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { groundsIn, withGrounds } from "../../server/Grounds.ts"
 import { type AccountsService, AuthError } from "../../services/clients/Accounts.ts"

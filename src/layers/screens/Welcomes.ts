@@ -1,7 +1,7 @@
 /** A node's welcome. It changes during a deploy, and the clients that are connected then get it again. */
 import { Effect, Option } from "effect"
-import type { Resting } from "../../core/screen/Pings.ts"
-import { mayIdle } from "../../core/Stepless.ts"
+import type { Resting } from "../../core/client/session/Pings.ts"
+import { mayIdle } from "../../core/room/Stepless.ts"
 import type { Deploy } from "../../protocol/Deploy.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"

@@ -1,6 +1,6 @@
 /** `RoomArchive` over a node's files. */
 import { Effect } from "effect"
-import { withRules } from "../../core/updates/RulesId.ts"
+import { withRules } from "../../core/host/RulesId.ts"
 import type { JournalError } from "../../services/storage/Journal.ts"
 import { ArchiveError, type RoomArchive } from "../../services/storage/RoomArchive.ts"
 import type { SleepStore } from "./SleepStore.ts"

@@ -1,6 +1,6 @@
 /** A host's exchange of sleeping rooms with one peer, for as long as the reign and the link last. See `Copying`. */
 import { Effect, type Fiber } from "effect"
-import { sleeperOf } from "../../core/sleep/IndexEntry.ts"
+import { sleeperOf } from "../../core/storage/sleep/IndexEntry.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { type ListedMark, marksPerReplyMax } from "../../protocol/Sleeper.ts"
 import type { Hosting } from "../ticking/Hosting.ts"

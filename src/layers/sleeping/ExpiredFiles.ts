@@ -1,8 +1,8 @@
-/** A node's copies of expired rooms (see `core/sleep/Expiry`): one file each, beside those of the sleeping rooms. */
+/** A node's copies of expired rooms (see `core/host/Expiry`): one file each, beside those of the sleeping rooms. */
 import { Effect } from "effect"
-import { compareHeads, type RoomState } from "../../core/Room.ts"
-import * as Expiry from "../../core/sleep/Expiry.ts"
-import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
+import * as Expiry from "../../core/host/Expiry.ts"
+import { compareHeads, type RoomState } from "../../core/room/Room.ts"
+import { sleepersMax } from "../../core/storage/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"

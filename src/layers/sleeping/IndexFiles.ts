@@ -4,9 +4,9 @@
  * write therefore has to wait for the index, and a crash, an older release or a restored backup only makes a start slower.
  */
 import { Effect } from "effect"
-import { damagedHash, type IndexEntry } from "../../core/sleep/IndexEntry.ts"
-import * as IndexSegment from "../../core/sleep/IndexSegment.ts"
-import { bucketOf, type SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
+import { damagedHash, type IndexEntry } from "../../core/storage/sleep/IndexEntry.ts"
+import * as IndexSegment from "../../core/storage/sleep/IndexSegment.ts"
+import { bucketOf, type SleeperIndex } from "../../core/storage/sleep/SleeperIndex.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { bucketCount } from "../../protocol/Sleeper.ts"
 import type { JournalError } from "../../services/storage/Journal.ts"

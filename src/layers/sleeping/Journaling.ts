@@ -1,8 +1,8 @@
 /** Keeps a node's journal and its sleeping rooms consistent: at start-up, and when a room ends. */
 import { Effect, Schedule } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import * as Expiry from "../../core/sleep/Expiry.ts"
-import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
+import * as Expiry from "../../core/host/Expiry.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { markOf, wasPlayed } from "../../core/storage/sleep/Marks.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Mark } from "../../protocol/Sleeper.ts"

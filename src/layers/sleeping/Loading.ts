@@ -1,8 +1,8 @@
 /** Builds the index at start-up: from its stored segments, and from the files that those do not cover. */
 import { Effect } from "effect"
-import { damagedHash, hashOf, type IndexEntry, sleeperOf } from "../../core/sleep/IndexEntry.ts"
-import type { Outranks } from "../../core/sleep/Marks.ts"
-import { SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
+import { damagedHash, hashOf, type IndexEntry, sleeperOf } from "../../core/storage/sleep/IndexEntry.ts"
+import type { Outranks } from "../../core/storage/sleep/Marks.ts"
+import { SleeperIndex } from "../../core/storage/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Disk } from "../journal/Disk.ts"

@@ -1,7 +1,7 @@
 /** What the modules of this directory share, and the steps that a host and its peers both take. */
 import { Effect, type Fiber } from "effect"
-import { markOf } from "../../core/sleep/Marks.ts"
-import { mayRun, withRules } from "../../core/updates/RulesId.ts"
+import { mayRun, withRules } from "../../core/host/RulesId.ts"
+import { markOf } from "../../core/storage/sleep/Marks.ts"
 import { load } from "../../games/Load.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"

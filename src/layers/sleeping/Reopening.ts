@@ -1,7 +1,7 @@
 /** Decides whether the running game can continue a sleeping room. */
-import type { RoomState } from "../../core/Room.ts"
-import { withRules } from "../../core/updates/RulesId.ts"
-import { wear, wornMax } from "../../core/Wear.ts"
+import { withRules } from "../../core/host/RulesId.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { wear, wornMax } from "../../core/room/Wear.ts"
 import type { Change } from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"

@@ -3,11 +3,11 @@
  * it leaves the memory and the journal. The main room only rests, because a sync and quick match rely on it.
  */
 import { Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
-import { maySleep, restMs } from "../../core/sequencer/Sleep.ts"
-import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
-import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
+import { hasPlayers } from "../../core/host/sequencer/Lifecycle.ts"
+import { maySleep, restMs } from "../../core/host/sequencer/Sleep.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { markOf, wasPlayed } from "../../core/storage/sleep/Marks.ts"
+import { sleepersMax } from "../../core/storage/sleep/SleeperIndex.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
 import type { Copying } from "./Copying.ts"

@@ -1,7 +1,7 @@
 /** Restores, at the host, the rooms that a wrong clock has expired. */
 import { Effect } from "effect"
-import { compareHeads, type RoomState } from "../../core/Room.ts"
-import * as Expiry from "../../core/sleep/Expiry.ts"
+import * as Expiry from "../../core/host/Expiry.ts"
+import { compareHeads, type RoomState } from "../../core/room/Room.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { compare } from "../../protocol/Reign.ts"

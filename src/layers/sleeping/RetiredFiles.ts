@@ -1,7 +1,7 @@
 /** Keeps the files of sleeping rooms that have lost to another copy, or were damaged. Nothing ever loads them again. */
 import { Clock, Effect } from "effect"
-import { dropsMoves } from "../../core/replica/Losses.ts"
-import { eventsLost } from "../../core/sleep/Marks.ts"
+import { dropsMoves } from "../../core/replication/replica/Losses.ts"
+import { eventsLost } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Keep } from "../journal/Archive.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"

@@ -1,6 +1,6 @@
 /** Finds, reads and removes a room's files, and keeps the index true to what it finds. */
 import { Effect } from "effect"
-import { hashOf, sleeperOf } from "../../core/sleep/IndexEntry.ts"
+import { hashOf, sleeperOf } from "../../core/storage/sleep/IndexEntry.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Sleeper } from "../../protocol/Sleeper.ts"
 import type { JournalError } from "../../services/storage/Journal.ts"

@@ -1,7 +1,7 @@
 /** Reads the files of sleeping rooms at start-up, and finds each room's latest. It removes only what a crash left behind. */
 import { Effect } from "effect"
-import { type Reservation, reservationFor } from "../../core/Namesakes.ts"
-import { eventsLost, type Outranks } from "../../core/sleep/Marks.ts"
+import { type Reservation, reservationFor } from "../../core/replication/updates/Namesakes.ts"
+import { eventsLost, type Outranks } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { type Mark, type Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"

@@ -1,6 +1,6 @@
 /** A node's storage for sleeping rooms. It is opened before the node links to any other. */
 import { Context, Effect, Layer } from "effect"
-import { outranksIn } from "../../core/sleep/Marks.ts"
+import { outranksIn } from "../../core/storage/sleep/Marks.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { Journal } from "../../services/storage/Journal.ts"

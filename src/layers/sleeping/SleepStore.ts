@@ -3,10 +3,10 @@
  * outranks it, so copies may arrive from any node, in any order and any number of times.
  */
 import { Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import * as Expiry from "../../core/sleep/Expiry.ts"
-import type { IndexEntry } from "../../core/sleep/IndexEntry.ts"
-import type { Outranks } from "../../core/sleep/Marks.ts"
+import * as Expiry from "../../core/host/Expiry.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import type { IndexEntry } from "../../core/storage/sleep/IndexEntry.ts"
+import type { Outranks } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"

@@ -3,7 +3,7 @@
  * is awake. A room's log is then the newer of its file and its copy in memory.
  */
 import { Array as Arr, Context, Effect, Layer } from "effect"
-import { markOf } from "../../core/sleep/Marks.ts"
+import { markOf } from "../../core/storage/sleep/Marks.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

@@ -1,6 +1,6 @@
 /** The background work on a node's sleeping rooms. */
 import { Effect, Schedule } from "effect"
-import { checkEveryMs } from "../../core/sleep/Expiry.ts"
+import { checkEveryMs } from "../../core/host/Expiry.ts"
 import { bucketCount } from "../../protocol/Sleeper.ts"
 import { errand, every, organ } from "../../services/node/Organs.ts"
 import { saveEveryMs } from "./IndexFiles.ts"

@@ -1,6 +1,6 @@
 /** Wakes the rooms of an archive whose time has come, on servers and on runners. Rooms that sleep on cost nothing here. */
 import { Effect } from "effect"
-import type { Retries } from "../../core/faults/Retries.ts"
+import type { Retries } from "../../core/host/faults/Retries.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { duePerPage, type DueRoom } from "../../protocol/Registry.ts"
 import type { RoomArchive } from "../../services/storage/RoomArchive.ts"

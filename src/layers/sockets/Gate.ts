@@ -3,7 +3,7 @@
  * later. Queueing costs almost nothing, whereas a refused client would reconnect at once.
  */
 import type { Server, ServerOpts, Socket } from "node:net"
-import { AddressRateLimiter, type AddressRates } from "../../core/admission/AddressRateLimiter.ts"
+import { AddressRateLimiter, type AddressRates } from "../../core/network/admission/AddressRateLimiter.ts"
 import * as Guarded from "./Guarded.ts"
 import { plain } from "./Networks.ts"
 import * as Turns from "./Turns.ts"

@@ -1,11 +1,11 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
 import { Effect, Either, type Scope } from "effect"
-import { broadcastOf, isIPv6, isLoopback } from "../../core/IpAddress.ts"
+import { broadcastOf, isIPv6, isLoopback } from "../../core/network/IpAddress.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { organ } from "../../services/node/Organs.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
-export { broadcastOf, isLoopback, plain } from "../../core/IpAddress.ts"
+export { broadcastOf, isLoopback, plain } from "../../core/network/IpAddress.ts"
 
 /** How often a watcher checks the cached interfaces, in milliseconds. */
 const lookEveryMs = 100

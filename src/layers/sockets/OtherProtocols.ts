@@ -1,7 +1,7 @@
 /** The nodes that this one has noticed but cannot link with, because their protocol has another version. */
 import { Effect } from "effect"
-import { ofOtherProtocol } from "../../core/Advice.ts"
-import { setBounded } from "../../core/BoundedMap.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import { ofOtherProtocol } from "../../core/diagnosis/Advice.ts"
 import type { OtherProtocol } from "../../protocol/Discovery.ts"
 import { type Identity, NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"

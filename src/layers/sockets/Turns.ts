@@ -11,7 +11,7 @@
  */
 import type { Socket } from "node:net"
 import { performance } from "node:perf_hooks"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 
 /**
  * Bounds on the length of a turn, in milliseconds. A turn is half as long as all other work since the previous one, so

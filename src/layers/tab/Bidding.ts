@@ -1,8 +1,8 @@
 /** Connects `SelfPromotion` to what a light client hears. */
 import { Effect } from "effect"
-import { SelfPromotion, type Situation } from "../../core/roles/SelfPromotion.ts"
-import { givenUpWithinMs } from "../../core/tunnel/Liveness.ts"
-import { isSame } from "../../core/updates/RulesId.ts"
+import { isSame } from "../../core/host/RulesId.ts"
+import { SelfPromotion, type Situation } from "../../core/tab/roles/SelfPromotion.ts"
+import { givenUpWithinMs } from "../../core/tab/TunnelLiveness.ts"
 import { Meeting } from "../../services/network/Meeting.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"

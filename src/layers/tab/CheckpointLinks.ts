@@ -1,8 +1,8 @@
 /** Subscribes a light client to its replica's checkpoints and keeps them. On a replica, it lists the subscribers. */
 import { Context, Effect, Layer } from "effect"
-import { Pacing } from "../../core/checkpoints/Pacing.ts"
-import { Assembler } from "../../core/checkpoints/Parts.ts"
-import { Rota } from "../../core/checkpoints/Rota.ts"
+import { Pacing } from "../../core/tab/checkpoints/Pacing.ts"
+import { Assembler } from "../../core/tab/checkpoints/Parts.ts"
+import { Rota } from "../../core/tab/checkpoints/Rota.ts"
 import { CheckpointMessage, type CheckpointPart } from "../../protocol/Checkpoint.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { runner } from "../../services/node/Organs.ts"

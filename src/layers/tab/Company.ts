@@ -3,12 +3,12 @@
  * `core/tab/LastSeenPeers`). It stores them, reports them to the page, and puts them on the tab's card.
  */
 import { Context, Effect, Layer, Schema, type Scope } from "effect"
-import { UsedEpochs } from "../../core/checkpoints/UsedEpochs.ts"
+import { isRelated } from "../../core/host/RulesId.ts"
+import { UsedEpochs } from "../../core/tab/checkpoints/UsedEpochs.ts"
 import { connectMs } from "../../core/tab/Joining.ts"
 import { LastSeenPeers, type Peer, unknownPeer } from "../../core/tab/LastSeenPeers.ts"
 import { usualReplicas } from "../../core/tab/ReplicaCount.ts"
 import type { Linked } from "../../core/tab/Settings.ts"
-import { isRelated } from "../../core/updates/RulesId.ts"
 import { awaitsMax, type Card } from "../../protocol/Card.ts"
 import { PeerId } from "../../protocol/Ids.ts"
 import type { MatchPosition } from "../../protocol/MatchPosition.ts"

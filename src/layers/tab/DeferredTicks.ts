@@ -3,7 +3,7 @@
  * it, because a closing tab gets no time for a last write, and every reload would lose play.
  */
 import { Effect, Layer } from "effect"
-import { mayIdle } from "../../core/Stepless.ts"
+import { mayIdle } from "../../core/room/Stepless.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { TickDeferral } from "../journal/TickDeferral.ts"

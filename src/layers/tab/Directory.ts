@@ -1,7 +1,7 @@
 /** The cards of a party's tabs, as this tab knows them. `DirectoryExchange` keeps them current. */
 import { Context, Effect, Layer, type Scope } from "effect"
-import type { Entry } from "../../core/roles/CardTable.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
+import { rulesOf } from "../../core/host/RulesId.ts"
+import type { Entry } from "../../core/tab/roles/CardTable.ts"
 import type { Card, CardChange } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

@@ -1,7 +1,7 @@
 /** Keeps the `Directory` current: it exchanges cards over the tab's links, and those of bidders through the meeting. */
 import { Effect, Layer, Struct } from "effect"
-import { bidEveryMs, CardTable } from "../../core/roles/CardTable.ts"
-import { slackWithin } from "../../core/routes/Patience.ts"
+import { slackWithin } from "../../core/network/routes/Patience.ts"
+import { bidEveryMs, CardTable } from "../../core/tab/roles/CardTable.ts"
 import { CardNews } from "../../protocol/Card.ts"
 import { Meeting } from "../../services/network/Meeting.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"

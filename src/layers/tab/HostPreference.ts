@@ -1,7 +1,7 @@
 /** Makes a hosting tab hand over when `HostChoice` says so. */
 import { Clock, Effect, Layer } from "effect"
+import { isSame, rulesOf } from "../../core/host/RulesId.ts"
 import { successorOf } from "../../core/tab/HostChoice.ts"
-import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
 import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"

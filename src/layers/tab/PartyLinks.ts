@@ -1,6 +1,6 @@
 /** Tells a tab who else is in its match, seated or not, and puts its own player on its card. */
 import { Context, Effect, Layer, Struct } from "effect"
-import { hashToken } from "../../core/SeatTokens.ts"
+import { hashToken } from "../../core/room/SeatTokens.ts"
 import type { Facts, OwnSeat } from "../../core/tab/Joining.ts"
 import type { Card } from "../../protocol/Card.ts"
 import { encodeBody } from "../../protocol/Frame.ts"

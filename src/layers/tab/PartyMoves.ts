@@ -4,7 +4,7 @@
  */
 import { hexToBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import { Context, Effect, Either, Fiber, Layer } from "effect"
-import * as Envelope from "../../core/noise/Envelope.ts"
+import * as Envelope from "../../core/network/noise/Envelope.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Invitation from "../../protocol/Invitation.ts"

@@ -1,6 +1,6 @@
 /** Reports what a replica's rooms mean for its own page and for the party. */
 import { Effect, Layer, Stream } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { moderatedMax } from "../../protocol/Party.ts"
 import { GameClient } from "../../services/clients/GameClient.ts"
 import * as Complete from "../../services/node/Complete.ts"

@@ -1,8 +1,8 @@
-/** Gives this tab the role that `core/roles` decides on. */
+/** Gives this tab the role that `core/tab/roles` decides on. */
 import { Context, Effect, Layer } from "effect"
-import { awaitsSuccessor, orderFor, type PartyView, staysLight } from "../../core/roles/OwnRole.ts"
+import { describe, isSame } from "../../core/host/RulesId.ts"
 import { problemOfReplicas, usualReplicas } from "../../core/tab/ReplicaCount.ts"
-import { describe, isSame } from "../../core/updates/RulesId.ts"
+import { awaitsSuccessor, orderFor, type PartyView, staysLight } from "../../core/tab/roles/OwnRole.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { Alarm } from "../../webrtc/Clock.ts"
 import * as DriverClock from "../webrtc/DriverClock.ts"

@@ -1,6 +1,6 @@
 /** Has an order carried out by the replica that serves this tab's page, which may be the tab itself. */
 import { Context, Effect, Exit, type Fiber, Layer, Random, type Scope } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

@@ -1,7 +1,7 @@
 /** A light client's checkpoint in its `Store`. It stays there until an engine has taken it into its journal. */
 import { Context, Effect, Layer, Schema } from "effect"
-import { isIntact } from "../../core/checkpoints/Parts.ts"
-import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
+import { isRelated, rulesOf } from "../../core/host/RulesId.ts"
+import { isIntact } from "../../core/tab/checkpoints/Parts.ts"
 import { Checkpoint, checkpointFormat, CheckpointHeader } from "../../protocol/Checkpoint.ts"
 import { comparePositions, type MatchPosition } from "../../protocol/MatchPosition.ts"
 import { compare } from "../../protocol/Reign.ts"

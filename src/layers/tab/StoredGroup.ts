@@ -1,9 +1,9 @@
 /** `RaftGroupStorage` in a `Store`: a committed game's group, term, vote, log and snapshot. */
 import { Effect, Layer } from "effect"
-import { type LogUse, onlyBy, openedBy } from "../../core/committed/LogUse.ts"
+import { isRelated, rulesOf } from "../../core/host/RulesId.ts"
 import { initial } from "../../core/raft/Configuration.ts"
 import { type Entry, fresh, type HardState, type Snapshot, type Stored } from "../../core/raft/Entry.ts"
-import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
+import { type LogUse, onlyBy, openedBy } from "../../core/replication/committed/LogUse.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import {

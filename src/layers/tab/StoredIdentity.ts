@@ -1,7 +1,7 @@
 /** A tab's identity in a `Store`: its key, from which its id follows, and the reign that it has accepted. */
 import { Effect, Encoding, Schema } from "effect"
-import { idOfKey } from "../../core/noise/KeyedId.ts"
-import { keyPairOf } from "../../core/noise/KeyPair.ts"
+import { idOfKey } from "../../core/network/noise/KeyedId.ts"
+import { keyPairOf } from "../../core/network/noise/KeyPair.ts"
 import { Count, type TokenHash } from "../../protocol/Ids.ts"
 import { deriveKey } from "../../protocol/Invitation.ts"
 import { compare, Reign, storedPartOf } from "../../protocol/Reign.ts"

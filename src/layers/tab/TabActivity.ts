@@ -1,7 +1,7 @@
-/** Slows a tab's engine down while no room changes (see `core/standby/Idleness`). */
+/** Slows a tab's engine down while no room changes (see `core/cluster/Idleness`). */
 import { Effect, Layer } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { isUnchanged, needsTicks } from "../../core/sequencer/Stillness.ts"
+import { isUnchanged, needsTicks } from "../../core/host/sequencer/Stillness.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

@@ -3,9 +3,9 @@
  * `ReplicaLayers` come and go above them. Nothing that it imports needs Node.
  */
 import { Effect, Layer } from "effect"
-import { withSource } from "../../core/faults/Revision.ts"
+import { withSource } from "../../core/host/faults/Revision.ts"
+import { rulesOf } from "../../core/host/RulesId.ts"
 import { tabSettings } from "../../core/tab/Settings.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
 import type { Discovery } from "../../services/Discovery.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

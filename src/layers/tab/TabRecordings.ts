@@ -1,6 +1,6 @@
 /** The recordings of a replica's rooms. Any tab of the party may have them, because each gets the rooms' whole state. */
 import { Effect } from "effect"
-import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/recording/Finding.ts"
+import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/host/recording/Finding.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
 import { Replica } from "../../services/host/Replica.ts"

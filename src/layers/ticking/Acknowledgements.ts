@@ -1,8 +1,8 @@
 /** Shows clients more of the logs as the host's followers, or its own journal, acknowledge them. */
 import { Effect } from "effect"
-import { Unreadable } from "../../core/codec/Bits.ts"
-import { unpackHeld } from "../../core/codec/Logs.ts"
-import { staysClosed } from "../../core/replica/BlockedRooms.ts"
+import { Unreadable } from "../../core/data/codec/Bits.ts"
+import { unpackHeld } from "../../core/data/codec/Logs.ts"
+import { staysClosed } from "../../core/replication/replica/BlockedRooms.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Held, Holds } from "../../protocol/Replication.ts"

@@ -1,6 +1,6 @@
 /** Where the replica and the game server meet `layers/port`, which a tab does without. */
 import { Context, type Effect, type Scope } from "effect"
-import type { DeletionSet } from "../../core/replica/DeletionSet.ts"
+import type { DeletionSet } from "../../core/replication/replica/DeletionSet.ts"
 import type { PortHooks } from "./HostContext.ts"
 import type { Host } from "./SleepHooks.ts"
 

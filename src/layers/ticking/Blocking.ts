@@ -1,8 +1,8 @@
 /** Connects a node's `BlockedRooms` to its journal, its log and its clients. */
 import { Effect, Layer } from "effect"
-import { whyReserved } from "../../core/Namesakes.ts"
-import { BlockedRooms, staysClosed } from "../../core/replica/BlockedRooms.ts"
-import type { Folding } from "../../core/replica/Folding.ts"
+import { BlockedRooms, staysClosed } from "../../core/replication/replica/BlockedRooms.ts"
+import type { Folding } from "../../core/replication/replica/Folding.ts"
+import { whyReserved } from "../../core/replication/updates/Namesakes.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { type Client, SeatError } from "../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
@@ -14,7 +14,7 @@ import { runner } from "../../services/node/Organs.ts"
 import { Journal } from "../../services/storage/Journal.ts"
 import { BackendHooks } from "./BackendHooks.ts"
 
-/** The names that a node keeps closed for the matches of an earlier version (see `core/Namesakes`). */
+/** The names that a node keeps closed for the matches of an earlier version (see `core/replication/updates/Namesakes`). */
 const makeReservations = Effect.fnUntraced(function*(isOpen: (room: RoomId) => boolean) {
   const game = yield* CurrentGame
   const clock = yield* Effect.clock

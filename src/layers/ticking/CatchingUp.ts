@@ -3,10 +3,10 @@
  * in memory or their log has diverged.
  */
 import { Effect } from "effect"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import { weightOfEvents } from "../../core/codec/Weight.ts"
-import * as Nonces from "../../core/Nonces.ts"
-import { isEndOf, type StoredRoom } from "../../core/RoomStore.ts"
+import { weightOfEvents } from "../../core/data/codec/Weight.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
+import { isEndOf, type StoredRoom } from "../../core/replication/RoomStore.ts"
+import * as Nonces from "../../core/room/Nonces.ts"
 import { snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { Cut, EndReason, Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"

@@ -1,8 +1,8 @@
 /** The log line for a room's change of rules. */
 import { Effect } from "effect"
-import { isUnused } from "../../core/Namesakes.ts"
-import { closedRooms } from "../../core/updates/Rollout.ts"
-import { describe } from "../../core/updates/RulesId.ts"
+import { describe } from "../../core/host/RulesId.ts"
+import { isUnused } from "../../core/replication/updates/Namesakes.ts"
+import { closedRooms } from "../../core/replication/updates/Rollout.ts"
 import type { Change } from "../../games/Change.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 

@@ -1,8 +1,8 @@
 /** A host's part in a deploy: it decides whether its rules may run, and logs their change in each room. */
 import { Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import * as Rollout from "../../core/updates/Rollout.ts"
-import { isSame, originOf } from "../../core/updates/RulesId.ts"
+import { isSame, originOf } from "../../core/host/RulesId.ts"
+import * as Rollout from "../../core/replication/updates/Rollout.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import * as Change from "../../games/Change.ts"
 import type { EventOf } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"

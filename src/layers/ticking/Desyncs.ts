@@ -3,11 +3,11 @@
  * the user.
  */
 import { Effect, Option } from "effect"
-import * as Replay from "../../core/replay/Replay.ts"
-import { CheckedStates, type Folded } from "../../core/replica/CheckedStates.ts"
-import * as Room from "../../core/Room.ts"
-import type { HeldRooms } from "../../core/RoomStore.ts"
-import { firstDifferences } from "../../core/StateHash.ts"
+import { firstDifferences } from "../../core/data/StateHash.ts"
+import * as Replay from "../../core/diagnosis/replay/Replay.ts"
+import { CheckedStates, type Folded } from "../../core/replication/replica/CheckedStates.ts"
+import type { HeldRooms } from "../../core/replication/RoomStore.ts"
+import * as Room from "../../core/room/Room.ts"
 import { readable } from "../../protocol/Ids.ts"
 import type { Trouble } from "../../protocol/Journal.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

@@ -1,7 +1,7 @@
 /** Where a node meets `layers/inspection`. Only a dev node has these hooks. */
 import { Context, type Effect, type Scope } from "effect"
-import type { Verdict } from "../../core/faults/Trial.ts"
-import type { Draft, Event, RoomState } from "../../core/Room.ts"
+import type { Verdict } from "../../core/host/faults/Trial.ts"
+import type { Draft, Event, RoomState } from "../../core/room/Room.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { GameClient } from "../../services/clients/GameClient.ts"
 import type { Server } from "../../services/GameServer.ts"

@@ -1,6 +1,6 @@
 /** Lets a host without followers, or an idle tab, sleep through the ticks that visit no room, and counts them afterwards. */
 import { Effect } from "effect"
-import { checkEveryMs } from "../../core/sequencer/IdleRooms.ts"
+import { checkEveryMs } from "../../core/host/sequencer/IdleRooms.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 

@@ -4,7 +4,7 @@
  * hosting.
  */
 import { Array as Arr, Effect, Layer, PubSub, Stream } from "effect"
-import { held } from "../../core/replica/Weighing.ts"
+import { held } from "../../core/replication/replica/Weighing.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { SeatRefused } from "../../protocol/Input.ts"
 import { equals, ref } from "../../protocol/Reign.ts"

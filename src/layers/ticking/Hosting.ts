@@ -1,7 +1,7 @@
 /** A host's state during one reign. */
 import type { Effect } from "effect"
-import { isCommitted } from "../../core/Held.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { isCommitted } from "../../core/replication/Held.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { Followers } from "../../core/sync/Followers.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"

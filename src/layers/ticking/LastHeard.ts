@@ -1,7 +1,7 @@
 /** A failover is measured from a room's last tick. In an idle room, it begins when the host was last heard. */
 import { Effect, Option } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
-import { mayIdle } from "../../core/Stepless.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import { mayIdle } from "../../core/room/Stepless.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"

@@ -1,17 +1,17 @@
 /**
  * `Replica` for ticking games: applies what the host replicates, answers a new host's sync requests, and reports each
- * host change. `core/replica` decides what is applied and what is shown.
+ * host change. `core/replication/replica` decides what is applied and what is shown.
  */
 import { Context, Deferred, Effect, Layer, Option, PubSub, Stream, Struct } from "effect"
-import { logsCodec } from "../../core/codec/Logs.ts"
-import { isLossless } from "../../core/replica/Continuity.ts"
-import { Folding } from "../../core/replica/Folding.ts"
-import { Interregna } from "../../core/replica/Interregna.ts"
-import type { ReignChange } from "../../core/replica/ReignHistory.ts"
-import { weigh } from "../../core/replica/Weighing.ts"
-import { type HeldRooms, invariants, trackerOf } from "../../core/RoomStore.ts"
-import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
-import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
+import { logsCodec } from "../../core/data/codec/Logs.ts"
+import { mayRun, rulesOf } from "../../core/host/RulesId.ts"
+import { hasPlayers } from "../../core/host/sequencer/Lifecycle.ts"
+import { isLossless } from "../../core/replication/replica/Continuity.ts"
+import { Folding } from "../../core/replication/replica/Folding.ts"
+import { Interregna } from "../../core/replication/replica/Interregna.ts"
+import type { ReignChange } from "../../core/replication/replica/ReignHistory.ts"
+import { weigh } from "../../core/replication/replica/Weighing.ts"
+import { type HeldRooms, invariants, trackerOf } from "../../core/replication/RoomStore.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, ref, type Reign } from "../../protocol/Reign.ts"

@@ -1,7 +1,7 @@
 /** Reports a room that ends while it has players: the error goes to the log, and the reason to clients. */
 import { Cause, Effect, type PubSub, type Stream } from "effect"
-import type { End } from "../../core/replica/Folding.ts"
-import type { RoomState } from "../../core/Room.ts"
+import type { End } from "../../core/replication/replica/Folding.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import type { ReplicaService } from "../../services/host/Replica.ts"
 import { runner } from "../../services/node/Organs.ts"

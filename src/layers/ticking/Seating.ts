@@ -1,9 +1,9 @@
 /** Passes clients' requests to the host's sequencer, after checking their epoch. */
 import { Effect, type PubSub } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
-import { optionRulesOf } from "../../core/Rules.ts"
-import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { faultRefusal } from "../../core/sequencer/Requests.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import * as Boundary from "../../core/host/sequencer/Boundary.ts"
+import { faultRefusal } from "../../core/host/sequencer/Requests.ts"
+import { optionRulesOf } from "../../core/room/Rules.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"

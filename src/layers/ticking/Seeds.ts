@@ -1,8 +1,8 @@
 /** The randomness with which a room is opened, or continued in a new epoch. */
 import { Effect, Encoding, Random } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import { hasSecrets } from "../../core/Secrets.ts"
-import type { Seeds } from "../../core/sequencer/Opening.ts"
+import type { Seeds } from "../../core/host/sequencer/Opening.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { hasSecrets } from "../../core/room/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { EffectHandler, type EffectHandlerService } from "../../services/host/EffectHandler.ts"
 

@@ -1,7 +1,7 @@
 /** Feeds of shown room states for this node's clients. */
 import { Effect, type Scope, Stream } from "effect"
-import { type Shown, shownAs } from "../../core/replica/Folding.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { type Shown, shownAs } from "../../core/replication/replica/Folding.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 

@@ -1,9 +1,9 @@
 /** Logs mistakes in a game's state before they split a cluster, and the reason why a snapshot was refused. */
 import { Effect } from "effect"
-import { developmentOf } from "../../core/faults/Development.ts"
-import { findNotPlain } from "../../core/Plain.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { hash } from "../../core/StateHash.ts"
+import { findNotPlain } from "../../core/data/Plain.ts"
+import { hash } from "../../core/data/StateHash.ts"
+import { developmentOf } from "../../core/host/faults/Development.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { RoomId } from "../../protocol/Ids.ts"

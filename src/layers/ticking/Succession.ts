@@ -1,7 +1,7 @@
 /** Lets a stopping node make sure that play continues without it. */
 import { Duration, Effect, Stream } from "effect"
-import { longestOf } from "../../core/health/Path.ts"
-import * as Timeouts from "../../core/health/Timeouts.ts"
+import { longestOf } from "../../core/election/health/Path.ts"
+import * as Timeouts from "../../core/election/health/Timeouts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Detector } from "../../services/network/FailureDetector.ts"

@@ -1,6 +1,6 @@
 /** A follower's answers to a new host that asks how far its logs go. */
 import { Effect } from "effect"
-import type { HeldRooms } from "../../core/RoomStore.ts"
+import type { HeldRooms } from "../../core/replication/RoomStore.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare, equals, type Reign, type ReignRef } from "../../protocol/Reign.ts"
 import type { SyncMessage } from "../../protocol/Replication.ts"

@@ -1,9 +1,9 @@
 /** Reports undone play to clients and to the log, and has the journal keep the losing history as a replay. */
 import { Effect, type PubSub, type Stream } from "effect"
-import * as Losses from "../../core/replica/Losses.ts"
-import type { Replaced } from "../../core/replica/Restored.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
+import { mayRun, rulesOf } from "../../core/host/RulesId.ts"
+import * as Losses from "../../core/replication/replica/Losses.ts"
+import type { Replaced } from "../../core/replication/replica/Restored.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"

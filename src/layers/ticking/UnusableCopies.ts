@@ -1,7 +1,7 @@
 /** A host's handling of rooms that a peer has, but that cannot reach the host. The sync completes without them. */
 import { Effect } from "effect"
-import { compareHeads } from "../../core/Room.ts"
-import { isEndOf } from "../../core/RoomStore.ts"
+import { isEndOf } from "../../core/replication/RoomStore.ts"
+import { compareHeads } from "../../core/room/Room.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

@@ -1,5 +1,5 @@
 /** The interface for datagram sockets and their clock, real (`DatagramsDgram`) or virtual. */
-import type { Mac } from "../../core/udp/AddressValidation.ts"
+import type { Mac } from "../../core/network/udp/AddressValidation.ts"
 import type { Place } from "../../services/Discovery.ts"
 
 export interface SocketEvents {

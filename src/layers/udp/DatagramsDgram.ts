@@ -2,7 +2,7 @@
 import { Effect, type Scope } from "effect"
 import { createHmac, randomBytes } from "node:crypto"
 import type { Socket } from "node:dgram"
-import type { Mac } from "../../core/udp/AddressValidation.ts"
+import type { Mac } from "../../core/network/udp/AddressValidation.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { plain } from "../sockets/Networks.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "./Datagrams.ts"

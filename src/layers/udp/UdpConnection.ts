@@ -1,7 +1,7 @@
-/** Drives one `core/udp` connection on its socket. Synchronous; owned by a `UdpEndpoint`. */
-import type { Connection, Delivery } from "../../core/udp/Connection.ts"
-import { type Packet, parse } from "../../core/udp/Packet.ts"
-import { Sealing, type SealingKeys } from "../../core/udp/Sealing.ts"
+/** Drives one `core/network/udp` connection on its socket. Synchronous; owned by a `UdpEndpoint`. */
+import type { Connection, Delivery } from "../../core/network/udp/Connection.ts"
+import { type Packet, parse } from "../../core/network/udp/Packet.ts"
+import { Sealing, type SealingKeys } from "../../core/network/udp/Sealing.ts"
 import type { Ends } from "../sockets/Networks.ts"
 import type { Datagrams } from "./Datagrams.ts"
 

@@ -1,6 +1,6 @@
 /** An outgoing connection attempt, on its own socket. Synchronous; owned by a `UdpEndpoint`. */
-import { type Accepted, Dial } from "../../core/udp/Dial.ts"
-import { parse } from "../../core/udp/Packet.ts"
+import { type Accepted, Dial } from "../../core/network/udp/Dial.ts"
+import { parse } from "../../core/network/udp/Packet.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { Datagrams, DatagramSocket } from "./Datagrams.ts"
 import type { UdpConnection } from "./UdpConnection.ts"

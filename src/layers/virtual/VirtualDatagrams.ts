@@ -1,6 +1,6 @@
 /** The datagram sockets of a virtual machine. All events go through the network's agenda, so runs are deterministic. */
 import { createHmac } from "node:crypto"
-import type { Mac } from "../../core/udp/AddressValidation.ts"
+import type { Mac } from "../../core/network/udp/AddressValidation.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "../udp/Datagrams.ts"
 import type { VirtualMachine, VirtualPort } from "./VirtualMachine.ts"

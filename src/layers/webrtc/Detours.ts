@@ -3,8 +3,8 @@
  * only from one direct connection to another, keeps no state for it, and cannot read the packets. Unlike on a relayed
  * link, heartbeats stay on the lossy channel, and the link outlives the player who forwards.
  */
-import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
-import { encode, type Packet, PacketKind } from "../../core/routes/Packets.ts"
+import { SourceBuckets } from "../../core/network/admission/SourceBuckets.ts"
+import { encode, type Packet, PacketKind } from "../../core/network/routes/Packets.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { Forwarded } from "../../protocol/Meeting.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

@@ -1,5 +1,5 @@
 /** Meeting endpoints, and tables of them. */
-import { setBounded } from "../../core/BoundedMap.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
 import type { Place } from "../../services/Discovery.ts"
 
 export const random = (randomBytes: (length: number) => Uint8Array): string => {

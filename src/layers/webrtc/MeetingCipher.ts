@@ -1,6 +1,6 @@
 /** Encodes, pads and encrypts meeting messages. */
-import * as Envelope from "../../core/noise/Envelope.ts"
-import { viewOf } from "../../core/udp/Packet.ts"
+import * as Envelope from "../../core/network/noise/Envelope.ts"
+import { viewOf } from "../../core/network/udp/Packet.ts"
 import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
 import { MeetingMessage, sealedBytesMax } from "../../protocol/Meeting.ts"
 import { bodyReader } from "../../protocol/Reading.ts"

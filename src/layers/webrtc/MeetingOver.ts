@@ -1,7 +1,7 @@
 /** Implements `Meeting` over a driver and over the node's open connections. */
 import { Effect, Encoding, Layer } from "effect"
-import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
-import { ReplayWindow } from "../../core/ReplayWindow.ts"
+import { SourceBuckets } from "../../core/network/admission/SourceBuckets.ts"
+import { ReplayWindow } from "../../core/network/ReplayWindow.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
 import { type MeetingBody, MeshEnvelope } from "../../protocol/Meeting.ts"

@@ -1,6 +1,6 @@
 /** Peer links over WebRTC data channels. */
 import { Context, Effect, type Layer, type Scope, Stream } from "effect"
-import { slackWithin } from "../../core/routes/Patience.ts"
+import { slackWithin } from "../../core/network/routes/Patience.ts"
 import { lengthBytes } from "../../protocol/Frame.ts"
 import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"

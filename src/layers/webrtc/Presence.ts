@@ -1,5 +1,5 @@
 /** What a node's discovery and its links tell each other about who is at a meeting. They are built separately. */
-import type { Roster } from "../../core/routes/Announcing.ts"
+import type { Roster } from "../../core/network/routes/Announcing.ts"
 import { Crowd } from "../../core/tab/Crowd.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { MeetingBody } from "../../protocol/Meeting.ts"

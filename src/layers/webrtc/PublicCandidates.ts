@@ -3,7 +3,7 @@
  * this node's own TURN route. So a browser built on libwebrtc gets this node's public addresses only once it has shown
  * that it can use UDP. Otherwise the library would settle on a route from its own socket, on which no check succeeds.
  */
-import { isPrivate } from "../../core/IpAddress.ts"
+import { isPrivate } from "../../core/network/IpAddress.ts"
 import { udpCandidateOf } from "../../webrtc/Candidate.ts"
 import type { RtcDriver } from "../../webrtc/Driver.ts"
 

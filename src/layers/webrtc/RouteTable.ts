@@ -1,7 +1,7 @@
 /** Builds a node's `RoutesStatus` from its links, its sessions and the announcements at the meeting. */
-import { setBounded } from "../../core/BoundedMap.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
 import type { RefusalCause } from "../../core/diagnosis/Diagnose.ts"
-import type { Roster, Standing } from "../../core/routes/Announcing.ts"
+import type { Roster, Standing } from "../../core/network/routes/Announcing.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"

@@ -1,5 +1,5 @@
 /** One peer connection, from its first signal until it closes. Synchronous; owned by `RtcConnections`. */
-import { Carrier } from "../../core/routes/Multipath.ts"
+import { Carrier } from "../../core/network/routes/Multipath.ts"
 import { candidateLengthMax, candidatesMax, type Signal } from "../../protocol/Meeting.ts"
 import type { RtcCommand, RtcDriver, RtcEvent, RtcRole } from "../../webrtc/Driver.ts"
 

@@ -3,8 +3,8 @@
  * negotiating another connection beside the old one. Only the side that dialled offers.
  */
 import type { RefusalCause } from "../../core/diagnosis/Diagnose.ts"
-import type { KeyPair } from "../../core/noise/KeyPair.ts"
-import { type Best, Upgrades } from "../../core/routes/Upgrades.ts"
+import type { KeyPair } from "../../core/network/noise/KeyPair.ts"
+import { type Best, Upgrades } from "../../core/network/routes/Upgrades.ts"
 import type { Signal } from "../../protocol/Meeting.ts"
 import { CandidateType } from "../../protocol/Routes.ts"
 import type { MeetingService } from "../../services/network/Meeting.ts"

@@ -5,10 +5,10 @@
  * each endpoint has a quota of negotiations, and all endpoints share a limit and a rate.
  */
 import { Effect, FiberId } from "effect"
-import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
-import { TokenBucket } from "../../core/admission/TokenBucket.ts"
-import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
-import { keyBytes, type KeyPair, keyPairOf } from "../../core/noise/KeyPair.ts"
+import { SourceBuckets } from "../../core/network/admission/SourceBuckets.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
+import { WaitingRoom } from "../../core/network/admission/WaitingRoom.ts"
+import { keyBytes, type KeyPair, keyPairOf } from "../../core/network/noise/KeyPair.ts"
 import type { MeetingBody, Signal } from "../../protocol/Meeting.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { IceError } from "../../protocol/Routes.ts"

@@ -2,8 +2,8 @@
  * One stream to a peer, which outlives the routes below it. The link above never notices a change of route.
  * Synchronous; owned by `RtcEndpoint`.
  */
-import { Carrier, Multipath } from "../../core/routes/Multipath.ts"
-import { decode, encode, type Packet, PacketKind } from "../../core/routes/Packets.ts"
+import { Carrier, Multipath } from "../../core/network/routes/Multipath.ts"
+import { decode, encode, type Packet, PacketKind } from "../../core/network/routes/Packets.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import type { Neighbour } from "../../services/network/Meeting.ts"
 import { channelClosed, Kind, type RtcCommand, type RtcRole } from "../../webrtc/Driver.ts"

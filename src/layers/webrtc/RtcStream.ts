@@ -8,8 +8,8 @@
  * Credit alone would let a snapshot fill a narrow link for many seconds, and the heartbeats behind it would be late. So the
  * stream also keeps to a `SendWindow`, unless the peer is too old to send reports.
  */
-import { SendWindow } from "../../core/SendWindow.ts"
-import { viewOf } from "../../core/udp/Packet.ts"
+import { SendWindow } from "../../core/network/SendWindow.ts"
+import { viewOf } from "../../core/network/udp/Packet.ts"
 import { Kind, type RtcCommand } from "../../webrtc/Driver.ts"
 
 /** The maximum size of a data channel message. */

@@ -3,8 +3,8 @@
  * packets. With these keys, neither they nor a server can insert a packet or a connection into a running session.
  */
 import { equalBytes } from "@noble/ciphers/utils.js"
-import * as Envelope from "../../core/noise/Envelope.ts"
-import type { KeyPair } from "../../core/noise/KeyPair.ts"
+import * as Envelope from "../../core/network/noise/Envelope.ts"
+import type { KeyPair } from "../../core/network/noise/KeyPair.ts"
 import { deriveKey } from "../../protocol/Invitation.ts"
 
 export interface SessionKeys {

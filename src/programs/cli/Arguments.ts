@@ -3,7 +3,7 @@
  * spellings: any letter case in commands, options and choices, stray spaces or quotes, and `~` in paths.
  */
 import { existsSync } from "node:fs"
-import { tidy } from "../../core/text/Typed.ts"
+import { tidy } from "../../core/data/text/Typed.ts"
 import { expandHome } from "../../layers/identity/UserPath.ts"
 import * as Help from "./Help.ts"
 

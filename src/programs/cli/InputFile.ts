@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { createReadStream } from "node:fs"
 import { stat } from "node:fs/promises"
-import { decodeText } from "../../core/text/TextFile.ts"
+import { decodeText } from "../../core/data/text/TextFile.ts"
 
 export interface Options {
   /** What the file should be, such as "a replay". */

@@ -5,7 +5,7 @@
  */
 import { Effect, FiberRef, HashMap, Layer, Logger, LogLevel, Option } from "effect"
 import { appendFileSync, renameSync, statSync } from "node:fs"
-import { Pseudonyms } from "../../core/text/Pseudonyms.ts"
+import { Pseudonyms } from "../../core/data/text/Pseudonyms.ts"
 import { LoggedAccounts } from "../../services/clients/LoggedAccounts.ts"
 import { StartError } from "../node/NodeProgram.ts"
 import * as ExitCode from "./ExitCode.ts"

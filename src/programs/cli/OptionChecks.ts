@@ -1,7 +1,7 @@
 /** Validates option values before anything starts. Each error names the option, what it accepts and what was given. */
 import { HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Config, Effect, Schema } from "effect"
-import { plainSpelling, tidy } from "../../core/text/Typed.ts"
+import { plainSpelling, tidy } from "../../core/data/text/Typed.ts"
 import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
 import { isReadable, Name, Profile } from "../../protocol/Ids.ts"
 import { roomIdOf } from "../../protocol/RoomName.ts"

@@ -1,8 +1,8 @@
 /** Reads the rooms of a cluster, which may be running. It writes, locks and creates nothing in the storage. */
 import { Effect } from "effect"
+import { rulesOf } from "../../core/host/RulesId.ts"
 import type { Stored } from "../../core/raft/Entry.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { groupOf, versionOf } from "../../layers/cluster/Ring.ts"
 import { StorageMachine } from "../../layers/cluster/StorageMachine.ts"

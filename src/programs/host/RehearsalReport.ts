@@ -1,6 +1,6 @@
 /** What a deploy would do to each stored room. */
-import type { RoomState } from "../../core/Room.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
+import { rulesOf } from "../../core/host/RulesId.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import * as Change from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"

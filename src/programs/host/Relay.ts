@@ -1,7 +1,7 @@
 /** `hostless relay`: forwards each client's events to the other clients on its channel. */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect } from "effect"
-import { originOf } from "../../core/eventrelay/Origins.ts"
+import { originOf } from "../../core/network/eventrelay/Origins.ts"
 import * as EventRelayTcp from "../../layers/eventrelay/EventRelayTcp.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { EventRelay } from "../../services/http/EventRelay.ts"

@@ -2,7 +2,7 @@
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
 import { fileURLToPath } from "node:url"
-import { merge } from "../../core/trace/Merge.ts"
+import { merge } from "../../core/diagnosis/trace/Merge.ts"
 import * as StaticPage from "../../layers/assets/StaticPage.ts"
 import * as Networks from "../../layers/sockets/Networks.ts"
 import * as ExitCode from "../cli/ExitCode.ts"

@@ -3,10 +3,10 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
-import * as Advice from "../../core/Advice.ts"
+import * as Advice from "../../core/diagnosis/Advice.ts"
 import { english } from "../../core/diagnosis/English.ts"
 import { paragraphOf, routeText } from "../../core/diagnosis/Explain.ts"
-import * as RulesId from "../../core/updates/RulesId.ts"
+import * as RulesId from "../../core/host/RulesId.ts"
 import { readable } from "../../protocol/Ids.ts"
 import type { PeerStatus, ReignStatus, Status } from "../../protocol/Status.ts"
 import type { VotersStatus } from "../../protocol/Voters.ts"

@@ -1,6 +1,6 @@
 /** Marks the promises, timers and sockets that a server file starts, so that their errors can be told from a node's own. */
 import { AsyncLocalStorage } from "node:async_hooks"
-import { setBounded } from "../../core/BoundedMap.ts"
+import { setBounded } from "../../core/data/BoundedMap.ts"
 import type { Hook } from "../../layers/backend/HookErrors.ts"
 import { invoke, methodsOver } from "../../server/CallArguments.ts"
 import type { RoomsClient } from "../../server/RoomsClient.ts"

@@ -1,9 +1,9 @@
 /** The options shared by all commands that run a node. */
 import { Args, type Command, HelpDoc, Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
-import { further } from "../../core/admission/Allowances.ts"
-import { originOf } from "../../core/eventrelay/Origins.ts"
-import { plainSpelling } from "../../core/text/Typed.ts"
+import { plainSpelling } from "../../core/data/text/Typed.ts"
+import { further } from "../../core/network/admission/Allowances.ts"
+import { originOf } from "../../core/network/eventrelay/Origins.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { games } from "../../games/index.ts"
 import { parse as parseBroker } from "../../layers/broker/BrokerUrl.ts"

@@ -1,7 +1,7 @@
 /** The options for a page behind a proxy. A platform configures a container through variables, so most have one. */
 import { type Command, Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
-import { plainSpelling, tidy } from "../../core/text/Typed.ts"
+import { plainSpelling, tidy } from "../../core/data/text/Typed.ts"
 import * as Proxies from "../../layers/http/Proxies.ts"
 import { outsideOf } from "../../layers/http/RequestChecks.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"

@@ -1,7 +1,7 @@
 /** The command's handler for uncaught exceptions and unhandled rejections. The library never installs one. */
 import { Console, Effect, FiberSet, type Scope } from "effect"
 import { inspect } from "node:util"
-import { describe } from "../../core/text/Thrown.ts"
+import { describe } from "../../core/data/text/Thrown.ts"
 import * as HookErrors from "../../layers/backend/HookErrors.ts"
 import { isFromRules } from "../rules/RuleFiles.ts"
 import * as HookOrigins from "./HookOrigins.ts"

@@ -1,8 +1,8 @@
 /** `--set NAME=VALUE`: the options of a new room. */
 import { Options } from "@effect/cli"
 import { Effect, Schema, SchemaAST } from "effect"
-import { optionRulesOf } from "../../core/Rules.ts"
-import { tidy } from "../../core/text/Typed.ts"
+import { tidy } from "../../core/data/text/Typed.ts"
+import { optionRulesOf } from "../../core/room/Rules.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"

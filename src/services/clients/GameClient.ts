@@ -3,9 +3,9 @@
  * subscriptions survive a change of host.
  */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
-import type { Fault } from "../../core/screen/State.ts"
-import type { Player } from "../../core/screen/State.ts"
-import type { ReceivedView as ShownView } from "../../core/screen/Views.ts"
+import type { Fault } from "../../core/client/session/State.ts"
+import type { Player } from "../../core/client/session/State.ts"
+import type { ReceivedView as ShownView } from "../../core/client/session/Views.ts"
 import type * as Action from "../../protocol/Action.ts"
 import type { EndReason } from "../../protocol/Event.ts"
 import type { RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"

@@ -1,6 +1,6 @@
 /** Keeps account ids out of the log files that hostless writes, which `erase` does not reach. */
 import { Context } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 
 /** Call it with an account's id before logging text that may quote it. A log file then has a pseudonym in its place. */
 export class LoggedAccounts extends Context.Reference<LoggedAccounts>()("hostless/LoggedAccounts", {

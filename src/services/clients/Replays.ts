@@ -1,6 +1,6 @@
 /** The replays that this node is showing. Each is a local room of its `GameClient`, so any scene can draw it. */
 import { Context, type Effect } from "effect"
-import type { Replay } from "../../core/replay/Replay.ts"
+import type { Replay } from "../../core/diagnosis/replay/Replay.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Showing, Steering } from "../../protocol/Showing.ts"
 

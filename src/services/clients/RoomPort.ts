@@ -4,7 +4,7 @@
  * answer `busy`.
  */
 import { Context, type Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { ArchiveQuery } from "../../protocol/ArchiveQuery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Listing, RoomStatus } from "../../protocol/Listing.ts"

@@ -1,6 +1,6 @@
 /** Serves this node's clients ("screens" in this API): validates and handles their messages and sends them views. */
 import { Context, type Effect } from "effect"
-import type { Source } from "../../core/admission/Source.ts"
+import type { Source } from "../../core/network/admission/Source.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { BotOwner, TabBots } from "../tab/TabBots.ts"
 

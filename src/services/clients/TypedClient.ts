@@ -1,6 +1,6 @@
 /** `GameClient` with the types of a game. */
 import { Effect, type Scope, type Stream } from "effect"
-import type { Fault, Player } from "../../core/screen/State.ts"
+import type { Fault, Player } from "../../core/client/session/State.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import {

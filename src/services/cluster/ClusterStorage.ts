@@ -59,7 +59,7 @@ export interface ClusterStorageService {
    */
   readonly outageMs: number
   readonly registry: Effect.Effect<Registry, ClusterStorageError>
-  /** Applies a command (see `core/standby/Registry`) and returns a registry that includes its effect. */
+  /** Applies a command (see `core/cluster/Registry`) and returns a registry that includes its effect. */
   readonly commit: (command: Command) => Effect.Effect<Registry, ClusterStorageError>
   /**
    * Stores the rows whose epoch matches their shard's. Returns false if any row was fenced off. A snapshot replaces its

@@ -3,7 +3,7 @@
  * others are added one at a time. Nodes that disappear are removed. When two groups meet, one is dissolved.
  */
 import { Context, type Effect, type Stream } from "effect"
-import type { Place } from "../../core/group/Reigning.ts"
+import type { Place } from "../../core/election/group/Reigning.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { Reign, ReignRef } from "../../protocol/Reign.ts"
 import type { Watch } from "../node/Watch.ts"

@@ -1,6 +1,6 @@
 /** The game played in this node's rooms. */
 import { Context, Effect, Layer } from "effect"
-import { gameShape } from "../../core/Shape.ts"
+import { gameShape } from "../../core/data/Shape.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { isPrepared, prepare } from "../../games/Prepare.ts"
 import { Application } from "../node/Application.ts"

@@ -3,17 +3,17 @@
  * host's events, answers a new host's sync request and decides which states clients may see.
  */
 import { Context, type Effect, type Scope, type Stream } from "effect"
-import type { Shown } from "../../core/replica/Folding.ts"
-import type { ReignChange } from "../../core/replica/ReignHistory.ts"
-import type { RoomState } from "../../core/Room.ts"
-import type { UpdateStatus } from "../../core/updates/Rollout.ts"
+import type { Shown } from "../../core/replication/replica/Folding.ts"
+import type { ReignChange } from "../../core/replication/replica/ReignHistory.ts"
+import type { UpdateStatus } from "../../core/replication/updates/Rollout.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { EndReason } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Trouble } from "../../protocol/Journal.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import type { Counters, ReignStatus } from "../../protocol/Status.ts"
 
-export { shownAs } from "../../core/replica/Folding.ts"
+export { shownAs } from "../../core/replication/replica/Folding.ts"
 
 /** Counts since the node started. */
 export type ReplicaCounters = Pick<Counters, "framesFenced" | "inputsApplied" | "regressions" | "lossesTold">

@@ -3,12 +3,12 @@
  * rooms change only through this service and through replication from the host.
  */
 import { Context, type Effect } from "effect"
-import type { BlockedRooms } from "../../core/replica/BlockedRooms.ts"
-import type { Draft, RoomState } from "../../core/Room.ts"
-import type { HeldRooms } from "../../core/RoomStore.ts"
-import type { Restart } from "../../core/sync/ColdStart.ts"
-import type { Deploy } from "../../core/updates/Deploy.ts"
-import type { Situation, UpdateStatus } from "../../core/updates/Rollout.ts"
+import type { Restart } from "../../core/replication/ColdStart.ts"
+import type { BlockedRooms } from "../../core/replication/replica/BlockedRooms.ts"
+import type { HeldRooms } from "../../core/replication/RoomStore.ts"
+import type { Deploy } from "../../core/replication/updates/Deploy.ts"
+import type { Situation, UpdateStatus } from "../../core/replication/updates/Rollout.ts"
+import type { Draft, RoomState } from "../../core/room/Room.ts"
 import type { Changes } from "../../games/Changes.ts"
 import type { Cut, Event, Head } from "../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId, Seq } from "../../protocol/Ids.ts"

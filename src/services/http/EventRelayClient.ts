@@ -1,6 +1,6 @@
 /** A client for the event relay. */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
-import type { RelayEvent, SendResult } from "../../core/eventrelay/ClientEvents.ts"
+import type { RelayEvent, SendResult } from "../../core/network/eventrelay/ClientEvents.ts"
 import type { ClientId } from "../../protocol/EventRelay.ts"
 import { Told } from "../node/Told.ts"
 

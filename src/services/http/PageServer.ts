@@ -5,7 +5,7 @@
 import { Context, type Effect, Schema, type Scope } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
-import type { Source } from "../../core/admission/Source.ts"
+import type { Source } from "../../core/network/admission/Source.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { PageSession } from "../../protocol/Moving.ts"
 import { Told } from "../node/Told.ts"

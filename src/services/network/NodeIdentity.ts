@@ -1,6 +1,6 @@
 /** This node's identity and the last reign it accepted, both of which may persist across restarts. */
 import { Context, type Effect, Schema } from "effect"
-import type { KeyPair } from "../../core/noise/KeyPair.ts"
+import type { KeyPair } from "../../core/network/noise/KeyPair.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Reign } from "../../protocol/Reign.ts"
 import { Told } from "../node/Told.ts"

@@ -1,10 +1,10 @@
 /** Lets periodic tasks slow down while their cluster is idle. Only runners, gateways and tabs ever are. */
 import { Context, Duration, Effect } from "effect"
-import type { IdleStep } from "../../core/standby/Idleness.ts"
+import type { IdleStep } from "../../core/cluster/Idleness.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { repeatedly } from "./Organs.ts"
 
-/** See `core/standby/Idleness`. */
+/** See `core/cluster/Idleness`. */
 export interface ActivityService {
   /** A tab is idle while its rooms do not change, whereas other processes are idle only without rooms. */
   readonly isTab: boolean

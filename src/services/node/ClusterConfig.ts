@@ -1,9 +1,9 @@
 /** A node's cluster settings and timeouts. All times are in milliseconds. */
 import { Config, ConfigError, Context, Effect, Either, Layer } from "effect"
-import type * as Bully from "../../core/bully/State.ts"
-import type * as Health from "../../core/health/State.ts"
-import * as PathTimeouts from "../../core/health/Timeouts.ts"
-import { tidy } from "../../core/text/Typed.ts"
+import { tidy } from "../../core/data/text/Typed.ts"
+import type * as Bully from "../../core/election/bully/State.ts"
+import type * as Health from "../../core/election/health/State.ts"
+import * as PathTimeouts from "../../core/election/health/Timeouts.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 
 /**

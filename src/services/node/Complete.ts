@@ -8,7 +8,7 @@
  * A member has no default if its absence means something else, such as "this game has no secrets". It stays optional.
  */
 import { Effect, Exit, type Scope, Stream } from "effect"
-import type { UpdateStatus } from "../../core/updates/Rollout.ts"
+import type { UpdateStatus } from "../../core/replication/updates/Rollout.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import {
   type Client,

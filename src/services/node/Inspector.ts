@@ -1,6 +1,6 @@
 /** Gives a tool such as the lab a view of a node's internal state. There is none by default, which costs nothing. */
 import { Context } from "effect"
-import type * as Bully from "../../core/bully/State.ts"
+import type * as Bully from "../../core/election/bully/State.ts"
 import type { Raft } from "../../core/raft/Raft.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { ReplicationMessage } from "../../protocol/Replication.ts"

@@ -1,6 +1,6 @@
 /** Reads layer options from Effect's `Config`, so from the environment or any other config provider. */
 import { Config, ConfigError, ConfigProvider, Effect, Either, Layer } from "effect"
-import { tidy } from "../../core/text/Typed.ts"
+import { tidy } from "../../core/data/text/Typed.ts"
 
 /**
  * Wraps a provider so that it reads values as `.env` and Compose files leave them. An empty value counts as not set,

@@ -3,11 +3,11 @@
  * A journal never delays a tick or stops its node. The default journal stores nothing.
  */
 import { Context, Effect, Schema } from "effect"
-import type { Segment } from "../../core/journal/Segment.ts"
-import type { Held } from "../../core/journal/WriteAhead.ts"
-import type { Reservation } from "../../core/Namesakes.ts"
-import type { Return } from "../../core/Renewal.ts"
-import type { RoomState } from "../../core/Room.ts"
+import type { Reservation } from "../../core/replication/updates/Namesakes.ts"
+import type { Return } from "../../core/room/Renewal.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import type { Segment } from "../../core/storage/journal/Segment.ts"
+import type { Held } from "../../core/storage/journal/WriteAhead.ts"
 import type { Cut, Event, Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Recording, Trouble } from "../../protocol/Journal.ts"

@@ -3,7 +3,7 @@
  * memory is then the newer one. Nothing here wakes a room.
  */
 import { Data, type Effect } from "effect"
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { ArchiveQuery } from "../../protocol/ArchiveQuery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { DueQuery, DueRoom, ListedRoom } from "../../protocol/Registry.ts"

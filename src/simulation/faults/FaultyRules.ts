@@ -1,6 +1,6 @@
 /** Wraps a game so that its rules end the room on a special input, which its bots send on demand. */
 import { Schema } from "effect"
-import { fatal } from "../../core/faults/Revision.ts"
+import { fatal } from "../../core/host/faults/Revision.ts"
 import type { AnyGame } from "../../games/Game.ts"
 
 const poison = "poison"

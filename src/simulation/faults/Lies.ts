@@ -1,6 +1,6 @@
 /** Replaces the numbers in a peer's messages with impossible ones. The messages still parse. */
-import { stepMax } from "../../core/EpochLimits.ts"
-import { compareHeads } from "../../core/Room.ts"
+import { stepMax } from "../../core/election/EpochLimits.ts"
+import { compareHeads } from "../../core/room/Room.ts"
 import type { VirtualNetwork } from "../../layers/virtual/VirtualNetwork.ts"
 import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
 import { countMax, type PeerId } from "../../protocol/Ids.ts"

@@ -1,8 +1,8 @@
 /** Chooses the next moves in a position. */
-import { check, stripped } from "../../core/ClientValues.ts"
-import { pendingIn } from "../../core/Outbox.ts"
-import type { SeatInput } from "../../core/Rules.ts"
-import { hasJoined } from "../../core/Secrets.ts"
+import { check, stripped } from "../../core/data/ClientValues.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
+import type { SeatInput } from "../../core/room/Rules.ts"
+import { hasJoined } from "../../core/room/Secrets.ts"
 import { defaults } from "../../games/Defaults.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { SeatId } from "../../protocol/Ids.ts"

@@ -1,8 +1,8 @@
 /** Looks for a position in which a game is not over, but nobody can move. Chance may miss a legal move, so it is no proof. */
-import { pendingIn } from "../../core/Outbox.ts"
-import { isSame } from "../../core/prediction/Same.ts"
-import { source } from "../../core/Random.ts"
-import { hasJoined } from "../../core/Secrets.ts"
+import { source } from "../../core/data/Random.ts"
+import { isSame } from "../../core/data/Same.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
+import { hasJoined } from "../../core/room/Secrets.ts"
 import { defaults } from "../../games/Defaults.ts"
 import { isPlaying, ofBots } from "./Choice.ts"
 import { idle, type Move, presentIn } from "./Move.ts"

@@ -1,5 +1,5 @@
 /** A player for games that define no bot. */
-import { source } from "../../core/Random.ts"
+import { source } from "../../core/data/Random.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { Values } from "./Values.ts"
 

@@ -1,5 +1,5 @@
 /** The numbers and strings from which generated moves are made. */
-import { isContainer } from "../../core/StateHash.ts"
+import { isContainer } from "../../core/data/StateHash.ts"
 
 /** Returns numbers with 0 ≤ n < 1. */
 export type Source = () => number

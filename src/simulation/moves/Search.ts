@@ -1,8 +1,8 @@
 /** Searches for moves at which a rule fails. It needs no nodes, so it tries far more of them than a simulated cluster. */
-import { source } from "../../core/Random.ts"
-import { optionRulesOf } from "../../core/Rules.ts"
-import { isContainer, own } from "../../core/StateHash.ts"
-import { mayIdle } from "../../core/Stepless.ts"
+import { source } from "../../core/data/Random.ts"
+import { isContainer, own } from "../../core/data/StateHash.ts"
+import { optionRulesOf } from "../../core/room/Rules.ts"
+import { mayIdle } from "../../core/room/Stepless.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { type BotTurn, generated, isPlaying, ofBots } from "./Choice.ts"
 import { idle, type Move } from "./Move.ts"

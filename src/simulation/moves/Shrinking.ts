@@ -1,6 +1,6 @@
 /** Reduces a finding to the fewest and simplest moves that make the same line fail. */
-import { source } from "../../core/Random.ts"
-import { recordedFailure } from "../../core/recording/Failures.ts"
+import { source } from "../../core/data/Random.ts"
+import { recordedFailure } from "../../core/host/recording/Failures.ts"
 import { idle, isIdle, type Move } from "./Move.ts"
 import { below, type Source } from "./Primitives.ts"
 import type { Finding, Referee } from "./Referee.ts"

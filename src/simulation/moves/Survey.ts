@@ -1,7 +1,7 @@
 /** Counts what the rules make of the search's moves, and keeps positions from which play may be unable to go on. */
 import { SchemaAST } from "effect"
-import { source } from "../../core/Random.ts"
-import { isContainer } from "../../core/StateHash.ts"
+import { source } from "../../core/data/Random.ts"
+import { isContainer } from "../../core/data/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Move, presentIn } from "./Move.ts"
 import { below, pick, type Source } from "./Primitives.ts"

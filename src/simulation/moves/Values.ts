@@ -4,7 +4,7 @@
  * never returns if a filter is too strict for it.
  */
 import { Arbitrary, FastCheck, Schema, SchemaAST } from "effect"
-import { check, fitsExactly } from "../../core/ClientValues.ts"
+import { check, fitsExactly } from "../../core/data/ClientValues.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Foreign, foreignOf } from "../../protocol/ForeignMark.ts"
 import { below, constantsOf, type Limits, numberWithin, partsOf, pick, type Source, textWithin } from "./Primitives.ts"

@@ -1,5 +1,5 @@
 /** Checks that no room's history applies a sender's batch of actions twice, or after one of its later batches. */
-import * as Room from "../../core/Room.ts"
+import * as Room from "../../core/room/Room.ts"
 import type { Receipt } from "../../protocol/Action.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"

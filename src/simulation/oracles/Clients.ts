@@ -1,6 +1,6 @@
 /** Checks promise 2, and which states a node may show to its clients. */
 import { majority } from "../../core/raft/Quorum.ts"
-import * as Room from "../../core/Room.ts"
+import * as Room from "../../core/room/Room.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import { type Known, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"

@@ -2,7 +2,7 @@
  * Checks, without a quorum, that a split undoes only the play since it began. A state that all running nodes had shown
  * is in the history of every side, so it survives whichever side wins. Only a node that started later can lack it.
  */
-import * as Room from "../../core/Room.ts"
+import * as Room from "../../core/room/Room.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import { stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"

@@ -1,7 +1,7 @@
 /** Checks that effects are handled only once they are safe, that none is lost, and that no key has two meanings. */
-import { pendingIn } from "../../core/Outbox.ts"
-import * as Room from "../../core/Room.ts"
-import { hash } from "../../core/StateHash.ts"
+import { hash } from "../../core/data/StateHash.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
+import * as Room from "../../core/room/Room.ts"
 import type { BackendObserver } from "../SimulatedBackend.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import { type Known, shownOf, stateOf } from "./Known.ts"

@@ -2,10 +2,10 @@
  * Checks that each thin client gets every announced event exactly once and in order, or else learns of a gap or a rollback.
  * The client's side is `hear`, as in `room.onEvent`. What it must return follows from the servers' states.
  */
-import { compile } from "../../core/codec/Codec.ts"
-import * as Room from "../../core/Room.ts"
-import { hear, type Heard, type Hearing } from "../../core/screen/Hearing.ts"
-import { firstDifferences } from "../../core/StateHash.ts"
+import { hear, type Heard, type Hearing } from "../../core/client/session/Hearing.ts"
+import { compile } from "../../core/data/codec/Codec.ts"
+import { firstDifferences } from "../../core/data/StateHash.ts"
+import * as Room from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Announced, Announcement } from "../../protocol/Announced.ts"
 import type { SeatId, Seq } from "../../protocol/Ids.ts"

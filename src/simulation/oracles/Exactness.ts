@@ -3,12 +3,12 @@
  * exactly. In a game with `prediction`, so does the game's state, which nothing may round. In a game with secrets, the
  * client must receive its own seat's private view, and nothing else that is hidden.
  */
-import type { RoomState } from "../../core/Room.ts"
-import * as Room from "../../core/Room.ts"
-import { type ViewCodec, viewCodec } from "../../core/screen/ViewCodec.ts"
-import { derive } from "../../core/SecretRandom.ts"
-import { privateView } from "../../core/Secrets.ts"
-import { firstDifferences } from "../../core/StateHash.ts"
+import { type ViewCodec, viewCodec } from "../../core/client/session/ViewCodec.ts"
+import { derive } from "../../core/data/SecretRandom.ts"
+import { firstDifferences } from "../../core/data/StateHash.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import * as Room from "../../core/room/Room.ts"
+import { privateView } from "../../core/room/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { heartbeatMs } from "../../protocol/ViewBits.ts"

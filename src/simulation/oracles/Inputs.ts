@@ -1,6 +1,6 @@
 /** Promise 3: tracks every input that players send. */
-import { chainInput } from "../../core/InputLedger.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { chainInput } from "../../core/room/InputLedger.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"

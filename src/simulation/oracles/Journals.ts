@@ -2,8 +2,8 @@
  * Checks that a restarted node recovers everything that its clients saw, unless its disk failed, and that a damaged
  * journal is detected. A power cut, a pause or a slow disk may cost only what there was no time to sync.
  */
-import * as Room from "../../core/Room.ts"
-import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
+import * as Room from "../../core/room/Room.ts"
+import { recordLagMaxMs } from "../../core/room/StateRecords.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { JournalService } from "../../services/storage/Journal.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"

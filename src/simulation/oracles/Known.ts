@@ -1,5 +1,5 @@
 /** The oracles' record of one process. */
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Standing } from "../../services/Election.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"

@@ -1,5 +1,5 @@
 /** Promise 4, and log agreement: nodes with the same event number in the same reign have the same state. */
-import * as Room from "../../core/Room.ts"
+import * as Room from "../../core/room/Room.ts"
 import { compare, equals } from "../../protocol/Reign.ts"
 import { BoundedMap } from "./BoundedMap.ts"
 import { keyOf, type Known } from "./Known.ts"

@@ -7,7 +7,7 @@
  * - After a crash and an upgrade, the plain ticks of the last second. `UpgradeOracle` checks that no other disk had them.
  */
 import { majority } from "../../core/raft/Quorum.ts"
-import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
+import { recordLagMaxMs } from "../../core/room/StateRecords.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare, type Reign, type ReignRef } from "../../protocol/Reign.ts"
 import type { Standing } from "../../services/Election.ts"

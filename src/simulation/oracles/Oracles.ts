@@ -2,9 +2,9 @@
  * Combines the oracles of a run. They inspect every node whenever the scheduler is idle, and receive the nodes'
  * notices.
  */
-import { isMissed } from "../../core/replica/Missed.ts"
-import type { RoomState } from "../../core/Room.ts"
-import { invariants as roomInvariants } from "../../core/RoomInvariants.ts"
+import { isMissed } from "../../core/replication/replica/Missed.ts"
+import { invariants as roomInvariants } from "../../core/room/Invariants.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign } from "../../protocol/Reign.ts"

@@ -2,7 +2,7 @@
  * Checks that committed rooms are linearizable (Herlihy and Wing, 1990): all inputs have one order, which respects real
  * time. An input sent after another was acknowledged must be ordered after it, whichever nodes the two players use.
  */
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import { keyOf, type Known } from "./Known.ts"
 import { headOf } from "./Logs.ts"

@@ -5,8 +5,8 @@
  * A period begins when a live node may be unresponsive, or when a node restarts with a log that the running nodes lack.
  * It ends once the cluster has been whole for a moment.
  */
-import type * as Room from "../../core/Room.ts"
-import { leadMin, lengthOf } from "../../core/sync/ColdStart.ts"
+import { leadMin, lengthOf } from "../../core/replication/ColdStart.ts"
+import type * as Room from "../../core/room/Room.ts"
 import { compare, equals } from "../../protocol/Reign.ts"
 import type { Cables } from "../Cables.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"

@@ -3,7 +3,7 @@
  * clients, it remembers across restarts, and judges each state by itself: a fault that may cost the last one does not
  * excuse the loss of those before it.
  */
-import * as Room from "../../core/Room.ts"
+import * as Room from "../../core/room/Room.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import { compare, equals } from "../../protocol/Reign.ts"

@@ -1,5 +1,5 @@
 /** Tracks what each journal must have synced by now, which is the limit of what a power cut may cost. */
-import type { RoomState } from "../../core/Room.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { SimulatedDisk } from "../SimulatedDisk.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import { shownOf } from "./Known.ts"

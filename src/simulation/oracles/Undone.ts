@@ -3,9 +3,9 @@
  * provided that its journal has brought that back. When its room stops containing that, it must log so and notify its
  * clients. Play that no surviving node or client has a record of cannot be reported. Thin clients have their own oracle.
  */
-import * as Nonces from "../../core/Nonces.ts"
-import * as Room from "../../core/Room.ts"
-import { justBegunMs } from "../../core/sync/ColdStart.ts"
+import { justBegunMs } from "../../core/replication/ColdStart.ts"
+import * as Nonces from "../../core/room/Nonces.ts"
+import * as Room from "../../core/room/Room.ts"
 import { droppedMessage, undoneMessage } from "../../layers/ticking/UndonePlay.ts"
 import type { Notice } from "../../services/clients/GameClient.ts"
 import type { SimulatedDisk } from "../SimulatedDisk.ts"

@@ -2,9 +2,9 @@
  * Checks an upgrade of the main room: each version shows only its own states, a migration keeps the seats and converts the
  * state exactly once, and the match continues from the newest state that the old version has shown.
  */
+import { firstDifferences } from "../../core/data/StateHash.ts"
 import { majority } from "../../core/raft/Quorum.ts"
-import * as Room from "../../core/Room.ts"
-import { firstDifferences } from "../../core/StateHash.ts"
+import * as Room from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate } from "../../games/Migrate.ts"
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"

@@ -1,5 +1,5 @@
 /** Checks that every node with a route to the host keeps playing, through relays if necessary. */
-import { mayIdle } from "../../core/Stepless.ts"
+import { mayIdle } from "../../core/room/Stepless.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { Known } from "./Known.ts"
 import type { World } from "./World.ts"

@@ -3,7 +3,7 @@
  * cluster.
  */
 import { Schema } from "effect"
-import { emit } from "../../core/Commands.ts"
+import { emit } from "../../core/room/Commands.ts"
 import { type AnyGame, define } from "../../games/Game.ts"
 
 export const sumsOf = (ordering: "tick" | "committed") =>

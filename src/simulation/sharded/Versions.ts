@@ -1,6 +1,6 @@
 /** The versions of a game for runs with deploys. Each has a state that no other version's rules can read. */
 import { Schema } from "effect"
-import { emit, setDeadline } from "../../core/Commands.ts"
+import { emit, setDeadline } from "../../core/room/Commands.ts"
 import type { AnyGame } from "../../games/Game.ts"
 
 export interface Versioned {

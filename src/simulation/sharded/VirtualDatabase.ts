@@ -3,7 +3,7 @@
  * up.
  */
 import { Effect, Layer } from "effect"
-import { Store } from "../../core/standby/Store.ts"
+import { Store } from "../../core/cluster/Store.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { ClusterStorage, type ClusterStorageService } from "../../services/cluster/ClusterStorage.ts"
 import type { VirtualClock } from "../time/VirtualClock.ts"

@@ -1,6 +1,6 @@
 /**
  * A fast, mutable random number generator. The same 64-bit seed gives the same sequence on every machine. Games use
- * `core/Random` instead, which lives in their state.
+ * `core/data/Random` instead, which lives in their state.
  */
 
 /**

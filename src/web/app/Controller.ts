@@ -13,7 +13,7 @@ import {
   type SavedSeat,
   type SessionDetails
 } from "../../client/index.ts"
-import { isOpen } from "../../core/Match.ts"
+import { isOpen } from "../../core/room/Match.ts"
 import { mainRoom, type Profile, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { isShowing } from "../../protocol/RoomName.ts"

@@ -3,7 +3,7 @@
  * show both. This scale is linear during quiet periods and stretches wherever labels and arrows need room. It is
  * monotonic.
  */
-import { countUpTo } from "../../core/trace/Recording.ts"
+import { countUpTo } from "../../core/diagnosis/trace/Recording.ts"
 import type { Labelled } from "./Labels.ts"
 
 const row = 21

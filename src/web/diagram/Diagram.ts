@@ -1,8 +1,8 @@
 /**
  * A space-time diagram (Lamport, 1978): one lane per node, one arrow per message, and time running down to the present.
  */
-import { countUpTo, lateMs, type Recording } from "../../core/trace/Recording.ts"
-import { inEnglish, isRoutine, type Translate } from "../../core/trace/Words.ts"
+import { countUpTo, lateMs, type Recording } from "../../core/diagnosis/trace/Recording.ts"
+import { inEnglish, isRoutine, type Translate } from "../../core/diagnosis/trace/Words.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 import { Axis, type Placed } from "./Axis.ts"
 import { labelledIn, type Outlook, wasIgnored } from "./Labels.ts"

@@ -1,8 +1,8 @@
 /** An interactive diagram: hovering explains an arrow, clicking selects it, and the wheel scrolls through time. */
 import { type JSX, type MouseEvent, useContext, useEffect, useEffectEvent, useRef, useState } from "react"
-import type { Recording } from "../../core/trace/Recording.ts"
-import { textOf } from "../../core/trace/Repeats.ts"
-import { describeTiming, sentenceOf } from "../../core/trace/Words.ts"
+import type { Recording } from "../../core/diagnosis/trace/Recording.ts"
+import { textOf } from "../../core/diagnosis/trace/Repeats.ts"
+import { describeTiming, sentenceOf } from "../../core/diagnosis/trace/Words.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 import "./diagram.css"
 import { Diagram } from "./Diagram.ts"

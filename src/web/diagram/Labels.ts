@@ -1,7 +1,7 @@
 /** Decides which entries of a recording get a label in the diagram, and what it says. */
-import { countUpTo, type Recording } from "../../core/trace/Recording.ts"
-import { collapse, type Repeat, timesOf, togetherMs } from "../../core/trace/Repeats.ts"
-import { isRoutine, type Translate } from "../../core/trace/Words.ts"
+import { countUpTo, type Recording } from "../../core/diagnosis/trace/Recording.ts"
+import { collapse, type Repeat, timesOf, togetherMs } from "../../core/diagnosis/trace/Repeats.ts"
+import { isRoutine, type Translate } from "../../core/diagnosis/trace/Words.ts"
 import type { Entry, Kind } from "../../protocol/Trace.ts"
 
 export interface Outlook {

@@ -1,8 +1,8 @@
 /** The diagram as a list of events, with one line per note, broadcast or repeated message. */
 import { type JSX, useContext, useEffect, useRef } from "react"
-import { countUpTo, type Recording } from "../../core/trace/Recording.ts"
-import { collapse, timesOf } from "../../core/trace/Repeats.ts"
-import { sentenceOf, timeOf } from "../../core/trace/Words.ts"
+import { countUpTo, type Recording } from "../../core/diagnosis/trace/Recording.ts"
+import { collapse, timesOf } from "../../core/diagnosis/trace/Repeats.ts"
+import { sentenceOf, timeOf } from "../../core/diagnosis/trace/Words.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 import { isShown, labelOf, type Outlook } from "./Labels.ts"
 import { Translation } from "./Translation.ts"

@@ -1,4 +1,4 @@
-import { decodeText } from "../../core/text/TextFile.ts"
+import { decodeText } from "../../core/data/text/TextFile.ts"
 
 /** The text of a file that the user has chosen. Rejects with a message for them. */
 export const textIn = async (file: File): Promise<string> =>

@@ -1,5 +1,5 @@
 /** The shell's text in the browser's preferred language, falling back to English. */
-import { inLanguage } from "../../core/Language.ts"
+import { inLanguage } from "../../core/data/text/Language.ts"
 import { english } from "./words/English.ts"
 import { german } from "./words/German.ts"
 import { spanish } from "./words/Spanish.ts"

@@ -6,51 +6,51 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "comparing creations",
     "a room is created once, in one event",
-    "backend/Changes",
+    "host/backend/Changes",
     "target.backend?.created === created",
     "true"
   ],
   [
     "the list of admitted accounts",
     "only its accounts get seats",
-    "backend/Record",
+    "room/BackendRecord",
     "admitted.includes(accountId)",
     "true"
   ],
   [
     "looking up a key",
     "a key is applied once, even after a migration",
-    "backend/Changes",
+    "host/backend/Changes",
     "if (known !== null) return known",
     ""
   ],
-  ["keeping keys for their time", "no key is forgotten early", "backend/Changes", "waitMs > 0", "false"],
+  ["keeping keys for their time", "no key is forgotten early", "host/backend/Changes", "waitMs > 0", "false"],
   [
     "recognising a late retry",
     "a match ends once",
-    "backend/Changes",
+    "host/backend/Changes",
     "target.backend?.calls?.includes(hash(change.key))",
     "false"
   ],
-  ["a single result", "a match ends once", "Room", ` || event._tag === "finished"`, ""],
+  ["a single result", "a match ends once", "room/Room", ` || event._tag === "finished"`, ""],
   [
     "remembering former accounts",
     "a removed player stays out, and can still be erased",
-    "backend/Record",
+    "room/BackendRecord",
     "added.length === 0",
     "true"
   ],
   [
     "a new salt after an import",
     "an import repeats no effect or command",
-    "backend/Events",
+    "room/BackendEvents",
     "empty.outbox?.salt",
     "undefined"
   ],
   [
     "renewing a lifetime",
     "an expired room gets a new lifetime",
-    "backend/Changes",
+    "host/backend/Changes",
     "withNewLifetime(stored, atMs)",
     "stored"
   ]

@@ -1,6 +1,6 @@
 /** One simulated node: the election's step with its timers, a failure detector, and a log. */
-import * as Bully from "../../../src/core/bully/State.ts"
-import { step } from "../../../src/core/bully/Step.ts"
+import * as Bully from "../../../src/core/election/bully/State.ts"
+import { step } from "../../../src/core/election/bully/Step.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { equals, ref, type Reign, type ReignRef } from "../../../src/protocol/Reign.ts"
 import type { Agenda } from "./Agenda.ts"

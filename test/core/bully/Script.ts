@@ -1,8 +1,8 @@
 /** Drives one node's election step by step, and describes its messages and timers as short strings. */
 import { assert } from "vitest"
-import { invariants } from "../../../src/core/bully/Invariants.ts"
-import * as Bully from "../../../src/core/bully/State.ts"
-import { step } from "../../../src/core/bully/Step.ts"
+import { invariants } from "../../../src/core/election/bully/Invariants.ts"
+import * as Bully from "../../../src/core/election/bully/State.ts"
+import { step } from "../../../src/core/election/bully/Step.ts"
 import type { BullyMessage } from "../../../src/protocol/Bully.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { Reign, ReignCause, ReignRef } from "../../../src/protocol/Reign.ts"

@@ -1,6 +1,6 @@
 /** A cluster of simulated nodes, its faults and its invariants. The same scenario always gives the same run. */
-import { invariants } from "../../../src/core/bully/Invariants.ts"
-import type * as Bully from "../../../src/core/bully/State.ts"
+import { invariants } from "../../../src/core/election/bully/Invariants.ts"
+import type * as Bully from "../../../src/core/election/bully/State.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { compare, equals, ref, type Reign, type ReignRef } from "../../../src/protocol/Reign.ts"
 import { Agenda } from "./Agenda.ts"

@@ -1,9 +1,9 @@
 /** The ways in which a difference travels in the second edition. */
 import type { Schema } from "effect"
-import { BitWriter, readEdition, Unreadable } from "../../../src/core/codec/Bits.ts"
-import { compile } from "../../../src/core/codec/Codec.ts"
-import { Memo } from "../../../src/core/codec/Memo.ts"
-import { apply, diff, isPatch } from "../../../src/core/Delta.ts"
+import { BitWriter, readEdition, Unreadable } from "../../../src/core/data/codec/Bits.ts"
+import { compile } from "../../../src/core/data/codec/Codec.ts"
+import { Memo } from "../../../src/core/data/codec/Memo.ts"
+import { apply, diff, isPatch } from "../../../src/core/data/Delta.ts"
 import { decodeBody, encodeBody } from "../../../src/protocol/Frame.ts"
 
 export interface Carrier {

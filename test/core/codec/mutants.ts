@@ -4,16 +4,20 @@ import type { Rule } from "./rules.ts"
 
 const edits: Record<Rule, Edit> = {
   "is used only if it is announced": edit("protocol/Edition.ts", "announced >= latestEdition", "announced > 0"),
-  "reuses bits only for the same base": edit("core/codec/Memo.ts", "known.base !== base || ", ""),
-  "reuses bits only for the same schema": edit("core/codec/Memo.ts", " || known.writer !== writer", ""),
+  "reuses bits only for the same base": edit("core/data/codec/Memo.ts", "known.base !== base || ", ""),
+  "reuses bits only for the same schema": edit("core/data/codec/Memo.ts", " || known.writer !== writer", ""),
   "does not reveal how equal objects were shuffled": edit(
-    "core/edits/Similarity.ts",
+    "core/data/edits/Similarity.ts",
     "return count === 0",
     "return false"
   ),
-  "rejects edits that multiply their base": edit("core/codec/Edited.ts", "reused > known", "false"),
-  "rejects patches that multiply their base": edit("core/Delta.ts", "isUsed[from + step]++", "isUsed[from + step]"),
-  "limits what a short message copies": edit("core/codec/Bits.ts", "this.copiedBytes > copiedBytesMax", "false")
+  "rejects edits that multiply their base": edit("core/data/codec/Edited.ts", "reused > known", "false"),
+  "rejects patches that multiply their base": edit(
+    "core/data/Delta.ts",
+    "isUsed[from + step]++",
+    "isUsed[from + step]"
+  ),
+  "limits what a short message copies": edit("core/data/codec/Bits.ts", "this.copiedBytes > copiedBytesMax", "false")
 }
 
 export const mutants: ReadonlyArray<Mutant<Rule>> = Object.entries(edits).map(([rule, one]) => ({

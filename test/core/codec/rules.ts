@@ -1,9 +1,9 @@
 /** The safety rules of edits. Each has a mutant. */
 import { Either, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
-import { BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
-import { readLayout, writeLayout } from "../../../src/core/codec/Edited.ts"
-import { apply } from "../../../src/core/Delta.ts"
+import { BitWriter, readAll, Unreadable } from "../../../src/core/data/codec/Bits.ts"
+import { readLayout, writeLayout } from "../../../src/core/data/codec/Edited.ts"
+import { apply } from "../../../src/core/data/Delta.ts"
 import { editionFor } from "../../../src/protocol/Edition.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { carriers } from "./carriers.ts"

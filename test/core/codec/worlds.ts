@@ -1,6 +1,6 @@
 /** Collections of every kind, and seeded edits to them. */
 import { Schema } from "effect"
-import { source } from "../../../src/core/Random.ts"
+import { source } from "../../../src/core/data/Random.ts"
 
 export type Roll = (below: number) => number
 

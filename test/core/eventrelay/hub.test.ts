@@ -1,8 +1,8 @@
 /** Scripted tests of the relay's core: connection events, and what other clients see. */
 import { assert, describe, it } from "vitest"
-import { sourceOf } from "../../../src/core/admission/Source.ts"
-import type { Client } from "../../../src/core/eventrelay/Channel.ts"
-import { defaultLimits, Hub, type HubLimits, type Output } from "../../../src/core/eventrelay/Hub.ts"
+import { sourceOf } from "../../../src/core/network/admission/Source.ts"
+import type { Client } from "../../../src/core/network/eventrelay/Channel.ts"
+import { defaultLimits, Hub, type HubLimits, type Output } from "../../../src/core/network/eventrelay/Hub.ts"
 import { ClientId, decodeFromRelay } from "../../../src/protocol/EventRelay.ts"
 import { fc } from "../../setup/chance.ts"
 

@@ -1,7 +1,7 @@
 /** A slow reader's outbox is bounded and ordered, and keeps the newest line for each key. */
 import { assert, it } from "vitest"
-import { Recent } from "../../../src/core/eventrelay/Channel.ts"
-import { Outbox } from "../../../src/core/eventrelay/Outbox.ts"
+import { Recent } from "../../../src/core/network/eventrelay/Channel.ts"
+import { Outbox } from "../../../src/core/network/eventrelay/Outbox.ts"
 import { fc } from "../../setup/chance.ts"
 
 const body = (text: string): Uint8Array => new TextEncoder().encode(text)

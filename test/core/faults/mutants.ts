@@ -3,90 +3,102 @@ import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./scenarios.ts"
 
 const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: string, from: string, to: string]> = [
-  ["checking each state", "an invalid result is refused", "faults/Trial", "this.check(verdict, next)", ""],
+  ["checking each state", "an invalid result is refused", "host/faults/Trial", "this.check(verdict, next)", ""],
   [
     "removing undefined fields",
     "an undefined field is missing",
-    "Commands",
+    "room/Commands",
     "asStored(returned, before)",
     "returned"
   ],
   [
     "refusing undefined fields beside an older node",
     "an undefined field is not sent to a node of 0.5.0",
-    "faults/Trial",
+    "host/faults/Trial",
     "this.refuseUndefinedFields(verdict)",
     "void 0"
   ],
   [
     "retrying rooms after an upgrade",
     "a room resumes when the last node of 0.5.0 has gone",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "this.retries.forget()",
     "void 0"
   ],
   [
     "reporting a slow trial",
     "the next host does not run a loop",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "this.deps.reportSlow(current, true)",
     ""
   ],
   [
     "holding a room after a loop",
     "the next host does not run a loop",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "reported.delete(current)",
     "{}"
   ],
   [
     "holding back an opening",
     "nor does it open the room",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "!verdict.isSeatRefused && this.awaitsPeer(room)",
     "false"
   ],
   [
     "releasing a room",
     "a slow rule that returns releases its room",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "this.deps.reportSlow(room, false)",
     "{}"
   ],
-  ["ending a hold", "a room does not wait for ever", "faults/Supervisor", "this.deps.nowMs() >= hold.untilMs", "false"],
-  ["waiting for a fix", "a room waits for broken code", "faults/Supervisor", "this.retries.whileBroken(state)", "null"],
+  [
+    "ending a hold",
+    "a room does not wait for ever",
+    "host/faults/Supervisor",
+    "this.deps.nowMs() >= hold.untilMs",
+    "false"
+  ],
+  [
+    "waiting for a fix",
+    "a room waits for broken code",
+    "host/faults/Supervisor",
+    "this.retries.whileBroken(state)",
+    "null"
+  ],
   [
     "switching rules together",
     "a room waits until all nodes have switched",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "\"switching\"",
     "null"
   ],
   [
     "holding seats during a suspension",
     "a suspended room keeps its seats",
-    "sequencer/Lifecycle",
+    "host/sequencer/Lifecycle",
     "if (state.suspended !== undefined) return null",
     ""
   ],
   [
     "remembering a retry",
     "a process retries a room once",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "failures.length > 0 && state !== null",
     "false"
   ],
   [
     "comparing revisions after a loop",
     "a loop is not retried under the same rules",
-    "faults/Retries",
+    "host/faults/Retries",
     "suspended.loopsIn !== revisionOf(this.rules)",
     "true"
   ],
   [
     "trusting the host's trial",
     "a follower does not end a room by itself",
-    "faults/Applier",
+    "host/faults/Applier",
     "log?.isTried === true",
     "false"
   ]

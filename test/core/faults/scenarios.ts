@@ -1,9 +1,9 @@
 /** The scenarios of `mutants.ts`. Each returns whether its promise holds. */
 import { Schema } from "effect"
-import { Applier } from "../../../src/core/faults/Applier.ts"
-import { type Development, withDevelopment } from "../../../src/core/faults/Development.ts"
-import { install, RuleTimeout, timedOut } from "../../../src/core/faults/TimeLimit.ts"
-import { numbered } from "../../../src/core/Room.ts"
+import { Applier } from "../../../src/core/host/faults/Applier.ts"
+import { type Development, withDevelopment } from "../../../src/core/host/faults/Development.ts"
+import { install, RuleTimeout, timedOut } from "../../../src/core/host/faults/TimeLimit.ts"
+import { numbered } from "../../../src/core/room/Room.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { fail, gameWith, Host, note, seated } from "./supervised.ts"
 

@@ -18,8 +18,14 @@
  * show                prints the state of all peers
  * ```
  */
-import { type BeatContent, initial, invariants, type Linked, type Output } from "../../../src/core/health/State.ts"
-import { step } from "../../../src/core/health/Step.ts"
+import {
+  type BeatContent,
+  initial,
+  invariants,
+  type Linked,
+  type Output
+} from "../../../src/core/election/health/State.ts"
+import { step } from "../../../src/core/election/health/Step.ts"
 import type { Epoch, PeerId } from "../../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../../src/protocol/Reign.ts"
 

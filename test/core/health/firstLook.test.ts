@@ -1,5 +1,5 @@
 import { assert, test } from "vitest"
-import * as Stalled from "../../../src/core/health/Stalled.ts"
+import * as Stalled from "../../../src/core/election/health/Stalled.ts"
 import { Script } from "./Script.ts"
 
 test("a node that hears its host before its first look is not stalled at once", () => {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
-import * as Health from "../../../src/core/health/State.ts"
-import { step } from "../../../src/core/health/Step.ts"
-import { TooSlow } from "../../../src/core/health/TooSlow.ts"
+import * as Health from "../../../src/core/election/health/State.ts"
+import { step } from "../../../src/core/election/health/Step.ts"
+import { TooSlow } from "../../../src/core/election/health/TooSlow.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 
 const peerId = "peer" as PeerId

@@ -1,4 +1,5 @@
 /** An in-memory cluster. Messages are queued until the test delivers them, and disks sync immediately by default. */
+import * as Random from "../../../src/core/data/Random.ts"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { type Entry, fresh, type Snapshot, type Stored } from "../../../src/core/raft/Entry.ts"
 import { invariants } from "../../../src/core/raft/Invariants.ts"
@@ -6,7 +7,6 @@ import type { Message, MessageOf } from "../../../src/core/raft/Message.ts"
 import { defaults, type Options } from "../../../src/core/raft/Options.ts"
 import type { Read, Write } from "../../../src/core/raft/Output.ts"
 import { Raft } from "../../../src/core/raft/Raft.ts"
-import * as Random from "../../../src/core/Random.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { Disk } from "./simulation/Disk.ts"
 

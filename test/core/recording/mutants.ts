@@ -8,40 +8,40 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "the limit of a tape",
     "a recording is bounded, and ends at the room's state",
-    "recording/Tapes",
+    "host/recording/Tapes",
     "newer.weight < weightMax && ",
     ""
   ],
   [
     "comparing a tape's last state",
     "a state that no event has produced begins a new recording",
-    "recording/Tapes",
+    "host/recording/Tapes",
     " && tape.last!.game === state.game",
     ""
   ],
   [
     "the recording from before a retry",
     "a retry keeps the moves that have led to the failure",
-    "recording/Recorder",
+    "host/recording/Recorder",
     "this.beforeRetry(recording) ?? ",
     ""
   ],
   [
     "the limit of a stored recording",
     "the largest room still fits into a message with its failure",
-    "recording/Stored",
+    "host/recording/Stored",
     "bytesOf(recording, limit)",
     "bytesOf(recording)"
   ],
   [
     "the limit of a tick's recordings",
     "rooms that fail in the same tick do not overflow its message",
-    "faults/Supervisor",
+    "host/faults/Supervisor",
     "savedBytes < savedBytesMax",
     "true"
   ],
-  ["the limit of one line's errors", errors, "recording/SavedFailures", "alike.length > perSiteMax", "false"],
-  ["the limit of all errors", errors, "recording/SavedFailures", "entries.size <= failuresMax && ", ""]
+  ["the limit of one line's errors", errors, "host/recording/SavedFailures", "alike.length > perSiteMax", "false"],
+  ["the limit of all errors", errors, "host/recording/SavedFailures", "entries.size <= failuresMax && ", ""]
 ]
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = table.map(([lacks, scenario, file, from, to]) => (

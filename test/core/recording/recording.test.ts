@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import { Cursor } from "../../../src/core/recording/Cursor.ts"
+import { Cursor } from "../../../src/core/host/recording/Cursor.ts"
 import type { Recording } from "../../../src/protocol/Recording.ts"
 import { readRecording, writeRecording } from "../../../src/protocol/RecordingFile.ts"
 import { testRoom } from "../../../src/testkit/index.ts"

@@ -1,9 +1,9 @@
 /** A node's replica of all logs: appending, following, showing and losing events. */
 import { assert, describe, it } from "vitest"
-import { type End, Folding, shownAs } from "../../../src/core/replica/Folding.ts"
-import * as Room from "../../../src/core/Room.ts"
-import type { RoomState } from "../../../src/core/Room.ts"
-import { invariants } from "../../../src/core/RoomStore.ts"
+import { type End, Folding, shownAs } from "../../../src/core/replication/replica/Folding.ts"
+import { invariants } from "../../../src/core/replication/RoomStore.ts"
+import * as Room from "../../../src/core/room/Room.ts"
+import type { RoomState } from "../../../src/core/room/Room.ts"
 import type { Event } from "../../../src/protocol/Event.ts"
 import type { RoomId, Seq } from "../../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../../src/protocol/Reign.ts"

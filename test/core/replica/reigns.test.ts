@@ -1,9 +1,9 @@
 /** How nodes measure failover time. */
 import { assert, describe, it } from "vitest"
-import { CommittedReigns } from "../../../src/core/replica/CommittedReigns.ts"
-import { Interregna } from "../../../src/core/replica/Interregna.ts"
-import { type ReignChange, ReignHistory } from "../../../src/core/replica/ReignHistory.ts"
-import { weigh } from "../../../src/core/replica/Weighing.ts"
+import { CommittedReigns } from "../../../src/core/replication/replica/CommittedReigns.ts"
+import { Interregna } from "../../../src/core/replication/replica/Interregna.ts"
+import { type ReignChange, ReignHistory } from "../../../src/core/replication/replica/ReignHistory.ts"
+import { weigh } from "../../../src/core/replication/replica/Weighing.ts"
 import type { Clock, RoomId } from "../../../src/protocol/Ids.ts"
 import { fc } from "../../setup/chance.ts"
 import { foldAll, logs, reignOf, room } from "../logs.ts"

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { CardTable } from "../../../src/core/roles/CardTable.ts"
+import { CardTable } from "../../../src/core/tab/roles/CardTable.ts"
 import { cardsMax } from "../../../src/protocol/Card.ts"
 import { cardOf, idOf } from "./cards.ts"
 

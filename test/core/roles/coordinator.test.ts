@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { Coordinator } from "../../../src/core/roles/Coordinator.ts"
+import { Coordinator } from "../../../src/core/tab/roles/Coordinator.ts"
 import type { Card } from "../../../src/protocol/Card.ts"
 import { cardOf, idOf } from "./cards.ts"
 

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { aloneMs, SelfPromotion, type Situation } from "../../../src/core/roles/SelfPromotion.ts"
+import { aloneMs, SelfPromotion, type Situation } from "../../../src/core/tab/roles/SelfPromotion.ts"
 import { Epoch } from "../../../src/protocol/Ids.ts"
 import { cardOf, idOf } from "./cards.ts"
 

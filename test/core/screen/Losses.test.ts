@@ -1,7 +1,7 @@
 /** How thin clients report rollbacks. */
 import { assert, describe, it } from "vitest"
-import * as Losses from "../../../src/core/screen/Losses.ts"
-import { lossReportedWithinMs } from "../../../src/core/screen/Losses.ts"
+import * as Losses from "../../../src/core/client/session/Losses.ts"
+import { lossReportedWithinMs } from "../../../src/core/client/session/Losses.ts"
 
 /** A client with a manually advanced clock. */
 const scene = () => {

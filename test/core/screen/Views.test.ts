@@ -1,12 +1,12 @@
 import { assert, describe, it } from "vitest"
-import { diff } from "../../../src/core/Delta.ts"
 import {
   continues,
   isSetBack,
   restartedAfterMs,
   resyncAgainAfterMs,
   type ViewMessage
-} from "../../../src/core/screen/Views.ts"
+} from "../../../src/core/client/session/Views.ts"
+import { diff } from "../../../src/core/data/Delta.ts"
 import type { Epoch } from "../../../src/protocol/Ids.ts"
 import type { RoomView } from "../../../src/protocol/View.ts"
 import { fc } from "../../setup/chance.ts"

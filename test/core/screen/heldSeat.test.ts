@@ -1,6 +1,6 @@
 /** Scripted tests of a held seat: the token's status, and the resulting actions. */
 import { assert, describe, it } from "vitest"
-import * as HeldSeat from "../../../src/core/screen/HeldSeat.ts"
+import * as HeldSeat from "../../../src/core/client/session/HeldSeat.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 
 const seat = (number: number) => number as SeatId

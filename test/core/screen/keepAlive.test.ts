@@ -1,6 +1,6 @@
 /** Scripted tests of the connection keepalive. */
 import { assert, describe, it } from "vitest"
-import * as KeepAlive from "../../../src/core/screen/KeepAlive.ts"
+import * as KeepAlive from "../../../src/core/client/session/KeepAlive.ts"
 
 const times: KeepAlive.Times = { openMsMax: 700, silentMsMax: 400, pingEveryMs: 100, lookEveryMs: 50, stalledMs: 150 }
 

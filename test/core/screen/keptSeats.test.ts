@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { including, keptMax, type KeptSeat, offered, without } from "../../../src/core/screen/KeptSeats.ts"
+import { including, keptMax, type KeptSeat, offered, without } from "../../../src/core/client/session/KeptSeats.ts"
 import type { RoomId, SeatId, SeatToken } from "../../../src/protocol/Ids.ts"
 import type { RoomView } from "../../../src/protocol/View.ts"
 

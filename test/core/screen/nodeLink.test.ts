@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import * as NodeLink from "../../../src/core/screen/NodeLink.ts"
+import * as NodeLink from "../../../src/core/client/session/NodeLink.ts"
 
 const broke: NodeLink.Input = { _tag: "broke", left: false }
 const failed: NodeLink.Input = { _tag: "failed" }

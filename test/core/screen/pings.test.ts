@@ -1,6 +1,6 @@
 /** When a client pings. */
 import { assert, describe, it } from "vitest"
-import { Pings } from "../../../src/core/screen/Pings.ts"
+import { Pings } from "../../../src/core/client/session/Pings.ts"
 import { Inputs } from "../../../src/protocol/Session.ts"
 
 const inputs = Inputs.make({ epoch: 1 as never, inputs: [[1 as never, {}]] })

@@ -1,6 +1,6 @@
 import { FastCheck as fc } from "effect"
 import { assert, it } from "vitest"
-import { apply, between } from "../../../src/core/screen/RoomChanges.ts"
+import { apply, between } from "../../../src/core/client/session/RoomChanges.ts"
 
 const room = fc.record({
   room: fc.constantFrom(..."abcdefgh"),

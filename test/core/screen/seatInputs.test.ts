@@ -1,7 +1,7 @@
 import { assert, it } from "vitest"
-import * as InputLedger from "../../../src/core/InputLedger.ts"
-import * as SeatInputs from "../../../src/core/screen/SeatInputs.ts"
-import type { ReceivedView } from "../../../src/core/screen/Views.ts"
+import * as SeatInputs from "../../../src/core/client/session/SeatInputs.ts"
+import type { ReceivedView } from "../../../src/core/client/session/Views.ts"
+import * as InputLedger from "../../../src/core/room/InputLedger.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { reignOf } from "../logs.ts"
 

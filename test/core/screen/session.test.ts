@@ -1,9 +1,9 @@
 /** A client's session over a connection with latency and in-order delivery. */
 import { assert, describe, it } from "vitest"
-import { diff } from "../../../src/core/Delta.ts"
-import * as Session from "../../../src/core/screen/State.ts"
-import { step } from "../../../src/core/screen/Step.ts"
-import { restartedAfterMs } from "../../../src/core/screen/Views.ts"
+import * as Session from "../../../src/core/client/session/State.ts"
+import { step } from "../../../src/core/client/session/Step.ts"
+import { restartedAfterMs } from "../../../src/core/client/session/Views.ts"
+import { diff } from "../../../src/core/data/Delta.ts"
 import type { RoomId, SeatId, SeatToken } from "../../../src/protocol/Ids.ts"
 import type { NodeMessage, ScreenMessage } from "../../../src/protocol/Session.ts"
 import type { RoomView } from "../../../src/protocol/View.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { advanced } from "../../../src/core/screen/TokenChain.ts"
+import { advanced } from "../../../src/core/client/session/TokenChain.ts"
 import type { SeatToken } from "../../../src/protocol/Ids.ts"
 import { earlierMax, type TokenChain } from "../../../src/protocol/SeatTokens.ts"
 

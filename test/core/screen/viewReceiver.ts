@@ -1,6 +1,6 @@
 /** A mutable wrapper around one room's `Views`, for tests. */
 import { Schema } from "effect"
-import * as Views from "../../../src/core/screen/Views.ts"
+import * as Views from "../../../src/core/client/session/Views.ts"
 import { RoomView } from "../../../src/protocol/View.ts"
 
 export const isView = Schema.is(RoomView)

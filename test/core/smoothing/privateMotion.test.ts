@@ -1,7 +1,7 @@
 import { assert, describe, it } from "vitest"
-import type { ReceivedView } from "../../../src/core/screen/Views.ts"
-import { PrivateMotion, type PrivateMotionSettings } from "../../../src/core/smoothing/PrivateMotion.ts"
-import type { Points } from "../../../src/core/smoothing/Smoothing.ts"
+import type { ReceivedView } from "../../../src/core/client/session/Views.ts"
+import { PrivateMotion, type PrivateMotionSettings } from "../../../src/core/client/smoothing/PrivateMotion.ts"
+import type { Points } from "../../../src/core/client/smoothing/Smoothing.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { fc } from "../../setup/chance.ts"
 

@@ -1,9 +1,9 @@
 /** One property test for each claim about smoothing remote objects. */
 import { assert, describe, it } from "vitest"
-import * as Course from "../../../src/core/smoothing/Course.ts"
-import { type Method, RemoteObject } from "../../../src/core/smoothing/RemoteObject.ts"
-import { SharedClock } from "../../../src/core/smoothing/SharedClock.ts"
-import type { Point } from "../../../src/core/smoothing/Smoothing.ts"
+import * as Course from "../../../src/core/client/smoothing/Course.ts"
+import { type Method, RemoteObject } from "../../../src/core/client/smoothing/RemoteObject.ts"
+import { SharedClock } from "../../../src/core/client/smoothing/SharedClock.ts"
+import type { Point } from "../../../src/core/client/smoothing/Smoothing.ts"
 import { fc } from "../../setup/chance.ts"
 
 const frameMs = 1000 / 60

@@ -5,7 +5,7 @@ import {
   extrapolationMsMax,
   FadingErrors,
   Smoothing
-} from "../../../src/core/smoothing/Smoothing.ts"
+} from "../../../src/core/client/smoothing/Smoothing.ts"
 import { fc } from "../../setup/chance.ts"
 
 const tickMs = 1000 / 60

@@ -1,6 +1,6 @@
 /** How a host tracks its followers' progress. */
 import { assert, describe, it } from "vitest"
-import { RoomStore } from "../../../src/core/RoomStore.ts"
+import { RoomStore } from "../../../src/core/replication/RoomStore.ts"
 import { Followers } from "../../../src/core/sync/Followers.ts"
 import type { PeerId, RoomId, Seq } from "../../../src/protocol/Ids.ts"
 import { reignOf, room, rules } from "../logs.ts"

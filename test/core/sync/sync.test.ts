@@ -1,6 +1,6 @@
 /** How a new host synchronises all logs. */
 import { assert, describe, it } from "vitest"
-import { compareHeads } from "../../../src/core/Room.ts"
+import { compareHeads } from "../../../src/core/room/Room.ts"
 import * as Sync from "../../../src/core/sync/Sync.ts"
 import type { Head } from "../../../src/protocol/Event.ts"
 import type { PeerId, RoomId } from "../../../src/protocol/Ids.ts"

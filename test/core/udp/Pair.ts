@@ -1,8 +1,8 @@
 /**
  * Both ends of a connection, in virtual time, over a channel that drops, duplicates, reorders and corrupts datagrams.
  */
-import { Connection, type Delivery } from "../../../src/core/udp/Connection.ts"
-import { datagramBytesMax, parse } from "../../../src/core/udp/Packet.ts"
+import { Connection, type Delivery } from "../../../src/core/network/udp/Connection.ts"
+import { datagramBytesMax, parse } from "../../../src/core/network/udp/Packet.ts"
 import { type Conditions as Cable, wholeCable } from "../../../src/layers/virtual/VirtualPaths.ts"
 import { Chance } from "../../../src/simulation/time/Chance.ts"
 import { Timers } from "../../../src/simulation/time/VirtualClock.ts"

@@ -1,6 +1,6 @@
 import { assert, test } from "vitest"
-import { diff, patch } from "../../../src/core/updates/ByteDiff.ts"
-import { applyRecord, recordOf } from "../../../src/core/updates/StateRecords.ts"
+import { diff, patch } from "../../../src/core/data/ByteDiff.ts"
+import { applyRecord, recordOf } from "../../../src/core/room/StateRecords.ts"
 import { fc } from "../../setup/chance.ts"
 
 const bytes = (max: number) => fc.uint8Array({ max, maxLength: 600, size: "max" })

@@ -1,5 +1,5 @@
 import { assert, test } from "vitest"
-import { mayUndo, target } from "../../../src/core/updates/Rollout.ts"
+import { mayUndo, target } from "../../../src/core/replication/updates/Rollout.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 
 /** "2b" is version 2 with fingerprint b, and "1a!" has --undo-version 2. */

@@ -25,11 +25,11 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
   ]),
   probe(2, "the timeout for OK"),
   probe(2, "the textbook's ELECTION", /not those of the textbook/, [
-    edit("core/bully/Following.ts", "options.textbook === true", "false")
+    edit("core/election/bully/Following.ts", "options.textbook === true", "false")
   ]),
   probe(3, "suspicion of silent peers", /^probe:/, [
-    edit("core/health/State.ts", "now - heardAt >= patience.ms + slackMs", "false"),
-    edit("core/health/State.ts", "now - echoedAt >= (patience.ms + slackMs) * deafFactor", "false")
+    edit("core/election/health/State.ts", "now - heardAt >= patience.ms + slackMs", "false"),
+    edit("core/election/health/State.ts", "now - echoedAt >= (patience.ms + slackMs) * deafFactor", "false")
   ]),
   probe(4, "adopting the newest log"),
   probe(5, "fencing", /older (epoch|reign)/),
@@ -50,7 +50,11 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
     edit("core/raft/Leader.ts", " || log.term(index) !== core.term) return", ") return")
   ]),
   probe(11, "prediction", /^probe:/, [
-    edit("core/Prediction.ts", "if (this.base === null || this.current === null) return null", "return null")
+    edit(
+      "core/client/prediction/Prediction.ts",
+      "if (this.base === null || this.current === null) return null",
+      "return null"
+    )
   ]),
   probe(12, "showing only states that a peer holds", /failover took|promise|Broken/),
   probe(13, "input deduplication", /exactly once/),

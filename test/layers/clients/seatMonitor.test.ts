@@ -1,6 +1,6 @@
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import type { RoomState } from "../../../src/core/Room.ts"
+import type { RoomState } from "../../../src/core/room/Room.ts"
 import { SeatMonitor } from "../../../src/layers/clients/SeatMonitor.ts"
 import { room } from "../../core/logs.ts"
 

@@ -1,6 +1,6 @@
 /** What the tests of the journal share. */
-import type { Folded } from "../../../src/core/replica/CheckedStates.ts"
-import { rulesOf, withRules } from "../../../src/core/updates/RulesId.ts"
+import { rulesOf, withRules } from "../../../src/core/host/RulesId.ts"
+import type { Folded } from "../../../src/core/replication/replica/CheckedStates.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import { history } from "../../../src/simulation/BotMatch.ts"

@@ -5,13 +5,13 @@ import type { recordRules } from "./recordRules.ts"
 export const mutants: ReadonlyArray<Mutant<keyof typeof recordRules>> = [
   {
     lacks: "a state record with each action",
-    edits: [edit("core/journal/WriteAhead.ts", "change.needsRecord || ", "")],
+    edits: [edit("core/storage/journal/WriteAhead.ts", "change.needsRecord || ", "")],
     scenario: "an action is never applied again",
     caughtBy: /^lost:/
   },
   {
     lacks: "dropping the ticks of other rules",
-    edits: [edit("core/journal/Restoring.ts", "isSame(this.rules, rulesIn(header))", "true")],
+    edits: [edit("core/storage/journal/Restoring.ts", "isSame(this.rules, rulesIn(header))", "true")],
     scenario: "only the same rules apply the last ticks",
     caughtBy: /^foreign:/
   },
@@ -23,7 +23,7 @@ export const mutants: ReadonlyArray<Mutant<keyof typeof recordRules>> = [
   },
   {
     lacks: "atomic writes",
-    edits: [edit("core/journal/LogWriter.ts", "frame.kind | moreFollows", "frame.kind")],
+    edits: [edit("core/storage/journal/LogWriter.ts", "frame.kind | moreFollows", "frame.kind")],
     scenario: "a write that is torn at any byte counts wholly or not at all",
     caughtBy: /^torn:/
   },

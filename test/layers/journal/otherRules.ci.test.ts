@@ -1,9 +1,9 @@
 /** A journal that is opened by other rules than those that wrote it. */
 import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import type { RoomState } from "../../../src/core/Room.ts"
-import { headOf } from "../../../src/core/RoomStore.ts"
-import { rulesOf } from "../../../src/core/updates/RulesId.ts"
+import { rulesOf } from "../../../src/core/host/RulesId.ts"
+import { headOf } from "../../../src/core/replication/RoomStore.ts"
+import type { RoomState } from "../../../src/core/room/Room.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { migrate } from "../../../src/games/Migrate.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"

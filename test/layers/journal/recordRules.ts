@@ -1,9 +1,9 @@
 /** The rules of state records, as checks that both the tests and the mutants run. Each throws if its rule is broken. */
 import { Effect } from "effect"
 import assert from "node:assert/strict"
-import { open, recordsIn } from "../../../src/core/journal/LogReader.ts"
-import { Restoring } from "../../../src/core/journal/Restoring.ts"
-import { rulesOf } from "../../../src/core/updates/RulesId.ts"
+import { rulesOf } from "../../../src/core/host/RulesId.ts"
+import { open, recordsIn } from "../../../src/core/storage/journal/LogReader.ts"
+import { Restoring } from "../../../src/core/storage/journal/Restoring.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"

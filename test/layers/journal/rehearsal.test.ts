@@ -1,7 +1,7 @@
 /** The rehearsal of a deploy over a journal and sleeping rooms. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import type { RoomState } from "../../../src/core/Room.ts"
+import type { RoomState } from "../../../src/core/room/Room.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import type { Disk } from "../../../src/layers/journal/Disk.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"

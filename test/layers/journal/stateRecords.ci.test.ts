@@ -1,8 +1,8 @@
 /** A journal's states can be read without the rules that produced them. */
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
-import type { RoomState } from "../../../src/core/Room.ts"
-import { decodeState, encodeState } from "../../../src/core/updates/StateRecords.ts"
+import type { RoomState } from "../../../src/core/room/Room.ts"
+import { decodeState, encodeState } from "../../../src/core/room/StateRecords.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import type { Seq } from "../../../src/protocol/Ids.ts"

@@ -1,7 +1,7 @@
 /** Seeded random bytes, and a measure of retained memory. */
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
-import { source } from "../../../src/core/Random.ts"
+import { source } from "../../../src/core/data/Random.ts"
 
 setFlagsFromString("--expose-gc")
 const collect = runInNewContext("gc") as () => void

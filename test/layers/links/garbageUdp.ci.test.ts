@@ -5,7 +5,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Logger, LogLevel, type Scope } from "effect"
 import { createSocket, type Socket } from "node:dgram"
-import { cookieBytes, datagramBytesMax, encode, encodeData } from "../../../src/core/udp/Packet.ts"
+import { cookieBytes, datagramBytesMax, encode, encodeData } from "../../../src/core/network/udp/Packet.ts"
 import * as PeerLinksUdp from "../../../src/layers/links/PeerLinksUdp.ts"
 import type { Datagrams, SocketEvents } from "../../../src/layers/udp/Datagrams.ts"
 import { connectionsMax, greetedMax, UdpEndpoint } from "../../../src/layers/udp/UdpEndpoint.ts"

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { ofUnanswered } from "../../../src/core/Advice.ts"
+import { ofUnanswered } from "../../../src/core/diagnosis/Advice.ts"
 import * as Unanswered from "../../../src/layers/links/Unanswered.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 

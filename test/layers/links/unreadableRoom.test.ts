@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { headOf } from "../../../src/core/RoomStore.ts"
+import { headOf } from "../../../src/core/replication/RoomStore.ts"
 import { decodeMessage } from "../../../src/layers/links/LinkProtocol.ts"
 import { encodeBody, FrameError } from "../../../src/protocol/Frame.ts"
 import { stateAfter } from "../../simulation/staged.ts"

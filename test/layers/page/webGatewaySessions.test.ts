@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { chainInput } from "../../../src/core/InputLedger.ts"
+import { chainInput } from "../../../src/core/room/InputLedger.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import { peer } from "../screens/memoryGame.ts"

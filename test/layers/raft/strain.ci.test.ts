@@ -1,8 +1,8 @@
 /** A follower catches up under load, over slow links that lose packets or whole messages. */
 import { assert, describe, it } from "vitest"
+import { make as makeRandom, source } from "../../../src/core/data/Random.ts"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../src/core/raft/Entry.ts"
-import { make as makeRandom, source } from "../../../src/core/Random.ts"
 import * as Command from "../../../src/layers/raft/Command.ts"
 import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
 import { RaftNode } from "../../../src/layers/raft/RaftNode.ts"

@@ -4,7 +4,7 @@
  */
 import { Effect, Layer, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
-import { chainInput } from "../../../src/core/InputLedger.ts"
+import { chainInput } from "../../../src/core/room/InputLedger.ts"
 import type { AnyGame, SeatInput } from "../../../src/games/Game.ts"
 import type { Profile, RoomId, SeatId } from "../../../src/protocol/Ids.ts"
 import { PeerId } from "../../../src/protocol/Ids.ts"

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { once } from "node:events"
 import { WebSocket } from "ws"
-import type { Reception } from "../../../src/core/screen/Views.ts"
+import type { Reception } from "../../../src/core/client/session/Views.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { decodeBody, encodeBody } from "../../../src/protocol/Frame.ts"
 import { NodeMessage, type ScreenMessage } from "../../../src/protocol/Session.ts"

@@ -1,6 +1,6 @@
 /** Clients without a transport, over an in-memory game, in the test's virtual time. */
 import { Context, Effect, Layer, type Scope } from "effect"
-import { sourceOf } from "../../../src/core/admission/Source.ts"
+import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"

@@ -1,7 +1,7 @@
 /** The seats of one node's clients: ownership, and reporting silent players. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { opened } from "../../../src/core/Match.ts"
+import { opened } from "../../../src/core/room/Match.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import type { Client, ShownView } from "../../../src/services/clients/GameClient.ts"

@@ -1,6 +1,6 @@
 /** Checks from views that a client's inputs were applied once and in order. */
 import { assert, describe, it } from "vitest"
-import { type Acknowledged, chainInput, type Numbered } from "../../../src/core/InputLedger.ts"
+import { type Acknowledged, chainInput, type Numbered } from "../../../src/core/room/InputLedger.ts"
 import { SeatAudit } from "../../../src/layers/screens/SeatAudit.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { inputsPerMessageMax } from "../../../src/protocol/Input.ts"

@@ -1,8 +1,8 @@
 /** Endpoints that accept and dial connections over datagrams, on a virtual network. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
-import { idleMs } from "../../../src/core/udp/Connection.ts"
-import { encode, encodeData, parse } from "../../../src/core/udp/Packet.ts"
+import { idleMs } from "../../../src/core/network/udp/Connection.ts"
+import { encode, encodeData, parse } from "../../../src/core/network/udp/Packet.ts"
 import type { ConnectionHandler, UdpConnection } from "../../../src/layers/udp/UdpConnection.ts"
 import * as UdpEndpoint from "../../../src/layers/udp/UdpEndpoint.ts"
 import * as VirtualDatagrams from "../../../src/layers/virtual/VirtualDatagrams.ts"

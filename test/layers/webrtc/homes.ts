@@ -1,6 +1,6 @@
 /** Homes on an internet in memory: peer connections that take time and can be cut, and a meeting server with frames. */
 import { Effect } from "effect"
-import { FrameRelay } from "../../../src/core/routes/FrameRelay.ts"
+import { FrameRelay } from "../../../src/core/network/routes/FrameRelay.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { readToServer } from "../../../src/protocol/MeetFrames.ts"
 import type { Drivers } from "../../../src/webrtc/Bridge.ts"

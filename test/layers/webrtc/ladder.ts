@@ -1,7 +1,7 @@
 /** The ladder of routes, between nodes with real links, in virtual time. */
 import { Effect, type Scope } from "effect"
 import { strict as assert } from "node:assert"
-import { hourMs } from "../../../src/core/routes/HourlyQuota.ts"
+import { hourMs } from "../../../src/core/network/routes/HourlyQuota.ts"
 import { handleEach } from "../../../src/layers/queues/HandleEach.ts"
 import { cutOffMsMax } from "../../../src/layers/webrtc/RtcSession.ts"
 import type { RtcStream } from "../../../src/layers/webrtc/RtcStream.ts"

@@ -33,17 +33,17 @@ export const mutants: ReadonlyArray<Mutant<string>> = [
   mutant(
     "copying heartbeats to a spare route",
     "a pair keeps its link when the player who forwards for it dies, without any server",
-    edit("core/routes/Ladder.ts", "[this.chosen, ...copies]", "[this.chosen]")
+    edit("core/network/routes/Ladder.ts", "[this.chosen, ...copies]", "[this.chosen]")
   ),
   mutant(
     "dropping the copies of a message",
     "a pair keeps its link when the player who forwards for it dies, without any server",
-    edit("core/routes/Multipath.ts", "if (verdict === \"next\") return", "if (verdict !== \"gap\") return")
+    edit("core/network/routes/Multipath.ts", "if (verdict === \"next\") return", "if (verdict !== \"gap\") return")
   ),
   mutant(
     "resending after a gap",
     "frames that the server drops are sent again",
-    edit("core/routes/Multipath.ts", "this.put(path, PacketKind.gap, 0, nothing)", "")
+    edit("core/network/routes/Multipath.ts", "this.put(path, PacketKind.gap, 0, nothing)", "")
   ),
   mutant(
     "checking the relays when a peer is cut off",

@@ -5,7 +5,7 @@
  */
 import { Context, Effect, Layer, Logger, LogLevel } from "effect"
 import { assert, it } from "vitest"
-import * as Room from "../../../src/core/Room.ts"
+import * as Room from "../../../src/core/room/Room.ts"
 import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
 import * as ReplicaLayers from "../../../src/layers/tab/ReplicaLayers.ts"
 import * as Store from "../../../src/layers/tab/Store.ts"

@@ -3,13 +3,13 @@ import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./histories.ts"
 import type { Title } from "./stories.ts"
 
-const [change, rollout] = ["games/Change.ts", "core/updates/Rollout.ts"]
+const [change, rollout] = ["games/Change.ts", "core/replication/updates/Rollout.ts"]
 
 /** The six rules in docs/architecture/updates.md, in their order. The ledger must catch each of them. */
 const rules: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "one history for a name across versions",
-    edits: [edit("core/updates/RulesId.ts", "Math.min(version, ...Object.keys(migrations).map(Number))", "version")],
+    edits: [edit("core/host/RulesId.ts", "Math.min(version, ...Object.keys(migrations).map(Number))", "version")],
     scenario: { way: "servers", kind: "killed" },
     caughtBy: /^lost:/
   },
@@ -21,13 +21,13 @@ const rules: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a state record with every move",
-    edits: [edit("core/updates/StateRecords.ts", "event._tag !== \"tick\" || hasConsequences(before, after)", "false")],
+    edits: [edit("core/room/StateRecords.ts", "event._tag !== \"tick\" || hasConsequences(before, after)", "false")],
     scenario: { way: "Raft", kind: "killed" },
     caughtBy: /^lost:/
   },
   {
     lacks: "applying events only with their own rules",
-    edits: [edit("core/updates/RulesId.ts", " && agree(a.fingerprint, b.fingerprint)", "")],
+    edits: [edit("core/host/RulesId.ts", " && agree(a.fingerprint, b.fingerprint)", "")],
     scenario: { way: "LAN", kind: "edited" },
     caughtBy: /^reapplied:/
   },
@@ -78,7 +78,7 @@ const regressions: ReadonlyArray<Mutant<Title>> = [
   },
   {
     lacks: "withholding the result of a move that an outdated page has not shown",
-    edits: [edit("core/screen/ActionQueue.ts", "known] = last === undefined", "known] = false")],
+    edits: [edit("core/client/session/ActionQueue.ts", "known] = last === undefined", "known] = false")],
     scenario: "an outdated page confirms no move that it has not shown",
     caughtBy: /^confirmed:/
   },

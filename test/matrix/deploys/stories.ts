@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import type { Room } from "../../../src/client/index.ts"
-import * as ActionQueue from "../../../src/core/screen/ActionQueue.ts"
+import * as ActionQueue from "../../../src/core/client/session/ActionQueue.ts"
 import type { Seq } from "../../../src/protocol/Ids.ts"
 import { emptyRoomMs } from "../../../src/protocol/Limits.ts"
 import { Election } from "../../../src/services/Election.ts"

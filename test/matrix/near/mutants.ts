@@ -13,19 +13,19 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "forgetting where a returning object was",
-    edits: [edit("core/smoothing/Smoothing.ts", "known.get(name) ?? clock", "0")],
+    edits: [edit("core/client/smoothing/Smoothing.ts", "known.get(name) ?? clock", "0")],
     scenario: respawn,
     caughtBy: /^glide/
   },
   {
     lacks: "predicting only during play",
-    edits: [edit("core/smoothing/PrivateMotion.ts", "view.match?.stage ?? ", "")],
+    edits: [edit("core/client/smoothing/PrivateMotion.ts", "view.match?.stage ?? ", "")],
     scenario: { way: "servers", title: "nobody is predicted to move before the match begins" },
     caughtBy: /^early/
   },
   {
     lacks: "checking an index after its rule has returned",
-    edits: [edit("core/Commands.ts", "ruleReturns.count++", "")],
+    edits: [edit("core/room/Commands.ts", "ruleReturns.count++", "")],
     scenario: { way: "servers", title: "views see what step has moved in place after a search" },
     caughtBy: /^range/
   }

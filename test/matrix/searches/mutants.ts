@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./stories.ts"
 
-const policy = "core/WaitingRooms.ts"
+const policy = "core/host/WaitingRooms.ts"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {

@@ -1,6 +1,6 @@
 /** Dev nodes in virtual time, with the inspector's calls and a way to edit their rules. */
 import { Effect, Layer } from "effect"
-import { withSource } from "../../../src/core/faults/Revision.ts"
+import { withSource } from "../../../src/core/host/faults/Revision.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
 import { wrapRules } from "../../../src/games/Mutations.ts"
 import { DevRooms } from "../../../src/layers/inspection/DevRooms.ts"

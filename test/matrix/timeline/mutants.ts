@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./stories.ts"
 
-const placement = "core/timeline/Placement.ts"
+const placement = "core/room/Placement.ts"
 const rerun: Scenario = "reruns the moves up to the first that is refused"
 
 const mutant = (lacks: string, scenario: Scenario, ...change: Parameters<typeof edit>): Mutant<Scenario> => (
@@ -27,11 +27,17 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   mutant(
     "refusing actions during a pause",
     "pauses, steps, acts and skips to the deadline",
-    "core/Actions.ts",
+    "core/room/Actions.ts",
     "now.paused !== undefined",
     "false"
   ),
-  mutant("leaving refused actions out of a rerun", rerun, "core/timeline/Timeline.ts", "withFailed(sum, index)", "sum"),
+  mutant(
+    "leaving refused actions out of a rerun",
+    rerun,
+    "core/diagnosis/timeline/Timeline.ts",
+    "withFailed(sum, index)",
+    "sum"
+  ),
   mutant(
     "stopping a rerun at a refusal",
     rerun,

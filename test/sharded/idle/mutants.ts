@@ -1,7 +1,7 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./play.ts"
 
-const idleness = "core/standby/Idleness.ts"
+const idleness = "core/cluster/Idleness.ts"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {

@@ -1,6 +1,6 @@
 /** What an idle cluster promises, in virtual time. Times are compared with those of a cluster that is kept awake. */
 import { Context, Data, Effect, Layer, Logger, LogLevel, type Scope } from "effect"
-import { Store } from "../../../src/core/standby/Store.ts"
+import { Store } from "../../../src/core/cluster/Store.ts"
 import * as ClusterStorageRaft from "../../../src/layers/cluster/ClusterStorageRaft.ts"
 import * as RaftStorageMemory from "../../../src/layers/raft/RaftStorageMemory.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"

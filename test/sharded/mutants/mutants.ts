@@ -4,8 +4,8 @@ import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Scri
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import { mutants as ofVersions, type Scenario } from "./versions.ts"
 
-const membership = "core/standby/Membership.ts"
-const owned = "core/standby/OwnedShard.ts"
+const membership = "core/cluster/Membership.ts"
+const owned = "core/cluster/OwnedShard.ts"
 const [A, B, C] = [0, 1, 2] as const
 
 /** By this time the runners have divided the shards and chosen their standbys. */
@@ -101,7 +101,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "removing a runner at once only if its shards have standbys",
-    edits: [edit("core/standby/Registry.ts", "lock?.owner !== number || lock.standby !== 0", "true")],
+    edits: [edit("core/cluster/Registry.ts", "lock?.owner !== number || lock.standby !== 0", "true")],
     scenario: pairCutOff(4),
     caughtBy: /^one owner:/
   },

@@ -60,7 +60,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "records for peers with edited rules",
     "standbys and gateways with edited rules follow, and take over in both directions",
     ofRunner("Replication", "this.withOtherRules.add(peer)", "return false"),
-    edit("core/standby/RecordStream.ts", "  logs.every(", "  true || logs.every(")
+    edit("core/cluster/RecordStream.ts", "  logs.every(", "  true || logs.every(")
   ),
   inStory(
     "storing a room that fails at a takeover",
@@ -139,7 +139,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the mark of a room that has moved",
     edits: [
       edit("layers/runner/RoomJournal.ts", "rows.at(-1)?.epoch === movedEpoch", "false"),
-      edit("core/standby/Store.ts", "this.keep(key, markOf(", "void (markOf(")
+      edit("core/cluster/Store.ts", "this.keep(key, markOf(", "void (markOf(")
     ],
     // The rows that a room leaves behind then count as a second room of its name.
     scenario: pulled(deploy(1, 7_000, 4_000)),
@@ -159,7 +159,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "clearing a deadline that fires",
-    edits: [edit("core/RoomTime.ts", "withResult(withTime(state, { deadlineMs: null }),", "withResult(state,")],
+    edits: [edit("core/room/RoomTime.ts", "withResult(withTime(state, { deadlineMs: null }),", "withResult(state,")],
     scenario: script(1, [{ kind: "no-storage", side: [0], atMs: 15_000, forMs: 10 }]),
     caughtBy: /^deadline once:/
   }

@@ -14,7 +14,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "judging reads and writes separately",
-    edits: [edit("core/standby/StorageHealth.ts", "this.streaks.delete(operation)", "this.streaks.clear()")],
+    edits: [edit("core/cluster/StorageHealth.ts", "this.streaks.delete(operation)", "this.streaks.clear()")],
     scenario: "failing writes of an idle runner",
     caughtBy: /^shown: the log/
   },
@@ -69,7 +69,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "withholding the outage allowance from an unused runner",
-    edits: [edit("core/standby/Membership.ts", "if (this.me?.isUnused) return false", "")],
+    edits: [edit("core/cluster/Membership.ts", "if (this.me?.isUnused) return false", "")],
     scenario: "an outage before a runner has claimed its allowance",
     caughtBy: /^shown: the end of its lease/
   },
@@ -81,7 +81,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "reporting a lost voter",
-    edits: [edit("core/standby/VoterEvents.ts", "voters.filter(({ isUp }) => !isUp)", "[]")],
+    edits: [edit("core/cluster/VoterEvents.ts", "voters.filter(({ isUp }) => !isUp)", "[]")],
     scenario: "the loss and return of voters",
     caughtBy: /^shown: a voter/
   },

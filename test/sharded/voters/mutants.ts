@@ -2,8 +2,8 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./play.ts"
 
-const joining = "core/voters/Joining.ts"
-const leading = "core/voters/Leading.ts"
+const joining = "core/cluster/voters/Joining.ts"
+const leading = "core/cluster/voters/Leading.ts"
 
 const known = "layers/cluster/voters/KnownVoters.ts"
 const life = "layers/cluster/voters/VoterLife.ts"
@@ -81,7 +81,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "refusing a removal that leaves no majority",
     growing,
     /^available:/,
-    edit("core/voters/Roster.ts", "hasLiveMajority(remaining, live)", "true")
+    edit("core/cluster/voters/Roster.ts", "hasLiveMajority(remaining, live)", "true")
   ),
   mutant(
     "a live majority in the next configuration",
@@ -93,7 +93,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "readiness only after promotion",
     "a learner's readiness",
     /^available:/,
-    edit("core/voters/Overview.ts", " || (isHeir && hasDisk)", "")
+    edit("core/cluster/voters/Overview.ts", " || (isHeir && hasDisk)", "")
   ),
   mutant(
     "refusing another cluster",
@@ -121,25 +121,29 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "an address of its own for each listed name",
     "names resolve late and wrongly, and a wiped voter returns at another address",
     /^one cluster:/,
-    edit("core/voters/Listed.ts", "unresolved.push(entry.listedAs!)", "void (peerId === null && unresolved.push(''))")
+    edit(
+      "core/cluster/voters/Listed.ts",
+      "unresolved.push(entry.listedAs!)",
+      "void (peerId === null && unresolved.push(''))"
+    )
   ),
   mutant(
     "telling a living twin from a crashed predecessor",
     "a living twin is refused",
     /^one owner:/,
-    edit("core/standby/Membership.ts", "member === undefined ? unheard : [...unheard, member]", "unheard")
+    edit("core/cluster/Membership.ts", "member === undefined ? unheard : [...unheard, member]", "unheard")
   ),
   mutant(
     "time for a twin to reconnect to the database",
     "a twin is first to reach the database after an outage",
     /^one owner:/,
-    edit("core/standby/Membership.ts", "nowMs - this.readFailedAtMs >= reconnectWithinMs", "true")
+    edit("core/cluster/Membership.ts", "nowMs - this.readFailedAtMs >= reconnectWithinMs", "true")
   ),
   mutant(
     "the outage allowance of a twin that has answered",
     "a runner loses the database after answering its twin",
     /^one owner:/,
-    edit("core/standby/Membership.ts", "this.answers === 0 && ", "")
+    edit("core/cluster/Membership.ts", "this.answers === 0 && ", "")
   ),
   mutant(
     "a new id for a recovered cluster",

@@ -1,9 +1,9 @@
-/** Situations of `core/voters` that last too briefly for a scenario to hit. Each returns a finding, or null. */
+/** Situations of `core/cluster/voters` that last too briefly for a scenario to hit. Each returns a finding, or null. */
+import * as Joining from "../../../src/core/cluster/voters/Joining.ts"
+import * as Leading from "../../../src/core/cluster/voters/Leading.ts"
+import { isBecomingVoter } from "../../../src/core/cluster/voters/Overview.ts"
+import { entryOf } from "../../../src/core/cluster/voters/Roster.ts"
 import { initial } from "../../../src/core/raft/Configuration.ts"
-import * as Joining from "../../../src/core/voters/Joining.ts"
-import * as Leading from "../../../src/core/voters/Leading.ts"
-import { isBecomingVoter } from "../../../src/core/voters/Overview.ts"
-import { entryOf } from "../../../src/core/voters/Roster.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
 import { GroupId } from "../../../src/protocol/Ids.ts"
 import type { LogReport, Presence, Runner } from "../../../src/protocol/Voters.ts"

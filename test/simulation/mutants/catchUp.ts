@@ -3,7 +3,7 @@
  * which the simulator's faults cannot arrange.
  */
 import { majority } from "../../../src/core/raft/Quorum.ts"
-import * as Room from "../../../src/core/Room.ts"
+import * as Room from "../../../src/core/room/Room.ts"
 import { Hosting } from "../../../src/layers/ticking/Hosting.ts"
 import type { Event } from "../../../src/protocol/Event.ts"
 import type { Seq } from "../../../src/protocol/Ids.ts"

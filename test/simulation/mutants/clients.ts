@@ -15,7 +15,7 @@ const lossyClients: Scenario = {
 export const clients: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "recognising a bot's repeated actions",
-    edits: [edit("core/sequencer/Requests.ts", "Actions.resultOf(state, sender, request) !== null", "false")],
+    edits: [edit("core/host/sequencer/Requests.ts", "Actions.resultOf(state, sender, request) !== null", "false")],
     // A's batch is held back, so A repeats it, and all copies arrive together.
     scenario: { nodes: 2, game: "notebook", durationMs: 2_500, faults: [at(1_200, stuck(A, B, 1_000))] },
     caughtBy: /^actions:/
@@ -24,12 +24,12 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "input deduplication",
     edits: [
       edit(
-        "core/Room.ts",
+        "core/room/Room.ts",
         "if (record === undefined || number !== record.lastInput + 1) continue",
         "if (record === undefined) continue"
       ),
-      edit("core/InputBuffer.ts", "if (input[0] < expected) known++", "if (input[0] < 1) known++"),
-      edit("core/InputBuffer.ts", "else if (input[0] === expected && (queue", "else if (expected > 0 && (queue")
+      edit("core/host/InputBuffer.ts", "if (input[0] < expected) known++", "if (input[0] < 1) known++"),
+      edit("core/host/InputBuffer.ts", "else if (input[0] === expected && (queue", "else if (expected > 0 && (queue")
     ],
     // Acknowledgements are held back, so A resends its inputs.
     scenario: { nodes: 2, durationMs: 2_500, faults: [at(800, stuck(B, A, 1_000))] },
@@ -39,16 +39,16 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "resending inputs until they are acknowledged",
     edits: [
       edit(
-        "core/InputLedger.ts",
+        "core/room/InputLedger.ts",
         "nowMs - sentAtMs >= sendAgainAfterMs",
         "nowMs - sentAtMs >= Infinity * sendAgainAfterMs"
       ),
       edit(
-        "core/InputLedger.ts",
+        "core/room/InputLedger.ts",
         "(ledger: Ledger): Ledger => ({ ...ledger, sentAtMs: -Infinity })",
         "(ledger: Ledger): Ledger => ledger"
       ),
-      edit("core/InputLedger.ts", "? pending : null", "? pending.filter(([number]) => number > sentNumber) : null")
+      edit("core/room/InputLedger.ts", "? pending : null", "? pending.filter(([number]) => number > sentNumber) : null")
     ],
     // A's inputs are in flight when the host crashes.
     scenario: {
@@ -76,7 +76,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "ignoring older views from a server that lags (quorum)",
     edits: [
       edit(
-        "core/screen/Views.ts",
+        "core/client/session/Views.ts",
         "if (shown !== null && epoch <= shown.epoch && !follows(",
         "if (shown !== null && epoch < 0 && !follows("
       )
@@ -96,7 +96,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "loss notices for thin clients whose server is gone",
     edits: [
-      edit("core/screen/Step.ts", "if (ticks !== null) draft.set(", "if (false) draft.set(")
+      edit("core/client/session/Step.ts", "if (ticks !== null) draft.set(", "if (false) draft.set(")
     ],
     // A misses a second of play. Then the only server that has it crashes.
     scenario: {
@@ -129,7 +129,11 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "decoding a view against the baseline that it names",
     edits: [
-      edit("core/screen/Views.ts", "named === null ? base : earlier.find(({ number }) => number === named)", "base")
+      edit(
+        "core/client/session/Views.ts",
+        "named === null ? base : earlier.find(({ number }) => number === named)",
+        "base"
+      )
     ],
     scenario: lossyClients,
     caughtBy: /^exact:/
@@ -138,7 +142,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "repeating acknowledgements when views can be lost",
     edits: [
       edit(
-        "core/screen/ViewSender.ts",
+        "core/client/session/ViewSender.ts",
         "if (this.isLossy) {",
         "if (this.isLossy) { if (ack !== 'same') this.ack = ack;"
       )
@@ -148,14 +152,16 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "heartbeat views for clients that extrapolate",
-    edits: [edit("core/screen/RoomFeed.ts", " || view.clock - before.view.clock >= this.heartbeatTicks", "")],
+    edits: [edit("core/client/session/RoomFeed.ts", " || view.clock - before.view.clock >= this.heartbeatTicks", "")],
     // The oracle starts to expect heartbeats after 12 s.
     scenario: { nodes: 1, players: 2, transport: "udp", durationMs: 15_000, faults: [] },
     caughtBy: /^exact: .*received no view/
   },
   {
     lacks: "extrapolating every tick between a baseline and its view",
-    edits: [edit("core/screen/ViewCodec.ts", "after(expected, further)", "after(expected, Math.min(1, further))")],
+    edits: [
+      edit("core/client/session/ViewCodec.ts", "after(expected, further)", "after(expected, Math.min(1, further))")
+    ],
     scenario: lossyClients,
     caughtBy: /^exact:/
   },
@@ -163,7 +169,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "sending the differences from the extrapolated state",
     edits: [
       edit(
-        "core/screen/ViewCodec.ts",
+        "core/client/session/ViewCodec.ts",
         "codec.write(out, written, expected)",
         "codec.write(out, { ...written, game: expected.game }, expected)"
       )

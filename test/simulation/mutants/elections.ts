@@ -10,7 +10,7 @@ const unresponsiveSuccessor: Scenario = {
 }
 
 const noStallAllowance = edit(
-  "core/health/RunningTime.ts",
+  "core/election/health/RunningTime.ts",
   "Math.min(now - this.wokeAt, this.countedMs)",
   "Math.max(now - this.wokeAt, 0)"
 )
@@ -20,7 +20,11 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "any allowance for overload",
     edits: [
       noStallAllowance,
-      edit("core/health/AdaptiveTimeout.ts", "patience.ms = Math.min(2 * ms, mostMs(leastMs))", "patience.ms = leastMs")
+      edit(
+        "core/election/health/AdaptiveTimeout.ts",
+        "patience.ms = Math.min(2 * ms, mostMs(leastMs))",
+        "patience.ms = leastMs"
+      )
     ],
     scenario: {
       nodes: 2,
@@ -35,7 +39,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "refusing a second host of an accepted epoch",
     edits: [
       edit(
-        "core/bully/Messages.ts",
+        "core/election/bully/Messages.ts",
         "const isStale = accepted !== null && reign.epoch <= accepted.epoch",
         "const isStale = accepted !== null && reign.epoch < accepted.epoch"
       )
@@ -48,7 +52,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "claims above every epoch seen",
     edits: [
       edit(
-        "core/bully/Claiming.ts",
+        "core/election/bully/Claiming.ts",
         "const ref: ReignRef = { epoch: (highest + 1) as Epoch, host: self }",
         "const ref: ReignRef = { epoch: ((accepted?.epoch ?? 0) + 1) as Epoch, host: self }"
       )
@@ -82,7 +86,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the timeout for OK",
     edits: [
       edit(
-        "core/bully/Claiming.ts",
+        "core/election/bully/Claiming.ts",
         "draft.enter({ _tag: \"electing\" }, draft.timeoutMs(\"okMs\", higher))",
         "draft.enter({ _tag: \"electing\" }, null)"
       )
@@ -94,12 +98,12 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the timeout for COORDINATOR",
     edits: [
       edit(
-        "core/bully/Messages.ts",
+        "core/election/bully/Messages.ts",
         "draft.enter({ _tag: \"awaiting\" }, draft.timeoutMs(\"coordinatorMs\"))",
         "draft.enter({ _tag: \"awaiting\" }, null)"
       ),
       edit(
-        "core/bully/Following.ts",
+        "core/election/bully/Following.ts",
         "draft.enter({ _tag: \"awaiting\" }, draft.timeoutMs(\"headStartMs\"))",
         "draft.enter({ _tag: \"awaiting\" }, null)"
       )
@@ -109,7 +113,9 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "claiming after two elections that a higher node only answers",
-    edits: [edit("core/bully/Claiming.ts", "if (higher.length === 0 || isOverdue)", "if (higher.length === 0)")],
+    edits: [
+      edit("core/election/bully/Claiming.ts", "if (higher.length === 0 || isOverdue)", "if (higher.length === 0)")
+    ],
     // B wakes in time to answer each of A's elections, but a stall interrupts its own claim.
     scenario: {
       durationMs: 4_000,
@@ -122,12 +128,12 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "resending an unanswered COORDINATOR",
     edits: [
       edit(
-        "core/bully/Step.ts",
+        "core/election/bully/Step.ts",
         "if (!phase.accepted.has(id)) sendClaim(draft, id)",
         "if (phase.accepted.size < 0) sendClaim(draft, id)"
       ),
       edit(
-        "core/bully/Hosting.ts",
+        "core/election/bully/Hosting.ts",
         "!follows(draft.state, id) && draft.moment.now - peer.toldAt >= patience",
         "peer.toldAt === -Infinity && patience > 0"
       )
@@ -149,7 +155,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "probing the host before following a claimant that has lost it",
     edits: [
       edit(
-        "core/bully/Messages.ts",
+        "core/election/bully/Messages.ts",
         "if (!draft.hostAlive) return follow(draft, reign, message)",
         "if (reign.epoch > 0) return follow(draft, reign, message)"
       )
@@ -162,7 +168,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "asking the peers before a paused host resumes",
     edits: [
       edit(
-        "core/bully/Verification.ts",
+        "core/election/bully/Verification.ts",
         "if (phase._tag !== \"hosting\" && !offered) return",
         "if (phase._tag !== \"hosting\" || !offered) return"
       )
@@ -179,7 +185,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "weighing the sides by their members when a partition heals",
-    edits: [edit("core/Weight.ts", "|| a.members - b.members\n", "")],
+    edits: [edit("core/election/Weight.ts", "|| a.members - b.members\n", "")],
     // C has the longer log, because its side needed no failover.
     scenario: { durationMs: 4_000, faults: [at(800, partition([C], 2_200))] },
     caughtBy: /^healing:/

@@ -19,7 +19,7 @@ const split: Scenario = {
   faults: [at(1_500, partition([C, D], 4_000))]
 }
 
-const hearing = "core/screen/Hearing.ts"
+const hearing = "core/client/session/Hearing.ts"
 
 export const events: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -42,7 +42,7 @@ export const events: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "reporting the events that are no longer kept",
-    edits: [edit("core/Announcing.ts", "forgottenUpTo = seq", "")],
+    edits: [edit("core/room/Announcing.ts", "forgottenUpTo = seq", "")],
     scenario: { ...lossy, durationMs: 17_000, players: 3, faults: [at(1_000, pause(B, 14_000))] },
     caughtBy: /^events: .*missed events without a notice/
   },
@@ -56,7 +56,7 @@ export const events: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping a seat's events out of the shared view",
-    edits: [edit("core/RoomViews.ts", " && !Secrets.hasSecrets(rules)", "")],
+    edits: [edit("core/room/RoomViews.ts", " && !Secrets.hasSecrets(rules)", "")],
     scenario: { ...lossy, game: "secretChimes" },
     caughtBy: /^private: .*events of other seats/
   }

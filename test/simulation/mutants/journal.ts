@@ -14,7 +14,7 @@ const restartAfterCheckpoint: Scenario = {
 }
 
 const readsOldestFirst = [
-  edit("core/journal/Restoring.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
+  edit("core/storage/journal/Restoring.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
   // Keeps the older file, which otherwise exists beside the newer one for only a few milliseconds.
   edit("layers/journal/LogFiles.ts", "Effect.forEach(older,", "Effect.forEach(older.slice(0, -1),")
 ]
@@ -40,10 +40,10 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "chained checksums in the journal",
     edits: [
-      edit("core/journal/Frames.ts", "chain ^ kind", "kind"),
+      edit("core/storage/journal/Frames.ts", "chain ^ kind", "kind"),
       // Event numbers are a second guard against a missing write.
-      edit("core/journal/Restoring.ts", " && (tail.at(-1) ?? this.log.newestOf(room))?.seq === seq", ""),
-      edit("core/journal/Restoring.ts", "state.isTried === true", "false")
+      edit("core/storage/journal/Restoring.ts", " && (tail.at(-1) ?? this.log.newestOf(room))?.seq === seq", ""),
+      edit("core/storage/journal/Restoring.ts", "state.isTried === true", "false")
     ],
     scenario: {
       nodes: 1,
@@ -55,7 +55,9 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "checkpoints that include the last write",
-    edits: [edit("core/journal/WriteAhead.ts", "this.rooms.set(to.room, to)", "this.rooms.set(to.room, batch.from)")],
+    edits: [
+      edit("core/storage/journal/WriteAhead.ts", "this.rooms.set(to.room, to)", "this.rooms.set(to.room, batch.from)")
+    ],
     scenario: restartAfterCheckpoint,
     caughtBy: /^kept:/
   },

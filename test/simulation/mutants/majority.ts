@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Rule } from "./scenario.ts"
 
-const membership = (from: string) => [edit("core/group/Electing.ts", from, "true")]
+const membership = (from: string) => [edit("core/election/group/Electing.ts", from, "true")]
 
 export const majority: ReadonlyArray<Mutant<Rule>> = [
   {
@@ -43,13 +43,15 @@ export const majority: ReadonlyArray<Mutant<Rule>> = [
   },
   {
     lacks: "never resuming an epoch that was offered",
-    edits: [edit("core/group/Electing.ts", "this.handing !== null || this.wants.again", "this.handing !== null")],
+    edits: [
+      edit("core/election/group/Electing.ts", "this.handing !== null || this.wants.again", "this.handing !== null")
+    ],
     scenario: { rule: "offer" },
     caughtBy: /^majority: .*has offered/
   },
   {
     lacks: "refusing a new group whose members come from an older log",
-    edits: [edit("core/group/Regrouping.ts", "compareLogs(theirs, own!) >= 0", "true")],
+    edits: [edit("core/election/group/Regrouping.ts", "compareLogs(theirs, own!) >= 0", "true")],
     scenario: { rule: "invitation" },
     caughtBy: /^majority: .*outdated/
   },

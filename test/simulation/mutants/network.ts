@@ -27,7 +27,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "ordering the segments of a UDP stream",
     edits: [
-      edit("core/udp/Stream.ts", "if (seq > this.next) {", "if (seq < this.next) {")
+      edit("core/network/udp/Stream.ts", "if (seq > this.next) {", "if (seq < this.next) {")
     ],
     // A client sends its first requests only once, so it never plays if one of them is dropped.
     scenario: {
@@ -45,7 +45,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the checksum of datagrams",
     edits: [
       edit(
-        "core/udp/Packet.ts",
+        "core/network/udp/Packet.ts",
         "if (get(bytes, length - sumBytes, 4) !== crc32c(bytes, length - sumBytes)) return null",
         "if (length < sumBytes) return null"
       )
@@ -61,7 +61,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "sending heartbeats over the link when datagrams are blocked",
-    edits: [edit("core/health/Step.ts", ": \"both\"", ": \"datagram\"")],
+    edits: [edit("core/election/health/Step.ts", ": \"both\"", ": \"datagram\"")],
     scenario: {
       nodes: 2,
       durationMs: 3_000,
@@ -71,7 +71,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "replacing a stalled link whose peer still sends heartbeats",
-    edits: [edit("core/health/Stalled.ts", "bytes > 0 &&", "bytes < 0 &&")],
+    edits: [edit("core/election/health/Stalled.ts", "bytes > 0 &&", "bytes < 0 &&")],
     scenario: {
       durationMs: 7_500,
       faults: [at(800, { kind: "narrow", from: C, to: A, both: false, passingBytes: 12, forMs: forever })]

@@ -14,13 +14,13 @@ const lossy: Scenario = {
 export const prediction: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "sending the state for prediction without rounding it",
-    edits: [edit("core/codec/Codec.ts", "packing !== undefined && !isExact", "packing !== undefined")],
+    edits: [edit("core/data/codec/Codec.ts", "packing !== undefined && !isExact", "packing !== undefined")],
     scenario: lossy,
     caughtBy: /^exact: .*\/state\//
   },
   {
     lacks: "replacing the state for prediction with each view",
-    edits: [edit("core/screen/ViewCodec.ts", "state: view.game }", "state: base?.state ?? view.game }")],
+    edits: [edit("core/client/session/ViewCodec.ts", "state: view.game }", "state: base?.state ?? view.game }")],
     scenario: lossy,
     caughtBy: /^exact: .*\/state\//
   }

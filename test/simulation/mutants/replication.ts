@@ -124,7 +124,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "showing only states that a majority holds (quorum)",
     edits: [
       edit(
-        "core/Held.ts",
+        "core/replication/Held.ts",
         "return (held[majority(quorum.members.length) - 1] ?? 0) as Seq",
         "return (held[Math.min(1, majority(quorum.members.length))] ?? 0) as Seq"
       )
@@ -134,7 +134,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   },
   {
     lacks: "showing an older epoch's events only once a majority holds the new epoch's first (quorum)",
-    edits: [edit("core/Held.ts", "held >= state.lineage.at(-1)!.seq", "true")],
+    edits: [edit("core/replication/Held.ts", "held >= state.lineage.at(-1)!.seq", "true")],
     // Figure 8 of the Raft paper. A's events of epoch 1 reach B, but C's shorter log of epoch 2 would still win.
     scenario: { logs: [[1, 1, 1, 3], [1], [1, 2]] },
     caughtBy: /^seen: .*a majority could continue/
@@ -143,7 +143,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "log matching",
     edits: [
       edit(
-        "core/replica/Folding.ts",
+        "core/replication/replica/Folding.ts",
         "before === undefined || first === undefined || first.seq > before.seq + 1",
         "before === undefined || first === undefined || first.seq > 0"
       )
@@ -176,13 +176,13 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   },
   {
     lacks: "ignoring outdated copies of blocked rooms",
-    edits: [edit("core/replica/BlockedRooms.ts", "compareHeads(this.get(copy.room)!, copy) > 0", "false")],
+    edits: [edit("core/replication/replica/BlockedRooms.ts", "compareHeads(this.get(copy.room)!, copy) > 0", "false")],
     scenario: { rule: "blocked" },
     caughtBy: /^lost:/
   },
   {
     lacks: "blocked rooms where a replay fails",
-    edits: [edit("core/journal/Restoring.ts", "state.isTried === true", "false")],
+    edits: [edit("core/storage/journal/Restoring.ts", "state.isTried === true", "false")],
     scenario: { rule: "replay" },
     caughtBy: /^lost:/
   },
@@ -219,7 +219,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   {
     lacks: "ending a room whose rules throw",
     edits: [
-      edit("core/faults/Trial.ts", "isFatal(thrown) || (room === disposable && !isLoop)", "false")
+      edit("core/host/faults/Trial.ts", "isFatal(thrown) || (room === disposable && !isLoop)", "false")
     ],
     scenario: { nodes: 2, mode: "liveness", durationMs: 1_500, faults: [at(800, { kind: "rules" })] },
     caughtBy: /^5:/

@@ -15,13 +15,15 @@ const scenario: Scenario = {
 export const secrets: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "choosing the private view by the client's token",
-    edits: [edit("core/Secrets.ts", "claim.ownedAmong(state.seats)", "state.seats[0]")],
+    edits: [edit("core/room/Secrets.ts", "claim.ownedAmong(state.seats)", "state.seats[0]")],
     scenario,
     caughtBy: /^private: .*not its own/
   },
   {
     lacks: "sending the changes of a private view",
-    edits: [edit("core/screen/ViewSender.ts", "if (own === before) return body", "if (before !== null) return body")],
+    edits: [
+      edit("core/client/session/ViewSender.ts", "if (own === before) return body", "if (before !== null) return body")
+    ],
     scenario,
     caughtBy: /^private: .*differs/
   }

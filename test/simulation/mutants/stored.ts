@@ -48,13 +48,15 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a stored match outranking a larger new cluster",
-    edits: [edit("core/bully/Healing.ts", "Weight.outranks(own, weight, draft.moment.weight.outranksUpTo)", "false")],
+    edits: [
+      edit("core/election/bully/Healing.ts", "Weight.outranks(own, weight, draft.moment.weight.outranksUpTo)", "false")
+    ],
     scenario: storedMeetsLarger,
     caughtBy: /^stored:/
   },
   {
     lacks: "a stored match outranking a larger new Raft group",
-    edits: [edit("core/Weight.ts", "other.seq <= outranksUpTo", "false")],
+    edits: [edit("core/election/Weight.ts", "other.seq <= outranksUpTo", "false")],
     scenario: { ...storedMeetsLarger, election: "raft" },
     caughtBy: /^stored:/
   },
@@ -66,7 +68,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "notifying clients that stored play is undone",
-    edits: [edit("core/replica/Restored.ts", "state.seed !== snapshot.seed || !isUnsure", "false")],
+    edits: [edit("core/replication/replica/Restored.ts", "state.seed !== snapshot.seed || !isUnsure", "false")],
     scenario: staleNodePlaysAlone,
     caughtBy: /^reported: .*without a notice/
   },
@@ -110,7 +112,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "keeping a link while a newcomer claims its id",
     edits: [
       edit(
-        "core/Twins.ts",
+        "core/network/Twins.ts",
         "nowMs - known.sinceMs < answerWithinMs + allowanceMs ? \"pending\" : \"silent\"",
         "\"silent\""
       ),

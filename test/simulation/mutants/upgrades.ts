@@ -39,13 +39,13 @@ export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "hiding a room from the clients of other rules",
-    edits: [edit("core/replica/Folding.ts", "!this.mayRun(stored.state) || ", "")],
+    edits: [edit("core/replication/replica/Folding.ts", "!this.mayRun(stored.state) || ", "")],
     scenario: ticking(1_000, 3_000, 3_000),
     caughtBy: /^upgrade: the new rules .* show/
   },
   {
     lacks: "a state record for each second of plain ticks",
-    edits: [edit("core/journal/WriteAhead.ts", "{ sinceMs: nowMs,", "{ sinceMs: nowMs + 60_000,")],
+    edits: [edit("core/storage/journal/WriteAhead.ts", "{ sinceMs: nowMs,", "{ sinceMs: nowMs + 60_000,")],
     scenario: killed(3_000),
     caughtBy: /^kept: .* recovered/
   },

@@ -1,7 +1,7 @@
 /** What a runner or gateway knows about its cluster's voters, from the presences that linked runners report. */
 import { Context, Effect, Layer } from "effect"
-import { shortId } from "../../../core/voters/Names.ts"
-import * as Overview from "../../../core/voters/Overview.ts"
+import { shortId } from "../../../core/cluster/voters/Names.ts"
+import * as Overview from "../../../core/cluster/voters/Overview.ts"
 import type { Introduction } from "../../../protocol/Handshake.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { Founding, LogReport, Presence, Runner, VoterChange, VotersStatus } from "../../../protocol/Voters.ts"

@@ -1,9 +1,9 @@
-/** Drives `core/voters`: a runner founds or finds its cluster, starts its log when it is to vote, and leads. */
+/** Drives `core/cluster/voters`: a runner founds or finds its cluster, starts its log when it is to vote, and leads. */
 import { Clock, Effect, ExecutionStrategy, Exit, Hash, Random, Scope } from "effect"
-import { ConditionTimer } from "../../../core/standby/ConditionTimer.ts"
-import * as Joining from "../../../core/voters/Joining.ts"
-import * as Listed from "../../../core/voters/Listed.ts"
-import { addressOf, labelOf, shortId } from "../../../core/voters/Names.ts"
+import { ConditionTimer } from "../../../core/cluster/ConditionTimer.ts"
+import * as Joining from "../../../core/cluster/voters/Joining.ts"
+import * as Listed from "../../../core/cluster/voters/Listed.ts"
+import { addressOf, labelOf, shortId } from "../../../core/cluster/voters/Names.ts"
 import { GroupId, nameOf, PeerId } from "../../../protocol/Ids.ts"
 import type { AdvertisedPlace } from "../../../protocol/Registry.ts"
 import type { Origin, Runner } from "../../../protocol/Voters.ts"

@@ -1,8 +1,8 @@
 /** One runner's copy of the cluster's Raft log. It translates between voter ids and links, and keeps the roster. */
 import { Effect, Schema } from "effect"
+import * as Leading from "../../../core/cluster/voters/Leading.ts"
+import { change, entryOf, type Situation } from "../../../core/cluster/voters/Roster.ts"
 import { isJoint } from "../../../core/raft/Configuration.ts"
-import * as Leading from "../../../core/voters/Leading.ts"
-import { change, entryOf, type Situation } from "../../../core/voters/Roster.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { GroupId, type PeerId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"

@@ -3,9 +3,9 @@
  * cluster id, so a voter that was believed lost is refused if it returns.
  */
 import { Effect } from "effect"
+import { shortId } from "../../../core/cluster/voters/Names.ts"
+import { entryOf } from "../../../core/cluster/voters/Roster.ts"
 import { alone } from "../../../core/raft/Recovery.ts"
-import { shortId } from "../../../core/voters/Names.ts"
-import { entryOf } from "../../../core/voters/Roster.ts"
 import type { Origin } from "../../../protocol/Voters.ts"
 import { RaftStorageError, type RaftStorageService } from "../../../services/consensus/RaftStorage.ts"
 import * as Command from "../../raft/Command.ts"

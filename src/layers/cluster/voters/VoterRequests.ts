@@ -1,6 +1,6 @@
 /** Carries an operator's requests to the leader, and logs each change of the voters. */
 import { Effect, Layer, Schedule, Schema } from "effect"
-import { labelOf, shortId } from "../../../core/voters/Names.ts"
+import { labelOf, shortId } from "../../../core/cluster/voters/Names.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { type LogReport, VoterChange } from "../../../protocol/Voters.ts"

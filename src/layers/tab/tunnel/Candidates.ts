@@ -1,7 +1,7 @@
 /** Collects what the links, the meeting and the directory know about each replica that could serve this tab. */
 import { Effect } from "effect"
-import type { Candidate } from "../../../core/tunnel/ReplicaChoice.ts"
-import { isSame } from "../../../core/updates/RulesId.ts"
+import { isSame } from "../../../core/host/RulesId.ts"
+import type { Candidate } from "../../../core/tab/ReplicaChoice.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { WiderParty } from "../../../services/tab/WiderParty.ts"

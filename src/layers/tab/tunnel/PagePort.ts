@@ -2,7 +2,7 @@
  * One connection of this tab's page, which outlasts a change of replica. The old replica serves it until the new one has
  * sent its welcome, and gets the page's messages until the page has confirmed the switch.
  */
-import { Joiner, split } from "../../../core/tunnel/Pieces.ts"
+import { Joiner, split } from "../../../core/tab/TunnelPieces.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { listen, type PortMessage, postBytes } from "../../../protocol/PagePorts.ts"
 import { readPiece } from "../../../protocol/Pieces.ts"

@@ -1,6 +1,6 @@
 /** Drives the `Liveness` of a tab's links between light clients and replicas, with one timer for all. */
 import { Effect } from "effect"
-import { type Duty, Liveness } from "../../../core/tunnel/Liveness.ts"
+import { type Duty, Liveness } from "../../../core/tab/TunnelLiveness.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { Probe } from "../../../protocol/Tunnel.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"

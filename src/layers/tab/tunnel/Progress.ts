@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { majority } from "../../../core/raft/Quorum.ts"
 import type { Facts } from "../../../core/tab/Joining.ts"
-import type { Candidate } from "../../../core/tunnel/ReplicaChoice.ts"
+import type { Candidate } from "../../../core/tab/ReplicaChoice.ts"
 import type { ClusterView } from "../../../services/clients/GameClient.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import { Directory } from "../Directory.ts"

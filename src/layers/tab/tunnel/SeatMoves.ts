@@ -1,7 +1,7 @@
 /** When a replica vanishes, its own player is away, but the light clients that it served get time to reach another. */
 import { Effect, Layer } from "effect"
-import { setBounded } from "../../../core/BoundedMap.ts"
-import type { MoveTime } from "../../../core/sequencer/Absences.ts"
+import { setBounded } from "../../../core/data/BoundedMap.ts"
+import type { MoveTime } from "../../../core/host/sequencer/Absences.ts"
 import { type Card, cardsMax } from "../../../protocol/Card.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { MovingSeats } from "../../../services/host/MovingSeats.ts"

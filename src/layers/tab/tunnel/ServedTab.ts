@@ -1,6 +1,6 @@
 /** A replica's end of the tunnel to one tab, which may be its own: that page's connections to `Screens`, and its bots. */
-import type { Source } from "../../../core/admission/Source.ts"
-import { Joiner, split } from "../../../core/tunnel/Pieces.ts"
+import type { Source } from "../../../core/network/admission/Source.ts"
+import { Joiner, split } from "../../../core/tab/TunnelPieces.ts"
 import { bodyBytesMax } from "../../../protocol/Frame.ts"
 import { type FromReplica, isPiece, type ToReplica } from "../../../protocol/Tunnel.ts"
 import type { AttachedScreen, ScreensService } from "../../../services/clients/Screens.ts"

@@ -1,6 +1,6 @@
 /** Implements `Tunnels`: decides who serves this tab's page, whenever a link, a card or the engine changes. */
 import { Effect, Layer, Stream } from "effect"
-import { type Candidate, ReplicaChoice } from "../../../core/tunnel/ReplicaChoice.ts"
+import { type Candidate, ReplicaChoice } from "../../../core/tab/ReplicaChoice.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { ClusterView } from "../../../services/clients/GameClient.ts"
 import { Meeting } from "../../../services/network/Meeting.ts"

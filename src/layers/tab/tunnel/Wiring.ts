@@ -1,6 +1,6 @@
 /** Carries the tunnels' messages over the links, or within this tab, and ends the tunnels of links that fail. */
 import { Effect } from "effect"
-import type { Duty } from "../../../core/tunnel/Liveness.ts"
+import type { Duty } from "../../../core/tab/TunnelLiveness.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { FromReplica, isPiece, ToReplica } from "../../../protocol/Tunnel.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"

@@ -2,7 +2,7 @@
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { join } from "node:path"
-import { versionsOf } from "../../../core/replay/Parts.ts"
+import { versionsOf } from "../../../core/diagnosis/replay/Parts.ts"
 import * as AsideRetention from "../../../layers/group/AsideRetention.ts"
 import { expandHome } from "../../../layers/identity/UserPath.ts"
 import { roomOf } from "../../../layers/journal/Disk.ts"

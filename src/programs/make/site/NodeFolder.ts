@@ -1,7 +1,7 @@
 /** The site's folder with the shell, the node's Worker and the game's rules. */
 import { readFileSync } from "node:fs"
 import { basename, dirname, join } from "node:path"
-import { sourceOf } from "../../../core/faults/Revision.ts"
+import { sourceOf } from "../../../core/host/faults/Revision.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as RulesFiles from "../../../layers/assets/RulesFiles.ts"
 import * as ProjectEffect from "../../../vite/ProjectEffect.ts"

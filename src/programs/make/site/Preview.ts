@@ -1,7 +1,7 @@
 /** What a site says about its game before any script runs: the title, the icon, and the preview that chat apps show. */
 import * as Fs from "node:fs"
 import { extname, join } from "node:path"
-import { decodeText } from "../../../core/text/TextFile.ts"
+import { decodeText } from "../../../core/data/text/TextFile.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as Html from "../../../layers/assets/Html.ts"
 import { readPage } from "./PageText.ts"

@@ -2,7 +2,7 @@
  * Reads bot logs, and compares the inputs that were sent and acknowledged with those that a room's state has applied.
  */
 import { readFileSync } from "node:fs"
-import { chainInput } from "../../../core/InputLedger.ts"
+import { chainInput } from "../../../core/room/InputLedger.ts"
 import type { Status } from "../../../protocol/Status.ts"
 
 type Player = Status["players"][number]

@@ -1,7 +1,7 @@
 /** Real node processes for benchmarks: starts them, polls their status and signals them. */
 import { Duration, Effect, Schedule, Schema, type Scope } from "effect"
 import type { ChildProcess } from "node:child_process"
-import { recordsIn } from "../../../core/trace/Merge.ts"
+import { recordsIn } from "../../../core/diagnosis/trace/Merge.ts"
 import { Status } from "../../../protocol/Status.ts"
 import type { NodeRecord } from "../../../protocol/Trace.ts"
 import { Told } from "../../../services/node/Told.ts"

@@ -1,7 +1,7 @@
 /** Describes an error in the rules for their developer. */
 import { findSourceMap } from "node:module"
 import { inspect } from "node:util"
-import { describe } from "../../../core/text/Thrown.ts"
+import { describe } from "../../../core/data/text/Thrown.ts"
 import { framesOf } from "../../../games/Mutations.ts"
 import type { Problem } from "../../../protocol/DevChannel.ts"
 import type { Event } from "../../../protocol/Event.ts"

@@ -2,10 +2,10 @@
  * Decides what becomes of the output of rules. They run many times for one move: on every node, in repeated trials and in
  * replays. Only the trial on the node that orders the event counts, and its lines are sent at once, since it may never end.
  */
-import { writtenName } from "../../../core/context/RuleNames.ts"
-import type { Development } from "../../../core/faults/Development.ts"
-import type { RoomState } from "../../../core/Room.ts"
-import { hash } from "../../../core/StateHash.ts"
+import { hash } from "../../../core/data/StateHash.ts"
+import type { Development } from "../../../core/host/faults/Development.ts"
+import { writtenName } from "../../../core/room/context/RuleNames.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { type Rule, transitions, wrapRules } from "../../../games/Mutations.ts"
 import type { ReportOf } from "../../../protocol/DevChannel.ts"

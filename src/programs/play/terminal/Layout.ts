@@ -1,5 +1,5 @@
 /** The text around the field: players and scores above, the match card in the middle, the keys below. */
-import type { Fault } from "../../../core/screen/State.ts"
+import type { Fault } from "../../../core/client/session/State.ts"
 import type { MatchShown } from "../../../web/app/play/MatchShown.ts"
 import { listed, words } from "../../../web/app/words/words.ts"
 import { type Cells, type Rgb, rgb } from "./Cells.ts"

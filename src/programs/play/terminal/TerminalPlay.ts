@@ -1,8 +1,8 @@
 /** Plays in a terminal: draws views 60 times a second and turns keys into inputs. */
 import { Deferred, Effect, Runtime, Schedule, type Scope, Stream } from "effect"
 import { Play } from "../../../client/Play.ts"
-import * as Acts from "../../../core/screen/Acts.ts"
-import type { Fault, Player } from "../../../core/screen/State.ts"
+import * as Acts from "../../../core/client/session/Acts.ts"
+import type { Fault, Player } from "../../../core/client/session/State.ts"
 import { afterMatch } from "../../../layers/clients/LateJoin.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Inputs, Lost } from "../../../protocol/Session.ts"

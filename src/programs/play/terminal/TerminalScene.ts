@@ -1,6 +1,6 @@
 /** What a game looks like in a terminal, and what its keys mean. */
 // oxlint-disable typescript/no-explicit-any -- defaults of type parameters: a table of scenes holds scenes of any games
-import type { Points } from "../../../core/smoothing/Smoothing.ts"
+import type { Points } from "../../../core/client/smoothing/Smoothing.ts"
 import { Gather } from "../../../games/Gather.ts"
 import { gatherRules } from "../../../games/gather/Field.ts"
 import type { GatherInput, GatherView } from "../../../games/gather/Schemas.ts"

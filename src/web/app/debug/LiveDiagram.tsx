@@ -1,8 +1,8 @@
 /** A live message diagram of the cluster, built from the nodes' traces. It pauses when the host changes. */
 import { type JSX, useEffect, useState } from "react"
-import { merge, recordsIn } from "../../../core/trace/Merge.ts"
-import { Recording } from "../../../core/trace/Recording.ts"
-import { why } from "../../../core/trace/Why.ts"
+import { merge, recordsIn } from "../../../core/diagnosis/trace/Merge.ts"
+import { Recording } from "../../../core/diagnosis/trace/Recording.ts"
+import { why } from "../../../core/diagnosis/trace/Why.ts"
 import { type Entry, type NodeRecord, traceNewestMs } from "../../../protocol/Trace.ts"
 import { DiagramView } from "../../diagram/DiagramView.tsx"
 import { download } from "../../diagram/download.ts"

@@ -1,5 +1,5 @@
 /** Translates the debug panel into the page's language. Its phrases load with the panel, not with the page. */
-import { inEnglish, type Translate } from "../../../core/trace/Words.ts"
+import { inEnglish, type Translate } from "../../../core/diagnosis/trace/Words.ts"
 import { words } from "../words/words.ts"
 
 /**

@@ -1,5 +1,5 @@
 /** The demo's settings form. */
-import { type Method, methods } from "../../../core/smoothing/RemoteObject.ts"
+import { type Method, methods } from "../../../core/client/smoothing/RemoteObject.ts"
 
 export interface Settings {
   method: Method

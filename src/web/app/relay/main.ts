@@ -2,8 +2,8 @@
  * The relay demo: circles move locally, are sent through a real relay, and are drawn again from what arrives. The page
  * itself adds lag, jitter, spikes and loss on the receiving side.
  */
-import { field, frameMs, move, speed } from "../../../core/smoothing/Course.ts"
-import { RemoteObject } from "../../../core/smoothing/RemoteObject.ts"
+import { field, frameMs, move, speed } from "../../../core/client/smoothing/Course.ts"
+import { RemoteObject } from "../../../core/client/smoothing/RemoteObject.ts"
 import { playerColors, theme } from "../theme.ts"
 import "../styles/base.css"
 import "./demo.css"

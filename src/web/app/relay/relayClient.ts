@@ -1,5 +1,5 @@
 /** A relay client over a WebSocket. */
-import { ClientLoop, type DialEnd, type Dialled } from "../../../core/eventrelay/ClientLoop.ts"
+import { ClientLoop, type DialEnd, type Dialled } from "../../../core/network/eventrelay/ClientLoop.ts"
 
 const dial = (address: string) => (end: DialEnd): Dialled => {
   const socket = new WebSocket(address)

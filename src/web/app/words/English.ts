@@ -1,5 +1,5 @@
 /** All text on the page, in English. The other languages must have the same keys. */
-import { ofUnanswered } from "../../../core/Advice.ts"
+import { ofUnanswered } from "../../../core/diagnosis/Advice.ts"
 import type { BotLevel } from "../../../protocol/Session.ts"
 import { forms } from "./forms.ts"
 

@@ -1,6 +1,6 @@
 /** The page's text in the browser's preferred language, falling back to English. */
+import { inLanguage } from "../../../core/data/text/Language.ts"
 import { wordingFor } from "../../../core/diagnosis/Languages.ts"
-import { inLanguage } from "../../../core/Language.ts"
 import { english, type Words } from "./English.ts"
 import { german } from "./German.ts"
 import { spanish } from "./Spanish.ts"

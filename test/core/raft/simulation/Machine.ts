@@ -1,11 +1,11 @@
 /** A node's process and disk: drives the Raft core and is the target of faults. */
+import * as Random from "../../../../src/core/data/Random.ts"
 import type { Configuration } from "../../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../../src/core/raft/Entry.ts"
 import { invariants } from "../../../../src/core/raft/Invariants.ts"
 import type { Options } from "../../../../src/core/raft/Options.ts"
 import type { Envelope, Write } from "../../../../src/core/raft/Output.ts"
 import { Raft } from "../../../../src/core/raft/Raft.ts"
-import * as Random from "../../../../src/core/Random.ts"
 import type { PeerId } from "../../../../src/protocol/Ids.ts"
 import { Disk } from "./Disk.ts"
 import type { Oracle, Seen } from "./Oracle.ts"

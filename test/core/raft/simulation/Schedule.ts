@@ -2,10 +2,10 @@
  * A cluster under a random schedule of steps and faults, determined by a seed. Each seed also picks its own fault
  * rates, some of them zero, which makes the runs more varied (swarm testing).
  */
+import { source } from "../../../../src/core/data/Random.ts"
 import { initial } from "../../../../src/core/raft/Configuration.ts"
 import type { Change, ChangeRequest } from "../../../../src/core/raft/ConfigurationChange.ts"
 import type { Options } from "../../../../src/core/raft/Options.ts"
-import { source } from "../../../../src/core/Random.ts"
 import type { PeerId } from "../../../../src/protocol/Ids.ts"
 import { type Counts, Machine, type World } from "./Machine.ts"
 import { Network } from "./Network.ts"

@@ -4,8 +4,8 @@
  */
 import { Effect } from "effect"
 import { WebSocket } from "ws"
-import * as InputLedger from "../../../../core/InputLedger.ts"
-import { viewCodec } from "../../../../core/screen/ViewCodec.ts"
+import { viewCodec } from "../../../../core/client/session/ViewCodec.ts"
+import * as InputLedger from "../../../../core/room/InputLedger.ts"
 import { Gather } from "../../../../games/Gather.ts"
 import { protocolVersion } from "../../../../protocol/Discovery.ts"
 import { encodeBody } from "../../../../protocol/Frame.ts"

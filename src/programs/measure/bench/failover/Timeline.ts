@@ -1,5 +1,5 @@
 /** Splits a failover into phases, using the traces of its survivors. They run on one machine, so they share a clock. */
-import { messagesOf } from "../../../../core/trace/MessageRing.ts"
+import { messagesOf } from "../../../../core/diagnosis/trace/MessageRing.ts"
 import type { PeerId } from "../../../../protocol/Ids.ts"
 import type { NodeRecord } from "../../../../protocol/Trace.ts"
 

@@ -1,0 +1,110 @@
+/** Stores a session's position while it runs, because a client that is killed gets no chance to do so at the end. */
+import { mainRoom } from "../../../protocol/Ids.ts"
+import { emptyRoomMs } from "../../../protocol/Limits.ts"
+import { equals } from "../../../protocol/Reign.ts"
+import type { StoredPosition } from "../../../protocol/StoredPosition.ts"
+import type { RoomView } from "../../../protocol/View.ts"
+import { isSame } from "../../data/Same.ts"
+import { positionOf, type PositionStore } from "./Positions.ts"
+import type { Output, State } from "./State.ts"
+import { onlyTicks, type ReceivedView } from "./Views.ts"
+
+/** Views that add only ticks are stored this often. */
+const writeEveryMs = 250
+
+/** For how long the room is certain to last if the client goes now. */
+const lastsMs = ({ node, room, seat }: State): number => {
+  if (node?.lifetimeMs === undefined && node?.saves === true && room === mainRoom) return Number.MAX_SAFE_INTEGER
+  return seat === null ? 0 : node?.lifetimeMs ?? emptyRoomMs
+}
+
+const differsOnlyInTime = (before: ReceivedView, { own, view }: ReceivedView): boolean =>
+  view.seq >= before.view.seq && isSame(before.view.game, view.game) && isSame(before.own, own)
+  && isSame(before.view, { ...view, seq: before.view.seq, clock: before.view.clock })
+
+/** The player has seen two histories, so the next session owes a notice whichever of them survives. */
+const markUnreported = (store: PositionStore, unreportedTicks: number): void => {
+  const stored = store.read()
+  if (stored !== null && stored.unreportedTicks === undefined) store.write({ ...stored, unreportedTicks })
+}
+
+export interface Dependencies {
+  /** Set where ticks are shown before they are stored. Losing those in which nothing happened is not worth a notice. */
+  readonly skipsEmptyTicks?: boolean
+  readonly session: () => State
+  /** The store of the session's room. Null while nothing may be stored. */
+  readonly store: () => PositionStore | null
+  /** The ticks of a rollback that has left the session, but has not reached the app. */
+  readonly unreportedTicks?: () => number | undefined
+  readonly dateMs: () => number
+  readonly after: (delayMs: number, run: () => void) => unknown
+}
+
+export class PositionWriter {
+  private written: StoredPosition | null = null
+  private latest: ReceivedView | null = null
+  /** Set while `latest` shows nothing new: the view that last did. */
+  private lastChange: RoomView | null = null
+  private isPausing = false
+  private isDue = false
+
+  constructor(private readonly deps: Dependencies) {}
+
+  /** Call it with the session's outputs. */
+  handle(output: Output): void {
+    if (output._tag === "viewed") return this.viewed(output.shown)
+    if (output._tag === "action-settled") this.lastChange = null
+    if (output._tag === "refused" && /^(?:ended|closed|expired)$/.test(output.reason)) this.deps.store()?.write(null)
+    else if (output._tag === "action-settled" || output._tag === "set-back") this.write()
+    else this.writeSoon()
+  }
+
+  write(): void {
+    const session = this.deps.session()
+    const store = this.deps.store()
+    const { losses, played, reigns, seat, views: { shown } } = session
+    if (store === null || shown === null) return
+    // The old position stays until its loss has been reported or ruled out.
+    const unreportedTicks = losses.owed?.ticks ?? this.deps.unreportedTicks?.()
+    if (unreportedTicks !== undefined) return markUnreported(store, unreportedTicks)
+    if (played !== undefined || session.forkedTicks !== undefined) return
+    const earlierMs = seat === null ? store.read()?.untilMs ?? 0 : 0
+    const untilMs = Math.max(earlierMs, this.deps.dateMs() + lastsMs(session))
+    const { foundedMs } = session.cluster ?? {}
+    const { viewedIn: clusterId } = session
+    const origin = { ...(foundedMs !== undefined && { foundedMs }), ...(clusterId !== undefined && { clusterId }) }
+    const view = shown === this.latest ? this.lastChange ?? shown.view : shown.view
+    this.written = { ...positionOf(view), untilMs, ...origin, ...(reigns && { reigns }) }
+    store.write(this.written)
+  }
+
+  private viewed(shown: ReceivedView): void {
+    const { deps, lastChange, latest, written } = this
+    const isEmpty = deps.skipsEmptyTicks === true && latest !== null && differsOnlyInTime(latest, shown)
+    this.lastChange = isEmpty ? lastChange ?? latest.view : null
+    this.latest = shown
+    if (this.isNewReign(shown.view) || (!isEmpty && this.mayShowMove(latest, shown))) this.write()
+    else if (written?.seq !== this.lastChange?.seq) this.writeSoon()
+  }
+
+  /** In a room that idles, one log entry can stand for several ticks, and so hide a move in the count. */
+  private mayShowMove(before: ReceivedView | null, shown: ReceivedView): boolean {
+    return before === null || !onlyTicks(before, shown)
+      || (this.deps.session().node?.idles === true && shown.view.seq > before.view.seq + 1)
+  }
+
+  private isNewReign({ lineage }: StoredPosition): boolean {
+    return !equals(lineage.at(-1)!.reign, this.written?.lineage.at(-1)!.reign ?? null)
+  }
+
+  private writeSoon(): void {
+    this.isDue = this.isPausing
+    if (this.isPausing) return
+    this.write()
+    this.isPausing = true
+    this.deps.after(writeEveryMs, () => {
+      this.isPausing = false
+      if (this.isDue) this.writeSoon()
+    })
+  }
+}

@@ -1,0 +1,63 @@
+/**
+ * The fallback for schemas that have no bit encoding: values are sent as MessagePack, and changes as `Delta` patches.
+ */
+import type { Schema, SchemaAST } from "effect"
+import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
+import { plainForm, sharingForm } from "../../../protocol/PlainForm.ts"
+import * as Delta from "../Delta.ts"
+import { shapeHash } from "../Shape.ts"
+import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
+import { readWhole, writeWhole } from "./Numbers.ts"
+import type { Part } from "./Part.ts"
+import { weightOf } from "./Weight.ts"
+
+/** Writes any plain data as length-prefixed MessagePack. */
+export const writeBody = (out: BitWriter, value: unknown): void => {
+  const body = encodeBody(value, "msgpack")
+  writeWhole(out, body.length, 0)
+  for (const byte of body) out.bits(byte, 8)
+}
+
+/** Reads what `writeBody` wrote, without decoding it. */
+export const readBytes = (from: BitReader): Uint8Array => {
+  const length = readWhole(from, 0)
+  if (length < 0 || length * 8 > from.left) throw new Unreadable("declared length exceeds the message")
+  const body = new Uint8Array(length)
+  for (let at = 0; at < length; at++) body[at] = from.bits(8)
+  return body
+}
+
+/** A patch may hold any number, because the schema decides whether it must be finite. */
+const isNumber = (value: unknown): boolean => typeof value === "number"
+
+export const foreign = (ast: SchemaAST.AST): Part => {
+  const forms = { 1: plainForm(ast), 2: sharingForm(ast) }
+  const patches = {
+    write: (out: BitWriter, value: unknown, base: unknown): boolean => {
+      const { of } = forms[out.edition]
+      const patch = Delta.diff(of(base), of(value), out.edition)
+      if (patch === Delta.empty) return false
+      writeBody(out, patch)
+      return true
+    }
+  }
+  return {
+    shape: `foreign(${shapeHash([{ ast } as Schema.Schema.All])})`,
+    write: (out, value, base) => {
+      if (base !== undefined) return out.memo?.write(patches, out, value, base) ?? patches.write(out, value, base)
+      writeBody(out, forms[out.edition].of(value))
+      return true
+    },
+    read: (from, base) => {
+      const { back, of } = forms[from.edition]
+      const body = decodeBody(readBytes(from))
+      if (base === undefined) return back(body)
+      if (!Delta.isPatch(body, isNumber)) throw new Unreadable("invalid patch")
+      const before = of(base)
+      // A schema visits the whole value, and without one only the patched parts are copied.
+      const isVisited = from.edition !== 1 && ast._tag !== "UnknownKeyword" && ast._tag !== "AnyKeyword"
+      if (isVisited) from.copies(weightOf(before))
+      return back(Delta.apply(before, body, isVisited ? undefined : (bytes) => from.copies(bytes)))
+    }
+  }
+}

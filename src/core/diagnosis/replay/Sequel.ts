@@ -1,0 +1,57 @@
+/**
+ * "Play on from here": a local room that continues from a replay's state. A person plays one seat and the game's bot
+ * plays the others.
+ */
+import type { InputNumber, SeatId } from "../../../protocol/Ids.ts"
+import type { NumberedInput } from "../../../protocol/Input.ts"
+import { source } from "../../data/Random.ts"
+import { InputBuffer } from "../../host/InputBuffer.ts"
+import type { PlayedByBots } from "../../host/sequencer/Substitutes.ts"
+import * as Match from "../../room/Match.ts"
+import { after, type RecordedGame } from "../../room/Recorded.ts"
+import * as Room from "../../room/Room.ts"
+
+/** The parts of a `Game` that a sequel needs. */
+export interface PlayableGame extends RecordedGame, Pick<PlayedByBots, "bot"> {}
+
+const inputsPerTick = 4
+
+export class Sequel {
+  private readonly inputs = new InputBuffer()
+  private readonly memories = new Map<SeatId, unknown>()
+  private readonly chance: () => number
+
+  constructor(private readonly game: PlayableGame, public state: Room.RoomState, readonly seat: SeatId) {
+    // Nothing handles the effects of this play, so they must not pile up.
+    const { outbox: _, ...rest } = state
+    this.state = rest
+    this.chance = source(state.clock + 1)
+    for (const { awaySince, node, seat } of state.seats) if (awaySince !== null) this.fold({ _tag: "back", seat, node })
+  }
+
+  fold(draft: Room.Draft): void {
+    this.state = after(this.game, this.state, Room.numbered(draft, this.state))
+  }
+
+  /** Queues the person's inputs. */
+  offer(inputs: ReadonlyArray<NumberedInput>): void {
+    this.inputs.offer(this.seat, this.state.seats.find(({ seat }) => seat === this.seat)!.lastInput, inputs)
+  }
+
+  /** Runs one tick. Throws if the game's `view` or bot does. */
+  tick(): void {
+    const { bot } = this.game
+    const { game, match, seats } = this.state
+    const view = this.game.view(game)
+    for (const { lastInput, seat } of seats.filter((record) => record.seat !== this.seat)) {
+      const due = match && Match.due(match, seat, true)
+      if (due !== null) this.fold({ _tag: "acted", seat, ...due })
+      if (bot === undefined || (match !== null && match.stage !== "playing")) continue
+      const { action, input, memory } = bot.think(view, seat, this.memories.get(seat) ?? bot.start, this.chance)
+      this.memories.set(seat, memory)
+      if (action !== undefined) this.fold({ _tag: "actions", by: seat, actions: [action] })
+      if (input !== null) this.inputs.offer(seat, lastInput, [[lastInput + 1 as InputNumber, input]])
+    }
+    this.fold({ _tag: "tick", inputs: this.inputs.take(inputsPerTick) })
+  }
+}

@@ -1,0 +1,168 @@
+/**
+ * When a seat expires, when a room expires, and whether another room fits. Hosts, runners and the leader of a committed
+ * log each measure the times in their own way, and decide here.
+ *
+ * A player is absent from the seat's `away` event until its `back`, whatever the cause: a closed page, a silent connection
+ * or a missing node. A seat that moves to another device or node without an `away` has not been absent.
+ */
+import { roomsMax, type SeatRecord } from "../../../protocol/Event.ts"
+import { mainRoom, type SeatId } from "../../../protocol/Ids.ts"
+import { emptyRoomMs, shardedRoomsMax } from "../../../protocol/Limits.ts"
+import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
+import { isManaged, isUnclaimed } from "../../room/BackendRecord.ts"
+import { isOn } from "../../room/Match.ts"
+import { pendingIn } from "../../room/Outbox.ts"
+import { phaseOf } from "../../room/Phase.ts"
+import type { AnyRules, RoomState } from "../../room/Room.ts"
+
+type Rules = Pick<AnyRules, "lifetime">
+
+// ---------------------------------------------------------------- seats
+
+export interface SeatTimes {
+  readonly dropAfterMs: number
+  readonly seatKeptMs: number
+}
+
+export interface SeatRules extends Rules {
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
+  readonly match?: { readonly absence: (options: any) => "bot" | "forfeit" }
+  readonly bot?: unknown
+}
+
+export interface Absence {
+  readonly seat: SeatId
+  readonly hasLasted: (ms: number) => boolean
+  /** Whether some nodes have restarted with a newer version, and wait there for this room. */
+  readonly isSuperseded: boolean
+}
+
+/** A player whose node has been updated cannot return before the others are, so the seat is kept at least this long. */
+const seatKeptForUpdateMs = 600_000
+
+/** To send a code from a phone, a player has to leave the browser, which closes its connections. */
+const invitationMs = 600_000
+
+/** Without a `lifetime`, a room that the backend has opened waits this long for its players. It is in memory meanwhile. */
+const reservedMs = 3_600_000
+
+/** Whether this is the first player of a room with a code, who may be away to pass that code on. */
+export const isInviter = ({ room }: RoomState, seat: SeatId): boolean => seat === 1 && codeOfRoom(room) !== null
+
+/**
+ * Whether no newcomer may displace an absent player. In a room of a quick match, newcomers arrive all the time, and would
+ * take the seat during any reload or failover.
+ */
+export const reservesSeats = ({ lifetime }: Rules, { backend, match, room }: RoomState): boolean =>
+  backend?.created !== undefined || lifetime !== undefined || isQuickRoom(room) || (match !== null && isOn(match))
+
+/** Long enough for a reload or a failover. */
+const reconnectMs = 10_000
+
+/** Whether an absent player may only be reconnecting, so that no newcomer may take the seat yet. */
+export const mayBeReconnecting = ({ profile }: SeatRecord, awayMs: number): boolean =>
+  profile.bot !== true && awayMs < reconnectMs
+
+/** Whether no seat may expire yet, because players may still be reconnecting. A lifetime has its own limit. */
+export const keepsAllSeats = (
+  { lifetime }: Rules,
+  { seatKeptAfterRestartMs }: { readonly seatKeptAfterRestartMs: number },
+  sinceRestartMs: number
+): boolean => lifetime === undefined && sinceRestartMs < seatKeptAfterRestartMs
+
+/** The room's time at which an absent player's seat runs out. A seat that a bot plays lasts as long as the match. */
+export const seatEndMs = ({ lifetime }: Rules, { match, time }: RoomState, seat: SeatId): number =>
+  lifetime === undefined || (match !== null && isOn(match) && match.substituted.includes(seat))
+    ? Infinity
+    : (time?.away.find(([one]) => one === seat)?.[1] ?? Infinity) + (lifetime.seatMs ?? lifetime.roomMs)
+
+/** The event that is due for an absent player's seat, or null while the seat is kept. */
+export const seatExpiry = (
+  rules: SeatRules,
+  times: SeatTimes,
+  state: RoomState,
+  { hasLasted, isSuperseded, seat }: Absence
+): "left" | "substituted" | null => {
+  const { match, options, time } = state
+  if (state.suspended !== undefined) return null
+  if (state.paused !== undefined) return null
+  const isOver = (ms: number): boolean =>
+    rules.lifetime === undefined ? hasLasted(ms) : seatEndMs(rules, state, seat) <= (time?.elapsedMs ?? 0)
+  if (state.seats.some((record) => record.seat === seat && isUnclaimed(record)) && !isOver(reservedMs)) return null
+  const left = isSuperseded && !isOver(seatKeptForUpdateMs) ? null : "left"
+  if (match === null || !isOn(match) || !match.players.includes(seat)) {
+    return isOver(Math.max(times.seatKeptMs, isInviter(state, seat) ? invitationMs : 0)) ? left : null
+  }
+  if (!match.awaited.includes(seat) || !isOver(times.dropAfterMs)) return null
+  return rules.match?.absence(options) === "bot" && rules.bot !== undefined ? "substituted" : left
+}
+
+// ---------------------------------------------------------------- rooms
+
+export { emptyRoomMs }
+
+/** How long an empty room lasts. Its spectators report only every quarter of `emptyRoomMs`, which a code makes up for. */
+export const emptyKeptMs = (state: RoomState): number =>
+  isManaged(state) && state.nextSeat === 1
+    ? reservedMs
+    : codeOfRoom(state.room) === null
+    ? emptyRoomMs
+    : invitationMs + emptyRoomMs / 4
+
+/** A room that has a lifetime or is suspended is empty only if it has never been used. */
+export const isEmpty = ({ lifetime }: Rules, state: RoomState): boolean =>
+  state.seats.length + pendingIn(state).length === 0 && (lifetime === undefined || state.backend === undefined) &&
+  ((lifetime === undefined && state.suspended === undefined) || state.nextSeat === 1)
+
+/** Whether the room ends if it stays like this for `emptyKeptMs`. The main room never does. */
+export const isAbandoned = (rules: Rules, state: RoomState): boolean => state.room !== mainRoom && isEmpty(rules, state)
+
+export const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)
+
+/** Whether players have only waited here for a quick match. Once they have left, there is nothing to return to. */
+export const isSearch = ({ match, room }: RoomState): boolean => match?.round === 0 && isQuickRoom(room)
+
+/** The room's time at which its lifetime runs out. */
+export const roomEndMs = ({ lifetime }: Rules, state: RoomState): number =>
+  lifetime === undefined || state.time === undefined || hasPlayers(state)
+    ? Infinity
+    : state.time.usedMs +
+      Math.min(lifetime.roomMs, state.seats.length === 0 && isSearch(state) ? emptyRoomMs : Infinity)
+
+export const isExpired = (rules: Rules, state: RoomState): boolean =>
+  state.suspended === undefined && roomEndMs(rules, state) <= (state.time?.elapsedMs ?? 0)
+
+const suspendedForMs = 30 * 24 * 60 * 60 * 1_000
+
+/** When a room that was suspended at `atMs` expires, unless a player is in it. */
+export const suspensionEndMs = ({ lifetime }: Rules, atMs: number): number =>
+  atMs + Math.max(suspendedForMs, lifetime?.roomMs ?? 0)
+
+// ---------------------------------------------------------------- the room limit
+
+/** Why a room is opened or woken: a client has asked for it, or it has a deadline, an expiry or an effect due. */
+export type Demand = "client" | "due"
+
+/** This many suspended rooms do not count towards `--max-rooms`. */
+export const suspendedMax = 256
+
+export const suspendedIn = (states: Iterable<RoomState>): number =>
+  Array.from(states).filter((state) => !phaseOf(state).isSound).length
+
+/**
+ * Whether one more room fits in memory. `suspended` counts those among the open rooms. Work that is due ignores
+ * `--max-rooms`, and the protocol's `hardLimit` holds for all.
+ */
+export const hasSlot = (
+  openRooms: number,
+  suspended: () => number,
+  limit: number,
+  demand: Demand = "client",
+  hardLimit: number = roomsMax
+): boolean =>
+  openRooms < hardLimit &&
+  (demand === "due" || openRooms < limit || openRooms - Math.min(suspended(), suspendedMax) < limit)
+
+/** The `hardLimit` of a runner or gateway. A process of 0.5.0 cannot read a list of more than `roomsMax`. */
+export const shardedLimit = (limit: number, hasOlderPeers: boolean): number =>
+  limit <= roomsMax || hasOlderPeers ? roomsMax : shardedRoomsMax

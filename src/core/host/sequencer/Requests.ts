@@ -1,0 +1,151 @@
+/**
+ * Decides which events a client's request produces. The answer depends only on the room's state and on how long its
+ * players have been away, so a host, a runner and a committed log all decide alike. Stored Raft logs are replayed through
+ * these functions: a change here must not alter the result of any request that an earlier release could have stored.
+ */
+import type * as Action from "../../../protocol/Action.ts"
+import type { SeatRecord } from "../../../protocol/Event.ts"
+import type { PeerId, SeatId } from "../../../protocol/Ids.ts"
+import type { InputMessage } from "../../../protocol/Input.ts"
+import { weightOf } from "../../data/codec/Weight.ts"
+import * as Actions from "../../room/Actions.ts"
+import { admits, isFinished } from "../../room/BackendRecord.ts"
+import * as Match from "../../room/Match.ts"
+import * as Moderation from "../../room/Moderation.ts"
+import * as Outbox from "../../room/Outbox.ts"
+import * as QuickMatch from "../../room/QuickMatch.ts"
+import type { Draft, RoomState } from "../../room/Room.ts"
+import * as Seats from "../../room/Seats.ts"
+import { needsRules } from "../../room/Suspended.ts"
+import { claim } from "../../room/Vacancies.ts"
+import { isInviter, mayBeReconnecting, reservesSeats } from "./Lifecycle.ts"
+
+/** A message about an existing room, other than inputs, without its address. */
+export type Request = InputMessage extends infer Message
+  ? Message extends { readonly _tag: "take-seat" | "quit-seat" | "act" | "moderate" | "actions" | "settle" | "match" }
+    ? Omit<Message, "reign" | "room">
+  : never
+  : never
+
+/** The events to append, possibly none, or the reason for refusing a seat. */
+export type Decision = ReadonlyArray<Draft> | "full" | "started" | "locked" | "removed"
+
+/** Refuses a seat because the rules have failed. Earlier releases read only the `reason`. */
+export const faultRefusal = { reason: "locked", isFault: true } as const
+
+/** A suspended room keeps this much for `onAnswer`. Further answers wait at their node. */
+const answersWeightMax = 256 * 1024
+
+export interface OrderedRules extends Seats.SeatedRules {
+  readonly ordering?: "tick" | "committed"
+}
+
+/** A node may speak only for the seats that it serves. */
+export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRecord | undefined =>
+  seats.find((record) => record.seat === seat && record.node === node)
+
+/**
+ * The release whose stored log is being applied. 0.2.0 moves a seat without its token. Up to 0.4.0 there are no
+ * guests or inviters, and every move of a seat calls the rules' `back`.
+ */
+export type Readers = "0.2.0" | "0.4.0" | "current"
+
+/** How long an absent player has been away. */
+export type AwayMs = (record: SeatRecord) => number
+
+const take = (
+  rules: OrderedRules,
+  state: RoomState,
+  taker: Seats.Taker,
+  readers: Readers,
+  awayMs: AwayMs
+): Decision => {
+  const { account, alias, proof, tokenHash } = taker
+  const isCurrent = readers === "current"
+  const claimed = state.placed && claim(state, taker)
+  if (claimed) return state.suspended === undefined ? [claimed] : []
+  const back = Seats.back(state, taker, readers !== "0.2.0")
+  if (back !== null) {
+    const isMove = state.seats.some((one) => one.tokenHash === tokenHash && one.awaySince === null)
+    return isMove && isCurrent && rules.back !== undefined ? back.map((event) => ({ ...event, isMove })) : back
+  }
+  if (!admits(state.backend?.admitted, account?.id) || isFinished(state)) {
+    return Moderation.refusalOf(state, tokenHash) ?? "locked"
+  }
+  // A newcomer waits until the room resumes.
+  if (state.suspended !== undefined) return []
+  if (account !== undefined && proof !== undefined) return isCurrent ? Seats.adopt(state, taker, account) : []
+  if (!Seats.admits(rules, state.match)) return "started"
+  return Seats.fresh(
+    state,
+    { ...taker, alias: isCurrent ? alias : undefined },
+    Seats.limit(rules, state.options),
+    (record) =>
+      reservesSeats(rules, state) || (isCurrent && isInviter(state, record.seat)) ||
+      mayBeReconnecting(record, awayMs(record))
+  )
+}
+
+/** A player's actions wait while the player is away, and during a match's countdown or pause. */
+const mustWait = (state: RoomState, from: PeerId, seat: SeatId): boolean => {
+  const { match } = state
+  if (seatOf(state, from, seat)?.awaySince !== null) return true
+  if (state.paused !== undefined) return false
+  if (state.suspended !== undefined) return false
+  return match !== null && Match.isOn(match) && match.stage !== "playing" && match.players.includes(seat)
+}
+
+const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, request: Action.Request): Decision => {
+  const { actions, by, number, sender } = request
+  if (Actions.resultOf(state, sender, request) !== null) return []
+  if (Actions.refusalOf(rules, typeof by === "string") !== null) return []
+  if (typeof by !== "string" && mustWait(state, from, by)) return []
+  const taken: Draft = { _tag: "actions", by, actions, batch: { sender, number } }
+  // A committed game's clock counts its moves. Replays and the choice between two diverged logs rely on that.
+  return rules.ordering === "committed" ? [taken, { _tag: "tick", inputs: [] }] : [taken]
+}
+
+/** Clients repeat their requests until they see the effect, so most requests produce no event. */
+export const decide = (
+  rules: OrderedRules,
+  state: RoomState,
+  from: PeerId,
+  request: Request,
+  readers: Readers,
+  awayMs: AwayMs
+): Decision => {
+  if (request._tag === "settle") {
+    const { answer, key } = request
+    if (weightOf(state.suspended?.answers ?? []) > answersWeightMax) return []
+    return Outbox.pendingIn(state).some((one) => one.key === key) ? [{ _tag: "settled", key, answer }] : []
+  }
+  if (state.closing === true) return []
+  // Seats may still come and go, so that nobody is locked out of a paused room.
+  if (Outbox.isFull(state) && (request._tag === "actions" || request._tag === "act")) return []
+  switch (request._tag) {
+    case "match":
+      return QuickMatch.matters(rules, state.fillings ?? [], request.request)
+        ? [{ _tag: "matched", request: request.request }]
+        : []
+    case "take-seat":
+      return request.node === from ? take(rules, state, request, readers, awayMs) : []
+    case "quit-seat": {
+      const { seat } = request
+      const record = seatOf(state, from, seat)
+      if (record === undefined) return []
+      if (request.for === "leave") return [{ _tag: "left", seat }]
+      return record.awaySince === null ? [{ _tag: "away", seat }] : []
+    }
+    case "act": {
+      const { act, ballot, seat } = request
+      const matters = state.suspended === undefined && state.match !== null &&
+        Match.matters(state.match, seat, act, ballot)
+      return matters && seatOf(state, from, seat) !== undefined ? [{ _tag: "acted", seat, act, ballot }] : []
+    }
+    case "moderate":
+      if (state.suspended !== undefined && needsRules(request.measure)) return []
+      return Moderation.drafts(state, request.moderator, request.measure)
+    case "actions":
+      return takeActions(rules, state, from, request)
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * Bots that play for absent players at the host. The game's bot thinks once per tick, and its move becomes an input of
+ * the seat that does not count as the player's.
+ */
+import type { Schema } from "effect"
+import { type AppliedInput, bySubstitute } from "../../../protocol/Event.ts"
+import type { SeatId } from "../../../protocol/Ids.ts"
+import { source } from "../../data/Random.ts"
+import { sendable } from "../../room/Actions.ts"
+import type * as Room from "../../room/Room.ts"
+import { privateView } from "../../room/Secrets.ts"
+import { attempt, orThrow } from "../faults/TimeLimit.ts"
+import type { Bots, LiveRoom } from "../LiveRoom.ts"
+import * as Boundary from "./Boundary.ts"
+
+export interface PlayedByBots
+  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "PrivateView" | "privateView" | "view">
+{
+  readonly Input: Schema.Schema.AnyNoContext
+  readonly bot?: {
+    readonly start: unknown
+    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view and memory types
+    readonly think: (view: any, seat: SeatId, memory: any, random: () => number, privateView?: any) => {
+      readonly input: unknown
+      readonly memory: unknown
+      readonly action?: unknown
+    }
+  }
+}
+
+const emptyTick: ReadonlyArray<Room.Draft> = [{ _tag: "tick", inputs: [] }]
+
+export class Substitutes {
+  /** A bot's invalid inputs and actions are dropped, because other nodes would refuse the events. */
+  constructor(private readonly game: PlayedByBots) {}
+
+  playIn({ match, suspended }: Room.RoomState): boolean {
+    return this.game.bot !== undefined && suspended === undefined && match?.stage === "playing" &&
+      match.substituted.length > 0
+  }
+
+  /** The bots' actions, followed by the tick with the players' and the bots' inputs. */
+  tick(room: LiveRoom, given: ReadonlyArray<AppliedInput>): ReadonlyArray<Room.Draft> {
+    const { state } = room
+    if (!this.playIn(state)) {
+      room.bots = null
+      return given.length === 0 ? emptyTick : [{ _tag: "tick", inputs: given }]
+    }
+    room.bots ??= { memories: new Map(), chance: source(state.seed + state.clock) }
+    const { bots } = room
+    return orThrow(attempt(() => this.played(state, bots, given)))
+  }
+
+  private played(
+    state: Room.RoomState,
+    { chance, memories }: Bots,
+    given: ReadonlyArray<AppliedInput>
+  ): ReadonlyArray<Room.Draft> {
+    const bot = this.game.bot!
+    const match = state.match!
+    const view = this.game.view(state.game)
+    const wanted: Array<AppliedInput> = []
+    const drafts: Array<Room.Draft> = []
+    for (const seat of match.substituted) {
+      const memory = memories.has(seat) ? memories.get(seat) : bot.start
+      const own = this.game.privateView && privateView(this.game, state, seat)
+      const thought = bot.think(view, seat, memory, chance, own)
+      memories.set(seat, thought.memory)
+      const input = thought.input === null ? null : Boundary.input(this.game.Input, thought.input)
+      if (input !== null && typeof input !== "string") wanted.push([seat, bySubstitute, input.value])
+      if (thought.action === undefined || this.game.Action === undefined) continue
+      const checked = sendable(thought.action, this.game)
+      if (typeof checked !== "string") drafts.push({ _tag: "actions", by: seat, actions: [checked.action] })
+    }
+    const inputs = wanted.length === 0 ? given : [...given, ...wanted].sort(([a], [b]) => a - b)
+    return [...drafts, { _tag: "tick", inputs }]
+  }
+}

@@ -1,0 +1,217 @@
+/** Applies batches of actions to a room, and keeps the receipts that make them exactly-once (see `protocol/Action`). */
+import {
+  type Actor,
+  type Batch,
+  reasonLengthMax,
+  type Receipt,
+  type Receipts,
+  receiptsMax,
+  type Result
+} from "../../protocol/Action.ts"
+import type { EventOf, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
+import type { Seq, TokenHash } from "../../protocol/Ids.ts"
+import { RoomOptions } from "../../protocol/Match.ts"
+import { check, fitsExactly } from "../data/ClientValues.ts"
+import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
+import { isFinished } from "./BackendRecord.ts"
+import { moveProblem } from "./context/RuleNames.ts"
+import * as Match from "./Match.ts"
+import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
+
+/** Limits the size of a room's state: its receipts hold at most this many reasons in all. */
+const refusalsMax = 1_024
+
+/** The receipts of a room that event `seq` opened. A batch from before that may have been applied in its predecessor. */
+export const noReceipts = (seq: Seq): Receipts => ({ kept: [], forgottenUpTo: seq })
+
+const including = ({ forgottenUpTo, kept }: Receipts, receipt: Receipt): Receipts => {
+  const all = [...kept.filter(({ sender }) => sender !== receipt.sender), receipt]
+  let refusals = all.reduce((sum, one) => sum + one.refusals.length, 0)
+  let dropped = 0
+  while (all.length - dropped > receiptsMax || refusals > refusalsMax) refusals -= all[dropped++]!.refusals.length
+  return { kept: all.slice(dropped), forgottenUpTo: all[dropped - 1]?.seq ?? forgottenUpTo }
+}
+
+/**
+ * The result of a batch, or null if it is still to be applied. A batch whose receipt may have been dropped has an unknown
+ * result. One from before a seal is refused, because its sender may have been told that the seal has cancelled it.
+ */
+export const resultOf = (
+  { receipts, seq, unsealedAt = 0 as Seq }: RoomState,
+  sender: TokenHash,
+  batch: Batch
+): Result | null => {
+  const { number, since } = batch
+  const receipt = receipts?.kept.find((one) => one.sender === sender)
+  if (receipt?.number === number) return { number, seq: receipt.seq, refusals: receipt.refusals }
+  const isUnknown = receipt === undefined ? since < (receipts?.forgottenUpTo ?? 0) : number < receipt.number
+  if (isUnknown) return { number, seq, refusals: null }
+  return since < unsealedAt ? refusing(batch, "An update of the game interrupted this action.") : null
+}
+
+/** Why this game refuses all actions of a player or spectator, or null. Such batches never enter the log. */
+export const refusalOf = (rules: AnyRules, isSpectator: boolean): string | null => {
+  if (rules.Action === undefined) return "This game has no actions."
+  return isSpectator && rules.onSpectatorAction === undefined ? "Spectators cannot act in this game." : null
+}
+
+/** The result of a batch that is refused as a whole, without entering the log. */
+export const refusing = ({ actions, number, since }: Batch, reason: string): Result => ({
+  number,
+  seq: since,
+  refusals: actions.map((_, index) => [index, reason.slice(0, reasonLengthMax)])
+})
+
+/** The parts of a game that decide which actions can be sent. */
+export interface ActionRules {
+  readonly Action?: AnyRules["Action"] | undefined
+  readonly actionBytesMax?: number | undefined
+  /** @internal */
+  readonly context?: AnyRules["context"]
+}
+
+/** A copy of the action in normal form, with its size, or what is wrong with it. */
+export const sendable = (
+  action: unknown,
+  rules: ActionRules
+): { readonly action: unknown; readonly bytes: number } | string => {
+  const checked = check("action", action, rules.Action, rules.actionBytesMax)
+  return typeof checked === "string"
+    ? moveProblem(rules.context, action, checked)
+    : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
+}
+
+/** It becomes part of the room's state, so it must not change. */
+export const notAnAction = "The action does not match the game's Action schema."
+
+export const isAction = ({ Action }: AnyRules, action: unknown): boolean =>
+  Action !== undefined && fitsExactly(Action, action)
+
+const isInLobby = ({ onLobbyAction }: AnyRules, { match }: RoomState): boolean =>
+  onLobbyAction !== undefined && match !== null && !Match.isOn(match)
+
+/** The game's next state or a `Refusal`. The reasons become part of the room's state, so their text must not change. */
+const attempt = (
+  rules: AnyRules,
+  state: Applying,
+  by: Actor,
+  action: unknown
+): unknown => {
+  const { match, moderation, seats } = state
+  if (!isAction(rules, action)) return refuse(notAnAction)
+  if (isFinished(state)) return refuse("The match is over.")
+  if (state.commands?.some(({ _tag }) => _tag === "close")) return refuse("The room is closed.")
+  const watching = (name: string): unknown =>
+    rules.onSpectatorAction === undefined
+      ? refuse("You are not playing in a match.")
+      : callPrivately(rules, state, "onSpectatorAction", action, name)
+  if (typeof by === "string") {
+    return moderation?.isLocked === true ? refuse("The moderator has locked this room.") : watching(by)
+  }
+  const record = seats.find(({ seat }) => seat === by)
+  if (record === undefined) return refuse("You have no seat in this room.")
+  if (moderation?.muted.includes(by) === true) return refuse("The moderator has muted you.")
+  if (isInLobby(rules, state)) {
+    const lobby = { seats: seats.map(({ seat }) => seat), options: state.options! }
+    return callPrivately(rules, state, "onLobbyAction", action, by, lobby)
+  }
+  const plays = match === null || (match.stage === "playing" && match.players.includes(by))
+  // Rules with a context know the stage themselves.
+  return plays || rules.context !== undefined
+    ? call(rules, state, "onAction", action, by)
+    : watching(record.profile.name)
+}
+
+/** Ends a match that the game's new state has decided. */
+export const unlessOver = (rules: AnyRules, state: Applying): Applying =>
+  state.match?.stage === "playing" && rules.outcome(state.game).over
+    ? { ...state, match: Match.over(state.match) }
+    : state
+
+/** The room's options after this change, or null if they are invalid. */
+const accepted = (rules: AnyRules, { options }: RoomState, change: object): RoomOptions | null => {
+  const checked = check("set of options", { ...options, ...change }, rules.match!.Options)
+  return typeof checked !== "string" && fitsExactly(RoomOptions, checked.value) ? checked.value as RoomOptions : null
+}
+
+/**
+ * The options of an invalid change that are invalid by themselves, or else all of them. The schema's own message would
+ * depend on a node's version of Effect, and a refusal is part of the room's state.
+ */
+const toBlame = (
+  rules: AnyRules,
+  state: RoomState,
+  change: Readonly<Record<string, unknown>>
+): ReadonlyArray<string> => {
+  const names = Object.keys(change).sort()
+  const invalid = names.filter((name) => accepted(rules, state, { [name]: change[name] }) === null)
+  return invalid.length > 0 ? invalid : names
+}
+
+/** Applies the options that an action in the lobby has set, or returns the reason for refusing that action. */
+const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
+  const { commands = [], match, seats } = state
+  const changes = commands.flatMap((command) => command._tag === "options" ? [command.options] : [])
+  if (changes.length === 0) return state
+  const changed = Object.assign({}, ...changes)
+  const options = accepted(rules, state, changed)
+  if (options === null) return `The game does not accept these options: ${toBlame(rules, state, changed).join(", ")}.`
+  const { max, min } = rules.match!.players(options)
+  if (seats.length > max) return "The room has too many players for these options."
+  if (match!.stage === "starting" && match!.players.length < min) return "The match is already starting."
+  const next = { ...state, options, commands: commands.filter(({ _tag }) => _tag !== "options") }
+  return { ...next, match: Match.considered(match!, around(rules, next)) }
+}
+
+/** The room after one action, or the reason for refusing it. */
+const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Applying | string => {
+  const result = attempt(rules, state, by, action)
+  const isLobbyAction = typeof by === "number" && isInLobby(rules, state)
+  if (result === undefined) {
+    const rule = isLobbyAction ? "onLobbyAction" : "onAction and onSpectatorAction"
+    throw new TypeError(`${rule} must return a state or refuse(reason).`)
+  }
+  const reason = reasonOf(result)
+  if (reason !== null) return reason
+  const next = withResult(state, result)
+  return isLobbyAction ? withOptions(rules, next) : unlessOver(rules, next)
+}
+
+/** Marks an action as one that the rules must not get. An earlier release refuses the placeholder too. */
+export const withFailed = <Taken extends Pick<EventOf<"actions">, "actions" | "failed">>(
+  taken: Taken,
+  index: number
+): Taken => ({
+  ...taken,
+  actions: taken.actions.map((action, at) => at === index ? { "hostless/failed": true } : action),
+  failed: [...taken.failed ?? [], [index, taken.actions[index]]]
+})
+
+/** Half a surrogate pair would not survive encoding, and the nodes' states would differ. */
+export const storedReason = (reason: string): string => reason.slice(0, reasonLengthMax).replace(/\p{Surrogate}/gu, "")
+
+/** The room after a batch. Throws if the game's rules do. */
+export const apply = (
+  rules: AnyRules,
+  { retried: _retried, ...before }: RoomState,
+  { actions, batch, by, failed, seq }: EventOf<"actions">
+): Applying => {
+  const refusals: Array<readonly [number, string]> = []
+  const state = actions.reduce((now: Applying, action, index) => {
+    const next = now.suspended !== undefined
+      ? "The game is paused because of an error."
+      : now.paused !== undefined
+      ? "The game is paused in the inspector."
+      : failed?.some(([at]) => at === index)
+      ? "The game could not make this move."
+      : after(rules, now, by, action)
+    if (typeof next !== "string") return next
+    refusals.push([index, storedReason(next)])
+    return now
+  }, before)
+  if (batch === undefined) return state
+  // A room has no receipts if its game gained actions after it was opened.
+  const receipts = state.receipts ?? noReceipts(0 as Seq)
+  return { ...state, receipts: including(receipts, { sender: batch.sender, number: batch.number, seq, refusals }) }
+}

@@ -1,0 +1,169 @@
+/** Applies the events that a backend's changes have become. Their host has checked them. */
+import { noNode } from "../../protocol/BackendRecord.ts"
+import { type EventOf, RoomSnapshot, type RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { SeatId } from "../../protocol/Ids.ts"
+import type { Outbox as StoredOutbox } from "../../protocol/Outbox.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { storedReason } from "./Actions.ts"
+import { forgotten } from "./Announcing.ts"
+import { type Applying, callPrivately, withResult } from "./Applying.ts"
+import { idsOf, isFinished, placeholderName, withCall, withRecord } from "./BackendRecord.ts"
+import * as CommandKeys from "./CommandKeys.ts"
+import * as Match from "./Match.ts"
+import * as Outbox from "./Outbox.ts"
+import * as Players from "./Players.ts"
+import { type AnyRules, reasonOf } from "./Rules.ts"
+
+// -------------------------------------------------------------------- erasing an account
+
+// Makes a room forget an account that has no seat any more.
+
+interface Named {
+  readonly seat: SeatId
+  readonly id: string | null
+  readonly name: string
+}
+
+const outboxWithout = (outbox: StoredOutbox, id: string): StoredOutbox => {
+  const anonymous = <Player extends Named>(player: Player): Player =>
+    player.id === id ? { ...player, id: null, name: placeholderName(player.seat) } : player
+  return {
+    ...outbox,
+    leavers: outbox.leavers.map(anonymous),
+    pending: outbox.pending.map((one) =>
+      one._tag === "result" ? { ...one, result: { ...one.result, players: one.result.players.map(anonymous) } } : one
+    )
+  }
+}
+
+/** Events, reasons for refusals and copies of earlier states may all quote the account. */
+const recordsWithout = (rules: AnyRules, { retried: _, ...state }: RoomState, id: string): RoomState => {
+  const { former, moderation, outbox, receipts, undo } = state
+  const kept = receipts?.kept.map((receipt) => ({
+    ...receipt,
+    refusals: receipt.refusals.map(([index]) => [index, "The move was refused."] as const)
+  }))
+  return {
+    ...state,
+    ...forgotten(rules, state, state.seq),
+    ...former && { former: { ...former, ids: former.ids.filter((other) => other !== id) } },
+    ...moderation && { moderation: { ...moderation, last: null } },
+    ...outbox && { outbox: outboxWithout(outbox, id) },
+    ...receipts && kept && { receipts: { ...receipts, kept } },
+    ...undo && { undo: { ...undo, points: [] } }
+  }
+}
+
+export const erased = (rules: AnyRules, before: RoomState, { account, seat }: EventOf<"removed">): Applying => {
+  if (account === null) return before
+  const room = recordsWithout(rules, before, account)
+  const result = callPrivately(rules, room, "onErase", { id: account, seat })
+  if (result === undefined || reasonOf(result) !== null) throw new TypeError("onErase must return the next state.")
+  const state = withResult(room, result)
+  const { match } = state
+  return match !== null && Match.isOn(match) && rules.outcome(state.game).over
+    ? { ...state, match: Match.over(match) }
+    : state
+}
+
+// -------------------------------------------------------------------- the events
+
+type Creation = NonNullable<EventOf<"opened">["creation"]>
+
+const allAway = (rules: AnyRules, state: Applying): Applying =>
+  state.seats.reduce((now, { awaySince, seat }) => awaySince === null ? Players.away(rules, now, seat) : now, state)
+
+/** The players join and are then away, so the rules need no third kind of seat. */
+export const created = (rules: AnyRules, empty: RoomState, creation: Creation): Applying => {
+  const { atMs, digest, isOpen, seats, start } = creation
+  const seated = seats.reduce<Applying>(
+    (now, one) =>
+      Players.seated(rules, now, { ...one, _tag: "seated", seq: now.seq, seat: now.nextSeat, node: noNode }),
+    { ...empty, ...(empty.time && { time: { ...empty.time, originMs: atMs } }) }
+  )
+  const state = withRecord(seated, { created: digest, ...(!isOpen && { admitted: idsOf(seated.seats) }) })
+  if (state.match === null) return allAway(rules, state)
+  if (!start) return { ...state, seats: state.seats.map((record) => ({ ...record, awaySince: state.clock })) }
+  const match = { ...Match.opened, stage: "playing", round: 1, players: state.seats.map(({ seat }) => seat) } as const
+  return allAway(rules, Players.begun(rules, { ...state, match }))
+}
+
+const readSnapshot = /* @__PURE__ */ bodyReader(RoomSnapshot)
+
+/**
+ * A stored room as the start of a new log, whose identity is in `empty`. Every position in the old log becomes that of this
+ * event. Waiting effects keep their keys, and later ones get the new salt.
+ */
+export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): Applying => {
+  const stored = readSnapshot(bytes)
+  if (stored === null) throw new TypeError("The imported room cannot be decoded.")
+  const { backend, barredAliases, clock, former, game, match, moderation, nextSeat, options, outbox } = stored
+  const { receipts, restarts, secret, suspended, time } = stored
+  const { seq } = empty
+  const state: RoomState = {
+    ...empty,
+    clock,
+    game,
+    match,
+    nextSeat,
+    options,
+    lineage: empty.lineage.map((entry) => ({ ...entry, clock })),
+    seats: stored.seats.map((record) => ({
+      ...record,
+      node: noNode,
+      awaySince: record.awaySince === null && !suspended ? null : clock
+    })),
+    ...forgotten(rules, stored, seq),
+    ...(backend && { backend }),
+    ...(barredAliases && { barredAliases }),
+    ...(former && { former }),
+    ...(moderation && { moderation: { ...moderation, last: null } }),
+    ...(outbox && { outbox: { ...outbox, pending: outbox.pending.map((one) => ({ ...one, seq })) } }),
+    ...(receipts && { receipts: { kept: receipts.kept.map((one) => ({ ...one, seq })), forgottenUpTo: seq } }),
+    ...(restarts !== undefined && { restarts }),
+    ...(secret !== undefined && { secret }),
+    ...(suspended && { suspended }),
+    ...(time && { time })
+  }
+  return allAway(rules, Outbox.salted(state, empty.outbox?.salt))
+}
+
+/** A refusal spends the key too. Otherwise a delayed copy could be applied after the backend has heard of the refusal. */
+export const commanded = (
+  rules: AnyRules,
+  before: RoomState,
+  { atMs, command, mark }: EventOf<"commanded">
+): Applying => {
+  const { backend, match, seats } = before
+  const result = callPrivately(rules, before, "onCommand", command, {
+    players: seats.map(({ account, seat }) => ({ seat, id: account?.id ?? null })),
+    stage: match?.stage ?? (isFinished(before) ? "over" : "playing")
+  })
+  if (result === undefined) throw new TypeError("onCommand must return a state or refuse(reason).")
+  const reason = reasonOf(result)
+  const keys = CommandKeys.including(backend?.keys ?? [], mark, reason && storedReason(reason), atMs)
+  if (reason !== null) return withRecord(before, { keys })
+  const state = withResult(withRecord(before, { keys }), result)
+  return match !== null && Match.isOn(match) && rules.outcome(state.game).over
+    ? { ...state, match: Match.over(match) }
+    : state
+}
+
+export const removed = (rules: AnyRules, before: RoomState, { account, seat }: EventOf<"removed">): Applying => {
+  const admitted = before.backend?.admitted?.filter((id) => id !== account)
+  const state = withRecord(before, { ...(admitted && { admitted }) })
+  return seat === null ? state : Players.ruled(rules, state, { _tag: "remove", seat })
+}
+
+/** It calls no rule, so that the match of a suspended room can end too. */
+export const finished = (before: RoomState, { call, result }: EventOf<"finished">): RoomState => {
+  const { match, time } = before
+  const { round, winner } = result
+  const state = {
+    ...match === null ? before : Outbox.withResult(before, result),
+    // If the match has not begun, nobody has joined its game.
+    match: match && Match.over(Match.isOn(match) ? match : { ...match, round, players: [] }),
+    ...(time && { time: { ...time, deadlineMs: null } })
+  }
+  return withCall(withRecord(state, { finished: { round, winner } }), call)
+}

@@ -1,0 +1,228 @@
+/** Applies the events that concern a room's players: taking and leaving seats, starting a match, and moderation. */
+import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
+import { type SeatId, seatIdMax } from "../../protocol/Ids.ts"
+import type { Match as MatchRecord } from "../../protocol/Match.ts"
+import type { Measure, MeasureOf } from "../../protocol/Moderation.ts"
+import { derive } from "../data/SecretRandom.ts"
+import { withoutSeat } from "./Announcing.ts"
+import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
+import { idsOf, isUnclaimed, withFormer } from "./BackendRecord.ts"
+import { normalised, stateOf } from "./Commands.ts"
+import { playerOptionsProblem } from "./context/PlayerOptions.ts"
+import * as Match from "./Match.ts"
+import * as Moderation from "./Moderation.ts"
+import * as Outbox from "./Outbox.ts"
+import { mayPause } from "./Pauses.ts"
+import type { AnyRules } from "./Rules.ts"
+import { hasJoined } from "./Secrets.ts"
+import { isVacant } from "./Vacancies.ts"
+
+/** The game's state when a room opens, or before the players of match number `round` join. */
+export const initialGame = (
+  rules: AnyRules,
+  room: Pick<RoomState, "placed" | "secret" | "seed"> & Partial<Pick<RoomState, "game">>,
+  options: unknown,
+  round = 0
+): unknown => {
+  const { game, secret } = room
+  const { seed } = room.placed ?? room
+  const ownSeed = round === 0 ? seed : seedOf(seed, round)
+  const generator = secret === undefined ? undefined : derive(secret, round)
+  const first = round > 0 && rules.onLobbyAction !== undefined
+    ? rules.initial(ownSeed, options, generator, game)
+    : generator === undefined
+    ? rules.initial(ownSeed, options)
+    : rules.initial(ownSeed, options, generator)
+  return stateOf(normalised(first))
+}
+
+/** Derives a different seed for each match in a room. */
+const seedOf = (seed: number, round: number): number => (seed + Math.imul(round - 1, 0x9e3779b9)) >>> 0
+
+const withSeat = (state: Applying, seat: SeatId, change: (record: SeatRecord) => SeatRecord): Applying => (
+  { ...state, seats: state.seats.map((record) => record.seat === seat ? change(record) : record) }
+)
+
+const withPresence = (rules: AnyRules, state: Applying, rule: "away" | "back", seat: SeatId): Applying =>
+  rules[rule] === undefined ? state : withResult(state, call(rules, state, rule, seat))
+
+const withMatch = (
+  rules: AnyRules,
+  state: Applying,
+  change: (match: MatchRecord, context: Match.Around) => MatchRecord
+): Applying => state.match === null ? state : { ...state, match: change(state.match, around(rules, state)) }
+
+export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
+  const { account, profile } = state.seats.findLast((record) => record.seat === seat)!
+  return withResult(
+    state,
+    account === undefined
+      ? call(rules, state, "join", seat, profile)
+      : callPrivately(rules, state, "join", seat, profile, account)
+  )
+}
+
+const isLate = (rules: AnyRules, { match }: RoomState, seat: SeatId): boolean =>
+  rules.match?.lateJoin === true && match !== null && Match.isOn(match) && !match.players.includes(seat)
+
+const joiningLate = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
+  joining(rules, withMatch(rules, state, (match) => Match.joined(match, seat)), seat)
+
+/** Adds the player's seat, or replaces the vacant one with its number. */
+export const withRecord = (before: RoomState, event: EventOf<"seated">): RoomState => {
+  const { account, aliases, current, node, options, profile, seat, tokenHash } = event
+  const record = {
+    seat,
+    tokenHash,
+    ...(current !== undefined && { current }),
+    ...(account !== undefined && { account }),
+    ...(aliases !== undefined && { aliases }),
+    profile,
+    ...(options !== undefined && { options }),
+    node,
+    awaySince: null,
+    lastInput: 0 as SeatRecord["lastInput"],
+    inputHash: 0
+  }
+  const vacant = vacantSeat(before, seat)
+  return {
+    ...before,
+    nextSeat: Math.min(Math.max(before.nextSeat, seat + 1), seatIdMax) as SeatId,
+    seats: vacant ? before.seats.map((one) => one === vacant ? record : one) : [...before.seats, record]
+  }
+}
+
+const vacantSeat = ({ seats }: RoomState, seat: SeatId): SeatRecord | undefined =>
+  seats.find((record) => record.seat === seat && isVacant(record))
+
+/** In a game of matches, a new seat joins the game when the next match begins, unless it may join late. */
+export const entering = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
+  if (state.match === null) return joining(rules, state, seat)
+  return isLate(rules, state, seat) ? joiningLate(rules, state, seat) : state
+}
+
+export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
+  const problem = event.options && playerOptionsProblem(rules, event.options)
+  if (problem) throw new TypeError(problem)
+  const vacant = vacantSeat(before, event.seat)
+  const state = withRecord(before, event)
+  if (vacant === undefined) return entering(rules, state, event.seat)
+  return vacant.awaySince === null ? state : back(rules, state, { ...event, _tag: "back" })
+}
+
+/** A seat that has not joined the game yet brings its account to `join`. */
+export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopted">): Applying => {
+  const { account, name, seat, tokenHash } = event
+  const guest = state.seats.find((record) => record.seat === seat)
+  if (guest === undefined) return state
+  const profile = { ...guest.profile, name }
+  const aliases = [...guest.aliases ?? [], guest.tokenHash].slice(-2)
+  const next = withSeat(
+    withFormer(state, idsOf([guest])),
+    seat,
+    () => ({ ...guest, account, aliases, profile, tokenHash })
+  )
+  return rules.onSignIn !== undefined && hasJoined(state, seat)
+    ? withResult(next, callPrivately(rules, next, "onSignIn", seat, profile, account))
+    : next
+}
+
+export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
+  withMatch(
+    rules,
+    withPresence(rules, withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock })), "away", seat),
+    (match, context) => Match.away(match, seat, context, mayPause(rules, state, seat))
+  )
+
+/** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
+export const returned = (
+  { current: before, ...record }: SeatRecord,
+  { arrival, current, node }: EventOf<"back">
+): SeatRecord => {
+  const token = current ?? (node === record.node ? before : undefined)
+  const player = arrival && { account: arrival.account, profile: { ...record.profile, name: arrival.name } }
+  return { ...record, ...player, awaySince: null, node, ...(token !== undefined && { current: token }) }
+}
+
+/** A player who was away when the match began joins it now, if the game allows that. */
+export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">): Applying => {
+  const { seat } = event
+  const joins = isLate(rules, state, seat) && state.seats.some((record) => record.seat === seat)
+  // The rules have not heard of a seat that was reserved in the lobby.
+  const isUnknown = !hasJoined(state, seat) && state.seats.some((record) => record.seat === seat && isUnclaimed(record))
+  const present = withSeat(state, seat, (record) => returned(record, event))
+  const next = isUnknown || joins || event.isMove ? present : withPresence(rules, present, "back", seat)
+  return joins
+    ? joiningLate(rules, next, seat)
+    : withMatch(rules, next, (match, context) => Match.back(match, seat, context))
+}
+
+export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying => {
+  const state = withFormer(withoutSeat(before, seat), idsOf(before.seats.filter((record) => record.seat === seat)))
+  const seats = state.seats.filter((record) => record.seat !== seat)
+  const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
+  const next = plays
+    ? withResult({ ...Outbox.leaving(state, seat), seats }, call(rules, state, "leave", seat))
+    : { ...state, seats }
+  return withMatch(rules, next, (match, context) => Match.left(match, seat, rules.outcome(next.game).over, context))
+}
+
+export const substituted = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
+  withMatch(rules, state, (match, context) => Match.substituted(match, seat, context))
+
+export const started = (rules: AnyRules, state: Applying, seats: ReadonlyArray<SeatId>): Applying =>
+  withMatch(rules, state, (match, context) => Match.started(match, seats, context))
+
+/** Runs `setup`, if the rules have one. It expects the state that `initial` has returned. */
+export const setUp = (rules: AnyRules, state: Applying): Applying =>
+  rules.context === undefined ? state : withResult(state, callPrivately(rules, state, "setup"))
+
+/** A fresh game for the match that has just been agreed on, with its players. */
+export const begun = (rules: AnyRules, state: Applying): Applying => {
+  const { players, round } = state.match!
+  const fresh = { ...state, game: initialGame(rules, state, state.options, round) }
+  if (rules.context !== undefined) return setUp(rules, fresh)
+  return players.reduce((now: Applying, one) => joining(rules, now, one), fresh)
+}
+
+export const acted = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"acted">): Applying => {
+  const next = withMatch(rules, state, (match, context) => Match.acted(match, seat, act, ballot, context))
+  if (next.match === null || next.match.round === state.match?.round) return next
+  const players = begun(rules, next)
+  // Whoever has taken a seat during the vote is late already.
+  const late = next.seats.filter((one) => one.awaySince === null && isLate(rules, next, one.seat))
+  return late.reduce((now, one) => joiningLate(rules, now, one.seat), players)
+}
+
+export const moderated = (rules: AnyRules, state: Applying, measure: Measure): Applying => {
+  const isNobody = "seat" in measure && !state.seats.some(({ seat }) => seat === measure.seat)
+  if (state.moderation === undefined || isNobody) return state
+  const next = { ...state, moderation: Moderation.after(state.moderation, state, measure, state.seq) }
+  switch (measure._tag) {
+    case "mute":
+      // The game treats a muted player as away. A player who really is away is left as is.
+      return state.seats.some(({ awaySince, seat }) => seat === measure.seat && awaySince === null)
+        ? withPresence(rules, next, measure.on ? "away" : "back", measure.seat)
+        : next
+    case "rename":
+      return withSeat(
+        next,
+        measure.seat,
+        (record) => ({ ...record, profile: { ...record.profile, name: measure.name } })
+      )
+    case "remove":
+      return left(rules, { ...next, ...Moderation.barringAliases(state, measure.seat) }, measure.seat)
+    case "lock":
+    case "close":
+      return next
+  }
+}
+
+/** Applies a measure that the rules have taken. They may repeat it on every tick. */
+export const ruled = (rules: AnyRules, before: Applying, measure: MeasureOf<"lock" | "remove">): Applying => {
+  if (measure._tag === "lock" ? typeof measure.on !== "boolean" : typeof measure.seat !== "number") {
+    throw new TypeError("lockRoom takes true or false, and removePlayer takes the number of a seat.")
+  }
+  const state = { ...before, moderation: before.moderation ?? Moderation.begun(Moderation.nobody) }
+  return Moderation.holds(state, measure) ? before : moderated(rules, state, measure)
+}

@@ -1,0 +1,125 @@
+/**
+ * Real time in a room. Rules must not read a clock, so the room counts its ticks, and the host logs its own clock
+ * whenever that is well ahead of the count: after sleep, a restart or a stall. A deadline is part of the room's state and
+ * is cleared by the event that fires it, so it fires exactly once in every log.
+ */
+import type { Event, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { RoomTime } from "../../protocol/RoomTime.ts"
+import { unlessOver } from "./Actions.ts"
+import { type Applying, call, withResult } from "./Applying.ts"
+import { isFinished } from "./BackendRecord.ts"
+import { isOn } from "./Match.ts"
+import * as Pauses from "./Pauses.ts"
+import type { AnyRules } from "./Rules.ts"
+import { ticksOf } from "./Stepless.ts"
+
+/** The longest lifetime, and the most distant deadline. */
+export const spanMaxMs = 366 * 24 * 60 * 60 * 1_000
+
+export const keepsTime = ({ lifetime, onDeadline, onWake }: AnyRules): boolean =>
+  (lifetime ?? onDeadline ?? onWake) !== undefined
+
+export const begun: RoomTime = { originMs: null, elapsedMs: 0, usedMs: 0, deadlineMs: null, away: [] }
+
+/** The record for a room that has had none. Rules with a context have counted its ticks as its time. */
+export const begunIn = ({ context, tickRate }: AnyRules, { clock }: RoomState): RoomTime => {
+  const elapsedMs = context === undefined ? 0 : clock * 1_000 / tickRate
+  return { ...begun, elapsedMs, usedMs: elapsedMs }
+}
+
+const withTime = (state: Applying, change: Partial<RoomTime>): Applying => ({
+  ...state,
+  time: { ...state.time!, ...change }
+})
+
+const passed = (state: Applying, ms: number, isDeadlineHeld: boolean): Applying => {
+  const { deadlineMs, elapsedMs } = state.time!
+  return withTime(state, {
+    elapsedMs: elapsedMs + ms,
+    deadlineMs: isDeadlineHeld && deadlineMs !== null ? deadlineMs + ms : deadlineMs
+  })
+}
+
+/** Time never runs backwards, even if the new host's clock is behind the old one's. */
+const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
+  const { elapsedMs, originMs } = state.time!
+  if (originMs === null) return withTime(state, { originMs: atMs - elapsedMs })
+  const sleptMs = Math.round(atMs - originMs - elapsedMs)
+  if (sleptMs <= 0) return state
+  const next = passed(state, sleptMs, Pauses.holdsDeadline(state))
+  return rules.onWake === undefined || isFinished(state) || (state.match !== null && state.match.stage !== "playing")
+    ? next
+    : unlessOver(rules, withResult(next, call(rules, next, "onWake", sleptMs)))
+}
+
+/** Lets the event's time pass. Call it before the rules' commands are carried out. */
+export const advanced = (rules: AnyRules, before: RoomState, state: Applying, event: Event): Applying => {
+  if (event._tag === "timed") return skipped(rules, state, event.atMs)
+  const ticks = ticksOf(event)
+  if (ticks > 0) return passed(state, ticks * 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
+  // With a context, `setup` has replaced the deadline.
+  return state.match?.round === before.match?.round || rules.context ? state : withTime(state, { deadlineMs: null })
+}
+
+export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number | null): Applying => {
+  if (rules.onDeadline === undefined) throw new TypeError("A game that uses setDeadline needs onDeadline.")
+  if (afterMs !== null && !(typeof afterMs === "number" && afterMs >= 0 && afterMs <= spanMaxMs)) {
+    throw new TypeError(
+      `setDeadline takes null or up to a year in milliseconds, but got ${
+        typeof afterMs === "number" ? afterMs : `a ${typeof afterMs}`
+      }.`
+    )
+  }
+  return withTime(state, { deadlineMs: afterMs === null || isFinished(state) ? null : state.time!.elapsedMs + afterMs })
+}
+
+const hasEnded = ({ match: before }: RoomState, { match }: RoomState): boolean =>
+  before !== null && isOn(before) && !isOn(match!)
+
+/** Sums of tick periods are inexact. */
+export const dueMarginMs = 0.01
+
+export const isDue = ({ deadlineMs, elapsedMs }: RoomTime): boolean =>
+  deadlineMs !== null && deadlineMs <= elapsedMs + dueMarginMs
+
+/** Calls `onDeadline` if the event has brought its time. */
+export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
+  if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "idled" && _tag !== "timed")) return state
+  if (hasEnded(before, state)) return state
+  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), call(rules, state, "onDeadline")))
+}
+
+/** A room wakes a little early and loses its seats just before it ends, and right clocks differ a little too. */
+export const marginOf = (spanMs: number): number => Math.min(10_000, spanMs / 2)
+
+const isBackendChange = (event: Event): boolean =>
+  event._tag === "commanded" || event._tag === "removed" || event._tag === "finished" ||
+  (event._tag === "resumed" && event.repair !== undefined)
+
+/**
+ * The copy of an expired room dates from before the margin. A backend's change therefore postpones the end of the room
+ * and its seats until it is two margins away, so that the copy includes the change.
+ */
+export const prolonged = ({ lifetime }: AnyRules, state: Applying, event: Event): Applying => {
+  if (lifetime === undefined || state.time === undefined || !isBackendChange(event)) return state
+  const { away, elapsedMs, usedMs } = state.time
+  const byMs = elapsedMs + 2 * marginOf(lifetime.roomMs) - usedMs - lifetime.roomMs
+  return byMs <= 0 ? state : withTime(state, {
+    usedMs: usedMs + byMs,
+    away: away.map(([seat, sinceMs]) => [seat, Math.min(elapsedMs, sinceMs + byMs)])
+  })
+}
+
+/** Records who is present once the event is complete. Skipped time is no use, whatever the stored seats claim. */
+export const recorded = (before: RoomState, state: RoomState, { _tag }: Event): RoomState => {
+  const time = state.time!
+  const absent = state.seats.filter(({ awaySince }) => awaySince !== null)
+  const isUsed = absent.length < state.seats.length && _tag !== "timed" && _tag !== "away"
+  return withTime(state, {
+    usedMs: isUsed ? time.elapsedMs : time.usedMs,
+    deadlineMs: hasEnded(before, state) ? null : time.deadlineMs,
+    away: absent.map(({ seat }, at) =>
+      time.away[at]?.[0] === seat ? time.away[at] : time.away.find(([one]) => one === seat) ?? [seat, time.elapsedMs]
+    )
+  })
+}

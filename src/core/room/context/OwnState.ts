@@ -1,0 +1,12 @@
+/** Hides the envelope from those who read or replace a game's state. */
+import type { Envelope } from "../../../protocol/RuleEnvelope.ts"
+import { stateKey } from "../../../protocol/StateKey.ts"
+import { isRecord } from "../../data/checks/Counterparts.ts"
+
+export const isEnvelope = (game: unknown): game is Envelope => isRecord(game) && stateKey in game && "format" in game
+
+/** The part of a room's `game` that its `State` describes. */
+export const ownState = (game: unknown): unknown => isEnvelope(game) ? game[stateKey] : game
+
+export const withOwnState = (game: unknown, state: unknown): unknown =>
+  isEnvelope(game) ? { ...game, [stateKey]: state } : state

@@ -1,0 +1,97 @@
+/** What passes between a room and an envelope: the facts that rules learn, and the part of their context that clients see. */
+import type { ContextView } from "../../../protocol/ContextView.ts"
+import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
+import type { RoomOptions } from "../../../protocol/Match.ts"
+import type { Envelope, Facts, Timer } from "../../../protocol/RuleEnvelope.ts"
+import { isSame } from "../../data/Same.ts"
+import { isFinished } from "../BackendRecord.ts"
+import { type AnyRules, optionRulesOf } from "../Rules.ts"
+
+export type FactRules = Pick<AnyRules, "context" | "match" | "tickRate">
+
+/** Most calls of a rule read few facts, so they are computed on demand. */
+export class RoomFacts implements Facts {
+  constructor(private readonly rules: FactRules, private readonly room: RoomState) {}
+
+  get tick(): number {
+    return this.room.clock
+  }
+
+  get offsetMs(): number {
+    const { clock, time } = this.room
+    return time === undefined ? 0 : Math.round(time.elapsedMs - clock * 1_000 / this.rules.tickRate) + 0
+  }
+
+  get stage(): Facts["stage"] {
+    return isFinished(this.room) ? "over" : this.room.match?.stage ?? "playing"
+  }
+
+  get startTick(): number | null {
+    const { match } = this.room
+    return match?.stage === "countdown" ? match.until : null
+  }
+
+  get options(): RoomOptions {
+    return { ...optionRulesOf(this.rules)?.defaults, ...this.room.options }
+  }
+
+  get players(): Facts["players"] {
+    const { match, moderation, seats } = this.room
+    return seats.map(({ awaySince, options, profile: { bot = false, color, name }, seat }) => ({
+      seat,
+      name,
+      color,
+      bot,
+      away: awaySince !== null || moderation?.muted.includes(seat) === true,
+      ready: match?.ready.includes(seat) === true,
+      options: { ...this.rules.context!.playerOptions?.defaults, ...options }
+    })).sort((a, b) => a.seat - b.seat)
+  }
+}
+
+/** A pause, a suspension or a restore moves the room's deadline, and the end of a match cancels it. All timers follow. */
+export const timersIn = ({ game, time }: RoomState): ReadonlyArray<Timer> => {
+  const { timers } = game as Envelope
+  const deadlineMs = time?.deadlineMs ?? null
+  if (timers.length === 0 || timers[0]!.atMs === deadlineMs) return timers
+  if (deadlineMs === null) return []
+  return timers.map((timer) => ({ ...timer, atMs: deadlineMs + (timer.atMs - timers[0]!.atMs) }))
+}
+
+/** The room's envelope, brought up to date for a rule. It keeps its identity if it is up to date already. */
+export const envelopeIn = (rules: AnyRules, room: RoomState): Envelope => {
+  const stored = room.game as Envelope
+  const timers = timersIn(room)
+  const envelope = timers === stored.timers ? stored : { ...stored, timers }
+  if (!rules.prediction) return envelope
+  const { offsetMs, options, players, stage, startTick, tick } = new RoomFacts(rules, room)
+  const facts = { tick, offsetMs, stage, startTick, options, players }
+  return isSame(facts, stored.facts) ? envelope : { ...envelope, facts }
+}
+
+/** The backend may have ended the match, or everybody may have left it. */
+const resultIn = (rules: AnyRules, room: RoomState): ContextView["result"] => {
+  const { backend, game, match } = room
+  const { result } = game as Envelope
+  if (match === null ? result === null && !isFinished(room) : match.stage !== "over") return null
+  const finished = backend?.finished
+  const isBackends = finished !== undefined && (match === null || match.round === finished.round)
+  return { winner: (isBackends ? finished : result && rules.outcome(game))?.winner ?? null }
+}
+
+/** Sums of tick periods are inexact. */
+const tickMargin = 0.001
+
+export const contextView = (rules: AnyRules, room: RoomState): ContextView => {
+  const { context, tickRate } = rules
+  const { shownTimers } = context!
+  const timers = (shownTimers.length === 0 ? [] : timersIn(room)).filter(({ name }) => shownTimers.includes(name))
+  return {
+    timers: timers.map(({ atMs, key, name }) => {
+      const ticksLeft = Math.ceil((atMs - room.time!.elapsedMs) * tickRate / 1_000 - tickMargin)
+      return { name, key, dueTick: room.clock + Math.max(0, ticksLeft) }
+    }),
+    result: resultIn(rules, room),
+    lobby: (room.game as Envelope).lobby
+  }
+}

@@ -95,7 +95,7 @@ const floors = [
   ["election", "ticking"],
   ["committed"],
   ["clients"],
-  ["screens", "sleeping"],
+  ["sessions", "sleeping"],
   ["port", "rooms", "json"],
   ["inspection"],
   ["engine", "page", "eventrelay", "meet"],

@@ -11,13 +11,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "silencing a removed account",
-    edits: [edit("layers/screens/ScreenActions.ts", "this.isRemoved(room)", "false")],
+    edits: [edit("layers/sessions/ClientActions.ts", "this.isRemoved(room)", "false")],
     scenario: "a removed account with a long id cannot act as a spectator",
     caughtBy: /^admitted/
   },
   {
     lacks: "closing a refused connection",
-    edits: [edit("layers/screens/SignIns.ts", "now() + closeAfterMs", "Infinity")],
+    edits: [edit("layers/sessions/SignIns.ts", "now() + closeAfterMs", "Infinity")],
     scenario: "a refused connection is closed, and gets no second attempt",
     caughtBy: /^open/
   },

@@ -11,7 +11,7 @@ import {
 import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { Pong } from "../../src/games/Pong.ts"
-import * as ScreensServed from "../../src/layers/screens/ScreensServed.ts"
+import * as ScreensServed from "../../src/layers/sessions/ScreensServed.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { Rejections } from "../../src/services/clients/Rejections.ts"

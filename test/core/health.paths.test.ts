@@ -6,7 +6,7 @@ import { Newcomers } from "../../src/core/network/Twins.ts"
 import { Followers } from "../../src/core/sync/Followers.ts"
 import * as Sync from "../../src/core/sync/Sync.ts"
 import { MuteLinks } from "../../src/layers/group/MuteLinks.ts"
-import { Screen } from "../../src/layers/screens/Screen.ts"
+import { Screen } from "../../src/layers/sessions/ClientSession.ts"
 import { mainRoom, type PeerId, type Seq } from "../../src/protocol/Ids.ts"
 
 const times = (count: number, ...samplesMs: ReadonlyArray<number>): ReadonlyArray<number> =>

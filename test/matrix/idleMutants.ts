@@ -11,7 +11,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "prompting a hidden tab",
-    edits: [edit("layers/screens/IdleClients.ts", "screen.answer(prompt)", "void prompt")],
+    edits: [edit("layers/sessions/IdleClients.ts", "screen.answer(prompt)", "void prompt")],
     scenario: {
       way: "LAN",
       title: "a match counts down, stays in play with a hidden tab, and gets a bot for a player who has gone"
@@ -20,13 +20,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "excusing a resting client",
-    edits: [edit("layers/screens/ScreenPresence.ts", "now() + resting.restMs", "now()")],
+    edits: [edit("layers/sessions/ClientTimeouts.ts", "now() + resting.restMs", "now()")],
     scenario: { way: "LAN", title: "a waiting player pings every few seconds, and is missed within four" },
     caughtBy: /^pings/
   },
   {
     lacks: "ending a rest when a match that pauses begins",
-    edits: [edit("layers/screens/ScreenPresence.ts", "Math.min(screen.restsUntilMs, nowMs)", "screen.restsUntilMs")],
+    edits: [edit("layers/sessions/ClientTimeouts.ts", "Math.min(screen.restsUntilMs, nowMs)", "screen.restsUntilMs")],
     scenario: { way: "LAN", title: "a match that pauses misses a player at once, although the lobby was quiet" },
     caughtBy: /^absence/
   },

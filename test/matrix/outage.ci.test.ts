@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
 import { define } from "../../src/games/index.ts"
-import { Screen } from "../../src/layers/screens/Screen.ts"
+import { Screen } from "../../src/layers/sessions/ClientSession.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
 import { story } from "./ways.ts"
 

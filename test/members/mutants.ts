@@ -107,7 +107,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the player key at a server",
     welcoming,
     /a client without the key is welcomed/,
-    edit("layers/screens/ClientGatewayUdp.ts", "screens.invitation !== undefined", "false")
+    edit("layers/sessions/ClientGatewayUdp.ts", "screens.invitation !== undefined", "false")
   ),
   mutant(
     "encryption at a thin client",

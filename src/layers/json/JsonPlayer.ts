@@ -33,7 +33,7 @@ import type { Elsewhere } from "../../protocol/Session.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import type { ScreensService } from "../../services/clients/Screens.ts"
 import type { Clock } from "../../webrtc/Clock.ts"
-import { messagesAtOnce, messagesPerSecond } from "../screens/Screen.ts"
+import { messagesAtOnce, messagesPerSecond } from "../sessions/ClientSession.ts"
 import { JsonStates, readTicket } from "./JsonStates.ts"
 import { type JsonSocket, JsonWire } from "./JsonWire.ts"
 

@@ -11,7 +11,7 @@ import { GameClient, type Notice } from "../../services/clients/GameClient.ts"
 import { JoinCommand } from "../../services/http/JoinCommand.ts"
 import type { PageSocket } from "../../services/http/PageServer.ts"
 import { errand } from "../../services/node/Organs.ts"
-import { PageStore } from "../screens/PageStore.ts"
+import { PageStore } from "../sessions/PageStore.ts"
 import * as PageAccess from "./PageAccess.ts"
 import { fresh } from "./PageOperations.ts"
 

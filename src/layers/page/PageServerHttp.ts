@@ -30,9 +30,9 @@ import {
   refuseUpgrade
 } from "../http/RequestChecks.ts"
 import { listen } from "../links/LinkPlace.ts"
-import { idleMax } from "../screens/ClientAllowances.ts"
-import * as GatewayMetrics from "../screens/GatewayMetrics.ts"
-import { PageStore } from "../screens/PageStore.ts"
+import { idleMax } from "../sessions/ClientAllowances.ts"
+import * as GatewayMetrics from "../sessions/GatewayMetrics.ts"
+import { PageStore } from "../sessions/PageStore.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"

@@ -5,7 +5,7 @@ import { PeerId } from "../../protocol/Ids.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { expandHome } from "../identity/UserPath.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
-import { Contents, PageStore, type Store } from "../screens/PageStore.ts"
+import { Contents, PageStore, type Store } from "../sessions/PageStore.ts"
 
 export const fileName = "page.json"
 /** A larger file was not written by hostless. */

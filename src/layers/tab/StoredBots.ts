@@ -1,6 +1,6 @@
 /** `PageStore` in a `Store`, so that the bots which a player has added return after a reload. */
 import { Effect, Layer, Schema } from "effect"
-import { Contents, PageStore } from "../screens/PageStore.ts"
+import { Contents, PageStore } from "../sessions/PageStore.ts"
 import { put, type Store } from "./Store.ts"
 
 const key = "bots"

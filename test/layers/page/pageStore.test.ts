@@ -7,7 +7,7 @@ import { onTestFinished } from "vitest"
 import * as NodeIdentityKept from "../../../src/layers/identity/NodeIdentityKept.ts"
 import * as PageServerHttp from "../../../src/layers/page/PageServerHttp.ts"
 import * as PageStoreFile from "../../../src/layers/page/PageStoreFile.ts"
-import * as PageStore from "../../../src/layers/screens/PageStore.ts"
+import * as PageStore from "../../../src/layers/sessions/PageStore.ts"
 import { PageServer } from "../../../src/services/http/PageServer.ts"
 import { house, settle } from "../screens/screensHouse.ts"
 

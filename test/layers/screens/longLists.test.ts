@@ -1,8 +1,8 @@
 import { Effect, Exit, Scope } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import * as RoomChanges from "../../../src/core/client/session/RoomChanges.ts"
-import * as ClusterUpdates from "../../../src/layers/screens/ClusterUpdates.ts"
-import type { Screen } from "../../../src/layers/screens/Screen.ts"
+import type { Screen } from "../../../src/layers/sessions/ClientSession.ts"
+import * as ClusterUpdates from "../../../src/layers/sessions/ClusterUpdates.ts"
 import type { RoomSummary } from "../../../src/protocol/Session.ts"
 import { readFromNode } from "../../../src/protocol/ViewBits.ts"
 

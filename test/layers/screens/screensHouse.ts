@@ -2,7 +2,7 @@
 import { Context, Effect, Layer, type Scope } from "effect"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import { Gather } from "../../../src/games/Gather.ts"
-import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
+import * as ScreensServed from "../../../src/layers/sessions/ScreensServed.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { type FromNode, readFromNode } from "../../../src/protocol/ViewBits.ts"

@@ -112,7 +112,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "restarting the audit of inputs in another lineage",
     edits: [
       edit(
-        "layers/screens/SeatAudit.ts",
+        "layers/sessions/SeatAudit.ts",
         "!(continues(before, view) && this.wasHere && isHere)",
         "!(continues(before, before) && this.wasHere && isHere)"
       )

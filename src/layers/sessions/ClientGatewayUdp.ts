@@ -19,7 +19,7 @@ import * as Warnings from "../sockets/Warnings.ts"
 import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
 import type { UdpConnection } from "../udp/UdpConnection.ts"
 import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
-import { atOnce } from "./Screen.ts"
+import { atOnce } from "./ClientSession.ts"
 
 /** The key of the newest-wins channel that carries views. */
 const viewKey = 0

@@ -4,7 +4,7 @@ import type { ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { GameClient } from "../../services/clients/GameClient.ts"
 import type { CurrentGame } from "../../services/host/CurrentGame.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
-import type { Screen } from "./Screen.ts"
+import type { Screen } from "./ClientSession.ts"
 
 export interface Gate {
   readonly offers: Pick<typeof Welcome.Type, "accounts" | "finds">

@@ -15,7 +15,7 @@ import { runner } from "../../services/node/Organs.ts"
 import { forEachSeat } from "../clients/SeatNumbers.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import * as Refusals from "./Refusals.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
 export type Join = Extract<ScreenMessage, { readonly _tag: "join" }>

@@ -13,7 +13,7 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { DiskHealth } from "../../services/storage/DiskHealth.ts"
 import type { Gate } from "./Gate.ts"
 import { PageStore } from "./PageStore.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 const needingRules: ReadonlySet<ScreenMessage["_tag"]> = new Set(["find", "open", "join"])
 

@@ -12,7 +12,7 @@ import { paced } from "../../services/node/Activity.ts"
 import { organ } from "../../services/node/Organs.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
 import type { GateContext } from "./Gate.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 type SignIn = Extract<ScreenMessage, { readonly _tag: "sign-in" }>
 

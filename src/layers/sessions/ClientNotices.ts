@@ -5,7 +5,7 @@ import { endOf, type Notice, type SeatError } from "../../services/clients/GameC
 import type * as Complete from "../../services/node/Complete.ts"
 import { errand } from "../../services/node/Organs.ts"
 import { refuse } from "./Refusals.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 import { StoredLosses } from "./StoredLosses.ts"
 
 /** Sends a notice to the clients that it concerns. */

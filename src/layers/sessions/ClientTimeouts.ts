@@ -13,7 +13,7 @@ import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { organ } from "../../services/node/Organs.ts"
 import * as DeadlineTimer from "../queues/DeadlineTimer.ts"
 import { RestingClients } from "./RestingClients.ts"
-import type { Screen } from "./Screen.ts"
+import type { Screen } from "./ClientSession.ts"
 
 /** The precision of all timeouts. */
 const stepMs = 50

@@ -13,8 +13,8 @@ import { runner } from "../../services/node/Organs.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import { refuse } from "./Refusals.ts"
 import * as RoomSearch from "./RoomSearch.ts"
-import { encode, type Screen } from "./Screen.ts"
-import { type Join, playerOf } from "./ScreenSeats.ts"
+import { encode, type Screen } from "./ClientSession.ts"
+import { type Join, playerOf } from "./ClientSeats.ts"
 import * as SignIns from "./SignIns.ts"
 
 type Handle = Parameters<Gate["pass"]>[2]

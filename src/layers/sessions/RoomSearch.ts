@@ -18,7 +18,7 @@ import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { retry } from "../queues/Retry.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]

@@ -11,7 +11,7 @@ import { isShowing } from "../../protocol/RoomName.ts"
 import type { SendActions } from "../../protocol/Session.ts"
 import { SeatError } from "../../services/clients/GameClient.ts"
 import type * as Complete from "../../services/node/Complete.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 export class ScreenActions implements Watcher {
   /** The client's latest batch. */

@@ -15,7 +15,7 @@ import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { organ, repeatedly, runner, watched } from "../../services/node/Organs.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 /** A room's first view may fail only because its player has not joined yet. */
 const firstViewWithinMs = 2_000

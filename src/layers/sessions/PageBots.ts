@@ -19,7 +19,7 @@ import { runner } from "../../services/node/Organs.ts"
 import * as BotsPlaying from "../clients/BotsPlaying.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { PageStore } from "./PageStore.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 /** A node runs one such bot for this many clients of its capacity, and at least `botsLeast`. */
 const screensPerBot = 32

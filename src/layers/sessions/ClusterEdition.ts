@@ -6,7 +6,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { Cluster, Elsewhere, RoomSummary } from "../../protocol/Session.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
 import type { ClusterView } from "../../services/clients/GameClient.ts"
-import { encode } from "./Screen.ts"
+import { encode } from "./ClientSession.ts"
 
 /** What one client is shown. */
 export interface Sight {

@@ -2,7 +2,7 @@
 import type { Effect } from "effect"
 import type { RoomFeed } from "../../core/client/session/RoomFeed.ts"
 import type { Client } from "../../services/clients/GameClient.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 /** A player in a match sends its keepalives in time, unless the browser throttles the timers of a hidden tab. */
 const promptAfterMs = 150

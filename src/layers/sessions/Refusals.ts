@@ -3,7 +3,7 @@ import { withoutCause } from "../../core/data/text/Disclosure.ts"
 import { faultRefusal } from "../../core/host/sequencer/Requests.ts"
 import type { Result } from "../../protocol/Action.ts"
 import type { SeatError } from "../../services/clients/GameClient.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 /** Older clients keep their seat's token after `version`. See `Refused.last` for `last`. */
 export const refuse = (

@@ -10,7 +10,7 @@ import type { ClusterView } from "../../services/clients/GameClient.ts"
 import { NearbyPages } from "../../services/http/NearbyPages.ts"
 import { runner } from "../../services/node/Organs.ts"
 import { Edition, type Form, type Sight } from "./ClusterEdition.ts"
-import type { Screen } from "./Screen.ts"
+import type { Screen } from "./ClientSession.ts"
 
 /** A change of the list reaches this many clients with each view of the cluster. The others wait for their turn. */
 const listUpdatesMax = 1_024

@@ -1,6 +1,6 @@
 /** Notifies clients while their tab's node is idle, so that they expect no views and send no keepalives. */
 import type { ActivityService } from "../../services/node/Activity.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 /** A client still pings every second, unless the browser throttles its timers. */
 const promptAfterMs = 1_200

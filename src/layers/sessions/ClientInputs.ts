@@ -10,7 +10,7 @@ import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Inputs } from "../../protocol/Session.ts"
 import type { queued } from "../queues/HandleEach.ts"
 import { shortcutOf } from "../queues/Shortcuts.ts"
-import { encode, type Screen } from "./Screen.ts"
+import { encode, type Screen } from "./ClientSession.ts"
 
 const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
   inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)

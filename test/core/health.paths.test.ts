@@ -6,7 +6,7 @@ import { Newcomers } from "../../src/core/network/Twins.ts"
 import { Followers } from "../../src/core/sync/Followers.ts"
 import * as Sync from "../../src/core/sync/Sync.ts"
 import { MuteLinks } from "../../src/layers/group/MuteLinks.ts"
-import { Screen } from "../../src/layers/sessions/ClientSession.ts"
+import { ClientSession } from "../../src/layers/sessions/ClientSession.ts"
 import { mainRoom, type PeerId, type Seq } from "../../src/protocol/Ids.ts"
 
 const times = (count: number, ...samplesMs: ReadonlyArray<number>): ReadonlyArray<number> =>
@@ -104,7 +104,12 @@ describe("on a long path", () => {
     const allowanceOf = (isHere: boolean, roundTripMs: number): number => {
       let nowMs = 0
       const socket = { isOpen: () => true, bufferedBytes: () => 0, sendNewest: null, ask: () => nowMs += roundTripMs }
-      const screen = new Screen(socket as never, { name: "Ada", isHere }, null as never, { now: () => nowMs } as never)
+      const screen = new ClientSession(
+        socket as never,
+        { name: "Ada", isHere },
+        null as never,
+        { now: () => nowMs } as never
+      )
       screen.probe()
       screen.answered()
       return screen.allowanceMs

@@ -5,13 +5,15 @@ import type { Scenario } from "./backendDeletions.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "waiting until a change is safe",
-    edits: [edit("layers/port/Changing.ts", "yield* untilSafe(parts, mine, state)", "yield* Effect.void")],
+    edits: [edit("layers/port/Changing.ts", "yield* untilSafe(parts, hosting, state)", "yield* Effect.void")],
     scenario: { way: "quorum", title: "a host that is cut off acknowledges nothing that is then lost" },
     caughtBy: /^answer/
   },
   {
     lacks: "asking a majority before a read",
-    edits: [edit("layers/port/Spreading.ts", "Effect.sync(() => isMajority(mine, confirmed))", "Effect.succeed(true)")],
+    edits: [
+      edit("layers/port/Spreading.ts", "Effect.sync(() => isMajority(hosting, confirmed))", "Effect.succeed(true)")
+    ],
     scenario: { way: "quorum", title: "a host that is cut off neither reads nor deletes" },
     caughtBy: /^answers/
   },

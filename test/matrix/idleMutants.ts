@@ -11,7 +11,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "prompting a hidden tab",
-    edits: [edit("layers/sessions/IdleClients.ts", "screen.answer(prompt)", "void prompt")],
+    edits: [edit("layers/sessions/IdleClients.ts", "session.answer(prompt)", "void prompt")],
     scenario: {
       way: "LAN",
       title: "a match counts down, stays in play with a hidden tab, and gets a bot for a player who has gone"
@@ -26,7 +26,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "ending a rest when a match that pauses begins",
-    edits: [edit("layers/sessions/ClientTimeouts.ts", "Math.min(screen.restsUntilMs, nowMs)", "screen.restsUntilMs")],
+    edits: [edit("layers/sessions/ClientTimeouts.ts", "Math.min(session.restsUntilMs, nowMs)", "session.restsUntilMs")],
     scenario: { way: "LAN", title: "a match that pauses misses a player at once, although the lobby was quiet" },
     caughtBy: /^absence/
   },

@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
 import { define } from "../../src/games/index.ts"
-import { Screen } from "../../src/layers/sessions/ClientSession.ts"
+import { ClientSession } from "../../src/layers/sessions/ClientSession.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
 import { story } from "./ways.ts"
 
@@ -37,7 +37,7 @@ it(
       for (const { connection } of clients) connection.send({ _tag: "ping", at: 0, rests: true })
       await world.sleep(100)
       running.cut(...running.players)
-      const send = vi.spyOn(Screen.prototype, "answer")
+      const send = vi.spyOn(ClientSession.prototype, "answer")
       onTestFinished(() => send.mockRestore())
       const away = async () => (await running.status("A")).players.filter((player) => player.away).length
       await world.sleep(3_800)

@@ -45,7 +45,7 @@ export const archiveMutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "waiting for another copy of a peer's indexed but damaged file",
-    edits: [edit("layers/sleeping/Exchange.ts", "!exchange.mine.hasBegun", "false")],
+    edits: [edit("layers/sleeping/Exchange.ts", "!exchange.hosting.hasBegun", "false")],
     scenario: { name: "an old copy does not replace a damaged file of the lower server", mode: "quorum" },
     caughtBy: /^moves/
   },

@@ -53,7 +53,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "undoing the rooms that sleep",
-    edits: [edit("layers/sleeping/Waking.ts", "wakeUndone(mine)", "")],
+    edits: [edit("layers/sleeping/Waking.ts", "wakeUndone(hosting)", "")],
     scenario: { name: "an undo covers the rooms that sleep through it, and keeps those that were opened later" },
     caughtBy: /^moves/
   },
@@ -106,7 +106,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "layers/sleeping/Exchange.ts",
-        "if (!mine.running) mine.sync = { ...mine.sync, sinceMs: context.nowMs() }",
+        "if (!hosting.running) hosting.sync = { ...hosting.sync, sinceMs: context.nowMs() }",
         ""
       )
     ],

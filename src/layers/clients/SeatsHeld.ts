@@ -120,7 +120,7 @@ const inputSender = (
     )
   return withShortcut(
     (inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>) =>
-      inputs.length === 0 ? Effect.void : submit((mine) => requestFor(mine, inputs, ticks)),
+      inputs.length === 0 ? Effect.void : submit((ownSeat) => requestFor(ownSeat, inputs, ticks)),
     (inputs, ticks?) => {
       const stands = standing()
       return stands._tag === "here" && submitNow(requestFor(stands.seat, inputs, ticks))
@@ -163,7 +163,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const numbers = new SeatNumbers()
     let [held, isHandedOver, moveMs] = [HeldSeats.asked, false, null as number | null]
 
-    const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((mine) => requestOf(room, mine, batch))
+    const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((ownSeat) => requestOf(room, ownSeat, batch))
     const actions = new LocalActions(deps.acting, room, relay)
 
     const ask = asking(deps, room, player, tenure)
@@ -248,7 +248,7 @@ const take = (deps: SeatDeps): Client["take"] =>
       name: () => record()?.profile.name,
       within: (shown) => claim.ownedAmong(stateOf(shown)?.seats ?? [])?.seat ?? null,
       input: inputSender(server, room, standing, submit),
-      act: (act, ballot) => submit((mine) => (reign) => ({ _tag: "act", reign, room, seat: mine, act, ballot })),
+      act: (act, ballot) => submit((ownSeat) => (reign) => ({ _tag: "act", reign, room, seat: ownSeat, act, ballot })),
       action: (action) => actions.send(action, null),
       relay,
       present: (isPresent) => Effect.suspend(() => perform(HeldSeats.present(held, isPresent))),

@@ -116,7 +116,7 @@ export const make = Effect.fnUntraced(
     const refusals = yield* PubSub.sliding<Stream.Stream.Success<RequestTarget["refusals"]>>(refusalsMax)
     const run = yield* runner("room wake-ups")
     const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
-    const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
+    const shownRooms: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
     const logRefusal = StateAudit.refusals(game)
     const keepUndone = yield* UndoneRooms.sender(group)
     const { applier, recorder } = (yield* Supervision.ofNode).supervisor
@@ -131,7 +131,7 @@ export const make = Effect.fnUntraced(
       idleUntilMs: yield* idleUntil(() => post.nowMs()),
       registry: () => known.now,
       shown: (state) => {
-        screens.publish(state)
+        shownRooms.publish(state)
         barred.shown(rooms.all.get(state.room)!, state)
       },
       lost: (room, lost, shown) => {
@@ -196,8 +196,8 @@ export const make = Effect.fnUntraced(
       state: (room) => Effect.sync(() => rooms.stateOf(room)),
       now: rooms.stateOf,
       track: () => trackerOf(rooms.folding.rooms),
-      shown: (room) => Stream.unwrapScoped(Effect.as(use(room), screens.stream(room))),
-      follow: (room, listener) => Effect.zipRight(use(room), screens.follow(room, listener)),
+      shown: (room) => Stream.unwrapScoped(Effect.as(use(room), shownRooms.stream(room))),
+      follow: (room, listener) => Effect.zipRight(use(room), shownRooms.follow(room, listener)),
       notices: Stream.merge(Stream.fromPubSub(notices), Stream.fromPubSub(changes)),
       barred: (room) =>
         Effect.scoped(Effect.flatMap(use(room), () => barred.await(rooms.want(room), rooms.stateOf(room)))),

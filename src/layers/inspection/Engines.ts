@@ -31,8 +31,8 @@ export const ofHost = ({ alone, context, isSure, ordering }: Host): Engine => ({
   followers: Effect.sync(() => context.hosting?.hasBegun ? [...context.hosting.followers.appliers] : []),
   whenReady: (steps) =>
     alone(Effect.uninterruptible(Effect.gen(function*() {
-      const mine = context.hosting
-      return mine?.running && mine.hasBegun && (yield* isSure(mine)) ? yield* steps : null
+      const hosting = context.hosting
+      return hosting?.running && hosting.hasBegun && (yield* isSure(hosting)) ? yield* steps : null
     }))),
   catchUp: (room) => {
     const state = context.store.get(room)?.state

@@ -146,13 +146,13 @@ export class JsonPlayer {
   }
 
   broke(): void {
-    this.wire.screen.broke()
+    this.wire.session.broke()
   }
 
   gone(): void {
     this.isOver = true
     this.playing?.room.close()
-    this.wire.screen.gone()
+    this.wire.session.gone()
   }
 
   private readonly soon = (task: () => unknown): void => {
@@ -162,10 +162,10 @@ export class JsonPlayer {
     })
   }
 
-  /** The `Screen` counts it, and disconnects a client that sends too many. */
+  /** The `ClientSession` counts it, and disconnects a client that sends too many. */
   private reject(problem: string): void {
     this.complain(problem)
-    this.wire.screen.receive(null)
+    this.wire.session.receive(null)
   }
 
   private complain(problem: string, within = ""): void {

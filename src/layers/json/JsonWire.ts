@@ -1,10 +1,10 @@
 /**
- * The connection of a JSON client, between its WebSocket and the two things that serve it: its `Screen`, and the client that
- * plays on its behalf (see `JsonPlayer`).
+ * The connection of a JSON client, between its WebSocket and the two things that serve it: its `ClientSession`, and the
+ * client that plays on its behalf (see `JsonPlayer`).
  *
  * A JSON client owes no keepalives and no reports, because every WebSocket library answers pings by itself. Those pongs
  * show both how far it has read and that it is still there. The client that stands in for it must not vouch for it, so its
- * messages reach the `Screen` only together with a sign of life.
+ * messages reach the `ClientSession` only together with a sign of life.
  */
 import type { Endpoint, SocketEvents } from "../../client/Transport.ts"
 import type { Source } from "../../core/network/admission/Source.ts"
@@ -31,7 +31,7 @@ const heldMax = 64
 const utf8 = new TextEncoder()
 
 export class JsonWire {
-  readonly screen: AttachedScreen
+  readonly session: AttachedScreen
   /** The node's messages, until the stand-in connects. */
   private early: Array<Uint8Array> = []
   private standIn: SocketEvents | null = null
@@ -50,7 +50,7 @@ export class JsonWire {
     private readonly abandoned: () => void
   ) {
     this.window = new SendWindow(clock.nowMs)
-    this.screen = screens.attach({
+    this.session = screens.attach({
       ...socket,
       send: (body) => soon(() => this.standIn === null ? this.early.push(body) : this.standIn.message(body)),
       sendNewest: null,
@@ -92,18 +92,18 @@ export class JsonWire {
   /** Returns whether the pong was expected. */
   ponged(number: number): boolean {
     const isExpected = this.window.reported(number)
-    if (isExpected) this.screen.heard()
+    if (isExpected) this.session.heard()
     this.heard()
     return isExpected
   }
 
   heard(): void {
     this.heardAtMs = this.clock.nowMs()
-    for (const body of this.held.splice(0)) this.soon(() => this.screen.receive(body))
+    for (const body of this.held.splice(0)) this.soon(() => this.session.receive(body))
   }
 
   private forward(body: Uint8Array): void {
-    if (this.clock.nowMs() - this.heardAtMs < heardWithinMs) return this.soon(() => this.screen.receive(body))
+    if (this.clock.nowMs() - this.heardAtMs < heardWithinMs) return this.soon(() => this.session.receive(body))
     if (this.held.push(body) > heldMax) this.held.shift()
     this.socket.ping(this.window.ask())
   }

@@ -82,7 +82,7 @@ const make = Effect.gen(function*() {
   }
 
   const serveBinary = (duplex: Duplex): Serve => (ws, visitor, shared) => {
-    const screen = screens.attach({
+    const session = screens.attach({
       ...shared,
       ...WebSocketWriter.make(ws, duplex),
       sendNewest: null,
@@ -94,13 +94,13 @@ const make = Effect.gen(function*() {
     }, visitor)
     ws.on("message", (data, isBinary) => {
       if (!isBinary && shared.isOpen()) ws.send(notBinary)
-      screen.receive(isBinary ? data as Buffer : null)
+      session.receive(isBinary ? data as Buffer : null)
     })
-    duplex.on("drain", screen.drained)
-    ws.on("pong", screen.heard)
+    duplex.on("drain", session.drained)
+    ws.on("pong", session.heard)
     // Oversized or malformed frames: `ws` closes the connection by itself.
-    ws.on("error", screen.broke)
-    ws.on("close", screen.gone)
+    ws.on("error", session.broke)
+    ws.on("close", session.gone)
   }
 
   const serveJson = (Player: typeof JsonPlayer, node: JsonNode, version: string): Serve => (ws, visitor, shared) => {

@@ -46,17 +46,17 @@ export const make = (parts: Parts, spreading: Spreading) => {
   /** Call it with the lock held. Returns false if the room is not ready yet. */
   const decide = Effect.fnUntraced(
     function*(
-      mine: Hosting,
+      hosting: Hosting,
       room: RoomId,
       change: RoomChange,
       copy?: RoomState
     ): Effect.fn.Return<Decided | false, Failed> {
-      if (!(yield* isReady(parts, mine))) return false
+      if (!(yield* isReady(parts, hosting))) return false
       const problem = unreadable(parts, room)
       if (problem !== null) return yield* Effect.fail(problem)
       if (
         context.sleep &&
-        !(yield* context.sleep.prepare(mine, { _tag: "open-room", reign: mine.reign, room, options: {} }))
+        !(yield* context.sleep.prepare(hosting, { _tag: "open-room", reign: hosting.reign, room, options: {} }))
       ) {
         return false
       }
@@ -83,26 +83,26 @@ export const make = (parts: Parts, spreading: Spreading) => {
         }
       }
       ordering.keepOpen(room)
-      const verdict = yield* ordering.order(mine, room, plan.drafts)
+      const verdict = yield* ordering.order(hosting, room, plan.drafts)
       const answer = plan.answer(verdict)
       return answer !== null &&
         { answer, state: verdict?.state ?? state ?? null, hasEvents: (verdict?.events.length ?? 0) > 0 }
     }
   )
 
-  return Effect.fnUntraced(function*(mine: Hosting, room: RoomId, change: RoomChange) {
+  return Effect.fnUntraced(function*(hosting: Hosting, room: RoomId, change: RoomChange) {
     const attempt = Effect.gen(function*() {
       const expired = change._tag === "resume" ? yield* storedCopy(parts, room, "expired") : undefined
       // A caller that gives up must not interrupt the host between an event and its replication.
-      return yield* Effect.flatten(alone(Effect.uninterruptible(Effect.either(decide(mine, room, change, expired)))))
+      return yield* Effect.flatten(alone(Effect.uninterruptible(Effect.either(decide(hosting, room, change, expired)))))
     })
     const late = failed("unavailable", `Room "${room}" has not woken in time.`)
     const { answer, hasEvents, state } = yield* Effect.tapError(
-      until(parts, mine, attempt, late, wakeWithinMs),
+      until(parts, hosting, attempt, late, wakeWithinMs),
       (error) => error === late ? Effect.asVoid(storedCopy(parts, room, "asleep")) : Effect.void
     )
-    if (state !== null && !context.isOpaque(room)) yield* untilSafe(parts, mine, state)
-    if (!hasEvents) yield* spreading.confirm(mine)
+    if (state !== null && !context.isOpaque(room)) yield* untilSafe(parts, hosting, state)
+    if (!hasEvents) yield* spreading.confirm(hosting)
     return answer
   })
 }

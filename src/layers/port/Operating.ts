@@ -24,19 +24,19 @@ export const locally = (parts: Parts, operation: Local): Answered =>
       : { _tag: "discarded", histories: Array.from(all, ([key, state]) => describeDiscarded(key, state)), next: null })
 
 /** The peers stop too, or the next host would play on. */
-const stopAll = ({ calls, context }: Parts, spreading: Spreading, mine: Hosting, stop: Stop): Answered => {
-  const theirs = spreading.peers(mine).map((peer) => calls.call(peer, mine.reign, { _tag: "own-stop", stop }))
+const stopAll = ({ calls, context }: Parts, spreading: Spreading, hosting: Hosting, stop: Stop): Answered => {
+  const theirs = spreading.peers(hosting).map((peer) => calls.call(peer, hosting.reign, { _tag: "own-stop", stop }))
   return Effect.map(
     Effect.all([stopHere(context.supervisor, stop), ...theirs], { concurrency: "unbounded" }),
     (all): Outcome => ({ _tag: "stop", isStopped: !all.includes(false) })
   )
 }
 
-export const asHost = (parts: Parts, spreading: Spreading, mine: Hosting, operation: Operation): Answered =>
+export const asHost = (parts: Parts, spreading: Spreading, hosting: Hosting, operation: Operation): Answered =>
   isLocal(operation)
     ? locally(parts, operation)
     : operation._tag === "space"
     ? Effect.succeed(Restoring.spaceOf(parts))
     : operation._tag === "restore"
-    ? Restoring.restore(parts, mine, operation.state)
-    : stopAll(parts, spreading, mine, operation)
+    ? Restoring.restore(parts, hosting, operation.state)
+    : stopAll(parts, spreading, hosting, operation)

@@ -32,13 +32,13 @@ export const diskFailure = ({ detail }: { readonly detail: string }): Failed => 
 /** Repeats the attempt, at growing intervals, until it has a result. Fails with `late`, or when the reign ends. */
 export const until = Effect.fnUntraced(function*<A>(
   { context }: Parts,
-  mine: Hosting,
+  hosting: Hosting,
   attempt: Effect.Effect<A | false, Failed>,
   late: Failed,
   withinMs: number = patienceMs
 ) {
   const endMs = context.nowMs() + withinMs
-  for (let pauseMs = 1; context.hosting === mine; pauseMs = Math.min(1.5 * pauseMs, pauseMsMax)) {
+  for (let pauseMs = 1; context.hosting === hosting; pauseMs = Math.min(1.5 * pauseMs, pauseMsMax)) {
     const result = yield* attempt
     if (result !== false) return result
     if (context.nowMs() >= endMs) return yield* Effect.fail(late)
@@ -48,14 +48,15 @@ export const until = Effect.fnUntraced(function*<A>(
 })
 
 /** Whether this node may order events now, and knows of every sleeping room. */
-export const isReady = ({ context, isSure }: Parts, mine: Hosting): Effect.Effect<boolean> =>
+export const isReady = ({ context, isSure }: Parts, hosting: Hosting): Effect.Effect<boolean> =>
   Effect.map(
-    isSure(mine),
-    (isHost) => isHost && context.hosting === mine && mine.running && mine.hasBegun && !context.sleep?.isBehind(mine)
+    isSure(hosting),
+    (isHost) =>
+      isHost && context.hosting === hosting && hosting.running && hosting.hasBegun && !context.sleep?.isBehind(hosting)
   )
 
 /** Waits until clients may see the state, which is also when its effects may be delivered. */
-export const untilSafe = (parts: Parts, mine: Hosting, state: RoomState): Effect.Effect<unknown, Failed> => {
+export const untilSafe = (parts: Parts, hosting: Hosting, state: RoomState): Effect.Effect<unknown, Failed> => {
   const [{ store }, { reign, room, seed, seq }] = [parts.context, state]
   const isSafe = (): boolean => {
     const { shown, state: now } = store.get(room) ?? {}
@@ -64,7 +65,7 @@ export const untilSafe = (parts: Parts, mine: Hosting, state: RoomState): Effect
     return isEndOf(store.head(room), { room, reign, seed, seq }) || now?.predecessor?.seed === seed
   }
   const late = failed("unavailable", `Too few servers have stored the latest events of room "${room}".`)
-  return until(parts, mine, Effect.sync(isSafe), late)
+  return until(parts, hosting, Effect.sync(isSafe), late)
 }
 
 /** Whether these peers and the host are a majority. True if none is needed. */

@@ -15,10 +15,10 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
   const { alone, calls, context: { links, store }, deletions: { set } } = parts
 
   /** A host that has lost its majority fails here, so it records no deletion that would take effect much later. */
-  const find = Effect.fnUntraced(function*(mine: Hosting, search: Search) {
-    const theirs = spreading.peers(mine).map((peer) => calls.call(peer, mine.reign, { _tag: "search", search }))
+  const find = Effect.fnUntraced(function*(hosting: Hosting, search: Search) {
+    const theirs = spreading.peers(hosting).map((peer) => calls.call(peer, hosting.reign, { _tag: "search", search }))
     const found = yield* Effect.all([deleting.find(search), ...theirs], { concurrency: "unbounded" })
-    yield* spreading.confirm(mine)
+    yield* spreading.confirm(hosting)
     return distinct(found.flat())
   })
 
@@ -27,9 +27,9 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
     knownAs(parts, room).some((one) => one.ended !== true && (one.seed ?? seed) === (seed ?? one.seed))
 
   /** Tabs keep no deletions, so they get an ordinary end. */
-  const endInTabs = (mine: Hosting, room: RoomId): Effect.Effect<void> => {
-    const [state, others] = [store.get(room)?.state, spreading.peers(mine)]
-    const tabs = [...mine.followers.peers].filter((peer) => !others.includes(peer))
+  const endInTabs = (hosting: Hosting, room: RoomId): Effect.Effect<void> => {
+    const [state, others] = [store.get(room)?.state, spreading.peers(hosting)]
+    const tabs = [...hosting.followers.peers].filter((peer) => !others.includes(peer))
     if (state === undefined || tabs.length === 0) return Effect.void
     const seq = state.seq + 1 as Seq
     const log = {
@@ -39,51 +39,51 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
       shown: seq,
       digest: null
     }
-    return links.broadcast(tabs, "replication", { _tag: "events", reign: mine.reign, logs: [log] })
+    return links.broadcast(tabs, "replication", { _tag: "events", reign: hosting.reign, logs: [log] })
   }
 
   /** `choose` runs with the lock held. Even without a new deletion, those of an earlier attempt have to be stored. */
   const record = Effect.fnUntraced(
-    function*(mine: Hosting, choose: Effect.Effect<ReadonlyArray<Omit<Deletion, "number">>>) {
+    function*(hosting: Hosting, choose: Effect.Effect<ReadonlyArray<Omit<Deletion, "number">>>) {
       const published = yield* alone(Effect.gen(function*() {
-        if (!(yield* isReady(parts, mine))) return null
+        if (!(yield* isReady(parts, hosting))) return null
         const all = (yield* choose).filter((one) => !set.has(one)).map((one) => ({ ...one, number: set.nextNumber }))
-        return { all, round: spreading.publish(mine, all) }
+        return { all, round: spreading.publish(hosting, all) }
       }))
       if (published === null) return yield* Effect.fail(hostChanged)
-      yield* spreading.untilStored(mine, published.round)
+      yield* spreading.untilStored(hosting, published.round)
       return published.all
     }
   )
 
-  const forget = (mine: Hosting, account: string, matches: ReadonlyArray<MatchRef>) => {
+  const forget = (hosting: Hosting, account: string, matches: ReadonlyArray<MatchRef>) => {
     const request = { _tag: "forget", account, matches } as const
-    const theirs = spreading.peers(mine).map((peer) => calls.call(peer, mine.reign, request))
+    const theirs = spreading.peers(hosting).map((peer) => calls.call(peer, hosting.reign, request))
     return Effect.all([deleting.forget(account, matches), ...theirs], { concurrency: "unbounded" })
   }
 
   return {
     /** The existing rooms whose history shows the account. The state of a blocked room, or one from 0.4.0, may not. */
-    roomsOf: (mine: Hosting, account: string) =>
-      Effect.map(find(mine, { account }), (found) => new Set(found.filter(isLive).map(({ room }) => room))),
+    roomsOf: (hosting: Hosting, account: string) =>
+      Effect.map(find(hosting, { account }), (found) => new Set(found.filter(isLive).map(({ room }) => room))),
 
-    purge: Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
-      const found = yield* find(mine, { room })
+    purge: Effect.fnUntraced(function*(hosting: Hosting, room: RoomId) {
+      const found = yield* find(hosting, { room })
       const choose = Effect.suspend(() => {
         const known = knownAs(parts, room)
-        const end = { reign: mine.reign, seq: Math.max(0, ...known.map(({ seq }) => seq)) + 1 as Seq }
+        const end = { reign: hosting.reign, seq: Math.max(0, ...known.map(({ seq }) => seq)) + 1 as Seq }
         const matches = distinct([...found, ...known.filter(({ ended }) => ended !== true)])
-        return Effect.as(endInTabs(mine, room), matches.map((match) => ({ ...match, end })))
+        return Effect.as(endInTabs(hosting, room), matches.map((match) => ({ ...match, end })))
       })
-      return { existed: (yield* record(mine, choose)).length > 0 }
+      return { existed: (yield* record(hosting, choose)).length > 0 }
     }),
 
-    purgeHistory: Effect.fnUntraced(function*(mine: Hosting, account: string, dryRun: boolean) {
-      const found = yield* find(mine, { account })
+    purgeHistory: Effect.fnUntraced(function*(hosting: Hosting, account: string, dryRun: boolean) {
+      const found = yield* find(hosting, { account })
       const choose = Effect.sync(() => found.filter((match) => !isLive(match)))
-      const past: ReadonlyArray<MatchRef> = dryRun ? yield* choose : yield* record(mine, choose)
+      const past: ReadonlyArray<MatchRef> = dryRun ? yield* choose : yield* record(hosting, choose)
       const kept = found.filter((match) => isLive(match) && accountsNow(parts, match)?.includes(account) === false)
-      if (kept.length > 0 && !dryRun) yield* forget(mine, account, kept)
+      if (kept.length > 0 && !dryRun) yield* forget(hosting, account, kept)
       return [...new Set([...past, ...kept].map(({ room }) => room))].sort()
     })
   }

@@ -40,11 +40,11 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
   const [{ game, rooms, store }, archive] = [context, stored && ArchiveFiles.make(stored)]
 
   return {
-    read: Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
-      yield* spreading.confirm(mine)
+    read: Effect.fnUntraced(function*(hosting: Hosting, room: RoomId) {
+      yield* spreading.confirm(hosting)
       const [awake, problem] = [store.get(room)?.state, unreadable(parts, room)]
       if (problem !== null) return yield* Effect.fail(problem)
-      if (awake !== undefined && !context.isOpaque(room)) yield* untilSafe(parts, mine, awake)
+      if (awake !== undefined && !context.isOpaque(room)) yield* untilSafe(parts, hosting, awake)
       const state = awake ?? (archive && (yield* fromArchive(archive.read(room))))
       return state !== null && deletions.set.has(state) ? null : foundRoom(game, state, awake !== undefined)
     }),
@@ -55,8 +55,10 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
         return state === undefined ? null : recorder.recent(state)
       }),
 
-    failures: Effect.fnUntraced(function*(mine: Hosting, query: FailureQuery) {
-      const theirs = spreading.peers(mine).map((peer) => calls.call(peer, mine.reign, { _tag: "own-failures", query }))
+    failures: Effect.fnUntraced(function*(hosting: Hosting, query: FailureQuery) {
+      const theirs = spreading.peers(hosting).map((peer) =>
+        calls.call(peer, hosting.reign, { _tag: "own-failures", query })
+      )
       const all = [
         ...(yield* Effect.all(theirs, { concurrency: "unbounded" })).flat(),
         ...recorder.failures.find(query)
@@ -65,11 +67,11 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
       return query.key === undefined ? all : all.sort((a, b) => a.atMs - b.atMs).slice(0, 1)
     }),
 
-    list: Effect.fnUntraced(function*(mine: Hosting, query: PortQuery) {
+    list: Effect.fnUntraced(function*(hosting: Hosting, query: PortQuery) {
       const { status, ...rest } = query
       const visited = query.pastAccount === undefined
-        ? yield* Effect.as(spreading.confirm(mine), new Set<RoomId>())
-        : yield* purging.roomsOf(mine, query.pastAccount)
+        ? yield* Effect.as(spreading.confirm(hosting), new Set<RoomId>())
+        : yield* purging.roomsOf(hosting, query.pastAccount)
       // The awake rooms come first, because one that leaves the memory meanwhile is in the archive by then.
       const held = [
         ...[...visited].flatMap((room) => {

@@ -17,11 +17,11 @@ export const spaceOf = ({ context: { game, roomsMax }, stored }: Parts): Outcome
 
 /** Call it with the lock held. Returns false if it has to be called again. */
 const attempt = Effect.fnUntraced(
-  function*(parts: Parts, mine: Hosting, saved: RoomState): Effect.fn.Return<Restored | false> {
+  function*(parts: Parts, hosting: Hosting, saved: RoomState): Effect.fn.Return<Restored | false> {
     const { context, deletions, ordering, stored, syncing } = parts
     const { game, rules, store } = context
     const { room, seed } = saved
-    if (!(yield* isReady(parts, mine))) return false
+    if (!(yield* isReady(parts, hosting))) return false
     const state = store.get(room)?.state
     const sleeper = stored?.index.get(room)
     const head = store.head(room)
@@ -30,7 +30,7 @@ const attempt = Effect.fnUntraced(
     if (live?.seed === seed) return "present"
     if (deletions.set.has(saved) || sleeper?.seed === seed || (head?.ended && head.seed === seed)) return "ended"
     if (state !== undefined && isUnused(state)) {
-      return yield* Effect.as(ordering.order(mine, room, [{ _tag: "ended" }]), false as const)
+      return yield* Effect.as(ordering.order(hosting, room, [{ _tag: "ended" }]), false as const)
     }
     if (live !== undefined || unreadable(parts, room) !== null) return "taken"
     // Rooms that can sleep free their slots within seconds.
@@ -40,21 +40,27 @@ const attempt = Effect.fnUntraced(
     if (change._tag === "aside") return resultOf(change)
     // Like after an update, players need time to find their seats.
     context.deploying.deploy.changedAtMs = context.nowMs()
-    yield* syncing.enter(mine, change)
+    yield* syncing.enter(hosting, change)
     return store.get(room)?.state.seed === seed && resultOf(change)
   }
 )
 
 export const restore = Effect.fnUntraced(
-  function*(parts: Parts, mine: Hosting, saved: RoomState): Effect.fn.Return<OutcomeOf<"restore">, Failed> {
+  function*(parts: Parts, hosting: Hosting, saved: RoomState): Effect.fn.Return<OutcomeOf<"restore">, Failed> {
     const { alone, context } = parts
     const { room } = saved
     const late = failed("unavailable", `The host has no space in its memory for room "${room}", or cannot store it.`)
-    const result = yield* until(parts, mine, alone(Effect.uninterruptible(attempt(parts, mine, saved))), late, waitMs)
+    const result = yield* until(
+      parts,
+      hosting,
+      alone(Effect.uninterruptible(attempt(parts, hosting, saved))),
+      late,
+      waitMs
+    )
     const state = context.store.get(room)?.state
     if (state?.seed === saved.seed) {
       const isStored = Effect.sync(() => context.journal.keptUpTo(room) >= state.seq)
-      yield* context.isOpaque(room) ? until(parts, mine, isStored, late) : untilSafe(parts, mine, state)
+      yield* context.isOpaque(room) ? until(parts, hosting, isStored, late) : untilSafe(parts, hosting, state)
     }
     return { _tag: "restore", result }
   }

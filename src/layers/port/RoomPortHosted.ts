@@ -80,12 +80,12 @@ const handlersOf = (
   const [change, purging] = [Changing.make(parts, spreading), Purging.make(parts, deleting, spreading)]
   const { failures, list, read, recent } = Reading.make(parts, spreading, purging)
 
-  const asHost = <R, A>(handle: (mine: Hosting, request: R) => Effect.Effect<A, Failed>) => (request: R) =>
+  const asHost = <R, A>(handle: (hosting: Hosting, request: R) => Effect.Effect<A, Failed>) => (request: R) =>
     Effect.suspend(() => {
-      const [mine, late] = [context.hosting, failed("unavailable", "The host is still catching up with its peers.")]
-      return mine === null
+      const [hosting, late] = [context.hosting, failed("unavailable", "The host is still catching up with its peers.")]
+      return hosting === null
         ? Effect.fail(noHost)
-        : Effect.flatMap(until(parts, mine, isReady(parts, mine), late), () => handle(mine, request))
+        : Effect.flatMap(until(parts, hosting, isReady(parts, hosting), late), () => handle(hosting, request))
     })
   const fence = (reign: ReignRef, from: PeerId): Effect.Effect<null, Failed> =>
     Effect.suspend(() =>
@@ -93,14 +93,14 @@ const handlersOf = (
     )
 
   return {
-    "change": asHost((mine, request) => change(mine, request.room, request.change)),
-    "read": asHost((mine, { room }) => read(mine, room)),
-    "list": asHost((mine, { query }) => list(mine, query)),
-    "purge": asHost((mine, { room }) => purging.purge(mine, room)),
-    "purge-history": asHost((mine, { account, dryRun }) => purging.purgeHistory(mine, account, dryRun)),
+    "change": asHost((hosting, request) => change(hosting, request.room, request.change)),
+    "read": asHost((hosting, { room }) => read(hosting, room)),
+    "list": asHost((hosting, { query }) => list(hosting, query)),
+    "purge": asHost((hosting, { room }) => purging.purge(hosting, room)),
+    "purge-history": asHost((hosting, { account, dryRun }) => purging.purgeHistory(hosting, account, dryRun)),
     "recent": asHost((_, { room }) => recent(room)),
-    "failures": asHost((mine, { query }) => failures(mine, query)),
-    "operate": asHost((mine, { operation }) => Operating.asHost(parts, spreading, mine, operation)),
+    "failures": asHost((hosting, { query }) => failures(hosting, query)),
+    "operate": asHost((hosting, { operation }) => Operating.asHost(parts, spreading, hosting, operation)),
     "own-stop": ({ stop }, reign, from) => Effect.zipRight(fence(reign, from), stopHere(context.supervisor, stop)),
     "own-failures": ({ query }, reign, from) =>
       Effect.map(fence(reign, from), () => context.supervisor.recorder.failures.find(query)),
@@ -151,7 +151,7 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
 
   const hooks: PortHooks = {
     isDeleted: deletions.set.has,
-    admits: (mine, peer, answer) => spreading.admits(mine, peer, answer),
+    admits: (hosting, peer, answer) => spreading.admits(hosting, peer, answer),
     gone: (peer) => {
       spreading.gone(peer)
       calls.pending.abandon(({ to }) => to === peer, failed("unavailable", `Node ${peer} has gone during the call.`))

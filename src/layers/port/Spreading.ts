@@ -18,7 +18,7 @@ const allAwaitedMs = 1_000
 
 /** A host's exchange with one peer, for as long as the reign and the link last. */
 interface Exchange {
-  readonly mine: Hosting
+  readonly hosting: Hosting
   readonly peer: PeerId
   readonly unsent: Array<Deletion>
   /** The latest round whose deletions the peer has stored. */
@@ -34,15 +34,15 @@ export class Spreading {
   constructor(private readonly parts: Parts, private readonly deleting: Deleting) {}
 
   /** The peers that take part in a backend's calls. Tabs do not. */
-  peers(mine: Hosting): ReadonlyArray<PeerId> {
-    return this.all(mine).map(({ peer }) => peer)
+  peers(hosting: Hosting): ReadonlyArray<PeerId> {
+    return this.all(hosting).map(({ peer }) => peer)
   }
 
-  admits(mine: Hosting, peer: PeerId, { deletions }: typeof SyncAnswer.Type): boolean {
+  admits(hosting: Hosting, peer: PeerId, { deletions }: typeof SyncAnswer.Type): boolean {
     if (deletions === undefined) return true
-    if (this.exchanges.get(peer)?.mine !== mine) {
+    if (this.exchanges.get(peer)?.hosting !== hosting) {
       const isAdmitted = deletions === this.parts.deletions.set.digest
-      const exchange: Exchange = { mine, peer, unsent: [], storedRound: -1, isAdmitted, isRunning: false }
+      const exchange: Exchange = { hosting, peer, unsent: [], storedRound: -1, isAdmitted, isRunning: false }
       this.exchanges.set(peer, exchange)
       if (!isAdmitted) this.start(exchange)
     }
@@ -54,10 +54,10 @@ export class Spreading {
   }
 
   /** Call it with the lock held. Applies the deletions, and sends them to all peers. Returns the round for `untilStored`. */
-  publish(mine: Hosting, deletions: ReadonlyArray<Deletion>): number {
+  publish(hosting: Hosting, deletions: ReadonlyArray<Deletion>): number {
     const news = this.deleting.apply(deletions)
     this.round++
-    for (const exchange of this.all(mine)) {
+    for (const exchange of this.all(hosting)) {
       // The comparison of hashes finds the rest.
       exchange.unsent.push(...news.slice(0, perBucketMax - exchange.unsent.length))
       this.start(exchange)
@@ -66,41 +66,42 @@ export class Spreading {
   }
 
   /** Waits until the deletions up to this round survive every failure that an event would. */
-  untilStored(mine: Hosting, round: number) {
+  untilStored(hosting: Hosting, round: number) {
     const { context } = this.parts
     const allUntilMs = context.nowMs() + allAwaitedMs
     const isStored = (): boolean => {
-      const all = this.all(mine)
+      const all = this.all(hosting)
       const holders = all.filter(({ storedRound }) => storedRound >= round).map(({ peer }) => peer)
       const isEnough = holders.length === all.length || (holders.length > 0 && context.nowMs() >= allUntilMs)
-      return isEnough && isMajority(mine, holders)
+      return isEnough && isMajority(hosting, holders)
     }
     const late = failed("unavailable", "Too few servers have stored the deletion.")
-    return Effect.zipRight(this.deleting.save, until(this.parts, mine, Effect.sync(isStored), late))
+    return Effect.zipRight(this.deleting.save, until(this.parts, hosting, Effect.sync(isStored), late))
   }
 
   /** With a quorum, checks that no other host has been elected, which could have acknowledged changes of its own. */
-  confirm(mine: Hosting) {
+  confirm(hosting: Hosting) {
     return Effect.suspend(() => {
-      const [{ calls, run }, peers] = [this.parts, this.peers(mine)]
+      const [{ calls, run }, peers] = [this.parts, this.peers(hosting)]
       // Tabs cannot answer, so they count for as long as they follow.
-      const confirmed = [...mine.followers.peers].filter((peer) => !peers.includes(peer))
-      for (const peer of isMajority(mine, confirmed) ? [] : peers) {
-        run(Effect.option(Effect.map(calls.call(peer, mine.reign, { _tag: "confirm" }), () => confirmed.push(peer))))
+      const confirmed = [...hosting.followers.peers].filter((peer) => !peers.includes(peer))
+      for (const peer of isMajority(hosting, confirmed) ? [] : peers) {
+        run(Effect.option(Effect.map(calls.call(peer, hosting.reign, { _tag: "confirm" }), () => confirmed.push(peer))))
       }
-      return until(this.parts, mine, Effect.sync(() => isMajority(mine, confirmed)), noMajority, 2 * allAwaitedMs)
+      return until(this.parts, hosting, Effect.sync(() => isMajority(hosting, confirmed)), noMajority, 2 * allAwaitedMs)
     })
   }
 
-  private all(mine: Hosting): ReadonlyArray<Exchange> {
-    return [...this.exchanges.values()].filter((one) => one.mine === mine)
+  private all(hosting: Hosting): ReadonlyArray<Exchange> {
+    return [...this.exchanges.values()].filter((one) => one.hosting === hosting)
   }
 
   private start(exchange: Exchange): void {
     if (exchange.isRunning) return
     exchange.isRunning = true
     const { context, run } = this.parts
-    const isCurrent = (): boolean => context.hosting === exchange.mine && this.exchanges.get(exchange.peer) === exchange
+    const isCurrent = (): boolean =>
+      context.hosting === exchange.hosting && this.exchanges.get(exchange.peer) === exchange
     run(Effect.gen(this, function*() {
       while (isCurrent() && exchange.storedRound < this.round) {
         const { round } = this
@@ -114,15 +115,15 @@ export class Spreading {
   /** Returns whether the peer has stored everything. */
   private compare(exchange: Exchange) {
     return Effect.gen(this, function*() {
-      const [{ alone, calls, deletions: { set }, syncing }, { mine, peer, unsent }] = [this.parts, exchange]
+      const [{ alone, calls, deletions: { set }, syncing }, { hosting, peer, unsent }] = [this.parts, exchange]
       const hashes = [...set.hashes]
-      let reply = yield* calls.call(peer, mine.reign, { _tag: "deletions", deletions: unsent.splice(0) })
+      let reply = yield* calls.call(peer, hosting.reign, { _tag: "deletions", deletions: unsent.splice(0) })
       for (const [bucket, hash] of reply.hashes.entries()) {
         if (hash === hashes[bucket]) continue
-        reply = yield* calls.call(peer, mine.reign, { _tag: "deletions", deletions: set.buckets[bucket]!, bucket })
+        reply = yield* calls.call(peer, hosting.reign, { _tag: "deletions", deletions: set.buckets[bucket]!, bucket })
         const { deletions } = reply
         if (reply.hashes[bucket] === set.hashes[bucket]) continue
-        yield* alone(Effect.sync(() => this.publish(mine, deletions)))
+        yield* alone(Effect.sync(() => this.publish(hosting, deletions)))
         yield* Effect.option(this.deleting.save)
       }
       if (!exchange.isAdmitted) {

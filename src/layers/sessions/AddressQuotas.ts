@@ -14,12 +14,12 @@ import { Sleeping } from "../../services/storage/Sleeping.ts"
 import * as ClientAllowances from "./ClientAllowances.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
-const seatsPerScreen = 16
+const seatsPerClient = 16
 const loadsWithinMs = 3_000
 
 /** `keptMs` is how long the host reserves the seat of a disconnected player. */
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
-  const [capacity, sleeping, client, { lifetime }] = yield* Effect.all([
+  const [capacity, sleeping, gameClient, { lifetime }] = yield* Effect.all([
     Capacity,
     Sleeping,
     Complete.GameClient,
@@ -28,7 +28,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   const run = yield* runner("seat lookups")
   const clients = yield* ClientAllowances.make(now)
   const { allowances, allows } = clients
-  const isGateway = client.runners !== undefined
+  const isGateway = gameClient.runners !== undefined
   const seats = new SeatCharges(allowances.seats, (room): void => rooms.touch(room))
   const rooms: RoomCharges = new RoomCharges({
     allowances,
@@ -44,14 +44,14 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
 
   const exists = (room: RoomId): boolean =>
     room === mainRoom || awake.has(room) || rooms.has(room) || sleeping?.has(room) === true
-  const hasSeat = (room: RoomId, token: SeatToken): boolean => client.hasSeat(room, token)
+  const hasSeat = (room: RoomId, token: SeatToken): boolean => gameClient.hasSeat(room, token)
   const mayBeElsewhere = (room: RoomId): boolean =>
     isGateway ? lifetime !== undefined || exists(room) : sleeping?.has(room) === true
 
   /** Keeps a room loaded until the scope closes, if it exists. Returns whether the token has a seat in its first view. */
   const load = Effect.fnUntraced(function*(room: RoomId, token: SeatToken) {
     const found = yield* Deferred.make<boolean>()
-    yield* client.follow(room, () => {
+    yield* gameClient.follow(room, () => {
       if (!awake.has(room)) {
         awake.set(room, null)
         sources = null
@@ -63,7 +63,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
 
   const take = (room: RoomId, token: SeatToken, holder: Holder): boolean => {
     const isOwn = hasSeat(room, token)
-    const isNodeFull = !holder.isHere && seats.remote >= capacity.screens * seatsPerScreen
+    const isNodeFull = !holder.isHere && seats.remote >= capacity.screens * seatsPerClient
     if (!isOwn && !allows("seats", holder, isNodeFull)) {
       if (rooms.isOpening(room)) rooms.left(room, holder)
       return false
@@ -130,7 +130,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     },
     /** Updates the charges from the node's list of rooms. */
     look: (listed: ReadonlyArray<RoomSummary>): void => {
-      const elsewhere = client.runners?.rooms()
+      const elsewhere = gameClient.runners?.rooms()
       if (sources?.[0] !== listed || sources[1] !== elsewhere) count(listed, elsewhere ?? [])
       sources = [listed, elsewhere]
       seats.expire(now())

@@ -11,17 +11,17 @@ import { isShowing } from "../../protocol/RoomName.ts"
 import type { SendActions } from "../../protocol/Session.ts"
 import { SeatError } from "../../services/clients/GameClient.ts"
 import type * as Complete from "../../services/node/Complete.ts"
-import { encode, type Screen } from "./ClientSession.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 
-export class ScreenActions implements Watcher {
+export class ClientActions implements Watcher {
   /** The client's latest batch. */
   private batch: SendActions | null = null
   isAnswered = true
 
   constructor(
-    private readonly screen: Screen,
+    private readonly session: ClientSession,
     private readonly game: AnyGame,
-    private readonly client: Complete.GameClient,
+    private readonly gameClient: Complete.GameClient,
     private readonly submit: (request: Effect.Effect<void>) => void
   ) {}
 
@@ -33,14 +33,14 @@ export class ScreenActions implements Watcher {
     if (sent.sender !== (this.batch ?? sent).sender) return false
     const checked = Boundary.actions(sent.actions, this.game.actionBytesMax)
     const batch = typeof checked === "string" ? sent : { ...sent, actions: checked.value }
-    const { client, game, screen } = this
+    const { gameClient, game, session } = this
     const { room } = batch
-    const spectator = batch.spectator && Boundary.playerName(screen.access?.name ?? batch.spectator)
-    if (room !== screen.room || (spectator !== null && screen.awaitsAdmission)) return true
+    const spectator = batch.spectator && Boundary.playerName(session.access?.name ?? batch.spectator)
+    if (room !== session.room || (spectator !== null && session.awaitsAdmission)) return true
     this.batch = batch
     this.isAnswered = false
-    screen.feed?.eager.add(screen)
-    const refusal = isShowing(room) || client.resultIn === undefined
+    session.feed?.eager.add(session)
+    const refusal = isShowing(room) || gameClient.resultIn === undefined
       ? "This room does not accept actions."
       : typeof checked === "string"
       ? checked
@@ -53,7 +53,9 @@ export class ScreenActions implements Watcher {
     }
     if (this.isAnswered) return typeof checked !== "string"
     // A player who is not seated here yet repeats the batch later.
-    const request = spectator === null ? screen.seating?.held.relay?.(batch) : client.relay?.(room, spectator, batch)
+    const request = spectator === null
+      ? session.seating?.held.relay?.(batch)
+      : gameClient.relay?.(room, spectator, batch)
     if (request !== undefined) this.submit(request)
     return true
   }
@@ -65,18 +67,18 @@ export class ScreenActions implements Watcher {
 
   /** The result of the latest batch as of the newest view, or null if it has not been applied. */
   result(): Result | null {
-    const { batch, client, screen } = this
-    const shown = screen.feed?.newest
-    return batch?.room !== screen.room || shown == null ? null : client.resultIn?.(shown, batch) ?? null
+    const { batch, gameClient, session } = this
+    const shown = session.feed?.newest
+    return batch?.room !== session.room || shown == null ? null : gameClient.resultIn?.(shown, batch) ?? null
   }
 
   private isRemoved(room: RoomId): boolean {
-    const { access } = this.screen
-    return access !== null && this.client.isRemoved(room, tokenOfAccount(access.account))
+    const { access } = this.session
+    return access !== null && this.gameClient.isRemoved(room, tokenOfAccount(access.account))
   }
 
   private answer(result: Result): void {
     this.isAnswered = true
-    this.screen.answer(encode({ _tag: "action-result", ...result }))
+    this.session.answer(encode({ _tag: "action-result", ...result }))
   }
 }

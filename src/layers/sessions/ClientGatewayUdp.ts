@@ -88,9 +88,9 @@ const make = Effect.gen(function*() {
       if (isGone) return
       isGone = true
       count -= 1
-      screen.gone()
+      session.gone()
     }
-    const screen = screens.attach({
+    const session = screens.attach({
       isOpen: () => !connection.isOver && !connection.isEnding,
       bufferedBytes: () => connection.queuedBytes,
       send: (body) => connection.write(frameOf(body)),
@@ -110,16 +110,16 @@ const make = Effect.gen(function*() {
     connection.handler = {
       receive: (chunk) => {
         try {
-          for (const body of splitter.push(chunk)) screen.receive(body)
+          for (const body of splitter.push(chunk)) session.receive(body)
         } catch (error) {
           if (!(error instanceof FrameError)) throw error
-          screen.broke()
+          session.broke()
           connection.destroy()
           gone()
         }
       },
-      message: (_key, body) => screen.receive(body),
-      drained: screen.drained,
+      message: (_key, body) => session.receive(body),
+      drained: session.drained,
       ended: () => {
         connection.destroy()
         gone()

@@ -10,7 +10,7 @@ import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Inputs } from "../../protocol/Session.ts"
 import type { queued } from "../queues/HandleEach.ts"
 import { shortcutOf } from "../queues/Shortcuts.ts"
-import { encode, type Screen } from "./ClientSession.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 
 const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
   inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)
@@ -33,7 +33,7 @@ const validateInputs = ({ game, logFault }: Dependencies, inputs: ReadonlyArray<
 }
 
 /** The ticks to forward. Only a game with `prediction` uses them. */
-const ticksFor = (game: Timed, { feed, roundTripMs }: Screen, ticks: ReadonlyArray<number> | undefined) =>
+const ticksFor = (game: Timed, { feed, roundTripMs }: ClientSession, ticks: ReadonlyArray<number> | undefined) =>
   game.prediction ? ticks?.map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, roundTripMs)) : undefined
 
 interface Dependencies {
@@ -47,11 +47,11 @@ interface Dependencies {
 /** Returns false if the message breaks the protocol. */
 export const forward = (
   deps: Dependencies,
-  screen: Screen,
+  session: ClientSession,
   { epoch, inputs, ticks }: typeof Inputs.Type
 ): boolean => {
   const { countRejection, game, submit } = deps
-  const { feed, seating } = screen
+  const { feed, seating } = session
   if (seating === null) return true
   // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
   // the new epoch.
@@ -61,12 +61,12 @@ export const forward = (
   // A mistake in the game's own client causes this, so the client learns the field and stays connected.
   if (refusal !== null) {
     countRejection()
-    screen.send(refusal)
+    session.send(refusal)
   }
   if (valid.length === 0) return true
   if (!seating.audit.sent(valid)) return false
   markChecked(valid, game.Input)
-  const named = ticksFor(game, screen, ticks?.slice(0, valid.length))
+  const named = ticksFor(game, session, ticks?.slice(0, valid.length))
   // An input must not overtake the same client's earlier requests.
   if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
   return true

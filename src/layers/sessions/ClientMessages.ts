@@ -19,15 +19,15 @@ import * as Complete from "../../services/node/Complete.ts"
 import { runner } from "../../services/node/Organs.ts"
 import { queued } from "../queues/HandleEach.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
+import { ClientActions } from "./ClientActions.ts"
+import * as ClientInputs from "./ClientInputs.ts"
+import * as ClientSeats from "./ClientSeats.ts"
+import { type ClientSession, encode, invalidMessagesMax } from "./ClientSession.ts"
 import type { Gate } from "./Gate.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import * as PageBots from "./PageBots.ts"
 import { refuse } from "./Refusals.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
-import { encode, invalidMessagesMax, type Screen } from "./ClientSession.ts"
-import { ScreenActions } from "./ClientActions.ts"
-import * as ScreenInputs from "./ClientInputs.ts"
-import * as ScreenSeats from "./ClientSeats.ts"
 import type * as TabBots from "./TabBots.ts"
 
 /** How long to keep trying to open a room. */
@@ -64,24 +64,24 @@ const problemOf = (body: Uint8Array): string => {
   }
 }
 
-const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): void => {
-  if (holds !== undefined) screen.views.confirm(holds)
-  if (answer === undefined) screen.answer(encode({ _tag: "pong", at }))
-  else if (answer === "later") screen.pongLater(at)
+const answerPing = (session: ClientSession, { answer, at, holds }: typeof Ping.Type): void => {
+  if (holds !== undefined) session.views.confirm(holds)
+  if (answer === undefined) session.answer(encode({ _tag: "pong", at }))
+  else if (answer === "later") session.pongLater(at)
 }
 
-const otherVersion = ({ subscription, version }: ScreenSeats.Join): Uint8Array => {
+const otherVersion = ({ subscription, version }: ClientSeats.Join): Uint8Array => {
   const detail =
     `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
   return encode({ _tag: "refused", subscription, reason: "version", detail })
 }
 
-const noteAbilities = (screen: Screen, join: ScreenSeats.Join): void => {
+const noteAbilities = (session: ClientSession, join: ClientSeats.Join): void => {
   // Replays cannot be predicted: they may pause or change speed at any time.
-  screen.views.foresees = join.foresees === true && !isShowing(join.room)
-  screen.knowsFaults = join.faults === true
-  screen.wantsReigns = join.reigns === true
-  if (join.pieces) screen.usePieces()
+  session.views.foresees = join.foresees === true && !isShowing(join.room)
+  session.knowsFaults = join.faults === true
+  session.wantsReigns = join.reigns === true
+  if (join.pieces) session.usePieces()
 }
 
 const faultLogger = (now: () => number, run: (effect: Effect.Effect<void>) => void): (problem: string) => void => {
@@ -95,15 +95,15 @@ const faultLogger = (now: () => number, run: (effect: Effect.Effect<void>) => vo
 
 export const make = Effect.fnUntraced(function*(
   feeds: Effect.Effect.Success<ReturnType<typeof RoomFeeds.make>>,
-  seats: Effect.Effect.Success<ReturnType<typeof ScreenSeats.make>>,
+  seats: Effect.Effect.Success<ReturnType<typeof ClientSeats.make>>,
   pageBots: Effect.Effect.Success<ReturnType<typeof TabBots.make>>,
   quotas: AddressQuotas,
   gate: Gate,
   metrics: GatewayMetrics,
-  rest: (screen: Screen) => void,
+  rest: (session: ClientSession) => void,
   now: () => number
 ) {
-  const client = yield* Complete.GameClient
+  const gameClient = yield* Complete.GameClient
   const game = yield* CurrentGame
   const rejections = yield* Rejections
   const run = yield* runner("client messages")
@@ -114,71 +114,71 @@ export const make = Effect.fnUntraced(function*(
     metrics.rejected(1)
   }
   const forInputs = { game, submit, countRejection, logFault: faultLogger(now, run) }
-  const reject = (screen: Screen): void => {
+  const reject = (session: ClientSession): void => {
     countRejection()
-    if (++screen.invalidMessages >= invalidMessagesMax) {
+    if (++session.invalidMessages >= invalidMessagesMax) {
       run(Effect.logDebug("disconnecting a client that sends invalid messages"))
-      screen.end("invalid")
+      session.end("invalid")
     }
   }
 
-  const join = (screen: Screen, join: ScreenSeats.Join): void => {
+  const join = (session: ClientSession, join: ClientSeats.Join): void => {
     const { room, subscription } = join
-    const seat = join.seat && ScreenSeats.playerOf(screen, join.seat)
-    const chosen = screen.opening?.room === room && { options: screen.opening.options }
-    screen.opening = null
-    if (join.version !== protocolVersion) return screen.send(otherVersion(join))
-    screen.subscription = subscription
+    const seat = join.seat && ClientSeats.playerOf(session, join.seat)
+    const chosen = session.opening?.room === room && { options: session.opening.options }
+    session.opening = null
+    if (join.version !== protocolVersion) return session.send(otherVersion(join))
+    session.subscription = subscription
     const explanation = seat?.profile.options && playerOptionsProblem(game, seat.profile.options)
-    if (explanation) return refuse(screen, subscription, new SeatError({ reason: "refused", explanation }))
-    screen.views.announced(join, feeds.codec.hash)
-    noteAbilities(screen, join)
-    screen.hasSeat = () => seat !== null && client.hasSeat(room, seat.token)
-    screen.findSeat = seat === null ? undefined : client.seatFinder(seat.token)
-    screen.isReturning = join.had !== undefined
-    screen.had = join.had ?? null
+    if (explanation) return refuse(session, subscription, new SeatError({ reason: "refused", explanation }))
+    session.views.announced(join, feeds.codec.hash)
+    noteAbilities(session, join)
+    session.hasSeat = () => seat !== null && gameClient.hasSeat(room, seat.token)
+    session.findSeat = seat === null ? undefined : gameClient.seatFinder(seat.token)
+    session.isReturning = join.had !== undefined
+    session.had = join.had ?? null
     // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.
-    screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token, seat.renewal) ?? null
-    if (!feeds.watch(screen, room)) return
-    gate.entered(screen)
-    const reason = seat === null && chosen ? quotas.enter(room, screen.source) : null
-    if (reason !== null) refuse(screen, subscription, new SeatError({ reason }))
-    if (seat === null) seats.release(screen)
-    else seats.take(screen, { ...join, seat: { ...seat, ...chosen } })
+    session.views.own.viewer = seat === null ? null : gameClient.viewer?.(seat.token, seat.renewal) ?? null
+    if (!feeds.watch(session, room)) return
+    gate.entered(session)
+    const reason = seat === null && chosen ? quotas.enter(room, session.source) : null
+    if (reason !== null) refuse(session, subscription, new SeatError({ reason }))
+    if (seat === null) seats.release(session)
+    else seats.take(session, { ...join, seat: { ...seat, ...chosen } })
   }
 
-  const handle = (screen: Screen, message: ScreenMessage): void => {
+  const handle = (session: ClientSession, message: ScreenMessage): void => {
     switch (message._tag) {
       case "inputs":
-        if (message.at !== undefined) screen.pongLater(message.at)
-        return ScreenInputs.forward(forInputs, screen, message) ? undefined : reject(screen)
+        if (message.at !== undefined) session.pongLater(message.at)
+        return ClientInputs.forward(forInputs, session, message) ? undefined : reject(session)
       case "actions":
-        screen.actions ??= new ScreenActions(screen, game, client, submit)
-        return screen.actions.receive(message) ? undefined : reject(screen)
+        session.actions ??= new ClientActions(session, game, gameClient, submit)
+        return session.actions.receive(message) ? undefined : reject(session)
       case "ping":
-        answerPing(screen, message)
-        return message.rests && rest(screen)
+        answerPing(session, message)
+        return message.rests && rest(session)
       case "read":
         // The node decides how many reports it gets, so those cost the client nothing.
-        if (screen.reported(message.report)) screen.allowance.refund(1)
+        if (session.reported(message.report)) session.allowance.refund(1)
         return
       case "resync":
-        screen.views.announced(message, feeds.codec.hash)
-        return screen.resync()
+        session.views.announced(message, feeds.codec.hash)
+        return session.resync()
       case "join":
-        return join(screen, message)
+        return join(session, message)
       case "leave":
-        if (screen.token === null && screen.room !== null) quotas.stopWatching(screen.room as RoomId, screen.source)
-        return seats.leave(screen)
+        if (session.token === null && session.room !== null) quotas.stopWatching(session.room as RoomId, session.source)
+        return seats.leave(session)
       case "act":
-        if (screen.seating !== null) run(screen.seating.held.act(message.act, message.ballot))
+        if (session.seating !== null) run(session.seating.held.act(message.act, message.ballot))
         return
       case "open":
-        return open(screen, message.room, message.options)
+        return open(session, message.room, message.options)
       case "add-bot":
-        return void run(pageBots.add(screen, message.level, message.token))
+        return void run(pageBots.add(session, message.level, message.token))
       case "restart":
-        return feeds.restart(screen)
+        return feeds.restart(session)
       case "sign-in":
       case "find":
       case "list-rooms":
@@ -187,31 +187,31 @@ export const make = Effect.fnUntraced(function*(
   }
 
   /** Opens a new room. The game's schema decides which options are valid. */
-  const open = (screen: Screen, room: RoomId, given: RoomOptions): void => {
+  const open = (session: ClientSession, room: RoomId, given: RoomOptions): void => {
     const options = Boundary.options(game, given)
-    if (options === null) return reject(screen)
-    screen.opening = { room, options }
+    if (options === null) return reject(session)
+    session.opening = { room, options }
     // The client learns the reason when it tries to join the room.
-    if (quotas.enter(room, screen.source) !== null) return
-    run(Effect.timeoutOption(client.open(room, options), openWithinMs))
+    if (quotas.enter(room, session.source) !== null) return
+    run(Effect.timeoutOption(gameClient.open(room, options), openWithinMs))
   }
 
   /** Handles one message. `body` is null for a frame that cannot hold one, such as a WebSocket text frame. */
-  const receive = (screen: Screen, body: Uint8Array | null, nowMs: number): void => {
-    if (!screen.allowance.take(1, nowMs)) {
-      if (!screen.patience.take(1, nowMs)) screen.end("invalid")
+  const receive = (session: ClientSession, body: Uint8Array | null, nowMs: number): void => {
+    if (!session.allowance.take(1, nowMs)) {
+      if (!session.patience.take(1, nowMs)) session.end("invalid")
       return metrics.limited(1)
     }
     const message = body === null ? null : decode(body)
-    if (message === null && body !== null) screen.answer(encode({ _tag: "invalid", detail: problemOf(body) }))
-    if (message === null) return reject(screen)
-    screen.hasSpoken = true
+    if (message === null && body !== null) session.answer(encode({ _tag: "invalid", detail: problemOf(body) }))
+    if (message === null) return reject(session)
+    session.hasSpoken = true
     const cost = (costs.get(message._tag) ?? 1) - 1
-    if (cost > 0 && !screen.allowance.take(cost, nowMs)) {
-      if (message._tag === "add-bot") PageBots.refuse(screen, "You are adding bots too quickly.")
+    if (cost > 0 && !session.allowance.take(cost, nowMs)) {
+      if (message._tag === "add-bot") PageBots.refuse(session, "You are adding bots too quickly.")
       return metrics.limited(1)
     }
-    gate.pass(screen, message, handle)
+    gate.pass(session, message, handle)
   }
   return { countRejection, receive }
 })

@@ -14,8 +14,8 @@ import * as Complete from "../../services/node/Complete.ts"
 import { runner } from "../../services/node/Organs.ts"
 import { forEachSeat } from "../clients/SeatNumbers.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 import * as Refusals from "./Refusals.ts"
-import { encode, type Screen } from "./ClientSession.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
 export type Join = Extract<ScreenMessage, { readonly _tag: "join" }>
@@ -25,7 +25,7 @@ export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player }
 const ofWholeRoom: ReadonlySet<SeatError["reason"]> = new Set(["ended", "closed", "expired", "outdated", "migration"])
 
 /** The player that a client's request stands for. Only the named fields are copied, so a client cannot add an account. */
-export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNullable<Join["seat"]>): Player => {
+export const playerOf = ({ access }: ClientSession, { profile, renewal, token }: NonNullable<Join["seat"]>): Player => {
   const name = Boundary.playerName(access?.name ?? profile.name)
   return access === null ? { token, profile: { ...profile, name }, ...(renewal && { renewal }) } : {
     token: tokenOfAccount(access.account),
@@ -45,22 +45,22 @@ const areTwins = (one: SeatJoin, other: SeatJoin): boolean =>
   clientOf(one) !== clientOf(other) && one.seat.renewal?.next === other.seat.renewal?.next
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
-  const client = yield* Complete.GameClient
+  const gameClient = yield* Complete.GameClient
   const { peerId } = yield* NodeIdentity
   const run = yield* runner("client seats")
-  const seatFibers = new Map<Screen, Fiber.RuntimeFiber<void>>()
+  const seatFibers = new Map<ClientSession, Fiber.RuntimeFiber<void>>()
   /** The clients that hold or await each seat. There are several only until the log has decided on a retry. */
-  const playing = new Map<string, Set<Screen>>()
-  const joined = new Map<Screen, SeatJoin>()
+  const playing = new Map<string, Set<ClientSession>>()
+  const joined = new Map<ClientSession, SeatJoin>()
 
-  const withdraw = (screen: Screen, isKept: boolean): void => {
-    const join = joined.get(screen)
+  const withdraw = (session: ClientSession, isKept: boolean): void => {
+    const join = joined.get(session)
     if (join === undefined) return
-    joined.delete(screen)
-    const clients = playing.get(screen.token!)!
-    clients.delete(screen)
+    joined.delete(session)
+    const clients = playing.get(session.token!)!
+    clients.delete(session)
     if (clients.size > 0) return
-    playing.delete(screen.token!)
+    playing.delete(session.token!)
     quotas.rise(join.room, join.seat.token, isKept)
   }
 
@@ -68,52 +68,52 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
    * Immediately detaches a client from the seat that it holds or is waiting for. The returned effect interrupts the
    * seat's fiber, which releases the seat. `isKept` means that the host may still reserve it.
    */
-  const releaseSeat = (screen: Screen, isKept = true): Effect.Effect<unknown> => {
-    withdraw(screen, isKept)
-    screen.unseat()
-    const fiber = seatFibers.get(screen)
-    seatFibers.delete(screen)
+  const releaseSeat = (session: ClientSession, isKept = true): Effect.Effect<unknown> => {
+    withdraw(session, isKept)
+    session.unseat()
+    const fiber = seatFibers.get(session)
+    seatFibers.delete(session)
     return fiber === undefined ? Effect.void : Fiber.interrupt(fiber)
   }
 
-  const refuse = (screen: Screen, subscription: number, reason: SeatError["reason"]): void =>
-    Refusals.refuse(screen, subscription, new SeatError({ reason }))
+  const refuse = (session: ClientSession, subscription: number, reason: SeatError["reason"]): void =>
+    Refusals.refuse(session, subscription, new SeatError({ reason }))
 
-  const holdSeat = (screen: Screen, { room, seat, subscription }: SeatJoin) =>
-    client.take(room, seat).pipe(
+  const holdSeat = (session: ClientSession, { room, seat, subscription }: SeatJoin) =>
+    gameClient.take(room, seat).pipe(
       Effect.map(Complete.ofSeat),
       Effect.flatMap((held) =>
         forEachSeat(held, (number) => {
-          screen.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
+          session.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
           const [name, grant] = [seat.account && held.name(), held.grant()]
-          screen.send(
+          session.send(
             encode({ _tag: "seated", subscription, room, seat: number, ...name && { name }, ...grant && { grant } })
           )
         })
       ),
       Effect.catchTag("SeatError", (error) =>
         Effect.sync(() => {
-          if (joined.get(screen)?.seat === seat) withdraw(screen, false)
-          if (!ofWholeRoom.has(error.reason)) Refusals.refuse(screen, subscription, error)
+          if (joined.get(session)?.seat === seat) withdraw(session, false)
+          if (!ofWholeRoom.has(error.reason)) Refusals.refuse(session, subscription, error)
         })),
       Effect.scoped
     )
 
   /** If another client is using the token, the new client takes over its seat, unless it is only retrying. */
-  const takeSeat = (screen: Screen, given: SeatJoin): void => {
+  const takeSeat = (session: ClientSession, given: SeatJoin): void => {
     const { had, keepsSeat, retry = had === undefined ? undefined : {}, room, subscription } = given
     const seat = { ...given.seat, keepsSeat, retry }
     const join = { ...given, seat }
     // An account has the same token in every room, and may play in several at once.
     const token = seat.account === undefined ? seat.token : `${seat.token} ${room}`
-    const { viewer } = screen.views.own
-    let released = releaseSeat(screen)
+    const { viewer } = session.views.own
+    let released = releaseSeat(session)
     const others = [...playing.get(token) ?? []]
     const yields = retry !== undefined && others.some((other) => areTwins(join, joined.get(other)!))
     // A replaced token must not even interrupt the client that has the seat.
-    if (yields || client.isOutdated(room, seat)) {
+    if (yields || gameClient.isOutdated(room, seat)) {
       run(released)
-      return refuse(screen, subscription, "token")
+      return refuse(session, subscription, "token")
     }
     for (const other of others) {
       if (retry !== undefined && clientOf(joined.get(other)!) !== clientOf(join)) continue
@@ -122,24 +122,26 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
       released = Effect.zipRight(released, releaseSeat(other))
     }
     // An unlisted room was charged to whoever asked for it.
-    const shut = isUnlisted(room) ? null : quotas.enter(room, screen.source)
-    if (shut !== null || !quotas.sit(room, seat.token, screen.source)) {
+    const shut = isUnlisted(room) ? null : quotas.enter(room, session.source)
+    if (shut !== null || !quotas.sit(room, seat.token, session.source)) {
       run(released)
-      return refuse(screen, subscription, shut ?? "address")
+      return refuse(session, subscription, shut ?? "address")
     }
-    joined.set(screen, join)
-    screen.token = token
-    screen.views.own.viewer = viewer
-    playing.set(token, (playing.get(token) ?? new Set<Screen>()).add(screen))
+    joined.set(session, join)
+    session.token = token
+    session.views.own.viewer = viewer
+    playing.set(token, (playing.get(token) ?? new Set<ClientSession>()).add(session))
     // The release is uninterruptible, so with several joins in quick succession each one ends before the next begins.
-    seatFibers.set(screen, run(Effect.zipRight(Effect.uninterruptible(released), holdSeat(screen, join))))
+    seatFibers.set(session, run(Effect.zipRight(Effect.uninterruptible(released), holdSeat(session, join))))
   }
 
   return {
     take: takeSeat,
-    release: (screen: Screen): void => void run(releaseSeat(screen)),
+    release: (session: ClientSession): void => void run(releaseSeat(session)),
     /** Gives up the client's seat permanently. */
-    leave: (screen: Screen): void =>
-      void run(Effect.zipRight(screen.seating?.held.leave ?? Effect.void, releaseSeat(screen, screen.seating === null)))
+    leave: (session: ClientSession): void =>
+      void run(
+        Effect.zipRight(session.seating?.held.leave ?? Effect.void, releaseSeat(session, session.seating === null))
+      )
   }
 })

@@ -1,5 +1,5 @@
 /**
- * One client's connection (a "screen"), with backpressure. A client that reads slowly skips views and gets the latest
+ * One client's session on a node, with backpressure. A client that reads slowly skips views and gets the latest
  * when it catches up. One that stops reading is disconnected. Clients since 0.6.0 report their progress (`FlowControl`); for
  * the others, only the socket's buffer shows a backlog.
  */
@@ -71,23 +71,23 @@ export interface Access {
   readonly room: RoomId | null
 }
 
-/** See `ScreenActions`. */
+/** See `ClientActions`. */
 interface Actions extends Watcher {
   readonly isAnswered: boolean
   readonly receive: (batch: SendActions) => boolean
   readonly result: () => Result | null
 }
 
-/** What a screen reports to the service that owns it. */
-export interface ScreenOwner {
+/** What a session reports to the service that owns it. */
+export interface SessionOwner {
   readonly now: () => number
   /** The seat's inputs were not applied as they were sent. */
-  readonly disputed: (screen: Screen, seating: Seating) => void
+  readonly disputed: (session: ClientSession, seating: Seating) => void
   /** Asks for a check of the client's timeouts within `delayMs`. */
-  readonly remind: (screen: Screen, delayMs: number) => void
+  readonly remind: (session: ClientSession, delayMs: number) => void
 }
 
-export class Screen implements Watcher {
+export class ClientSession implements Watcher {
   readonly allowance: TokenBucket
   /** Counts the messages that exceed `allowance`. */
   readonly patience: TokenBucket
@@ -154,7 +154,7 @@ export class Screen implements Watcher {
     private readonly socket: ScreenSocket,
     readonly source: Source,
     private readonly metrics: GatewayMetrics,
-    private readonly owner: ScreenOwner
+    private readonly owner: SessionOwner
   ) {
     const { now } = owner
     this.now = now

@@ -9,8 +9,8 @@ import type { RoomListOption } from "../../protocol/SessionRequests.ts"
 import type { ClusterView } from "../../services/clients/GameClient.ts"
 import { NearbyPages } from "../../services/http/NearbyPages.ts"
 import { runner } from "../../services/node/Organs.ts"
+import type { ClientSession } from "./ClientSession.ts"
 import { Edition, type Form, type Sight } from "./ClusterEdition.ts"
-import type { Screen } from "./ClientSession.ts"
 
 /** A change of the list reaches this many clients with each view of the cluster. The others wait for their turn. */
 const listUpdatesMax = 1_024
@@ -22,39 +22,39 @@ const longList = 32
 
 interface Reader {
   /** Null until the client has asked for changes. */
-  wish: RoomListOption | null
+  listRequest: RoomListOption | null
   /** Of the latest form, which may still be waiting for a slow client. */
   news: string | null
   sent: Form | null
 }
 
-const isPlaying = ({ feed, seating }: Screen): boolean => {
+const isPlaying = ({ feed, seating }: ClientSession): boolean => {
   const match = feed?.newest?.view.match ?? null
   return seating !== null && (match === null || !isOpen(match))
 }
 
-const sightOf = (screen: Screen, wish: RoomListOption | null, edition: Edition): Sight => {
-  const { awaitsAdmission, isNearby, room } = screen
-  const hasList = wish === "lobby" ? !isPlaying(screen) : wish !== false
+const sightOf = (session: ClientSession, listRequest: RoomListOption | null, edition: Edition): Sight => {
+  const { awaitsAdmission, isNearby, room } = session
+  const hasList = listRequest === "lobby" ? !isPlaying(session) : listRequest !== false
   const isExtra = room !== null && !awaitsAdmission && (!hasList || edition.omits(room))
   return { isNearby, hasList, own: isExtra ? room : null }
 }
 
 export const make = Effect.fnUntraced(
-  function*(screens: ReadonlySet<Screen>, screensIn: (room: string) => ReadonlyArray<Screen>) {
+  function*(sessions: ReadonlySet<ClientSession>, sessionsIn: (room: string) => ReadonlyArray<ClientSession>) {
     const nearbyPages = yield* NearbyPages
     let latest: Edition | null = null
-    const nearbyScreens = new Set<Screen>()
-    const listReaders = new Set<Screen>()
+    const nearbySessions = new Set<ClientSession>()
+    const listReaders = new Set<ClientSession>()
     /** The readers whose list is out of date, the longest wait first. */
-    const waiting = new Set<Screen>()
+    const waiting = new Set<ClientSession>()
 
-    const uninformed = new Set<Screen>()
+    const uninformed = new Set<ClientSession>()
     const run = yield* runner("cluster news")
     let isPausing = false
 
     const nearbyOf = ({ deploy, nodes, pages: shared }: ClusterView): Effect.Effect<ReadonlyArray<Elsewhere>> =>
-      nodes.length < 2 || nearbyScreens.size === 0
+      nodes.length < 2 || nearbySessions.size === 0
         ? Effect.succeed([])
         : Effect.map(nearbyPages, (pages) =>
           nodes.flatMap(({ lacksRules, name, peerId, self }) => {
@@ -62,24 +62,24 @@ export const make = Effect.fnUntraced(
             return self || page === undefined || shared.some((one) => one.page === page) ? [] : [{ name, page }]
           }))
 
-    const readers = new WeakMap<Screen, Reader>()
-    const readerOf = (screen: Screen): Reader =>
-      readers.get(screen) ?? readers.set(screen, { wish: null, news: null, sent: null }).get(screen)!
+    const readers = new WeakMap<ClientSession, Reader>()
+    const readerOf = (session: ClientSession): Reader =>
+      readers.get(session) ?? readers.set(session, { listRequest: null, news: null, sent: null }).get(session)!
 
-    const update = (screen: Screen): void => {
-      if (latest === null || !screens.has(screen)) return
-      const reader = readerOf(screen)
-      const sight = sightOf(screen, reader.wish, latest)
-      waiting.delete(screen)
-      uninformed.delete(screen)
-      if (sight.hasList) listReaders.add(screen)
-      else listReaders.delete(screen)
+    const update = (session: ClientSession): void => {
+      if (latest === null || !sessions.has(session)) return
+      const reader = readerOf(session)
+      const sight = sightOf(session, reader.listRequest, latest)
+      waiting.delete(session)
+      uninformed.delete(session)
+      if (sight.hasList) listReaders.add(session)
+      else listReaders.delete(session)
       const news = latest.newsFor(sight)
       if (reader.news === news) return
       reader.news = news
       const form = latest.formFor(sight)
-      screen.sendCluster(() => {
-        const base = reader.wish === null ? null : reader.sent
+      session.sendCluster(() => {
+        const base = reader.listRequest === null ? null : reader.sent
         reader.sent = form
         return form.bodyAfter(base)
       })
@@ -99,37 +99,37 @@ export const make = Effect.fnUntraced(
       const before = latest
       latest = edition
       if (edition.news !== before?.news) {
-        for (const screen of screens) uninformed.add(screen)
+        for (const session of sessions) uninformed.add(session)
         return inform()
       }
-      for (const room of edition.changedSince(before)) screensIn(room).forEach(update)
-      if (edition.listNews !== before.listNews) { for (const screen of listReaders) waiting.add(screen) }
+      for (const room of edition.changedSince(before)) sessionsIn(room).forEach(update)
+      if (edition.listNews !== before.listNews) { for (const session of listReaders) waiting.add(session) }
       Array.from(Iterable.take(waiting, listUpdatesMax)).forEach(update)
     }
 
     return {
-      /** Call when a client has been added to `screens`. */
-      admit: (screen: Screen): void => {
-        if (screen.isNearby) nearbyScreens.add(screen)
-        if (readerOf(screen).wish === null && (latest?.listLength ?? 0) >= longList) waiting.add(screen)
-        else update(screen)
+      /** Call when a client has been added to `sessions`. */
+      admit: (session: ClientSession): void => {
+        if (session.isNearby) nearbySessions.add(session)
+        if (readerOf(session).listRequest === null && (latest?.listLength ?? 0) >= longList) waiting.add(session)
+        else update(session)
       },
-      /** Call when a client has been removed from `screens`. */
-      forget: (screen: Screen): void => {
-        for (const set of [nearbyScreens, listReaders, waiting, uninformed]) set.delete(screen)
+      /** Call when a client has been removed from `sessions`. */
+      forget: (session: ClientSession): void => {
+        for (const set of [nearbySessions, listReaders, waiting, uninformed]) set.delete(session)
       },
       /** Call when a client's room, seat or stage has changed. */
       update,
       /** A client asks again if it has lost track, and then gets the whole view. */
-      subscribe: (screen: Screen, wish: RoomListOption): void => {
-        const reader = readerOf(screen)
-        if (reader.wish !== null) reader.news = reader.sent = null
-        reader.wish = wish
-        update(screen)
+      subscribe: (session: ClientSession, listRequest: RoomListOption): void => {
+        const reader = readerOf(session)
+        if (reader.listRequest !== null) reader.news = reader.sent = null
+        reader.listRequest = listRequest
+        update(session)
       },
       /** Call periodically, because round-trip times do not count as changes. */
-      sendRoundTrips: (screen: Screen): void => {
-        if (latest !== null && screens.has(screen)) screen.sendUnlessBusy(latest.roundTrips)
+      sendRoundTrips: (session: ClientSession): void => {
+        if (latest !== null && sessions.has(session)) session.sendUnlessBusy(latest.roundTrips)
       },
       /** Publishes the current view of the cluster. */
       publish: (view: ClusterView): Effect.Effect<void> =>

@@ -18,11 +18,11 @@ import * as Complete from "../../services/node/Complete.ts"
 import { runner } from "../../services/node/Organs.ts"
 import * as BotsPlaying from "../clients/BotsPlaying.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 import { PageStore } from "./PageStore.ts"
-import { encode, type Screen } from "./ClientSession.ts"
 
 /** A node runs one such bot for this many clients of its capacity, and at least `botsLeast`. */
-const screensPerBot = 32
+const clientsPerBot = 32
 const botsLeast = 8
 
 /** The player who is charged for a bot. Once that seat is gone, another player of the room is. */
@@ -49,8 +49,8 @@ const isExpected = (hasSeat: boolean, view: RoomView, self: PeerId): boolean =>
   peopleIn(view) > 0 &&
   (hasSeat || Object.values(view.seats).some(({ node, profile }) => node === self && profile.bot !== true))
 
-export const refuse = (screen: Screen, reason: string): void =>
-  screen.send(encode({ _tag: "bot-refused", detail: `Cannot add a bot. ${reason}` }))
+export const refuse = (session: ClientSession, reason: string): void =>
+  session.send(encode({ _tag: "bot-refused", detail: `Cannot add a bot. ${reason}` }))
 
 /** Calls `refused` if the bot never gets a seat. */
 const play = (bot: SavedBot, onSeat: (held: HeldSeat) => void, refused?: (detail: string) => void) => {
@@ -62,14 +62,14 @@ const play = (bot: SavedBot, onSeat: (held: HeldSeat) => void, refused?: (detail
 }
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
-  const client = yield* Complete.GameClient
+  const gameClient = yield* Complete.GameClient
   const { name: game } = yield* CurrentGame
   const { peerId } = yield* NodeIdentity
   const { seatKeptAfterRestartMs } = yield* ClusterConfig
   const store = yield* PageStore
   const run = yield* runner<GameClient | CurrentGame>("added bots")
   const byRoom = new Map<RoomId, RoomBots>()
-  const botsMax = Math.max(botsLeast, Math.floor((yield* Capacity).screens / screensPerBot))
+  const botsMax = Math.max(botsLeast, Math.floor((yield* Capacity).screens / clientsPerBot))
   const [allowance, sponsors] = [quotas.allowances.bots, new WeakMap<object, Sponsor>()]
 
   const seats = new WeakMap<SavedBot, Complete.HeldSeat>()
@@ -104,7 +104,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   }
 
   const followRoom = (room: RoomId, inRoom: RoomBots) =>
-    client.watch(room).pipe(
+    gameClient.watch(room).pipe(
       Stream.takeWhile(({ view }) => inRoom.bots.length > 0 && !view.ended),
       Stream.runForEach(({ view }) => makeRoom(inRoom, view)),
       Effect.ensuring(Effect.suspend(() => {
@@ -138,9 +138,9 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
 
   const resume = Effect.fnUntraced(function*(bot: SavedBot) {
     // The wait for the other nodes has no limit, so the timeout starts once there is a host.
-    yield* Stream.runHead(client.watch(mainRoom))
-    const shown = yield* client.watch(bot.room).pipe(
-      Stream.filter(({ view }) => isExpected(client.hasSeat(bot.room, bot.token), view, peerId)),
+    yield* Stream.runHead(gameClient.watch(mainRoom))
+    const shown = yield* gameClient.watch(bot.room).pipe(
+      Stream.filter(({ view }) => isExpected(gameClient.hasSeat(bot.room, bot.token), view, peerId)),
       Stream.runHead,
       Effect.timeoutOption(seatKeptAfterRestartMs),
       Effect.map(Option.flatten)
@@ -151,23 +151,23 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   for (const bot of saved) if (bot.game === game) run(resume(bot))
 
   /** Adds a bot to a player's room, or reports why not. A request with the token of a known bot is a repetition. */
-  const add = Effect.fnUntraced(function*(screen: Screen, level: BotLevel, given?: SeatToken) {
+  const add = Effect.fnUntraced(function*(session: ClientSession, level: BotLevel, given?: SeatToken) {
     const token = given ?? (yield* BotsPlaying.freshToken)
     if ([...saved].some((bot) => bot.token === token)) return
-    const { feed, seating, source: holder } = screen
+    const { feed, seating, source: holder } = session
     const view = feed?.newest?.view
-    if (seating === null || view === undefined || client.isRemoved(view.room, seating.token as SeatToken)) {
-      return refuse(screen, "Only a player with a seat can add a bot.")
+    if (seating === null || view === undefined || gameClient.isRemoved(view.room, seating.token as SeatToken)) {
+      return refuse(session, "Only a player with a seat can add a bot.")
     }
     if (!quotas.allows("bots", holder, isFull())) {
-      return refuse(screen, `${isFull() ? "This server" : "Your account or address"} has reached its limit of bots.`)
+      return refuse(session, `${isFull() ? "This server" : "Your account or address"} has reached its limit of bots.`)
     }
     const profile = BotProfiles.choose(token, Object.values(view.seats).map((seat) => seat.profile))
     const bot: SavedBot = { game, room: view.room, token, profile, level }
     saved.add(bot)
     save()
     const sponsor: Sponsor = { holder, seat: seating.seat }
-    const fiber = start(bot, view, (detail) => refuse(screen, detail))
+    const fiber = start(bot, view, (detail) => refuse(session, detail))
     sponsors.set(fiber, sponsor)
     allowance.add(holder, 1)
     fiber.addObserver(() => allowance.add(sponsor.holder, -1))

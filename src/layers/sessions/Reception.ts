@@ -10,11 +10,11 @@ import { Accounts } from "../../services/clients/Accounts.ts"
 import { GameClient, SeatError } from "../../services/clients/GameClient.ts"
 import { RoomFinder } from "../../services/clients/RoomFinder.ts"
 import { runner } from "../../services/node/Organs.ts"
+import { type Join, playerOf } from "./ClientSeats.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import { refuse } from "./Refusals.ts"
 import * as RoomSearch from "./RoomSearch.ts"
-import { encode, type Screen } from "./ClientSession.ts"
-import { type Join, playerOf } from "./ClientSeats.ts"
 import * as SignIns from "./SignIns.ts"
 
 type Handle = Parameters<Gate["pass"]>[2]
@@ -45,14 +45,14 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
   const signIns = accounts && (yield* SignIns.make(accounts, desk))
   const finding = finder && (yield* RoomSearch.make(finder, desk.quotas))
   const run = yield* runner("client requests")
-  const visitors = new WeakMap<Screen, Visitor>()
+  const visitors = new WeakMap<ClientSession, Visitor>()
 
-  const visitorOf = (screen: Screen): Visitor =>
-    visitors.get(screen) ?? visitors.set(screen, { waiting: [], tasks: new Map(), hasSignedIn: false }).get(screen)!
+  const visitorOf = (session: ClientSession): Visitor =>
+    visitors.get(session) ?? visitors.set(session, { waiting: [], tasks: new Map(), hasSignedIn: false }).get(session)!
 
   /** Replaces the client's task of this kind. */
-  const begin = (screen: Screen, task: Task, effect: Effect.Effect<void> | null): void => {
-    const { tasks } = visitorOf(screen)
+  const begin = (session: ClientSession, task: Task, effect: Effect.Effect<void> | null): void => {
+    const { tasks } = visitorOf(session)
     tasks.get(task)?.unsafeInterruptAsFork(FiberId.none)
     if (effect === null) tasks.delete(task)
     else tasks.set(task, run(effect, { immediate: false }))
@@ -61,84 +61,85 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
   const isShut = (): boolean => runners?.needAccounts() === true
 
   /** A client that was refused has been told so already. */
-  const isAdmitted = (screen: Screen, message: ScreenMessage): boolean => {
-    const { access } = screen
+  const isAdmitted = (session: ClientSession, message: ScreenMessage): boolean => {
+    const { access } = session
     const hasAccess = access !== null && (!("room" in message) || message.room === access.room)
     if (signIns === null ? !isShut() : hasAccess) return true
-    if (access === null && visitorOf(screen).hasSignedIn) return false
+    if (access === null && visitorOf(session).hasSignedIn) return false
     const error = signIns === null ? lacksOnAuth : new SeatError({ reason: "auth" })
-    if (message._tag === "join") refuse(screen, message.subscription, error)
+    if (message._tag === "join") refuse(session, message.subscription, error)
     if (message._tag === "find") {
       const detail = error.explanation ?? "Sign in first."
-      screen.send(encode({ _tag: "found", id: message.id, result: { reason: "auth", detail } }))
+      session.send(encode({ _tag: "found", id: message.id, result: { reason: "auth", detail } }))
     }
     return false
   }
 
-  const join = (screen: Screen, message: Join, handle: Handle): Effect.Effect<void> | void => {
-    const enter = (): void => isAdmitted(screen, message) ? handle(screen, message) : undefined
-    const lookUp = message.seat && desk.quotas.lookUp(message.room, playerOf(screen, message.seat).token, screen.source)
+  const join = (session: ClientSession, message: Join, handle: Handle): Effect.Effect<void> | void => {
+    const enter = (): void => isAdmitted(session, message) ? handle(session, message) : undefined
+    const lookUp = message.seat &&
+      desk.quotas.lookUp(message.room, playerOf(session, message.seat).token, session.source)
     return lookUp === null ? enter() : Effect.scoped(Effect.map(lookUp, enter))
   }
 
   /** Handles a request, or returns the step that does. */
-  const stepOf = (screen: Screen, message: ScreenMessage, handle: Handle): Effect.Effect<void> | void => {
+  const stepOf = (session: ClientSession, message: ScreenMessage, handle: Handle): Effect.Effect<void> | void => {
     if (message._tag === "sign-in") {
-      visitorOf(screen).hasSignedIn = true
-      return signIns?.signIn(screen, message)
+      visitorOf(session).hasSignedIn = true
+      return signIns?.signIn(session, message)
     }
-    if (!isAdmitted(screen, message)) return
-    if (message._tag === "find") return begin(screen, "find", finding?.find(screen, message) ?? null)
+    if (!isAdmitted(session, message)) return
+    if (message._tag === "find") return begin(session, "find", finding?.find(session, message) ?? null)
     const isHidden = "room" in message && isUnlisted(message.room) && finding !== null
     // Only `find` opens an unlisted room.
-    if (message._tag !== "join") return isHidden ? undefined : handle(screen, message)
-    if (!isHidden || message.room === screen.room) return join(screen, message, handle)
+    if (message._tag !== "join") return isHidden ? undefined : handle(session, message)
+    if (!isHidden || message.room === session.room) return join(session, message, handle)
     return Effect.flatMap(
-      finding.refusalOf(screen, message.room),
+      finding.refusalOf(session, message.room),
       (error) =>
-        (error === null ? join(screen, message, handle) : refuse(screen, message.subscription, error)) ?? Effect.void
+        (error === null ? join(session, message, handle) : refuse(session, message.subscription, error)) ?? Effect.void
     )
   }
 
-  const advance = (screen: Screen, handle: Handle): void => {
-    const { tasks, waiting } = visitorOf(screen)
+  const advance = (session: ClientSession, handle: Handle): void => {
+    const { tasks, waiting } = visitorOf(session)
     while (!tasks.has("step") && waiting.length > 0) {
-      const step = stepOf(screen, waiting.shift()!, handle)
+      const step = stepOf(session, waiting.shift()!, handle)
       if (step === undefined) continue
       const next = (): void => {
         tasks.delete("step")
-        advance(screen, handle)
+        advance(session, handle)
       }
-      begin(screen, "step", Effect.map(step, next))
+      begin(session, "step", Effect.map(step, next))
     }
   }
 
   return {
     offers: { ...(signIns && { accounts: true }), ...(finding && { finds: true }) },
-    pass: (screen, message, handle) => {
-      if (!requests.has(message._tag)) return handle(screen, message)
+    pass: (session, message, handle) => {
+      if (!requests.has(message._tag)) return handle(session, message)
       // The connection may close right after a `leave`, while a token is still being checked.
-      if (message._tag === "leave" && visitorOf(screen).tasks.has("step")) handle(screen, message)
-      if (visitorOf(screen).waiting.push(message) > waitingMax) screen.end("invalid")
-      else advance(screen, handle)
+      if (message._tag === "leave" && visitorOf(session).tasks.has("step")) handle(session, message)
+      if (visitorOf(session).waiting.push(message) > waitingMax) session.end("invalid")
+      else advance(session, handle)
     },
-    arrived: (screen) => signIns?.arrived(screen),
-    review: (screens) => {
+    arrived: (session) => signIns?.arrived(session),
+    review: (sessions) => {
       if (!isShut()) return
-      for (const screen of screens) {
-        if (screen.room !== null) refuse(screen, screen.subscription, lacksOnAuth)
-        desk.expel(screen)
+      for (const session of sessions) {
+        if (session.room !== null) refuse(session, session.subscription, lacksOnAuth)
+        desk.expel(session)
       }
     },
-    entered: (screen) => {
-      const room = screen.room as RoomId
+    entered: (session) => {
+      const room = session.room as RoomId
       const kept = finder === null || codeOfRoom(room) === null ? null : finder.keepOpen(room)
-      begin(screen, "keep", kept && Effect.scoped(Effect.zipRight(kept, Effect.never)))
+      begin(session, "keep", kept && Effect.scoped(Effect.zipRight(kept, Effect.never)))
     },
-    gone: (screen) => {
-      signIns?.gone(screen)
-      visitorOf(screen).waiting.length = 0
-      for (const task of visitorOf(screen).tasks.keys()) begin(screen, task, null)
+    gone: (session) => {
+      signIns?.gone(session)
+      visitorOf(session).waiting.length = 0
+      for (const task of visitorOf(session).tasks.keys()) begin(session, task, null)
     }
   }
 })

@@ -3,11 +3,11 @@ import { withoutCause } from "../../core/data/text/Disclosure.ts"
 import { faultRefusal } from "../../core/host/sequencer/Requests.ts"
 import type { Result } from "../../protocol/Action.ts"
 import type { SeatError } from "../../services/clients/GameClient.ts"
-import { encode, type Screen } from "./ClientSession.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 
 /** Older clients keep their seat's token after `version`. See `Refused.last` for `last`. */
 export const refuse = (
-  screen: Screen,
+  session: ClientSession,
   subscription: number,
   { detail, reason }: SeatError,
   last?: Result | null
@@ -20,5 +20,5 @@ export const refuse = (
     ? faultRefusal
     : { reason }
   const told = reason === "migration" ? withoutCause(detail) : detail
-  screen.send(encode({ _tag: "refused", subscription, ...why, detail: told, ...(last !== undefined && { last }) }))
+  session.send(encode({ _tag: "refused", subscription, ...why, detail: told, ...(last !== undefined && { last }) }))
 }

@@ -14,8 +14,8 @@ import { SeatError, type ShownView } from "../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { organ, repeatedly, runner, watched } from "../../services/node/Organs.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
-import { encode, type Screen } from "./ClientSession.ts"
 
 /** A room's first view may fail only because its player has not joined yet. */
 const firstViewWithinMs = 2_000
@@ -30,21 +30,21 @@ const tooLarge: Fault = { kind: "view", canRestart: false }
 const notAdmitted = new SeatError({ reason: "locked", explanation: "This room is reserved for other players." })
 
 /** Why the client must not get this view, or null. */
-const refusalOf = (client: Complete.GameClient, { access }: Screen, shown: ShownView): SeatError | null => {
-  if (admits(client.admitted(shown), access?.account.id)) return null
-  const isRemoved = access !== null && client.isRemoved(shown.view.room, tokenOfAccount(access.account))
+const refusalOf = (gameClient: Complete.GameClient, { access }: ClientSession, shown: ShownView): SeatError | null => {
+  if (admits(gameClient.admitted(shown), access?.account.id)) return null
+  const isRemoved = access !== null && gameClient.isRemoved(shown.view.room, tokenOfAccount(access.account))
   return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
 }
 
 /** A client that does not know of faults is too old for this message too. */
-const sendPlacement = (client: Complete.GameClient, screen: Screen, shown: ShownView): void => {
-  const isPaused = client.placement(shown)?.paused !== undefined
-  if (screen.knowsFaults) screen.send(encode({ _tag: "room-placed", isPaused }))
+const sendPlacement = (gameClient: Complete.GameClient, session: ClientSession, shown: ShownView): void => {
+  const isPaused = gameClient.placement(shown)?.paused !== undefined
+  if (session.knowsFaults) session.send(encode({ _tag: "room-placed", isPaused }))
 }
 
-const sendReigns = (client: Complete.GameClient, screen: Screen, shown: ShownView): void => {
-  const reigns = screen.wantsReigns ? client.reigns(shown) : undefined
-  if (reigns !== undefined) screen.send(encode({ _tag: "reigns", subscription: screen.subscription, reigns }))
+const sendReigns = (gameClient: Complete.GameClient, session: ClientSession, shown: ShownView): void => {
+  const reigns = session.wantsReigns ? gameClient.reigns(shown) : undefined
+  if (reigns !== undefined) session.send(encode({ _tag: "reigns", subscription: session.subscription, reigns }))
 }
 
 /** Each room's latest unsent view. Sending is deferred so that peers receive a tick first. */
@@ -74,29 +74,31 @@ class UnsentViews {
   }
 }
 
-const none: ReadonlyArray<Screen> = []
+const none: ReadonlyArray<ClientSession> = []
 
-const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
+const sessionsOf = (feed: RoomFeed): ReadonlyArray<ClientSession> => [...feed.watchers] as Array<ClientSession>
 
 /** Sends the messages that have to precede the view. */
-const announce = (client: Complete.GameClient, feed: RoomFeed, shown: ShownView): void => {
+const announce = (gameClient: Complete.GameClient, feed: RoomFeed, shown: ShownView): void => {
   const { newest } = feed
-  if (client.placement(shown)?.placed !== (newest ? client.placement(newest)?.placed : undefined)) {
-    for (const screen of screensOf(feed)) sendPlacement(client, screen, shown)
+  if (gameClient.placement(shown)?.placed !== (newest ? gameClient.placement(newest)?.placed : undefined)) {
+    for (const session of sessionsOf(feed)) sendPlacement(gameClient, session, shown)
   }
-  if (shown.view.lineage !== newest?.view.lineage) { for (const one of screensOf(feed)) sendReigns(client, one, shown) }
+  if (shown.view.lineage !== newest?.view.lineage) {
+    for (const one of sessionsOf(feed)) sendReigns(gameClient, one, shown)
+  }
 }
 
 /** `bar` must make the client stop watching its room. `admitted` is called when a client no longer `awaitsAdmission`. */
 export const make = Effect.fnUntraced(
   function*(
     metrics: GatewayMetrics,
-    bar: (screen: Screen, error: SeatError) => void,
-    admitted: (screen: Screen) => void
+    bar: (session: ClientSession, error: SeatError) => void,
+    admitted: (session: ClientSession) => void
   ) {
     const game = yield* CurrentGame
     const codec = viewCodec(game)
-    const client = yield* Complete.GameClient
+    const gameClient = yield* Complete.GameClient
     const run = yield* runner("room feeds")
     const feedFibers = yield* FiberMap.make<RoomId>()
     const feeds = new Map<RoomId, RoomFeed>()
@@ -107,27 +109,27 @@ export const make = Effect.fnUntraced(
     let lastNumber = 0
 
     /** It stops watching first, because a client that is barred gets its room's last view. */
-    const turnsAway = (screen: Screen, shown: ShownView): boolean => {
-      const error = refusalOf(client, screen, shown)
+    const turnsAway = (session: ClientSession, shown: ShownView): boolean => {
+      const error = refusalOf(gameClient, session, shown)
       if (error === null) return false
-      unwatch(screen)
-      bar(screen, error)
+      unwatch(session)
+      bar(session, error)
       return true
     }
 
     const oversized = new WeakMap<RoomFeed, OversizedViews>()
 
     const show = (shown: ShownView, feed: RoomFeed): void => {
-      const isNews = feed.newest === null || client.admitted(shown) !== client.admitted(feed.newest)
+      const isNews = feed.newest === null || gameClient.admitted(shown) !== gameClient.admitted(feed.newest)
       const newcomers = isNews
-        ? screensOf(feed).filter((screen) => !turnsAway(screen, shown) && screen.awaitsAdmission)
+        ? sessionsOf(feed).filter((session) => !turnsAway(session, shown) && session.awaitsAdmission)
         : none
       const stage = feed.newest?.view.match?.stage
-      announce(client, feed, shown)
+      announce(gameClient, feed, shown)
       if (oversized.get(feed)!.look(shown)) onFault(feed, ruleFaults.get(feed) ?? null)
       feed.show(shown)
-      if (shown.view.match?.stage !== stage) { for (const screen of screensOf(feed)) screen.moved() }
-      for (const screen of newcomers) admitted(screen)
+      if (shown.view.match?.stage !== stage) { for (const session of sessionsOf(feed)) session.moved() }
+      for (const session of newcomers) admitted(session)
     }
 
     const unsent = new UnsentViews()
@@ -141,21 +143,22 @@ export const make = Effect.fnUntraced(
     const faults = new WeakMap<RoomFeed, Fault | null>()
     const ruleFaults = new WeakMap<RoomFeed, Fault | null>()
 
-    const sendFault = (screen: Screen, fault: Fault | null): void => {
-      const own = fault !== null && !screen.hasSeat() ? { ...fault, isSeatless: true as const } : fault
-      if (screen.knowsFaults) screen.send(encode({ _tag: "room-fault", subscription: screen.subscription, fault: own }))
-      else if (fault?.kind === "suspended") bar(screen, suspended)
-      const { feed, isReturning } = screen
-      if (fault === null || screen.views.hasSent || isReturning) return
+    const sendFault = (session: ClientSession, fault: Fault | null): void => {
+      const own = fault !== null && !session.hasSeat() ? { ...fault, isSeatless: true as const } : fault
+      if (session.knowsFaults) {
+        session.send(encode({ _tag: "room-fault", subscription: session.subscription, fault: own }))
+      } else if (fault?.kind === "suspended") bar(session, suspended)
+      const { feed, isReturning } = session
+      if (fault === null || session.views.hasSent || isReturning) return
       run(Effect.map(Effect.sleep(firstViewWithinMs), () => {
-        const isWaiting = feed !== null && screen.feed === feed && !screen.views.hasSent
-        if (isWaiting && faults.get(feed)) bar(screen, new SeatError({ reason: "refused" }))
+        const isWaiting = feed !== null && session.feed === feed && !session.views.hasSent
+        if (isWaiting && faults.get(feed)) bar(session, new SeatError({ reason: "refused" }))
       }))
     }
 
     const onFault = (feed: RoomFeed, fault: Fault | null): void => {
       faults.set(feed, fault)
-      for (const screen of screensOf(feed)) sendFault(screen, fault)
+      for (const session of sessionsOf(feed)) sendFault(session, fault)
     }
 
     const onRuleFault = (feed: RoomFeed, fault: Fault | null): void => {
@@ -170,7 +173,7 @@ export const make = Effect.fnUntraced(
       let latest: ShownView
       oversized.set(feed, views)
       feed.onOversized = (rule, bytes) => {
-        client.viewFailed(feed.newest!, rule, oversizedError(rule, bytes))
+        gameClient.viewFailed(feed.newest!, rule, oversizedError(rule, bytes))
         if (rule !== "view" || !views.begin()) return
         onRuleFault(feed, ruleFaults.get(feed) ?? null)
         showSoon(latest)
@@ -185,55 +188,55 @@ export const make = Effect.fnUntraced(
     }
 
     const follow = (room: RoomId, feed: RoomFeed, listener: (shown: ShownView) => void) =>
-      client.follow(room, listener, (fault) => onRuleFault(feed, fault)).pipe(
-        Effect.zipRight(client.barred(room)),
+      gameClient.follow(room, listener, (fault) => onRuleFault(feed, fault)).pipe(
+        Effect.zipRight(gameClient.barred(room)),
         // If the room is barred already, the first client's `join` is still being handled.
         Effect.zipLeft(Effect.yieldNow()),
         Effect.map((error) => {
           showAll()
-          for (const screen of screensOf(feed)) bar(screen, error)
+          for (const session of sessionsOf(feed)) bar(session, error)
         }),
         Effect.zipRight(Effect.never),
         Effect.scoped
       )
 
     /** Returns false if the client has been refused. */
-    const watch = (screen: Screen, room: RoomId): boolean => {
-      if (screen.room !== room) unwatch(screen)
+    const watch = (session: ClientSession, room: RoomId): boolean => {
+      if (session.room !== room) unwatch(session)
       let feed = feeds.get(room)
-      if (feed?.newest != null && turnsAway(screen, feed.newest)) return false
+      if (feed?.newest != null && turnsAway(session, feed.newest)) return false
       feed ??= openFeed(room)
-      if (feed.newest && client.placement(feed.newest)?.placed) sendPlacement(client, screen, feed.newest)
-      if (feed.newest) sendReigns(client, screen, feed.newest)
+      if (feed.newest && gameClient.placement(feed.newest)?.placed) sendPlacement(gameClient, session, feed.newest)
+      if (feed.newest) sendReigns(gameClient, session, feed.newest)
       const fault = faults.get(feed)
-      if (fault && screen.knowsFaults) sendFault(screen, fault)
-      if (screen.room === room) screen.resync()
-      else screen.watch(feed, room)
-      if (fault && !screen.knowsFaults) sendFault(screen, fault)
-      return screen.room === room
+      if (fault && session.knowsFaults) sendFault(session, fault)
+      if (session.room === room) session.resync()
+      else session.watch(feed, room)
+      if (fault && !session.knowsFaults) sendFault(session, fault)
+      return session.room === room
     }
 
     /** A spectator may not give up the game of others. */
-    const restart = ({ feed, room, token }: Screen): void => {
+    const restart = ({ feed, room, token }: ClientSession): void => {
       if (feed !== null && token !== null && faults.get(feed)?.canRestart) {
-        run(client.restart(room as RoomId))
+        run(gameClient.restart(room as RoomId))
       }
     }
 
-    const unwatch = (screen: Screen): void => {
-      const room = screen.room as RoomId | null
-      const feed = screen.unwatch()
+    const unwatch = (session: ClientSession): void => {
+      const room = session.room as RoomId | null
+      const feed = session.unwatch()
       if (room === null || feed === null || feed.watchers.size > 0) return
       feeds.delete(room)
       lastNumber = Math.max(lastNumber, feed.number)
       run(FiberMap.remove(feedFibers, room))
     }
 
-    const screensIn = (room: string): ReadonlyArray<Screen> => {
+    const sessionsIn = (room: string): ReadonlyArray<ClientSession> => {
       const feed = feeds.get(room as RoomId)
-      return feed === undefined ? none : screensOf(feed)
+      return feed === undefined ? none : sessionsOf(feed)
     }
 
-    return { watch, unwatch, restart, showAll, screensIn, codec }
+    return { watch, unwatch, restart, showAll, sessionsIn, codec }
   }
 )

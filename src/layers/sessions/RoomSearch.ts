@@ -18,7 +18,7 @@ import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { retry } from "../queues/Retry.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
-import { encode, type Screen } from "./ClientSession.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 
 type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]
@@ -55,11 +55,11 @@ const seatErrorOf = ({ cause, detail }: Problem): SeatError =>
 
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quotas: AddressQuotas) {
   const game = yield* CurrentGame
-  const client = yield* Complete.GameClient
+  const gameClient = yield* Complete.GameClient
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */
-  const existing = Effect.fnUntraced(function*({ source }: Screen, room: RoomId) {
+  const existing = Effect.fnUntraced(function*({ source }: ClientSession, room: RoomId) {
     const cost = codeOfRoom(room) === null ? 0 : 1
     if (!quotas.guess(source, cost)) return yield* Effect.fail(tooMany)
     if (!(yield* Effect.mapError(finder.exists(room), problemOf))) return yield* Effect.fail(missing(room))
@@ -67,7 +67,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
     return room
   })
 
-  const opened = ({ source }: Screen, room: RoomId, options: RoomOptions): Effect.Effect<RoomId, Problem> => {
+  const opened = ({ source }: ClientSession, room: RoomId, options: RoomOptions): Effect.Effect<RoomId, Problem> => {
     const reason = quotas.enter(room, source)
     return reason === null
       ? Effect.mapBoth(finder.open(room, options), { onSuccess: () => room, onFailure: problemOf })
@@ -76,16 +76,16 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
 
   /** Quick match is decided in the main room. */
   const unlessBarred = <A>(finding: Effect.Effect<A, Problem>): Effect.Effect<A, Problem> =>
-    Effect.raceFirst(finding, Effect.flip(Effect.map(client.barred(mainRoom), problemOf)))
+    Effect.raceFirst(finding, Effect.flip(Effect.map(gameClient.barred(mainRoom), problemOf)))
 
-  const own = ({ access }: Screen, after: OwnRoomCursor | undefined): Effect.Effect<Result, Problem> =>
+  const own = ({ access }: ClientSession, after: OwnRoomCursor | undefined): Effect.Effect<Result, Problem> =>
     access === null
       ? Effect.fail(noAccounts)
       : ownRooms === null
       ? Effect.fail(noList)
       : Effect.mapError(ownRooms.of(access.account.id, after), problemOf)
 
-  const liveMatch = ({ access }: Screen, except: RoomId | null): Effect.Effect<RoomId | null, Problem> =>
+  const liveMatch = ({ access }: ClientSession, except: RoomId | null): Effect.Effect<RoomId | null, Problem> =>
     access === null || ownRooms === null || isCorrespondence(game)
       ? Effect.succeed(null)
       : Effect.mapBoth(ownRooms.of(access.account.id), {
@@ -93,32 +93,35 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
         onFailure: problemOf
       })
 
-  const better = (screen: Screen, room: RoomId, avoided: ReadonlyArray<RoomId>): Effect.Effect<Result> => {
-    const seat = () => screen.room === room ? screen.seating?.seat ?? null : null
-    return Effect.map(finder.betterRoom(room, { avoided, connection: screen, seat }), (found) => found ?? stalled)
+  const better = (session: ClientSession, room: RoomId, avoided: ReadonlyArray<RoomId>): Effect.Effect<Result> => {
+    const seat = () => session.room === room ? session.seating?.seat ?? null : null
+    return Effect.map(finder.betterRoom(room, { avoided, connection: session, seat }), (found) => found ?? stalled)
   }
 
-  const roomFor = (screen: Screen, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
-    if (wanted._tag === "own") return own(screen, wanted.after)
+  const roomFor = (session: ClientSession, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
+    if (wanted._tag === "own") return own(session, wanted.after)
     if (wanted._tag === "existing") {
       const { room, waits } = wanted
-      return waits !== undefined && isQuickRoom(room) ? better(screen, room, waits.avoided) : existing(screen, room)
+      return waits !== undefined && isQuickRoom(room) ? better(session, room, waits.avoided) : existing(session, room)
     }
     const options = Boundary.options(game, { ...optionRulesOf(game)?.defaults, ...wanted.options })
     if (options === null) return Effect.fail(badOptions)
-    const open = (room: RoomId) => opened(screen, room, options)
+    const open = (room: RoomId) => opened(session, room, options)
     if (wanted._tag === "unlisted") return Effect.flatMap(Effect.mapError(finder.unusedCode, problemOf), open)
-    const token = screen.access === null ? wanted.token : tokenOfAccount(screen.access.account)
+    const token = session.access === null ? wanted.token : tokenOfAccount(session.access.account)
     const search = Effect.flatMap(unlessBarred(finder.quickMatch(token, options, wanted.except)), open)
-    return Effect.filterOrElse(unlessBarred(liveMatch(screen, wanted.except)), (live) => live !== null, () => search)
+    return Effect.filterOrElse(unlessBarred(liveMatch(session, wanted.except)), (live) => live !== null, () => search)
   }
 
   return {
-    find: (screen: Screen, { id, wanted }: Find): Effect.Effect<void> =>
-      Effect.map(Effect.merge(roomFor(screen, wanted)), (result) => screen.send(encode({ _tag: "found", id, result }))),
+    find: (session: ClientSession, { id, wanted }: Find): Effect.Effect<void> =>
+      Effect.map(
+        Effect.merge(roomFor(session, wanted)),
+        (result) => session.send(encode({ _tag: "found", id, result }))
+      ),
     /** Null if a client may enter an unlisted room. It may be a player who reconnects, so it waits rather than fail. */
-    refusalOf: (screen: Screen, room: RoomId): Effect.Effect<SeatError | null> =>
-      retry(existing(screen, room), {
+    refusalOf: (session: ClientSession, room: RoomId): Effect.Effect<SeatError | null> =>
+      retry(existing(session, room), {
         while: ({ reason }) =>
           reason === "busy" ? Effect.as(Effect.sleep(Duration.millis(waitForGuessMs)), true) : Effect.succeed(false)
       }).pipe(Effect.match({ onFailure: seatErrorOf, onSuccess: () => null }))

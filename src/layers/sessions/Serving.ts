@@ -17,15 +17,15 @@ import { errand, runner } from "../../services/node/Organs.ts"
 import { DevHooks } from "../ticking/DevHooks.ts"
 import * as AddressQuotas from "./AddressQuotas.ts"
 import * as ClientMessages from "./ClientMessages.ts"
+import * as ClientNotices from "./ClientNotices.ts"
+import * as ClientSeats from "./ClientSeats.ts"
+import { ClientSession, type SessionOwner } from "./ClientSession.ts"
+import * as ClientTimeouts from "./ClientTimeouts.ts"
 import * as ClusterUpdates from "./ClusterUpdates.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as IdleClients from "./IdleClients.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
-import { Screen, type ScreenOwner } from "./ClientSession.ts"
-import * as ScreenNotices from "./ClientNotices.ts"
-import * as ScreenPresence from "./ClientTimeouts.ts"
-import * as ScreenSeats from "./ClientSeats.ts"
 import * as TabBots from "./TabBots.ts"
 import * as Welcomes from "./Welcomes.ts"
 
@@ -36,47 +36,47 @@ const unnamedSources = (): () => Source => {
 
 type Run = (effect: Effect.Effect<void>) => void
 
-const disputing = (client: Client, run: Run): ScreenOwner["disputed"] => ({ room }, { seat }) => {
+const disputing = (gameClient: Client, run: Run): SessionOwner["disputed"] => ({ room }, { seat }) => {
   if (room !== null) {
-    run(client.dispute(room as RoomId, seat, "the input hash does not match the inputs that were sent"))
+    run(gameClient.dispute(room as RoomId, seat, "the input hash does not match the inputs that were sent"))
   }
 }
 
 /** What becomes of a transport's reports on a client. */
-interface Handlers extends Pick<ScreenPresence.ScreenPresence, "hear"> {
+interface Handlers extends Pick<ClientTimeouts.ClientTimeouts, "hear"> {
   readonly now: () => number
-  readonly receive: (screen: Screen, body: Uint8Array | null, nowMs: number) => void
+  readonly receive: (session: ClientSession, body: Uint8Array | null, nowMs: number) => void
   readonly broke: () => void
-  readonly gone: (screen: Screen) => void
+  readonly gone: (session: ClientSession) => void
 }
 
-const callbacksOf = (screen: Screen, { broke, gone, hear, now, receive }: Handlers): AttachedScreen => {
+const callbacksOf = (session: ClientSession, { broke, gone, hear, now, receive }: Handlers): AttachedScreen => {
   let isGone = false
   return {
     receive: (body) => {
       // Ignore messages from a client that is closed or closing: a seat that it took now would never be released.
-      if (isGone || !screen.isOpen) return
+      if (isGone || !session.isOpen) return
       const nowMs = now()
-      hear(screen, nowMs)
-      receive(screen, body, nowMs)
+      hear(session, nowMs)
+      receive(session, body, nowMs)
     },
     heard: () => {
-      screen.answered()
-      hear(screen, now())
+      session.answered()
+      hear(session, now())
     },
-    drained: () => screen.drained(),
+    drained: () => session.drained(),
     broke,
-    moving: (withinMs) => screen.seating?.held.moveOn(withinMs),
+    moving: (withinMs) => session.seating?.held.moveOn(withinMs),
     gone: () => {
       if (isGone) return
       isGone = true
-      gone(screen)
+      gone(session)
     }
   }
 }
 
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
-  const client = yield* Complete.GameClient
+  const gameClient = yield* Complete.GameClient
   const game = yield* CurrentGame
   const { dropAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
   const clock = yield* Effect.clock
@@ -86,47 +86,49 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const dev = yield* DevHooks
   if (dev !== null) yield* dev.startClients
 
-  const screens = new Set<Screen>()
-  const admitted = new Set<Screen>()
+  const sessions = new Set<ClientSession>()
+  const admitted = new Set<ClientSession>()
   const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
   const quotas = yield* AddressQuotas.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
-  const seats = yield* ScreenSeats.make(quotas)
-  const cluster = yield* ClusterUpdates.make(admitted, (room): ReadonlyArray<Screen> => feeds.screensIn(room))
-  const feeds = yield* RoomFeeds.make(metrics, (screen, error): void => {
-    ScreenNotices.notifyBarred(client, screen, error)
-    feeds.unwatch(screen)
-    seats.release(screen)
+  const seats = yield* ClientSeats.make(quotas)
+  const cluster = yield* ClusterUpdates.make(admitted, (room): ReadonlyArray<ClientSession> => feeds.sessionsIn(room))
+  const feeds = yield* RoomFeeds.make(metrics, (session, error): void => {
+    ClientNotices.notifyBarred(gameClient, session, error)
+    feeds.unwatch(session)
+    seats.release(session)
   }, cluster.update)
-  const admit = (screen: Screen): void => {
-    if (admitted.has(screen)) return
-    admitted.add(screen)
-    cluster.admit(screen)
+  const admit = (session: ClientSession): void => {
+    if (admitted.has(session)) return
+    admitted.add(session)
+    cluster.admit(session)
   }
-  const expel = (screen: Screen): void => {
-    admitted.delete(screen)
-    cluster.forget(screen)
-    feeds.unwatch(screen)
-    seats.release(screen)
+  const expel = (session: ClientSession): void => {
+    admitted.delete(session)
+    cluster.forget(session)
+    feeds.unwatch(session)
+    seats.release(session)
   }
   const gate = yield* makeGate({ quotas, admit, expel })
-  const entered = (screen: Screen): void => {
-    gate.entered(screen)
-    cluster.update(screen)
+  const entered = (session: ClientSession): void => {
+    gate.entered(session)
+    cluster.update(session)
   }
-  const storedLosses = yield* ScreenNotices.forward(client, admitted, now, feeds)
-  const presence = yield* ScreenPresence.make(screens, keptMs, now, run, {
-    moved: (screen) => {
-      cluster.update(screen)
-      storedLosses.deliver(screen, now())
+  const storedLosses = yield* ClientNotices.forward(gameClient, admitted, now, feeds)
+  const timeouts = yield* ClientTimeouts.make(sessions, keptMs, now, run, {
+    moved: (session) => {
+      cluster.update(session)
+      storedLosses.deliver(session, now())
     },
     probed: cluster.sendRoundTrips,
-    attend: mayIdle(game) ? IdleClients.make(client, run, (game.context?.shownTimers.length ?? 0) > 0) : () => Infinity
+    attend: mayIdle(game)
+      ? IdleClients.make(gameClient, run, (game.context?.shownTimers.length ?? 0) > 0)
+      : () => Infinity
   })
-  const welcomes = yield* Welcomes.make(keptMs, gate.offers, presence.resting)
-  const pass: Gate["pass"] = (screen, message, handle) => {
-    if (message._tag === "list-rooms") cluster.subscribe(screen, message.wish)
-    else if (!welcomes.turnsAway(screen, message)) gate.pass(screen, message, handle)
+  const welcomes = yield* Welcomes.make(keptMs, gate.offers, timeouts.resting)
+  const pass: Gate["pass"] = (session, message, handle) => {
+    if (message._tag === "list-rooms") cluster.subscribe(session, message.wish)
+    else if (!welcomes.turnsAway(session, message)) gate.pass(session, message, handle)
   }
   const bots = yield* TabBots.make(quotas)
   const { countRejection, receive } = yield* ClientMessages.make(
@@ -136,58 +138,58 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     quotas,
     { ...gate, entered, pass },
     metrics,
-    presence.rest,
+    timeouts.rest,
     now
   )
-  const welcomeAgain = (screen: Screen): void => {
-    feeds.unwatch(screen)
-    seats.release(screen)
-    welcomes.greet(screen)
+  const welcomeAgain = (session: ClientSession): void => {
+    feeds.unwatch(session)
+    seats.release(session)
+    welcomes.greet(session)
   }
 
-  const gone = (screen: Screen): void => {
-    screens.delete(screen)
-    presence.forget(screen)
-    quotas.disconnect(screen.source)
-    metrics.screens(screens.size)
-    gate.gone(screen)
-    expel(screen)
+  const gone = (session: ClientSession): void => {
+    sessions.delete(session)
+    timeouts.forget(session)
+    quotas.disconnect(session.source)
+    metrics.screens(sessions.size)
+    gate.gone(session)
+    expel(session)
   }
-  const handlers: Handlers = { now, receive, broke: countRejection, gone, hear: presence.hear }
-  const owner: ScreenOwner = { now, remind: presence.remind, disputed: disputing(client, run) }
+  const handlers: Handlers = { now, receive, broke: countRejection, gone, hear: timeouts.hear }
+  const owner: SessionOwner = { now, remind: timeouts.remind, disputed: disputing(gameClient, run) }
   const [activity, unnamedSource] = [yield* Activity, unnamedSources()]
   const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
     if (activity?.isTab) activity.stir()
-    const screen = new Screen(socket, quotas.connect(source), metrics, owner)
-    screen.isQuiet = screen.isTunnelled && mayIdle(game)
-    screen.onSent = dev?.sent
-    screens.add(screen)
-    presence.remind(screen, screen.probeInMs(now()))
-    metrics.screens(screens.size)
-    welcomes.greet(screen)
-    gate.arrived?.(screen)
-    if (gate.offers.accounts !== true) admit(screen)
-    return callbacksOf(screen, handlers)
+    const session = new ClientSession(socket, quotas.connect(source), metrics, owner)
+    session.isQuiet = session.isTunnelled && mayIdle(game)
+    session.onSent = dev?.sent
+    sessions.add(session)
+    timeouts.remind(session, session.probeInMs(now()))
+    metrics.screens(sessions.size)
+    welcomes.greet(session)
+    gate.arrived?.(session)
+    if (gate.offers.accounts !== true) admit(session)
+    return callbacksOf(session, handlers)
   }
 
   yield* errand(
     "cluster view sender",
-    Stream.runForEach(client.cluster, (view) => {
+    Stream.runForEach(gameClient.cluster, (view) => {
       quotas.look(view.rooms)
-      gate.review?.(screens)
+      gate.review?.(sessions)
       return Effect.flatMap(welcomes.follow(view), (isNews) => {
-        if (isNews) screens.forEach(welcomeAgain)
+        if (isNews) sessions.forEach(welcomeAgain)
         return cluster.publish(view)
       })
     })
   )
-  yield* Effect.addFinalizer(() => Effect.sync(() => screens.forEach((screen) => screen.end("leaving"))))
+  yield* Effect.addFinalizer(() => Effect.sync(() => sessions.forEach((session) => session.end("leaving"))))
 
   return Screens.of({
     invitation,
     isFull: (source = unnamedSource()) => quotas.isFull(source),
     attach,
     runBots: bots.runBots,
-    count: Effect.sync(() => screens.size)
+    count: Effect.sync(() => sessions.size)
   })
 })

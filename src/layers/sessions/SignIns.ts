@@ -11,8 +11,8 @@ import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { paced } from "../../services/node/Activity.ts"
 import { organ } from "../../services/node/Organs.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GateContext } from "./Gate.ts"
-import { encode, type Screen } from "./ClientSession.ts"
 
 type SignIn = Extract<ScreenMessage, { readonly _tag: "sign-in" }>
 
@@ -40,8 +40,8 @@ export const make = Effect.fnUntraced(
     const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
     const limiter = new LogLimiter()
     /** When a client's access expires or, if it has none, when its connection is closed. */
-    const deadlines = new Map<Screen, number>()
-    const turnedAway = new WeakSet<Screen>()
+    const deadlines = new Map<ClientSession, number>()
+    const turnedAway = new WeakSet<ClientSession>()
 
     const logRefusal = (why: string, { token }: SignIn): Effect.Effect<void> => {
       const admitted = limiter.admit(why, now())
@@ -53,10 +53,10 @@ export const make = Effect.fnUntraced(
         })
     }
 
-    const signOut = (screen: Screen): void => {
-      if (screen.access !== null) deadlines.set(screen, now() + signsInWithinMs)
-      screen.access = null
-      expel(screen)
+    const signOut = (session: ClientSession): void => {
+      if (session.access !== null) deadlines.set(session, now() + signsInWithinMs)
+      session.access = null
+      expel(session)
     }
 
     const check = ({ room, token }: SignIn) =>
@@ -66,15 +66,15 @@ export const make = Effect.fnUntraced(
         Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") })
       )
 
-    const grant = Effect.fnUntraced(function*(screen: Screen, message: SignIn) {
+    const grant = Effect.fnUntraced(function*(session: ClientSession, message: SignIn) {
       const found = yield* check(message)
       if (typeof found === "string") {
         yield* report("onAuth", found, [message.token ?? ""])
         return yield* new Obstacle({ detail: found === lacksData ? found : wrongResult })
       }
       const { account, expiresAtMs, name } = found
-      const holder: Holder = screen.source
-      if (!deadlines.has(screen)) return
+      const holder: Holder = session.source
+      if (!deadlines.has(session)) return
       const leftMs = (expiresAtMs ?? Infinity) - now()
       if (leftMs <= 0) {
         const why = `by this server's clock, expiresAt was ${Math.round(-leftMs / 1_000)} s ago`
@@ -85,60 +85,60 @@ export const make = Effect.fnUntraced(
       }
       if (!quotas.identify(holder, account.id)) return yield* new Obstacle({ detail: tooManyConnections })
       // The client's `join` follows. Until then, it must not watch a room that this token was not checked for.
-      if (screen.room !== null && screen.room !== message.room) expel(screen)
-      screen.access = { account, name, room: message.room }
-      deadlines.set(screen, expiresAtMs ?? Infinity)
-      screen.send(encode({ _tag: "signed-in", renewInMs: expiresAtMs === null ? null : renewInMs(leftMs) }))
-      admit(screen)
+      if (session.room !== null && session.room !== message.room) expel(session)
+      session.access = { account, name, room: message.room }
+      deadlines.set(session, expiresAtMs ?? Infinity)
+      session.send(encode({ _tag: "signed-in", renewInMs: expiresAtMs === null ? null : renewInMs(leftMs) }))
+      admit(session)
     })
 
     /** The client may try again, and its earlier token for this room stays in force. */
-    const defer = (screen: Screen, { room }: SignIn, detail: string): void => {
-      if (screen.access?.room !== room) signOut(screen)
-      screen.send(encode({ _tag: "signed-out", reason: "failed", detail }))
+    const defer = (session: ClientSession, { room }: SignIn, detail: string): void => {
+      if (session.access?.room !== room) signOut(session)
+      session.send(encode({ _tag: "signed-out", reason: "failed", detail }))
     }
 
-    const deny = (screen: Screen, message: SignIn, error: AuthError | Obstacle): Effect.Effect<void> => {
-      if (!deadlines.has(screen)) return Effect.void
-      if (error._tag === "Obstacle") return Effect.sync(() => defer(screen, message, error.detail))
+    const deny = (session: ClientSession, message: SignIn, error: AuthError | Obstacle): Effect.Effect<void> => {
+      if (!deadlines.has(session)) return Effect.void
+      if (error._tag === "Obstacle") return Effect.sync(() => defer(session, message, error.detail))
       const { isTemporary, why } = groundsIn(error) ?? {}
       const [{ reason }, detail] = [error, error.detail.slice(0, reasonLengthMax)]
       if (reason === "failed") {
-        defer(screen, message, "The server could not check your sign-in. Try again.")
+        defer(session, message, "The server could not check your sign-in. Try again.")
         return report("onAuth", error.detail, [message.token ?? ""])
       }
-      if (isTemporary && screen.access !== null) defer(screen, message, detail)
+      if (isTemporary && session.access !== null) defer(session, message, detail)
       else {
-        signOut(screen)
-        turnedAway.add(screen)
-        deadlines.set(screen, now() + closeAfterMs)
-        screen.send(encode({ _tag: "signed-out", reason, detail, ...(isTemporary && { isTemporary }) }))
+        signOut(session)
+        turnedAway.add(session)
+        deadlines.set(session, now() + closeAfterMs)
+        session.send(encode({ _tag: "signed-out", reason, detail, ...(isTemporary && { isTemporary }) }))
       }
       return why === undefined ? Effect.void : logRefusal(why, message)
     }
 
     const expire = (): void => {
       const nowMs = now()
-      for (const [screen, atMs] of deadlines) {
+      for (const [session, atMs] of deadlines) {
         if (atMs > nowMs) continue
-        if (screen.access === null) {
-          deadlines.delete(screen)
-          screen.end("invalid")
+        if (session.access === null) {
+          deadlines.delete(session)
+          session.end("invalid")
         } else {
-          signOut(screen)
-          screen.send(encode({ _tag: "signed-out", reason: "expired", detail: expired }))
+          signOut(session)
+          session.send(encode({ _tag: "signed-out", reason: "expired", detail: expired }))
         }
       }
     }
     yield* organ("token expiry", paced(lookEveryMs, lookEveryMs, Effect.sync(expire)))
 
     return {
-      arrived: (screen: Screen): void => void deadlines.set(screen, now() + signsInWithinMs),
-      signIn: (screen: Screen, message: SignIn): Effect.Effect<void> =>
-        turnedAway.has(screen)
+      arrived: (session: ClientSession): void => void deadlines.set(session, now() + signsInWithinMs),
+      signIn: (session: ClientSession, message: SignIn): Effect.Effect<void> =>
+        turnedAway.has(session)
           ? Effect.void
-          : Effect.catchAll(grant(screen, message), (error) => deny(screen, message, error)),
-      gone: (screen: Screen): void => void deadlines.delete(screen)
+          : Effect.catchAll(grant(session, message), (error) => deny(session, message, error)),
+      gone: (session: ClientSession): void => void deadlines.delete(session)
     }
   }
 )

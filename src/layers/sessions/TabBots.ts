@@ -40,12 +40,12 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     return handle
   }
 
-  const add: typeof own.add = (screen, level, token) => {
-    if (screen.bots === undefined) return own.add(screen, level)
-    const handle = screen.bots()
+  const add: typeof own.add = (session, level, token) => {
+    if (session.bots === undefined) return own.add(session, level)
+    const handle = session.bots()
     return handle === undefined
-      ? Effect.sync(() => PageBots.refuse(screen, "This tab is reconnecting. Try again."))
-      : Effect.flatMap(running.get(handle)!, (bots) => bots.add(screen, level, token))
+      ? Effect.sync(() => PageBots.refuse(session, "This tab is reconnecting. Try again."))
+      : Effect.flatMap(running.get(handle)!, (bots) => bots.add(session, level, token))
   }
   return { add, runBots }
 })

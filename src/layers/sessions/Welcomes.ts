@@ -11,9 +11,9 @@ import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { DiskHealth } from "../../services/storage/DiskHealth.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
 import type { Gate } from "./Gate.ts"
 import { PageStore } from "./PageStore.ts"
-import { encode, type Screen } from "./ClientSession.ts"
 
 const needingRules: ReadonlySet<ScreenMessage["_tag"]> = new Set(["find", "open", "join"])
 
@@ -29,11 +29,11 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
   const [saves, links] = [(yield* PageStore) !== null, Option.getOrNull(yield* Effect.serviceOption(PeerLinks))]
   const isStored = saves || (yield* DiskHealth) !== null
   const { version } = game
-  const turnedAway = new WeakSet<Screen>()
+  const turnedAway = new WeakSet<ClientSession>()
   let deploy: Deploy | undefined
 
-  const send = (screen: Screen, gameVersion: number): void =>
-    screen.send(encode({
+  const send = (session: ClientSession, gameVersion: number): void =>
+    session.send(encode({
       _tag: "welcome",
       version: protocolVersion,
       cluster,
@@ -46,8 +46,8 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
       seatKeptMs: keptMs,
       ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
       ...mayIdle(game) && { idles: true },
-      ...screen.isQuiet && { isQuiet: true },
-      ...resting && !screen.isTunnelled && { resting },
+      ...session.isQuiet && { isQuiet: true },
+      ...resting && !session.isTunnelled && { resting },
       lateLeaves: true,
       listsChanges: true,
       pingsInInputs: true,
@@ -65,12 +65,13 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
   })
 
   return {
-    greet: (screen: Screen): void => send(screen, deploy === undefined ? version : deploy.inForce ?? noVersion),
+    greet: (session: ClientSession): void =>
+      send(session, deploy === undefined ? version : deploy.inForce ?? noVersion),
     /** Whether the request is dropped, because the node lacks the rules in force. */
-    turnsAway: (screen: Screen, { _tag }: ScreenMessage): boolean => {
+    turnsAway: (session: ClientSession, { _tag }: ScreenMessage): boolean => {
       if (deploy?.lacksRules !== true || !needingRules.has(_tag)) return false
-      if (!turnedAway.has(screen)) send(screen, noVersion)
-      turnedAway.add(screen)
+      if (!turnedAway.has(session)) send(session, noVersion)
+      turnedAway.add(session)
       return true
     },
     /** Returns whether the connected clients need the new welcome. */

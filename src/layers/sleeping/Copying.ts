@@ -18,9 +18,9 @@ export type Copying = ReturnType<typeof make>
 export const make = (parts: Parts, ended: (head: typeof SyncAnswer.Type["heads"][number]) => void) => {
   const { context, run, stored: { index }, syncing } = parts
   const exchanges = new Map<PeerId, Exchange>()
-  const all = (mine: Hosting | null): ReadonlyArray<Exchange> =>
-    [...exchanges.values()].filter((one) => one.mine === mine)
-  const of = (mine: Hosting, peer: PeerId): Exchange | undefined => all(mine).find((one) => one.peer === peer)
+  const all = (hosting: Hosting | null): ReadonlyArray<Exchange> =>
+    [...exchanges.values()].filter((one) => one.hosting === hosting)
+  const of = (hosting: Hosting, peer: PeerId): Exchange | undefined => all(hosting).find((one) => one.peer === peer)
 
   const gone = (peer: PeerId): void => {
     exchanges.get(peer)?.fiber?.unsafeInterruptAsFork(FiberId.none)
@@ -28,18 +28,18 @@ export const make = (parts: Parts, ended: (head: typeof SyncAnswer.Type["heads"]
   }
 
   const fetched = (source: Exchange, room: RoomId): Effect.Effect<unknown> => {
-    const { mine } = source
-    const others = all(mine).filter((one) => one !== source)
+    const { hosting } = source
+    const others = all(hosting).filter((one) => one !== source)
     for (const other of others) other.owe(room)
     // Answers that have counted may list an older copy as awake.
-    const outdated = mine.hasBegun ? [] : others.filter(({ isAdmitted }) => isAdmitted)
+    const outdated = hosting.hasBegun ? [] : others.filter(({ isAdmitted }) => isAdmitted)
     for (const other of outdated) other.isAdmitted = false
-    return Effect.forEach(outdated, ({ peer }) => syncing.step(mine, { _tag: "unusable", from: peer }))
+    return Effect.forEach(outdated, ({ peer }) => syncing.step(hosting, { _tag: "unusable", from: peer }))
   }
 
-  const begin = (mine: Hosting, peer: PeerId): Exchange => {
-    for (const old of exchanges.values()) if (old.mine !== mine) gone(old.peer)
-    const exchange = new Exchange(parts, mine, peer, fetched)
+  const begin = (hosting: Hosting, peer: PeerId): Exchange => {
+    for (const old of exchanges.values()) if (old.hosting !== hosting) gone(old.peer)
+    const exchange = new Exchange(parts, hosting, peer, fetched)
     exchanges.set(peer, exchange)
     exchange.fiber = run(loop(exchange))
     return exchange
@@ -47,10 +47,10 @@ export const make = (parts: Parts, ended: (head: typeof SyncAnswer.Type["heads"]
 
   return {
     gone,
-    admits: (mine: Hosting, peer: PeerId, { heads, sleeps }: typeof SyncAnswer.Type): boolean => {
+    admits: (hosting: Hosting, peer: PeerId, { heads, sleeps }: typeof SyncAnswer.Type): boolean => {
       for (const head of heads) if (head.ended === true) ended(head)
       if (sleeps !== true) return true
-      const exchange = of(mine, peer) ?? begin(mine, peer)
+      const exchange = of(hosting, peer) ?? begin(hosting, peer)
       for (const { ended, room } of exchange.hasFetched ? heads : []) {
         if (ended === true || context.store.get(room) !== undefined || index.get(room) === undefined) continue
         if (!exchange.offered.has(room)) exchange.owe(room)
@@ -67,10 +67,12 @@ export const make = (parts: Parts, ended: (head: typeof SyncAnswer.Type["heads"]
         exchange.work.unsafeOpen()
       }
     },
-    owes: (mine: Hosting, peer: PeerId): boolean => of(mine, peer)?.isInStep === false,
+    owes: (hosting: Hosting, peer: PeerId): boolean => of(hosting, peer)?.isInStep === false,
     /** Whether every follower stores sleeping rooms. */
-    isShared: (mine: Hosting): boolean => [...mine.followers.peers].every((peer) => exchanges.get(peer)?.mine === mine),
+    isShared: (hosting: Hosting): boolean =>
+      [...hosting.followers.peers].every((peer) => exchanges.get(peer)?.hosting === hosting),
     /** Whether a peer may have a newer file than the host. After a sync with a quorum, none that was acknowledged. */
-    isBehind: (mine: Hosting): boolean => !context.config.quorum && all(mine).some(({ hasFetched }) => !hasFetched)
+    isBehind: (hosting: Hosting): boolean =>
+      !context.config.quorum && all(hosting).some(({ hasFetched }) => !hasFetched)
   }
 }

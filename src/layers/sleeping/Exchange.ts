@@ -29,11 +29,11 @@ export class Exchange {
   /** `fetched` is called with the lock held, after a newer file was stored. */
   constructor(
     readonly parts: Parts,
-    readonly mine: Hosting,
+    readonly hosting: Hosting,
     readonly peer: PeerId,
     readonly fetched: (exchange: Exchange, room: RoomId) => Effect.Effect<unknown>
   ) {
-    this.batches = new Batches(parts, peer, mine.reign)
+    this.batches = new Batches(parts, peer, hosting.reign)
     this.progress = new CopyProgress(parts.context.nowMs)
   }
 
@@ -48,8 +48,8 @@ export class Exchange {
 
   /** A sync without a quorum gives up on a silent peer, which this one is not. */
   progressed(rooms: number, left: number | null): Effect.Effect<void> {
-    const { mine, parts: { context } } = this
-    if (!mine.running) mine.sync = { ...mine.sync, sinceMs: context.nowMs() }
+    const { hosting, parts: { context } } = this
+    if (!hosting.running) hosting.sync = { ...hosting.sync, sinceMs: context.nowMs() }
     return this.progress.advance(rooms, left)
   }
 }
@@ -67,17 +67,17 @@ export const isWanted = ({ context, stored: { index, isWhole, outranks } }: Part
 
 /** For the same reason, a sync cannot count on a peer that has turned out to lack its newer copy. */
 const unreadable = (exchange: Exchange, room: RoomId): Effect.Effect<void, Failed> =>
-  exchange.parts.context.config.quorum && !exchange.mine.hasBegun
+  exchange.parts.context.config.quorum && !exchange.hosting.hasBegun
     ? Effect.fail({ detail: `its file of room "${room}" is damaged, and this node has no copy that is as new` })
     : Effect.sync(() => exchange.owe(room))
 
 const store = Effect.fnUntraced(function*(exchange: Exchange, room: RoomId, bytes: Uint8Array | null) {
-  const { mine, parts } = exchange
+  const { hosting, parts } = exchange
   if (bytes === null) return yield* unreadable(exchange, room)
   const file = yield* received(bytes)
   const settle = Effect.suspend(() => {
-    if (parts.context.hosting !== mine) return Effect.void
-    dropAwakeCopy(parts, file, mine.reign)
+    if (parts.context.hosting !== hosting) return Effect.void
+    dropAwakeCopy(parts, file, hosting.reign)
     return exchange.fetched(exchange, room)
   })
   // A stored file must take effect even if its peer has just gone.
@@ -86,7 +86,7 @@ const store = Effect.fnUntraced(function*(exchange: Exchange, room: RoomId, byte
 
 /** Owes the peer the bucket's rooms that are newer here, and returns the marks that are newer there. */
 const compare = Effect.fnUntraced(function*(exchange: Exchange, bucket: number, hash: number) {
-  const { mine: { reign }, parts, parts: { calls, stored: { index, outranks } }, peer } = exchange
+  const { hosting: { reign }, parts, parts: { calls, stored: { index, outranks } }, peer } = exchange
   const [lacking, newer] = [new Set(index.entriesIn(bucket).map(({ room }) => room)), [] as Array<RoomId>]
   for (let [after, isLast]: [RoomId | null, boolean] = [null, hash === 0]; !isLast;) {
     const request = { _tag: "list", bucket, after, withDamaged: true } as const
@@ -104,8 +104,8 @@ const compare = Effect.fnUntraced(function*(exchange: Exchange, bucket: number, 
 })
 
 const fetch = Effect.fnUntraced(function*(exchange: Exchange) {
-  const { batches, mine, parts: { calls, isStored, known, stored: { index } }, peer } = exchange
-  const theirs = yield* calls.call(peer, mine.reign, { _tag: "hashes", isStored })
+  const { batches, hosting, parts: { calls, isStored, known, stored: { index } }, peer } = exchange
+  const theirs = yield* calls.call(peer, hosting.reign, { _tag: "hashes", isStored })
   exchange.progress.begin(peer)
   const move = Effect.fnUntraced(function*(rooms: ReadonlyArray<RoomId>) {
     const files = yield* batches.get(rooms)
@@ -137,21 +137,21 @@ const send = (exchange: Exchange): Effect.Effect<void, Failed> => {
 }
 
 const round = Effect.fnUntraced(function*(exchange: Exchange) {
-  const { mine, owed, parts: { alone, context, syncing }, peer, work } = exchange
+  const { hosting, owed, parts: { alone, context, syncing }, peer, work } = exchange
   yield* work.await
   work.unsafeClose()
   if (!exchange.hasFetched) yield* fetch(exchange)
   while (owed.size > 0) yield* send(exchange)
   yield* exchange.progress.end()
-  const askAgain = Effect.suspend(() => context.hosting === mine ? syncing.peerThere(peer) : Effect.void)
+  const askAgain = Effect.suspend(() => context.hosting === hosting ? syncing.peerThere(peer) : Effect.void)
   if (!exchange.isAdmitted) yield* Effect.uninterruptible(alone(askAgain))
 })
 
 export const loop = Effect.fnUntraced(function*(exchange: Exchange) {
-  const { mine, parts: { context }, peer } = exchange
-  for (let reported = ""; context.hosting === mine;) {
+  const { hosting, parts: { context }, peer } = exchange
+  for (let reported = ""; context.hosting === hosting;) {
     const result = yield* Effect.either(round(exchange))
-    if (result._tag === "Right" || context.hosting !== mine) continue
+    if (result._tag === "Right" || context.hosting !== hosting) continue
     if (reported !== (reported = result.left.detail)) {
       yield* Effect.annotateLogs(Effect.logWarning("cannot copy sleeping rooms, retrying"), { peer, reason: reported })
     }

@@ -26,7 +26,8 @@ export const make = (parts: Parts, copying: Copying) => {
   const { index, outranks } = stored
   /** When each awake room last had a client. A new host first waits to hear of spectators. */
   const usedAtMs = new WeakMap<Hosting, Map<RoomId, number>>()
-  const usesOf = (mine: Hosting): Map<RoomId, number> => usedAtMs.get(mine) ?? usedAtMs.set(mine, new Map()).get(mine)!
+  const usesOf = (hosting: Hosting): Map<RoomId, number> =>
+    usedAtMs.get(hosting) ?? usedAtMs.set(hosting, new Map()).get(hosting)!
   const writing = new Set<RoomId>()
   /** States that no file can hold. */
   const unfit = new WeakSet<RoomState>()
@@ -60,22 +61,22 @@ export const make = (parts: Parts, copying: Copying) => {
   }
 
   /** A node without a disk joins in only where other nodes have put rooms to sleep. */
-  const isAllowed = (mine: Hosting): boolean =>
-    staysAwake !== true && (isStored || index.live > 0) && copying.isShared(mine)
+  const isAllowed = (hosting: Hosting): boolean =>
+    staysAwake !== true && (isStored || index.live > 0) && copying.isShared(hosting)
 
   return {
     /** A client needs the room. With `atMs`, it last did then. */
-    used: (mine: Hosting, room: RoomId, atMs: number = nowMs()): void => void usesOf(mine).set(room, atMs),
+    used: (hosting: Hosting, room: RoomId, atMs: number = nowMs()): void => void usesOf(hosting).set(room, atMs),
 
-    rests: (mine: Hosting, state: RoomState): boolean => {
+    rests: (hosting: Hosting, state: RoomState): boolean => {
       const { room } = state
-      const uses = usesOf(mine)
+      const uses = usesOf(hosting)
       // A room with players may not be visited again until they have left.
       uses.set(room, hasPlayers(state) ? Infinity : Math.min(uses.get(room) ?? Infinity, nowMs()))
-      if (nowMs() - uses.get(room)! < restMs || !maySleep(game, state, wallMs()) || !isAllowed(mine)) return false
+      if (nowMs() - uses.get(room)! < restMs || !maySleep(game, state, wallMs()) || !isAllowed(hosting)) return false
       if (room === mainRoom) return true
       // A follower counts as a holder of all rooms once it has acknowledged those that are awake.
-      if (!wasPlayed(state) || mine.followers.holders([room]).length < mine.followers.size) return false
+      if (!wasPlayed(state) || hosting.followers.holders([room]).length < hosting.followers.size) return false
       const latest = index.get(room)
       if (latest === undefined || outranks(markOf(game.version, state), latest)) write(state)
       else {
@@ -86,8 +87,8 @@ export const make = (parts: Parts, copying: Copying) => {
     },
 
     /** Forgets the rooms that are no longer awake. */
-    tidy: (mine: Hosting): void => {
-      const uses = usesOf(mine)
+    tidy: (hosting: Hosting): void => {
+      const uses = usesOf(hosting)
       if (uses.size <= store.ids().length) return
       for (const room of uses.keys()) if (store.get(room) === undefined) uses.delete(room)
     }

@@ -19,7 +19,7 @@ const retryAfterMs = 2_000
 export const make = (
   { alone, context, isSure, ordering, run, stored }: Parts,
   copying: Copying,
-  resume: (mine: Hosting, state: RoomState) => Effect.Effect<void>
+  resume: (hosting: Hosting, state: RoomState) => Effect.Effect<void>
 ) => {
   const { game, nowMs, store, wallMs } = context
   const { expired, index } = stored
@@ -28,71 +28,75 @@ export const make = (
   const dismissedBy = new WeakMap<Entry, Hosting>()
   let lookedAtMs = -Infinity
 
-  const giveUp = (mine: Hosting, entry: Entry, reason: string): Effect.Effect<void> => {
-    dismissedBy.set(entry, mine)
+  const giveUp = (hosting: Hosting, entry: Entry, reason: string): Effect.Effect<void> => {
+    dismissedBy.set(entry, hosting)
     return Effect.annotateLogs(Effect.logError(Expiry.messages.blocked), { room: entry.room, reason, file: entry.name })
   }
 
   /** Call it with the lock held. `asleep` is the stored room of that name, or its end. */
-  const decide = Effect.fnUntraced(function*(mine: Hosting, entry: Entry, state: RoomState, asleep?: RoomState | Head) {
-    const { room } = entry
-    const awake = store.get(room)?.state
-    const last = [asleep, store.head(room)].flatMap((one) => one ?? []).sort(compareHeads).at(-1) ?? null
-    const status = Expiry.nameStatus(game, entry.seed, awake ?? asleep ?? last)
-    if (status === "taken") return yield* giveUp(mine, entry, Expiry.messages.taken)
-    // A room that has fallen asleep is not ending any more, and must stay open to its players.
-    if (status === "obsolete" || (status === "ending" && awake === undefined)) return void dismissedBy.set(entry, mine)
-    if (awake !== undefined) {
-      return void (yield* ordering.order(mine, room, status === "unused" ? [{ _tag: "ended" }] : []))
+  const decide = Effect.fnUntraced(
+    function*(hosting: Hosting, entry: Entry, state: RoomState, asleep?: RoomState | Head) {
+      const { room } = entry
+      const awake = store.get(room)?.state
+      const last = [asleep, store.head(room)].flatMap((one) => one ?? []).sort(compareHeads).at(-1) ?? null
+      const status = Expiry.nameStatus(game, entry.seed, awake ?? asleep ?? last)
+      if (status === "taken") return yield* giveUp(hosting, entry, Expiry.messages.taken)
+      // A room that has fallen asleep is not ending any more, and must stay open to its players.
+      if (status === "obsolete" || (status === "ending" && awake === undefined)) {
+        return void dismissedBy.set(entry, hosting)
+      }
+      if (awake !== undefined) {
+        return void (yield* ordering.order(hosting, room, status === "unused" ? [{ _tag: "ended" }] : []))
+      }
+      if (compare((last ?? entry).reign, hosting.reign) > 0) return
+      const { salt } = yield* freshSeeds(game)
+      hosting.followers.forget(room)
+      yield* resume(hosting, Expiry.returned(state, last, { reign: hosting.reign, salt, wallMs: wallMs() }))
+      yield* Effect.annotateLogs(Effect.logWarning(Expiry.messages.returned), { room })
     }
-    if (compare((last ?? entry).reign, mine.reign) > 0) return
-    const { salt } = yield* freshSeeds(game)
-    mine.followers.forget(room)
-    yield* resume(mine, Expiry.returned(state, last, { reign: mine.reign, salt, wallMs: wallMs() }))
-    yield* Effect.annotateLogs(Effect.logWarning(Expiry.messages.returned), { room })
-  })
+  )
 
-  const restore = Effect.fnUntraced(function*(mine: Hosting, entry: Entry) {
+  const restore = Effect.fnUntraced(function*(hosting: Hosting, entry: Entry) {
     const { room } = entry
     const file = yield* stored.read(room)
     if (expired.find(entry) !== entry) return
     const copy = yield* expired.read(entry.name)
-    if (copy === null) return void dismissedBy.set(entry, mine)
+    if (copy === null) return void dismissedBy.set(entry, hosting)
     const found = stored.gapIn(room) ?? reopened(context, copy.version, copy.state)
-    if ("detail" in found) return yield* giveUp(mine, entry, found.detail)
+    if ("detail" in found) return yield* giveUp(hosting, entry, found.detail)
     const { state } = found.change ?? found
-    if (state.ended) return void dismissedBy.set(entry, mine)
+    if (state.ended) return void dismissedBy.set(entry, hosting)
     yield* alone(Effect.gen(function*() {
-      if (context.hosting !== mine || !mine.running || !(yield* isSure(mine))) return
+      if (context.hosting !== hosting || !hosting.running || !(yield* isSure(hosting))) return
       if (index.get(room) !== file?.sleeper || expired.find(entry) !== entry) return
-      yield* decide(mine, entry, state, file?.state ?? file?.sleeper)
+      yield* decide(hosting, entry, state, file?.state ?? file?.sleeper)
     }))
   })
 
-  const start = (mine: Hosting, entry: Entry): void => {
+  const start = (hosting: Hosting, entry: Entry): void => {
     const { room } = entry
-    if (busy.has(room) || busy.size >= roomsAtOnce || dismissedBy.get(entry) === mine) return
-    if (copying.isBehind(mine) || !context.hasSlot("due", busy.size)) return
+    if (busy.has(room) || busy.size >= roomsAtOnce || dismissedBy.get(entry) === hosting) return
+    if (copying.isBehind(hosting) || !context.hasSlot("due", busy.size)) return
     busy.add(room)
     const retry = ({ detail }: { readonly detail: string }) =>
       Effect.annotateLogs(Effect.logWarning(Expiry.messages.blocked), { room, reason: detail }).pipe(
         Effect.zipRight(Effect.sleep(retryAfterMs))
       )
-    run(Effect.map(Effect.catchAll(restore(mine, entry), retry), () => busy.delete(room)))
+    run(Effect.map(Effect.catchAll(restore(hosting, entry), retry), () => busy.delete(room)))
   }
 
   return {
-    look: (mine: Hosting): void => {
+    look: (hosting: Hosting): void => {
       if (nowMs() - lookedAtMs < lookEveryMs) return
       lookedAtMs = nowMs()
-      for (const entry of expired.early(wallMs())) start(mine, entry)
+      for (const entry of expired.early(wallMs())) start(hosting, entry)
     },
     /** A client needs the room. Returns whether it has to wait for an expired room of that name. */
-    want: (mine: Hosting, room: RoomId): boolean => {
+    want: (hosting: Hosting, room: RoomId): boolean => {
       const entry = expired.of(room).find((one) =>
-        Expiry.wasEarly(one, wallMs()) && dismissedBy.get(one) !== mine && store.get(room)?.state.seed !== one.seed
+        Expiry.wasEarly(one, wallMs()) && dismissedBy.get(one) !== hosting && store.get(room)?.state.seed !== one.seed
       )
-      if (entry !== undefined) start(mine, entry)
+      if (entry !== undefined) start(hosting, entry)
       return entry !== undefined
     }
   }

@@ -50,8 +50,8 @@ const hooksOf = Effect.fnUntraced(
     const answer = CopyRequests.make(parts, election, progress)
 
     const watched = (rooms: ReadonlyArray<RoomId>): void => {
-      const mine = context.hosting
-      if (mine?.running === true) { for (const room of rooms) waking.want(mine, room) }
+      const hosting = context.hosting
+      if (hosting?.running === true) { for (const room of rooms) waking.want(hosting, room) }
     }
     const announce = (rooms: ReadonlyArray<RoomId>): Effect.Effect<unknown> => {
       const { reign, role } = election.now()
@@ -80,10 +80,10 @@ const hooksOf = Effect.fnUntraced(
     )
 
     return {
-      admits: (mine, peer, answer) => {
+      admits: (hosting, peer, answer) => {
         // A follower shows a room only after its next event.
-        resting.used(mine, mainRoom)
-        return copying.admits(mine, peer, answer)
+        resting.used(hosting, mainRoom)
+        return copying.admits(hosting, peer, answer)
       },
       highestVersion: () => stored.index.highestVersion,
       owes: copying.owes,
@@ -91,9 +91,9 @@ const hooksOf = Effect.fnUntraced(
       gone: copying.gone,
       prepare: waking.prepare,
       rests: resting.rests,
-      ticked: (mine) => {
-        resting.tidy(mine)
-        waking.wakeDue(mine)
+      ticked: (hosting) => {
+        resting.tidy(hosting)
+        waking.wakeDue(hosting)
       },
       outranks: (state) => {
         const latest = stored.index.get(state.room)

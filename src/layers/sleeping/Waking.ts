@@ -26,24 +26,24 @@ const retryAfterMs = 2_000
 
 /** Returns a function that continues a room's log after its sleep. Call it with the lock held. */
 const resuming = ({ context, ordering: { order }, syncing }: Parts) =>
-  Effect.fnUntraced(function*(mine: Hosting, state: RoomState, change: Change | null = null) {
+  Effect.fnUntraced(function*(hosting: Hosting, state: RoomState, change: Change | null = null) {
     const { game, nowMs, rooms, sequencer, store } = context
     const { room } = state
     const now = (): RoomState | undefined => store.get(room)?.state
-    if (change !== null) yield* syncing.enter(mine, change)
-    else if (rooms.adopt(state, mine.reign)) {
-      for (const peer of mine.followers.peers) {
-        yield* syncing.onProgress(peer, { _tag: "missing", reign: mine.reign, room, head: null })
+    if (change !== null) yield* syncing.enter(hosting, change)
+    else if (rooms.adopt(state, hosting.reign)) {
+      for (const peer of hosting.followers.peers) {
+        yield* syncing.onProgress(peer, { _tag: "missing", reign: hosting.reign, room, head: null })
       }
-      yield* syncing.continueRoom(mine, room)
+      yield* syncing.continueRoom(hosting, room)
     }
     if (now()?.ended !== false) return
     // Whatever fell due during the sleep comes before any request.
-    yield* order(mine, room, sequencer.catchUp(now()!))
-    if (now()?.ended === false) yield* order(mine, room, sequencer.absences.due(context.room(room)!, nowMs(), false))
+    yield* order(hosting, room, sequencer.catchUp(now()!))
+    if (now()?.ended === false) yield* order(hosting, room, sequencer.absences.due(context.room(room)!, nowMs(), false))
     const last = now()
     if (last !== undefined && phaseOf(last).isOpen && Lifecycle.isExpired(game, last)) {
-      yield* order(mine, room, [{ _tag: "ended", why: "expired" }])
+      yield* order(hosting, room, [{ _tag: "ended", why: "expired" }])
     }
   })
 
@@ -51,15 +51,15 @@ const resuming = ({ context, ordering: { order }, syncing }: Parts) =>
 const alarms = (
   { archive, context, known, run, stored: { index } }: Parts,
   copying: Copying,
-  restore: (mine: Hosting) => void,
-  wakeAll: (mine: Hosting, rooms: Iterable<RoomId>) => boolean
+  restore: (hosting: Hosting) => void,
+  wakeAll: (hosting: Hosting, rooms: Iterable<RoomId>) => boolean
 ) => {
   const { nowMs, wallMs } = context
   const reported = new Set<number>()
   /** An undo covers the rooms that sleep, or a later deploy would continue their undone play. */
-  const wakeUndone = (mine: Hosting): void => {
+  const wakeUndone = (hosting: Hosting): void => {
     for (const [version, rooms] of index.newer) {
-      if (context.mayContinue(version)) wakeAll(mine, rooms)
+      if (context.mayContinue(version)) wakeAll(hosting, rooms)
       else if (rooms.size > 0 && !reported.has(version)) {
         reported.add(version)
         run(Effect.annotateLogs(Effect.logWarning(closedRooms(version)), { sleeping: rooms.size }))
@@ -67,7 +67,7 @@ const alarms = (
     }
   }
 
-  const mayWake = (mine: Hosting): boolean => !known.areAwaited() && !copying.isBehind(mine)
+  const mayWake = (hosting: Hosting): boolean => !known.areAwaited() && !copying.isBehind(hosting)
   const look = Waker.make(archive, context, {
     aheadMs: 0,
     wake: (due) =>
@@ -75,10 +75,10 @@ const alarms = (
   })
   let nextLookMs = -Infinity
 
-  return (mine: Hosting): void => {
-    if (nowMs() < nextLookMs || !mayWake(mine)) return
-    restore(mine)
-    wakeUndone(mine)
+  return (hosting: Hosting): void => {
+    if (nowMs() < nextLookMs || !mayWake(hosting)) return
+    restore(hosting)
+    wakeUndone(hosting)
     const [isDue, nextMs] = [index.due.mayHave(wallMs()), nowMs() + lookEveryMs]
     nextLookMs = isDue ? Infinity : nextMs
     if (isDue) run(Effect.map(look, () => nextLookMs = nextMs))
@@ -119,21 +119,21 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     return { sleeper, ...found }
   })
 
-  const wake = (mine: Hosting, sleeper: Sleeper, isWanted: boolean): void => {
+  const wake = (hosting: Hosting, sleeper: Sleeper, isWanted: boolean): void => {
     const { room } = sleeper
     if (reading.has(room) || reading.size >= readsAtOnce || isClosed(sleeper)) return
     if (stored.gapIn(room) !== null || !context.mayContinue(sleeper.version)) return
     // A later host has stored it, so this one is about to be replaced.
-    if (compare(sleeper.reign, mine.reign) > 0) return
+    if (compare(sleeper.reign, hosting.reign) > 0) return
     reading.add(room)
     const task = Effect.gen(function*() {
       const loaded = yield* load(room)
       if (loaded === null) return
       yield* alone(Effect.gen(function*() {
-        if (context.hosting !== mine || !mine.running || !(yield* isSure(mine))) return
+        if (context.hosting !== hosting || !hosting.running || !(yield* isSure(hosting))) return
         if (index.get(room) !== loaded.sleeper || store.get(room) !== undefined) return
-        resting.used(mine, room, isWanted ? undefined : -Infinity)
-        yield* resume(mine, loaded.state, loaded.change)
+        resting.used(hosting, room, isWanted ? undefined : -Infinity)
+        yield* resume(hosting, loaded.state, loaded.change)
       }))
     })
     const retry = ({ detail }: { readonly detail: string }) =>
@@ -144,11 +144,11 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   }
 
   /** Starts to wake the rooms without a client. Returns false if some have to wait for a slot. */
-  const wakeAll = (mine: Hosting, due: Iterable<RoomId>): boolean => {
+  const wakeAll = (hosting: Hosting, due: Iterable<RoomId>): boolean => {
     for (const room of due) {
       if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return false
       const sleeper = store.get(room) === undefined ? index.get(room) : undefined
-      if (sleeper !== undefined) wake(mine, sleeper, false)
+      if (sleeper !== undefined) wake(hosting, sleeper, false)
     }
     return true
   }
@@ -156,12 +156,12 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   const hasSlot = (): boolean => context.hasSlot()
 
   /** A client needs the room. */
-  const want = (mine: Hosting, room: RoomId): void => {
-    if (restoring.want(mine, room)) return
+  const want = (hosting: Hosting, room: RoomId): void => {
+    if (restoring.want(hosting, room)) return
     const sleeper = index.get(room)
-    if (store.get(room) !== undefined) resting.used(mine, room)
-    else if (sleeper !== undefined && sleeper.ended !== true && hasSlot() && !copying.isBehind(mine)) {
-      wake(mine, sleeper, true)
+    if (store.get(room) !== undefined) resting.used(hosting, room)
+    else if (sleeper !== undefined && sleeper.ended !== true && hasSlot() && !copying.isBehind(hosting)) {
+      wake(hosting, sleeper, true)
     }
   }
 
@@ -170,14 +170,14 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
 
     wakeDue: alarms(parts, copying, restoring.look, wakeAll),
 
-    prepare: (mine: Hosting, { _tag, room }: InputMessage): Effect.Effect<boolean> => {
+    prepare: (hosting: Hosting, { _tag, room }: InputMessage): Effect.Effect<boolean> => {
       if (_tag === "settle" || _tag === "quit-seat") return Effect.succeed(true)
-      if (restoring.want(mine, room)) return Effect.succeed(false)
-      want(mine, room)
+      if (restoring.want(hosting, room)) return Effect.succeed(false)
+      want(hosting, room)
       const [state, sleeper] = [store.get(room)?.state, index.get(room)]
       if (state !== undefined) {
         // The room may have been resting, and the request would have to be repeated.
-        return Effect.map(ordering.order(mine, room, sequencer.catchUp(state)), () => store.get(room) !== undefined)
+        return Effect.map(ordering.order(hosting, room, sequencer.catchUp(state)), () => store.get(room) !== undefined)
       }
       // Without a slot, the request is refused and opens nothing.
       if (!hasSlot()) return Effect.succeed(true)
@@ -187,7 +187,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
         if (head === undefined || compareHeads(sleeper, head) > 0) rooms.conclude(headOf(sleeper))
       }
       const isFree = sleeper?.listing == null && stored.gapIn(room) === null
-      return Effect.succeed(isFree && !copying.isBehind(mine))
+      return Effect.succeed(isFree && !copying.isBehind(hosting))
     }
   }
 }

@@ -24,7 +24,7 @@ import * as TabActivity from "./TabActivity.ts"
 import type { TabEngine } from "./TabEngines.ts"
 import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
 import { TabSetup } from "./TabSetup.ts"
-import * as TabScreens from "./tunnel/TabSessions.ts"
+import * as TabSessions from "./tunnel/TabSessions.ts"
 
 /** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
 const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }
@@ -73,7 +73,7 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       returning.after,
       ticks.after
     ).pipe(
-      Layer.provideMerge(TabScreens.layer),
+      Layer.provideMerge(TabSessions.layer),
       Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(links),
       Layer.provideMerge(stored),

@@ -1,7 +1,7 @@
 import { Effect, Exit, Scope } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import * as RoomChanges from "../../../src/core/client/session/RoomChanges.ts"
-import type { Screen } from "../../../src/layers/sessions/ClientSession.ts"
+import type { ClientSession } from "../../../src/layers/sessions/ClientSession.ts"
 import * as ClusterUpdates from "../../../src/layers/sessions/ClusterUpdates.ts"
 import type { RoomSummary } from "../../../src/protocol/Session.ts"
 import { readFromNode } from "../../../src/protocol/ViewBits.ts"
@@ -19,7 +19,7 @@ const summary = (at: number, players = 2) => ({
 /** A server with full rooms, and clients that read its messages as the real one does. */
 const server = (length = 3_000) => {
   let rooms = Array.from({ length }, (_, at) => summary(at))
-  const screens = new Set<Screen>()
+  const screens = new Set<ClientSession>()
   const scope = Effect.runSync(Scope.make())
   onTestFinished(() => Effect.runPromise(Scope.close(scope, Exit.void)))
   const updates = Effect.runSync(

@@ -10,7 +10,7 @@ import type { TabBots } from "../../../services/tab/TabBots.ts"
 const windowBytes = 64 * 1024
 
 interface Connection {
-  screen: AttachedScreen | null
+  session: AttachedScreen | null
   unreadBytes: number
   readonly joiner: Joiner
 }
@@ -36,18 +36,18 @@ export class ServedTab {
       const connection = this.connections.get(message[0])
       const body = connection?.joiner.add(message) ?? "incomplete"
       if (body === "too large") this.end(message[0])
-      else if (body !== "incomplete") connection!.screen?.receive(body)
+      else if (body !== "incomplete") connection!.session?.receive(body)
       return
     }
     switch (message._tag) {
       case "open":
         return this.open(message.id)
       case "pong":
-        return this.connections.get(message.id)?.screen?.heard()
+        return this.connections.get(message.id)?.session?.heard()
       case "read": {
         const connection = this.connections.get(message.id)
         if (connection !== undefined) connection.unreadBytes = Math.max(0, connection.unreadBytes - message.bytes)
-        return connection?.screen?.drained()
+        return connection?.session?.drained()
       }
       case "close":
         return this.detach(message.id, message.isMoving)?.gone()
@@ -70,9 +70,9 @@ export class ServedTab {
     const { connections, screens, send, source } = this
     if (connections.has(id)) return this.end(id)
     if (screens.isFull(source)) return send({ _tag: "closed", id })
-    const connection: Connection = { screen: null, unreadBytes: 0, joiner: new Joiner(bodyBytesMax) }
+    const connection: Connection = { session: null, unreadBytes: 0, joiner: new Joiner(bodyBytesMax) }
     connections.set(id, connection)
-    connection.screen = screens.attach({
+    connection.session = screens.attach({
       isNearby: source.isHere,
       isTunnelled: !source.isHere,
       bots: () => this.bots,
@@ -90,17 +90,17 @@ export class ServedTab {
   }
 
   private end(id: number): void {
-    const screen = this.detach(id, false)
-    if (screen === null) return
+    const session = this.detach(id, false)
+    if (session === null) return
     this.send({ _tag: "closed", id })
     // Like a socket, it reports its end after the call that closed it has returned.
-    void Promise.resolve().then(screen.gone)
+    void Promise.resolve().then(session.gone)
   }
 
   private detach(id: number, isMoving: boolean): AttachedScreen | null {
-    const screen = this.connections.get(id)?.screen ?? null
+    const session = this.connections.get(id)?.session ?? null
     this.connections.delete(id)
-    if (isMoving) screen?.moving?.(this.moveMs)
-    return screen
+    if (isMoving) session?.moving?.(this.moveMs)
+    return session
   }
 }

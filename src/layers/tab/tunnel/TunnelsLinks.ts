@@ -74,29 +74,29 @@ const make = Effect.gen(function*() {
   yield* organ("choice of replica", repeatedly(Effect.zipRight(due.await, choose)))
 
   const serveWith = Effect.fnUntraced(function*(given: Engine) {
-    const mine = engine = { ...given, view: null as ClusterView | null, vacantUntilMs: -Infinity }
+    const current = engine = { ...given, view: null as ClusterView | null, vacantUntilMs: -Infinity }
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
         engine = null
         wiring.announceLeaving()
-        for (const id of mine.tabs.ids) if (id !== self || !isStopping) mine.tabs.dismiss(id, true)
+        for (const id of current.tabs.ids) if (id !== self || !isStopping) current.tabs.dismiss(id, true)
         changed()
       })
     )
     const viewed = (view: ClusterView): void => {
-      mine.view = view
+      current.view = view
       changed()
     }
-    yield* errand("progress reports", Stream.runForEach(mine.cluster, (view) => Effect.sync(() => viewed(view))))
+    yield* errand("progress reports", Stream.runForEach(current.cluster, (view) => Effect.sync(() => viewed(view))))
   })
 
   const vacate = Effect.gen(function*() {
-    const [mine, untilMs] = [engine, clock.nowMs() + vacating.withinMs]
-    if (mine === null) return
-    mine.vacantUntilMs = clock.nowMs() + Wiring.leavingMs
+    const [current, untilMs] = [engine, clock.nowMs() + vacating.withinMs]
+    if (current === null) return
+    current.vacantUntilMs = clock.nowMs() + Wiring.leavingMs
     wiring.announceLeaving()
     changed()
-    while (clock.nowMs() < untilMs && (mine.tabs.ids.length > 0 || (yield* mine.hasSeats))) {
+    while (clock.nowMs() < untilMs && (current.tabs.ids.length > 0 || (yield* current.hasSeats))) {
       yield* Effect.sleep(vacating.lookEveryMs)
     }
   })

@@ -28,7 +28,7 @@ export const directImports = {
 /** @param {string} path a module's path, relative to the project */
 const packageOf = (path) =>
   /.*node_modules\/(?:@[^/]+\/)?[^/]+/
-    .exec(path.endsWith("core/noise/Library.ts") ? "node_modules/noise-handshake" : path) ?? []
+    .exec(path.endsWith("core/network/noise/Library.ts") ? "node_modules/noise-handshake" : path) ?? []
 
 /** The directories of the packages in a bundle. @param {import("esbuild").Metafile} metafile */
 export const packagesIn = ({ outputs }) =>

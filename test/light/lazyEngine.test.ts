@@ -3,7 +3,7 @@ import { build } from "esbuild"
 import { assert, it } from "vitest"
 
 const engine =
-  /^src\/(?:layers\/(?:engine|election|ticking|journal|clients|raft|screens(?!\/PageStore))|core\/(?:bully|sequencer|sync))\//
+  /^src\/(?:layers\/(?:engine|election|ticking|journal|clients|raft|screens(?!\/PageStore))|core\/(?:election\/bully|host\/sequencer|sync))\/|^src\/core\/replication\/ColdStart/
 
 /** The imports that lead from outside the engine into it. */
 const importsOfEngine = async (entry: string) => {

@@ -5,13 +5,13 @@ import type { Scenario } from "./admission.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "refusing a gateway without onAuth",
-    edits: [edit("layers/runner/GatewayGuard.ts", "!hasAccounts || accounts === true", "true")],
+    edits: [edit("layers/runner/RunnerEngine.ts", "!hasAccounts || accounts === true", "true")],
     scenario: "a gateway without onAuth admits nobody",
     caughtBy: /^admitted/
   },
   {
     lacks: "silencing a removed account",
-    edits: [edit("layers/sessions/ClientActions.ts", "this.isRemoved(room)", "false")],
+    edits: [edit("layers/sessions/ClientMessages.ts", "this.isRemoved(room)", "false")],
     scenario: "a removed account with a long id cannot act as a spectator",
     caughtBy: /^admitted/
   },

@@ -11,7 +11,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "prompting a hidden tab",
-    edits: [edit("layers/sessions/IdleClients.ts", "session.answer(prompt)", "void prompt")],
+    edits: [edit("layers/sessions/ClientTimeouts.ts", "session.answer(prompt)", "void prompt")],
     scenario: {
       way: "LAN",
       title: "a match counts down, stays in play with a hidden tab, and gets a bot for a player who has gone"

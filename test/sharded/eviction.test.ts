@@ -3,7 +3,7 @@ import { Effect, Logger } from "effect"
 import { assert, it } from "vitest"
 import { empty } from "../../src/core/cluster/Registry.ts"
 import { Store } from "../../src/core/cluster/Store.ts"
-import * as StoragePressure from "../../src/layers/cluster/StoragePressure.ts"
+import { makePressureCheck } from "../../src/layers/cluster/voters/VoterLog.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import type { Epoch, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import type { Lock } from "../../src/protocol/Registry.ts"
@@ -16,7 +16,7 @@ const storage = () => {
   const store = new Store({ ...empty, locks: { [group]: [{ epoch } as Lock] } })
   const logs: Array<string> = []
   let nowMs = 0
-  const look = StoragePressure.make(() => nowMs += 10_000)
+  const look = makePressureCheck(() => nowMs += 10_000)
   const logger = Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => void logs.push(String(message))))
   /** Each room takes a quarter of a megabyte. */
   const add = (stage: "over" | "playing", count: number): void => {

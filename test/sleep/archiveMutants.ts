@@ -39,13 +39,13 @@ export const archiveMutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "refusing an old copy for the host's indexed but damaged file",
-    edits: [edit("layers/sleeping/Exchange.ts", "context.config.quorum && isWhole", "false")],
+    edits: [edit("layers/sleeping/Copying.ts", "context.config.quorum && isWhole", "false")],
     scenario: { name: "with a quorum, a host takes no older copy for its damaged file" },
     caughtBy: /^moves/
   },
   {
     lacks: "waiting for another copy of a peer's indexed but damaged file",
-    edits: [edit("layers/sleeping/Exchange.ts", "!exchange.hosting.hasBegun", "false")],
+    edits: [edit("layers/sleeping/Copying.ts", "!exchange.hosting.hasBegun", "false")],
     scenario: { name: "an old copy does not replace a damaged file of the lower server", mode: "quorum" },
     caughtBy: /^moves/
   },

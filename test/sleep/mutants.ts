@@ -29,7 +29,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "preferring a room's file to an older journal",
     edits: [
       edit(
-        "layers/sleeping/Journaling.ts",
+        "layers/sleeping/SleepingRooms.ts",
         "latest === undefined || outranks(mark, latest)",
         "true"
       )
@@ -91,13 +91,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "fetching a peer's newer files",
-    edits: [edit("layers/sleeping/Exchange.ts", "return own === undefined || outranks(mark, own)", "return false")],
+    edits: [edit("layers/sleeping/Copying.ts", "return own === undefined || outranks(mark, own)", "return false")],
     scenario: { name: "a server that was down revives no old state" },
     caughtBy: /^(moves|deadlines)/
   },
   {
     lacks: "sending a new server the files that it lacks",
-    edits: [edit("layers/sleeping/Exchange.ts", "for (const room of lacking) exchange.owe(room)", "")],
+    edits: [edit("layers/sleeping/Copying.ts", "for (const room of lacking) exchange.owe(room)", "")],
     scenario: { name: "servers with empty disks replace all others" },
     caughtBy: /^files/
   },
@@ -105,7 +105,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "waiting for a peer that is still copying",
     edits: [
       edit(
-        "layers/sleeping/Exchange.ts",
+        "layers/sleeping/Copying.ts",
         "if (!hosting.running) hosting.sync = { ...hosting.sync, sinceMs: context.nowMs() }",
         ""
       )
@@ -115,7 +115,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "remembering the end of a room",
-    edits: [edit("layers/sleeping/Journaling.ts", "const file = stored.end(mark)", "const file = null as never")],
+    edits: [edit("layers/sleeping/SleepingRooms.ts", "const file = stored.end(mark)", "const file = null as never")],
     scenario: { name: "seats and rooms expire in their sleep" },
     caughtBy: /^files/
   },
@@ -127,7 +127,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "letting restored rooms sleep while servers are missing",
-    edits: [edit("layers/sleeping/Journaling.ts", "mayBeStale && wasPlayed(state)", "false && wasPlayed(state)")],
+    edits: [edit("layers/sleeping/SleepingRooms.ts", "mayBeStale && wasPlayed(state)", "false && wasPlayed(state)")],
     scenario: { name: "a server that was down and returns first waits for the others" },
     caughtBy: /^deadlines/
   },

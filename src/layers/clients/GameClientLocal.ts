@@ -1,7 +1,7 @@
 /** `GameClient` on a node. Views come from the node's own replica, and inputs go to the current host. */
 import { Duration, Effect, Layer, SubscriptionRef } from "effect"
-import { mainRoom } from "../../protocol/Ids.ts"
-import { type ClusterView, GameClient } from "../../services/clients/GameClient.ts"
+import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
+import { type ClusterView, GameClient, SeatError } from "../../services/clients/GameClient.ts"
 import { Election } from "../../services/Election.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
@@ -10,11 +10,49 @@ import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { every, organ } from "../../services/node/Organs.ts"
 import { inline } from "../queues/Subscribers.ts"
-import { BarredByRules } from "./BarredByRules.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
+import type { Rooms } from "./RoomAccess.ts"
 
 export { hashToken } from "./Tokens.ts"
+
+/** A new host may be about to convert the room, and remote clients are sent to another node first. */
+const refuseAfterMs = 900
+
+interface Waiter {
+  readonly room: RoomId
+  readonly refuse: (error: SeatError) => void
+  sinceMs: number | null
+}
+
+/** Refuses the players of a stranded room, and this node's own programs once a newer version is in force. */
+class BarredByRules {
+  private readonly waiters = new Set<Waiter>()
+
+  constructor(private readonly replica: Complete.Replica & Pick<Rooms, "barred">) {}
+
+  readonly barred = (room: RoomId): Effect.Effect<SeatError> => {
+    const own = Effect.async<SeatError>((resume) => {
+      const waiter: Waiter = { room, sinceMs: null, refuse: (error) => resume(Effect.succeed(error)) }
+      this.waiters.add(waiter)
+      return Effect.sync(() => this.waiters.delete(waiter))
+    })
+    return this.replica.barred === undefined ? own : Effect.raceFirst(this.replica.barred(room), own)
+  }
+
+  /** Call it with each new view. */
+  look({ deploy, host }: ClusterView, nowMs: number): void {
+    const isOutdated = deploy?.inForce !== undefined && deploy.inForce > deploy.version
+    const update = host === null ? undefined : this.replica.update()
+    for (const waiter of this.waiters) {
+      const explanation = update?.problemOf(waiter.room) ?? null
+      waiter.sinceMs = isOutdated || explanation !== null ? waiter.sinceMs ?? nowMs : null
+      if (Math.abs(nowMs - (waiter.sinceMs ?? nowMs)) < refuseAfterMs) continue
+      this.waiters.delete(waiter)
+      waiter.refuse(new SeatError(explanation === null ? { reason: "outdated" } : { reason: "migration", explanation }))
+    }
+  }
+}
 
 /** How often the cluster view is refreshed when nothing changes. */
 const clusterEveryMs = 1_000

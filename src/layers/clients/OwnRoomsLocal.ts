@@ -7,7 +7,7 @@ import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
-import { heldRooms } from "./HeldRooms.ts"
+import { heldRooms } from "./RoomAccess.ts"
 
 const lookEveryMs = 50
 

@@ -1,8 +1,9 @@
 /** What a client needs of its node or gateway: the rooms, and a way to their host. */
-import type { Stream } from "effect"
+import { Effect, type Stream } from "effect"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import type { Client, SeatError } from "../../services/clients/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
+import type { RoomState } from "../../services/host/Replica.ts"
 import type * as Complete from "../../services/node/Complete.ts"
 
 /** Read access to rooms, on a node or a gateway. */
@@ -22,3 +23,7 @@ export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
     }
   >
 }
+
+/** All of the node's rooms, including those that it may not run during an update. Do not read their games' states. */
+export const heldRooms = (replica: Complete.Replica): Effect.Effect<ReadonlyArray<RoomState>> =>
+  Effect.map(replica.rooms, (rooms) => [...rooms, ...replica.update().opaque?.() ?? []])

@@ -2,10 +2,12 @@
  * Holds seats for this node's players: requests each seat until the log shows it, monitors it, and gives it up when its
  * player leaves. The decisions are made in `core/client/session/HeldSeat`.
  */
-import { Clock, Duration, Effect, Scope } from "effect"
+import { Clock, Duration, Effect, Scope, Stream } from "effect"
 import * as HeldSeats from "../../core/client/session/HeldSeat.ts"
 import type { Player } from "../../core/client/session/State.ts"
 import { Tenure } from "../../core/client/session/Tenure.ts"
+import type { Tracker } from "../../core/replication/ChangedRooms.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type * as Room from "../../core/room/Room.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import type { Claim } from "../../core/room/SeatTokens.ts"
@@ -19,18 +21,142 @@ import {
   SeatError,
   type ShownView
 } from "../../services/clients/GameClient.ts"
+import type { Replica } from "../../services/host/Replica.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { errand, organ } from "../../services/node/Organs.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
-import { Leaving } from "./Leaving.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { keyOf, type RoomNotices } from "./RoomNotices.ts"
-import { SeatMonitor } from "./SeatMonitor.ts"
 import { SeatNumbers, type WithNumbers } from "./SeatNumbers.ts"
 import { randomToken } from "./Tokens.ts"
+
+const leaveAgainMs = 500
+const leaveWithinMs = 30_000
+
+interface Departure {
+  readonly room: RoomId
+  readonly request: Effect.Effect<void>
+  readonly isSeated: () => boolean
+}
+
+/**
+ * Repeats a player's request to leave until the log shows it, because a host that is changing or pausing drops
+ * requests.
+ */
+class Leaving {
+  private readonly pending = new Map<string, Departure>()
+
+  constructor(private readonly replica: Pick<Replica["Type"], "shown">, private readonly scope: Scope.Scope) {}
+
+  begin(key: string, departure: Departure): Effect.Effect<void> {
+    const [{ isSeated, request, room }, { pending }] = [departure, this]
+    pending.set(key, departure)
+    const repeats = Effect.gen(function*() {
+      for (let waitedMs = 0; waitedMs < leaveWithinMs; waitedMs += leaveAgainMs) {
+        yield* Effect.sleep(leaveAgainMs)
+        if (pending.get(key) !== departure || !isSeated()) break
+        yield* request
+      }
+      if (pending.get(key) === departure) pending.delete(key)
+    })
+    // A gateway follows a room only while somebody watches it.
+    const watching = Effect.zipRight(Stream.runDrain(this.replica.shown(room)), Effect.never)
+    const both = Effect.interruptible(Effect.raceFirst(repeats, watching))
+    return Effect.zipRight(request, Scope.extend(errand("repeated leave", both), this.scope))
+  }
+
+  /** The player has asked for the seat again. */
+  cancel(key: string): void {
+    this.pending.delete(key)
+  }
+}
+
+interface MonitoredSeat {
+  /** Checks the seat. Returns `Effect.void` unless it needs an action. */
+  readonly look: () => Effect.Effect<void>
+  /** Whether the player is in the seat, so that only a change of the room's seats can call for an action. */
+  readonly isSettled: () => boolean
+}
+
+interface MonitoredRoom {
+  readonly seats: Set<MonitoredSeat>
+  /** The room as it was when all its seats were last found settled. */
+  settledAt: Pick<RoomState, "lineage" | "seats"> | null
+}
+
+const isHeldAlike = (a: SeatRecord, b: SeatRecord): boolean =>
+  a === b || (a.seat === b.seat && a.tokenHash === b.tokenHash && a.current === b.current && a.node === b.node
+    && a.awaySince === b.awaySince && a.account === b.account && a.aliases === b.aliases)
+
+const isUnchanged = ({ settledAt }: MonitoredRoom, state: RoomState | null): boolean =>
+  settledAt !== null && state !== null && !state.ended && state.lineage === settledAt.lineage
+  && state.seats.length === settledAt.seats.length
+  && state.seats.every((record, at) => isHeldAlike(record, settledAt.seats[at]!))
+
+/**
+ * Checks the seats that this node holds against their rooms. It visits only the rooms that have changed, or have an
+ * unsettled seat.
+ */
+export class SeatMonitor {
+  private readonly rooms = new Map<RoomId, MonitoredRoom>()
+  private readonly due = new Set<RoomId>()
+  /** Open while there are seats. */
+  readonly isNeeded: Effect.Latch = Effect.unsafeMakeLatch(false)
+
+  constructor(
+    private readonly stateOf: (room: RoomId) => RoomState | null,
+    private readonly changed: Tracker = () => null
+  ) {}
+
+  /** Returns a function that removes the seat. */
+  add(room: RoomId, seat: MonitoredSeat): () => void {
+    const watched = this.rooms.get(room) ?? { seats: new Set(), settledAt: null }
+    this.rooms.set(room, watched)
+    watched.seats.add(seat)
+    this.unsettle(room)
+    this.isNeeded.unsafeOpen()
+    return () => {
+      watched.seats.delete(seat)
+      if (watched.seats.size === 0) this.rooms.delete(room)
+      if (this.rooms.size === 0) this.isNeeded.unsafeClose()
+    }
+  }
+
+  /** A seat has sent a request, which may be lost. */
+  unsettle(room: RoomId): void {
+    const watched = this.rooms.get(room)
+    if (watched === undefined) return
+    watched.settledAt = null
+    this.due.add(room)
+  }
+
+  readonly look: Effect.Effect<void> = Effect.suspend(() => {
+    for (const room of this.changed() ?? this.rooms.keys()) {
+      const watched = this.rooms.get(room)
+      if (watched !== undefined && !isUnchanged(watched, this.stateOf(room))) this.due.add(room)
+    }
+    return this.due.size === 0 ? Effect.void : this.lookAtDue
+  })
+
+  private readonly lookAtDue: Effect.Effect<void> = Effect.gen(this, function*() {
+    const rooms = [...this.due]
+    this.due.clear()
+    for (const room of rooms) {
+      const watched = this.rooms.get(room)
+      if (watched === undefined) continue
+      const state = this.stateOf(room)
+      watched.settledAt = state && { lineage: state.lineage, seats: state.seats }
+      for (const seat of watched.seats) {
+        const wanted = seat.look()
+        if (wanted !== Effect.void || !seat.isSettled()) this.unsettle(room)
+        if (wanted !== Effect.void) yield* wanted
+      }
+    }
+  })
+}
 
 const otherAccount = "You are now signed in as somebody else than the player in your seat. "
   + "Connect again, with keepSeat to keep a guest's seat."

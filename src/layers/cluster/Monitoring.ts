@@ -1,10 +1,12 @@
 /** The log lines and gauges that show an operator the health of a runner or gateway (docs/monitoring.md). */
-import { Effect, Layer, Metric, MetricLabel } from "effect"
+import { Effect, Layer, Metric, MetricLabel, Runtime } from "effect"
 import { ConditionTimer } from "../../core/cluster/ConditionTimer.ts"
 import type { CutChange } from "../../core/cluster/Cuts.ts"
 import { empty } from "../../core/cluster/Registry.ts"
+import type { LogEvent } from "../../core/cluster/RegistryEvents.ts"
 import * as RegistryEvents from "../../core/cluster/RegistryEvents.ts"
 import { VoterEvents } from "../../core/cluster/VoterEvents.ts"
+import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
@@ -13,9 +15,28 @@ import * as NodeLabels from "../../services/node/NodeLabels.ts"
 import { NodeStatus } from "../../services/node/NodeStatus.ts"
 import { organ } from "../../services/node/Organs.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
-import * as OperatorLog from "./OperatorLog.ts"
 import { Routes } from "./Routes.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
+
+/** The burst is enough for a full cluster to join at once. */
+const [linesPerSecond, burst] = [2, 256]
+
+/**
+ * Writes a runner's or gateway's events to the log, at a limited rate. Returns a synchronous function, which still
+ * works while the node shuts down. A line that follows dropped ones has their number in `suppressed`.
+ */
+export const makeOperatorLog: Effect.Effect<(event: LogEvent) => void> = Effect.gen(function*() {
+  const [clock, run] = [yield* Effect.clock, Runtime.runSync(yield* Effect.runtime<never>())]
+  const nowMs = (): number => Monotonic.nowMs(clock)
+  const bucket = new TokenBucket(linesPerSecond, burst, nowMs())
+  let suppressed = 0
+  return ({ level, notes, text }: LogEvent): void => {
+    if (!bucket.take(1, nowMs())) return void suppressed++
+    const line = level === "info" ? Effect.logInfo(text) : Effect.logWarning(text)
+    run(Effect.annotateLogs(line, suppressed === 0 ? notes : { ...notes, suppressed }))
+    suppressed = 0
+  }
+})
 
 /** A label of the gauges, because `serve --storage` has both in one process. */
 type Role = "runner" | "gateway"
@@ -53,10 +74,10 @@ const ofCut = ({ _tag, cut: { name: peer, via } }: CutChange): RegistryEvents.Lo
 export const cluster = (role: Role) =>
   Layer.scopedDiscard(Effect.gen(function*() {
     const [detector, known, routes, voters] = yield* Effect.all([FailureDetector, KnownRegistry, Routes, KnownVoters])
-    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), Monotonic.reader])
+    const [log, set, nowMs] = yield* Effect.all([makeOperatorLog, gauges(role), Monotonic.reader])
 
     // Connections have their own rate limit, so a flapping peer cannot suppress the other events.
-    const logLink = yield* OperatorLog.make
+    const logLink = yield* makeOperatorLog
     const linked = new Map<PeerId, string>()
     yield* detector.watch((change) =>
       Effect.sync(() => {
@@ -104,7 +125,7 @@ export const cluster = (role: Role) =>
 export const readiness = (role: Role) =>
   Layer.scopedDiscard(Effect.gen(function*() {
     const { notReady = Effect.succeed(null) } = yield* NodeStatus
-    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), Monotonic.reader])
+    const [log, set, nowMs] = yield* Effect.all([makeOperatorLog, gauges(role), Monotonic.reader])
     const reasons = new ConditionTimer<string>(notReadyAfterMs)
     let isLoggedReady = false
     const look = Effect.map(notReady, (now) => {

@@ -2,14 +2,15 @@
  * Adapts a gateway's rooms for its `GameClient`: a room is followed while a client watches it, and opened when a client
  * wants to play.
  */
-import { Effect, Either, PubSub, Stream } from "effect"
+import { Deferred, Effect, Either, FiberId, PubSub, Stream } from "effect"
 import { shardedLimit } from "../../core/host/sequencer/Lifecycle.ts"
 import { trackerOf } from "../../core/replication/RoomStore.ts"
+import type { RoomState } from "../../core/room/Room.ts"
 import type { Epoch, RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { isBackendRoom } from "../../protocol/Unlisted.ts"
 import { Capacity } from "../../services/clients/Capacity.ts"
-import type { SeatError } from "../../services/clients/GameClient.ts"
+import { SeatError } from "../../services/clients/GameClient.ts"
 import type { PlacementError, RoomPlacementService } from "../../services/cluster/RoomPlacement.ts"
 import { refusalsMax } from "../../services/GameServer.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
@@ -32,7 +33,40 @@ import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { type Attached, AttachedRooms } from "./AttachedRooms.ts"
-import { BarredRooms } from "./BarredRooms.ts"
+
+const outdated = (): SeatError => new SeatError({ reason: "outdated" })
+
+/**
+ * Reports the rooms that a gateway's version of the game cannot show. A refusal is not remembered, because a repaired
+ * migration can open the room at the next attempt.
+ */
+class BarredRooms {
+  private readonly waiting = new WeakMap<Attached, Deferred.Deferred<SeatError>>()
+
+  /** `state` is the room's latest, if any. */
+  await(attached: Attached, state: RoomState | null): Effect.Effect<SeatError> {
+    if (state?.sealed !== undefined) return Effect.succeed(outdated())
+    const next = this.waiting.get(attached) ?? Deferred.unsafeMake<SeatError>(FiberId.none)
+    this.waiting.set(attached, next)
+    return Deferred.await(next)
+  }
+
+  /** Call it after the state has been published. */
+  shown(attached: Attached, { sealed }: RoomState): void {
+    if (sealed !== undefined) this.bar(attached, outdated())
+  }
+
+  refused(attached: Attached, { detail, reason }: PlacementError): void {
+    if (reason === "outdated") this.bar(attached, outdated())
+    else if (reason === "migration") this.bar(attached, new SeatError({ reason, explanation: detail }))
+  }
+
+  private bar(attached: Attached, error: SeatError): void {
+    const next = this.waiting.get(attached)
+    this.waiting.delete(attached)
+    if (next !== undefined) Deferred.unsafeDone(next, Effect.succeed(error))
+  }
+}
 
 /** Maximum concurrent entity calls. */
 const callsMax = 32

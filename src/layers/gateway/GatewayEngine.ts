@@ -1,15 +1,16 @@
 /** The core of a gateway: a `GameClient` for the rooms of all runners. It holds no state that the runners lack. */
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
-import { Context, Effect, Layer, SubscriptionRef } from "effect"
+import { Context, Effect, Layer, Random, Schedule, SubscriptionRef } from "effect"
 import { isRetiring } from "../../core/cluster/Registry.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
 import type { ShardMessage, ShardMessageOf } from "../../protocol/Shards.ts"
 import { Accounts } from "../../services/clients/Accounts.ts"
 import { GameClient } from "../../services/clients/GameClient.ts"
-import { OwnRooms } from "../../services/clients/OwnRooms.ts"
+import { OwnRooms, type OwnRoomsService } from "../../services/clients/OwnRooms.ts"
 import { RoomFinder } from "../../services/clients/RoomFinder.ts"
 import { RoomPort } from "../../services/clients/RoomPort.ts"
-import { RoomPlacement } from "../../services/cluster/RoomPlacement.ts"
+import { PlacementError, RoomPlacement, type RoomPlacementService } from "../../services/cluster/RoomPlacement.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Complete from "../../services/node/Complete.ts"
@@ -17,23 +18,88 @@ import { NodeStatus } from "../../services/node/NodeStatus.ts"
 import { organ } from "../../services/node/Organs.ts"
 import { summaryOf } from "../clients/ClusterPicture.ts"
 import * as OverReplica from "../clients/OverReplica.ts"
+import type { RequestTarget, Rooms } from "../clients/RoomAccess.ts"
+import * as RoomFinders from "../clients/RoomFinders.ts"
 import * as ClusterMetrics from "../cluster/ClusterMetrics.ts"
 import * as ClusterStatus from "../cluster/ClusterStatus.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Post from "../cluster/Post.ts"
+import { membersOf } from "../cluster/Ring.ts"
 import * as Ring from "../cluster/Ring.ts"
+import * as RoomCalling from "../cluster/RoomCalling.ts"
 import * as RoomEntity from "../cluster/RoomEntity.ts"
 import * as RoomPortCalls from "../cluster/RoomPortCalls.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { hidePrivate } from "../engine/PrivateServices.ts"
 import { handleInline } from "../queues/Inline.ts"
+import { retry } from "../queues/Retry.ts"
 import { select } from "../queues/Select.ts"
 import * as Attaching from "./Attaching.ts"
-import * as GatewayFinder from "./GatewayFinder.ts"
-import * as GatewayOwnRooms from "./GatewayOwnRooms.ts"
 import * as GatewayView from "./GatewayView.ts"
 import * as OwnRunner from "./OwnRunner.ts"
 import { lacksOnAuth, RunnerReports } from "./RunnerReports.ts"
+
+const retryWhileAway = <A>(call: Effect.Effect<A, PlacementError>): Effect.Effect<A, PlacementError> =>
+  retry(call, { schedule: Schedule.spaced(100), while: ({ reason }) => reason === "away" })
+
+/** `RoomFinder` on a gateway, which asks a room's runner because it holds only the rooms of its own clients. */
+const makeRoomFinder = (replica: Rooms, requests: RequestTarget, placement: RoomPlacementService) => {
+  const exists = (room: RoomId): Effect.Effect<boolean, PlacementError> =>
+    Effect.suspend(() =>
+      replica.now(room)?.ended === false ? Effect.succeed(true) : retryWhileAway(placement.attach(room)).pipe(
+        Effect.as(true),
+        Effect.catchIf(({ reason }) => reason === "no-room", () => Effect.succeed(false))
+      )
+    )
+  return RoomFinders.make(replica, requests, {
+    exists,
+    isTaken: (room) =>
+      Effect.catchIf(
+        exists(room),
+        ({ reason }) => reason === "outdated" || reason === "migration",
+        () => Effect.succeed(true)
+      ),
+    open: (room, options) => Effect.asVoid(retryWhileAway(placement.open(room, options))),
+    // A runner keeps every room that is being watched.
+    keepOpen: () => Effect.void
+  })
+}
+
+const unanswered = (detail = "The servers cannot list rooms right now. Try again.") =>
+  new PlacementError({ reason: "away", detail })
+
+const retryEveryMs = 250
+/** Runners may be starting or failing over. This ends before a client's usual timeout, so that it learns the reason. */
+const retries = Schedule.upTo(Schedule.spaced(retryEveryMs), 10_000)
+
+/** `OwnRooms` on a gateway. Any runner can read the storage's listings, but only its owner knows a room without one. */
+const makeOwnRooms = Effect.fnUntraced(function*(group: string, post: Post.Post, awaitsHandover: () => boolean) {
+  const [game, known, call] = yield* Effect.all([CurrentGame, KnownRegistry, RoomCalling.make])
+  const handover = Effect.repeat(Effect.void, { while: awaitsHandover, schedule: Schedule.spaced(retryEveryMs) })
+  return {
+    of: Effect.fnUntraced(function*(accountId, after) {
+      const all = membersOf(known.now, group).map(({ peerId }) => peerId)
+      const asked = game.lifetime === undefined
+        ? all
+        : [...yield* Random.shuffle(all.filter((runner) => post.health.get(runner) === "up"))].slice(0, 1)
+      if (asked.length === 0) return yield* unanswered()
+      const answers = yield* Effect.forEach(
+        asked,
+        (runner) =>
+          Effect.flatMap(
+            call(runner, { _tag: "own", accountId, ...after && { after } }),
+            (answer) =>
+              answer._tag === "own"
+                ? Effect.succeed(answer.rooms)
+                : unanswered(answer._tag === "refused" ? answer.detail : undefined)
+          ),
+        { concurrency: "unbounded" }
+      )
+      const byName = new Map(answers.flat().map((one) => [one.room, one]))
+      return pageOfOwnRooms(byName.values(), after)
+    }, (asking) => Effect.zipRight(handover, retry(asking, retries)))
+  } satisfies OwnRoomsService
+})
 
 const lookEveryMs = 250
 const clusterEveryMs = 1_000
@@ -160,8 +226,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   return Context.make(NodeStatus, yield* OwnRunner.including(status)).pipe(
     Context.add(RoomPlacement, placement),
     Context.add(RoomPort, yield* RoomPortCalls.make(group, post)),
-    Context.add(RoomFinder, yield* GatewayFinder.make(replica, requests, placement)),
-    Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post, view.awaitsHandover)),
+    Context.add(RoomFinder, yield* makeRoomFinder(replica, requests, placement)),
+    Context.add(OwnRooms, yield* makeOwnRooms(group, post, view.awaitsHandover)),
     Context.add(GameClient, {
       ...client,
       runners,

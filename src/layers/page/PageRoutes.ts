@@ -7,6 +7,7 @@ import type { Door } from "../../core/client/session/NodeLink.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Measure } from "../../protocol/Moderation.ts"
+import { PageSession, sessionBytesMax, Ticket } from "../../protocol/Moving.ts"
 import type { Client } from "../../services/clients/GameClient.ts"
 import type { ScreensService } from "../../services/clients/Screens.ts"
 import type { ElectionService } from "../../services/Election.ts"
@@ -17,10 +18,37 @@ import * as OtherBuilds from "../assets/OtherBuilds.ts"
 import * as PageFiles from "../assets/PageFiles.ts"
 import * as RulesFiles from "../assets/RulesFiles.ts"
 import * as Embedding from "../http/Embedding.ts"
-import { hasKey, keyHeader, urlOf } from "../http/RequestChecks.ts"
+import { hasKey, isSecret, keyHeader, urlOf } from "../http/RequestChecks.ts"
+import { wrongKey } from "./PageAccess.ts"
 import * as PageAccess from "./PageAccess.ts"
-import * as PageMoves from "./PageMoves.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
+
+const noStore = { "cache-control": "no-store" }
+
+/** Decodes the JSON request body, or returns null if it is invalid or too large. */
+const bodyOf = <A, I>(schema: Schema.Schema<A, I>) =>
+  HttpServerRequest.schemaBodyJson(schema).pipe(
+    HttpServerRequest.withMaxBodySize(Option.some(sessionBytesMax)),
+    Effect.orElseSucceed(() => null)
+  )
+
+/** The HTTP endpoints that let a page move here from another node. See `protocol/Moving`. */
+const moveHandlers = ({ collect, keep, key }: PageSocket) => ({
+  /** Any origin may call this and read the response, because the body must contain the key. */
+  move: Effect.gen(function*() {
+    const session = yield* bodyOf(PageSession)
+    if (session === null || !isSecret(session.key, key)) return wrongKey
+    const headers = { ...noStore, "access-control-allow-origin": "*" }
+    return HttpServerResponse.unsafeJson({ ticket: yield* keep(session) }, { headers })
+  }),
+  arrive: Effect.gen(function*() {
+    const request = yield* bodyOf(Ticket)
+    const session = request === null ? null : yield* collect(request.ticket)
+    return session === null
+      ? HttpServerResponse.text("This ticket has been used or has expired.\n", { status: 404, headers: noStore })
+      : HttpServerResponse.unsafeJson(session, { headers: noStore })
+  })
+})
 
 /** Resources load only from the page's own origin, and inline scripts and styles are forbidden. */
 const contentSecurityPolicy = (host: string, ancestors: string): string =>
@@ -143,7 +171,7 @@ export const make = (
   // An app bundles the rules itself.
   const rules = RulesFiles.make(socket.webRoot, app === null ? game : null)
   const fromOtherBuilds = OtherBuilds.make(archive)
-  const { arrive, move } = PageMoves.make(socket)
+  const { arrive, move } = moveHandlers(socket)
   const ancestors = Embedding.directiveOf(socket.allowEmbed ?? [])
   const decided = decidedHere(socket)
   const { forApps, toLoad, toLook } = PageAccess.make(socket)

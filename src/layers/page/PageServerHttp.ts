@@ -1,7 +1,9 @@
 /** The HTTP server for the page. It listens on loopback, or on the network if the page is shared. */
 import { Effect, Layer, Scope } from "effect"
 import { randomBytes } from "node:crypto"
+import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Server as Listener, Socket } from "node:net"
+import { setTimeout } from "node:timers/promises"
 import { originOf } from "../../core/network/eventrelay/Origins.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/http/PageServer.ts"
@@ -37,8 +39,63 @@ import * as Networks from "../sockets/Networks.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import { backendTokenProblem, keysOf } from "./PageAccess.ts"
-import * as PageShutdown from "./PageShutdown.ts"
 import * as Tickets from "./Tickets.ts"
+
+const usualStopDelayMs = 2_000
+/** A server that has not been checked for this long is not behind a load balancer. */
+const checkedWithinMs = 60_000
+const finishWithinMs = 2_000
+const lookEveryMs = 20
+
+interface PageShutdown {
+  /** Sees every request. Returns true if it has dealt with this one. */
+  readonly intercepts: (request: IncomingMessage, response: ServerResponse) => boolean
+  /** Runs the shutdown when the scope closes. */
+  readonly onClose: Effect.Effect<void, never, Scope.Scope>
+}
+
+/**
+ * A load balancer keeps sending requests until it notices that a server is stopping. So the server first fails its
+ * check while it still serves, and then finishes the responses that it has begun.
+ */
+const makeShutdown = (isProxied: boolean, stopDelayMs: number | undefined): PageShutdown => {
+  let phase: "running" | "leaving" | "closed" = "running"
+  let [checkedAtMs, unfinished] = [-Infinity, 0]
+
+  // These waits concern real sockets, so they do not use `Clock`.
+  const shutDown = async (): Promise<void> => {
+    const delayMs = stopDelayMs ?? (performance.now() - checkedAtMs < checkedWithinMs ? usualStopDelayMs : 0)
+    if (delayMs === 0 && !isProxied) return
+    phase = "leaving"
+    await setTimeout(delayMs)
+    phase = "closed"
+    for (let waitedMs = 0; waitedMs < finishWithinMs; waitedMs += lookEveryMs) {
+      if (unfinished === 0) return
+      await setTimeout(lookEveryMs)
+    }
+  }
+
+  return {
+    intercepts: (request, response) => {
+      if (phase === "closed") {
+        // Proxies try another server after a closed connection, but pass a 503 on to the player.
+        request.socket.destroy()
+        return true
+      }
+      unfinished++
+      // A streamed file already has as many listeners as Node allows without a warning.
+      response.setMaxListeners(response.getMaxListeners() + 1).once("close", () => unfinished--)
+      const check = healthCheckOf(request)
+      if (check === "serving") checkedAtMs = performance.now()
+      if (phase === "running") return false
+      response.setHeader("connection", "close")
+      if (check !== "serving" && check !== "ready") return false
+      LimitedServer.refuse(response, 503, `Not ${check}: this server is stopping.`)
+      return true
+    },
+    onClose: Effect.acquireRelease(Effect.sync(() => void (phase = "running")), () => Effect.promise(shutDown))
+  }
+}
 
 export interface PageServerOptions {
   /**
@@ -238,7 +295,7 @@ interface Access extends Pick<PageServerOptions, "backendToken" | "proxies" | "p
   readonly keys: Parameters<typeof keysOf>[0]
   readonly operatorToken: string | undefined
   readonly outside: ReadonlyArray<URL>
-  readonly shutdown: PageShutdown.PageShutdown
+  readonly shutdown: PageShutdown
   readonly allowed: () => AllowLists
 }
 
@@ -328,7 +385,7 @@ const make = (options: PageServerOptions) =>
       proxies: options.proxies,
       proxyHops: options.proxyHops,
       proxyHeader: options.proxyHeader,
-      shutdown: PageShutdown.make(isProxied, options.stopDelayMs),
+      shutdown: makeShutdown(isProxied, options.stopDelayMs),
       allowed: () => allowed
     })
     const gate = makeGate()
@@ -388,7 +445,7 @@ const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: M
   const tokens = yield* tokensOf(options, keys)
   const { allowsOther, outside } = yield* originsOf(options)
   const allowed = (): AllowLists => ({ ...allowListsAt(mount, outside), allowsOther })
-  const shutdown = PageShutdown.make(true, options.stopDelayMs)
+  const shutdown = makeShutdown(true, options.stopDelayMs)
   // The mount has removed the path already.
   const { attach, refused, server, visitorOf } = yield* serverOf({
     ...options,

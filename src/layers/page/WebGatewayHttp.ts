@@ -1,36 +1,88 @@
 /** The web gateway: serves the browser client, status and metrics over HTTP, and one WebSocket per client. */
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import * as HttpRouter from "@effect/platform/HttpRouter"
-import { Cause, Effect, Layer, Option } from "effect"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
+import { Cause, Effect, Layer, Option, Stream } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Duplex } from "node:stream"
 import { type WebSocket, WebSocketServer } from "ws"
 import type { Source } from "../../core/network/admission/Source.ts"
 import { strangerBodyBytesMax } from "../../protocol/Frame.ts"
-import { GameClient } from "../../services/clients/GameClient.ts"
+import type { HostChanged } from "../../protocol/Session.ts"
+import { GameClient, type Notice } from "../../services/clients/GameClient.ts"
 import { Rejections } from "../../services/clients/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/clients/Screens.ts"
 import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { JoinCommand } from "../../services/http/JoinCommand.ts"
 import { PageArchive } from "../../services/http/PageArchive.ts"
-import { PageServer } from "../../services/http/PageServer.ts"
+import { PageServer, type PageSocket } from "../../services/http/PageServer.ts"
 import { WebGateway } from "../../services/http/WebGateway.ts"
+import { ClusterMembers } from "../../services/network/ClusterMembers.ts"
 import * as Complete from "../../services/node/Complete.ts"
-import { runner } from "../../services/node/Organs.ts"
+import { errand, runner } from "../../services/node/Organs.ts"
 import * as OwnBuild from "../assets/OwnBuild.ts"
 import { isForwarded, refuseUpgrade, urlOf } from "../http/RequestChecks.ts"
 import * as WebSocketWriter from "../http/WebSocketWriter.ts"
 import type { JsonNode, JsonPlayer } from "../json/JsonPlayer.ts"
 import type { JsonSocket } from "../json/JsonWire.ts"
 import { atOnce } from "../sessions/ClientSession.ts"
+import { PageStore } from "../sessions/PageStore.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as DriverClock from "../webrtc/DriverClock.ts"
-import * as PageInfo from "./PageInfo.ts"
-import * as PageMembers from "./PageMembers.ts"
+import * as PageAccess from "./PageAccess.ts"
+import { decidedHere, fresh } from "./PageOperations.ts"
 import * as PageOperations from "./PageOperations.ts"
 import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
+
+/**
+ * `GET /api/page`: how others can join, whether the page can resume after a restart, and the host change that it missed
+ * while it was moving here. Callers without the key learn only whether the page is shared.
+ */
+const infoRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
+  const client = yield* Effect.serviceOption(GameClient)
+  const notices: Stream.Stream<Notice> = Option.isSome(client) ? client.value.notices : Stream.empty
+  const command = (yield* JoinCommand) ?? undefined
+  const resumes = (yield* PageStore) !== null
+  let lastChange: HostChanged | undefined
+  yield* errand(
+    "the page's record of host changes",
+    Stream.runForEach(notices, (notice) => Effect.sync(() => lastChange = "_tag" in notice ? notice : lastChange))
+  )
+  const info = Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
+    const { sharedPages: pages } = socket
+    const details = PageAccess.mayPlay(socket, request) ? { pages, command, lastChange, resumes } : { pages: [] }
+    return HttpServerResponse.unsafeJson({ shared: pages.length > 0, ...details }, fresh)
+  })
+  return HttpRouter.get(HttpRouter.empty, "/api/page", info)
+})
+
+const noModerator = "Runners and gateways have no moderator. To keep a machine out, give the others a new invitation."
+
+/** The query's `member`. */
+const queriedMember = Effect.map(
+  HttpServerRequest.HttpServerRequest,
+  (request) => urlOf(request).searchParams.get("member") ?? ""
+)
+
+/** The HTTP endpoints that list the members of a private cluster, lock it and remove members. */
+const memberRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
+  const members = Effect.orElseFail(yield* Effect.serviceOption(ClusterMembers), () => ({ detail: noModerator }))
+  const list = Effect.flatMap(members, ({ list }) => list)
+  const decided = decidedHere(socket)
+  return HttpRouter.empty.pipe(
+    HttpRouter.get("/api/members", decided(Effect.map(list, (body) => HttpServerResponse.unsafeJson(body, fresh)))),
+    HttpRouter.post("/api/members/lock", decided(Effect.flatMap(members, ({ lock }) => lock))),
+    HttpRouter.post("/api/members/unlock", decided(Effect.flatMap(members, ({ unlock }) => unlock))),
+    HttpRouter.post(
+      "/api/members/remove",
+      decided(Effect.flatMap(members, ({ remove }) => Effect.flatMap(queriedMember, remove)))
+    )
+  )
+})
 
 /** WebSocket close codes (RFC 6455, 7.4.1). */
 const closeCodes = { over: 1000, leaving: 1001, silent: 1001, invalid: 1008, moving: 1012, slow: 1013 } as const
@@ -143,9 +195,9 @@ const make = Effect.gen(function*() {
     { moderate: client?.moderate ?? Complete.noModeration },
     game,
     HttpRouter.concatAll(
-      yield* PageInfo.make(socket),
+      yield* infoRoutes(socket),
       game === null ? HttpRouter.empty : yield* Effect.provideService(PageReplays.make(socket), CurrentGame, game),
-      yield* PageMembers.make(socket),
+      yield* memberRoutes(socket),
       yield* PageOperations.make(socket)
     ),
     archive

@@ -4,15 +4,62 @@ import { MoveTiming } from "../../core/cluster/MoveTiming.ts"
 import type { OwnedShard } from "../../core/cluster/OwnedShard.ts"
 import { memberOf } from "../../core/cluster/Registry.ts"
 import type { ShardLocks } from "../../core/cluster/ShardLocks.ts"
-import { logsCodec } from "../../core/data/codec/Logs.ts"
+import { type LogsCodec, logsCodec } from "../../core/data/codec/Logs.ts"
+import { eventsWeightMax, weightOfEvents } from "../../core/data/codec/Weight.ts"
+import { isCompared } from "../../core/host/sequencer/IdleRooms.ts"
 import type { ChangedRooms } from "../../core/replication/ChangedRooms.ts"
+import { digestOf } from "../../core/room/Digests.ts"
+import type * as Room from "../../core/room/Room.ts"
 import type { RoomState } from "../../core/room/Room.ts"
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { Event } from "../../protocol/Event.ts"
+import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
 import { shardedRoomsMax } from "../../protocol/Limits.ts"
+import type { LogEvents } from "../../protocol/Replication.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
-import { Bundles } from "./Bundles.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
+
+/**
+ * Maximum rooms per message, chosen so that a message stays within the receiver's limit even if every room is full of
+ * events.
+ */
+const logsMax = 256
+
+interface Bundle {
+  readonly logs: Array<LogEvents>
+  readonly epochs: Array<Epoch>
+  readonly steps: Array<number>
+}
+
+/** Batches the events of many rooms into one message per peer. */
+class Bundles<To> {
+  private readonly waiting = new Map<To, Bundle & { weight: number }>()
+
+  constructor(
+    private readonly codec: LogsCodec,
+    private readonly digestEvery: number,
+    private readonly send: (to: To, bits: Uint8Array, bundle: Bundle) => void
+  ) {}
+
+  add(to: To, epoch: Epoch, events: ReadonlyArray<Event>, state: Room.RoomState, step = 0): void {
+    const { room, seq } = state
+    let bundle = this.waiting.get(to)
+    if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [], weight: 0 })
+    const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: digestOf(state) } : null
+    bundle.epochs.push(epoch)
+    bundle.steps.push(step)
+    bundle.logs.push({ room, events, after: null, shown: seq, digest })
+    bundle.weight += weightOfEvents(events)
+    if (bundle.logs.length === logsMax || bundle.weight > eventsWeightMax) this.flush()
+  }
+
+  flush(): void {
+    for (const [to, bundle] of this.waiting) {
+      this.send(to, this.codec.pack({ epoch: 0 as Epoch, logs: bundle.logs }), bundle)
+    }
+    this.waiting.clear()
+  }
+}
 
 /** The most watch requests that wait for a newer registry. Gateways repeat those that are dropped. */
 const earlyMax = 4 * shardedRoomsMax

@@ -1,32 +1,40 @@
 /** The core of a runner: it hosts the rooms of its own shards and is the standby for those of other runners. */
+import * as Entity from "@effect/cluster/Entity"
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
-import { Context, Effect, Layer } from "effect"
+import { Context, Effect, Layer, Schema } from "effect"
 import { Membership } from "../../core/cluster/Membership.ts"
-import { placementOf } from "../../core/cluster/Registry.ts"
+import { memberOf, placementOf } from "../../core/cluster/Registry.ts"
 import { rulesOf } from "../../core/host/RulesId.ts"
+import { shardedLimit, suspendedMax } from "../../core/host/sequencer/Lifecycle.ts"
 import { pendingIn } from "../../core/room/Outbox.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import { load } from "../../games/Load.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
+import { type PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"
-import type { ShardMessage } from "../../protocol/Shards.ts"
+import type { ShardMessage, ShardMessageOf } from "../../protocol/Shards.ts"
+import { Accounts } from "../../services/clients/Accounts.ts"
+import { Capacity } from "../../services/clients/Capacity.ts"
 import { RoomPort } from "../../services/clients/RoomPort.ts"
 import { ClusterStorage } from "../../services/cluster/ClusterStorage.ts"
 import { Drain } from "../../services/cluster/Drain.ts"
+import type { Placement, PlacementError } from "../../services/cluster/RoomPlacement.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
-import { EffectHandler } from "../../services/host/EffectHandler.ts"
+import { EffectHandler, unhandled } from "../../services/host/EffectHandler.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { NodeStatus } from "../../services/node/NodeStatus.ts"
 import { apart, organ, Organs } from "../../services/node/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
+import * as Delivery from "../backend/Delivery.ts"
 import * as ClusterMetrics from "../cluster/ClusterMetrics.ts"
 import * as ClusterStatus from "../cluster/ClusterStatus.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Post from "../cluster/Post.ts"
-import { groupOf } from "../cluster/Ring.ts"
+import { groupOf, shardOf } from "../cluster/Ring.ts"
+import { away, Room as RoomEntity } from "../cluster/RoomEntity.ts"
 import * as RoomPortCalls from "../cluster/RoomPortCalls.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { hidePrivate } from "../engine/PrivateServices.ts"
@@ -37,17 +45,120 @@ import { freshNonce, saltOf } from "../ticking/Seeds.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { ActionWrites } from "./ActionWrites.ts"
 import * as Enrolment from "./Enrolment.ts"
-import * as GatewayGuard from "./GatewayGuard.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import * as Lobby from "./Lobby.ts"
-import * as Opening from "./Opening.ts"
+import { OutboxIndex } from "./OutboxIndex.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
-import * as RunnerEffects from "./RunnerEffects.ts"
 import { Shards } from "./Shards.ts"
 import * as StoredRooms from "./StoredRooms.ts"
 import * as Storing from "./Storing.ts"
+import type { Wake } from "./Waking.ts"
+
+const unguardedGateway =
+  "Refusing a gateway that admits everybody: this runner has onAuth. Start it with the same --server."
+
+const gatewayRefusal = { _tag: "lobby", rooms: [], gateways: [], problem: "paused", needsAccounts: true } as const
+
+/**
+ * A gateway without `onAuth` would admit everybody, so a runner that has the hook does not serve it. Returns a function
+ * that checks a gateway's greeting, and answers it if the gateway is refused.
+ */
+const makeGatewayGuard = Effect.fnUntraced(function*(post: Post.Post) {
+  const hasAccounts = (yield* Accounts) !== null
+  const logged = new Set<PeerId>()
+  return (gateway: PeerId, { accounts }: ShardMessageOf<"gateway">): boolean => {
+    if (!hasAccounts || accounts === true) return true
+    for (const peer of logged) if (!post.health.has(peer)) logged.delete(peer)
+    if (!logged.has(gateway)) post.run(Effect.annotateLogs(Effect.logError(unguardedGateway), { gateway }))
+    logged.add(gateway)
+    post.send(gateway, gatewayRefusal)
+    return false
+  }
+})
+
+const isRoom = Schema.is(RoomId)
+
+/** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
+const entityLayer = ({ group, supervisor }: RunnerContext, shards: Shards, wake: Wake) =>
+  RoomEntity.toLayer(Effect.gen(function*() {
+    const known = yield* KnownRegistry
+    const capacity = yield* Capacity
+    const room = (yield* Entity.CurrentAddress).entityId.slice(group.length + 1) as RoomId
+
+    const status = Effect.suspend((): Effect.Effect<Placement, PlacementError> => {
+      const shard = isRoom(room) ? shards.owned.get(shardOf(group, room)) : undefined
+      const limit = shardedLimit(capacity.rooms, supervisor.olderPeers.size > 0)
+      shards.flush()
+      return shard === undefined ? away : Effect.succeed({
+        reign: shards.reignOf(shard),
+        standby: memberOf(known.now, shard.lock.standby)?.peerId ?? null,
+        isOpen: shards.rooms.get(room)?.state.ended === false,
+        free: Math.max(
+          0,
+          Math.min(limit, capacity.rooms + Math.min(shards.suspended, suspendedMax)) - shards.rooms.size
+        )
+      })
+    })
+
+    const load = (options?: RoomOptions | null, purpose?: "close") =>
+      isRoom(room) ? Effect.zipRight(wake(room, options, purpose), status) : away
+
+    const close = Effect.suspend(() => {
+      const hosted = shards.rooms.get(room)
+      if (hosted?.state.ended === false) shards.order(hosted, [{ _tag: "ended", why: "closed" }])
+      return status
+    })
+
+    return {
+      Status: () => status,
+      Attach: () => load(),
+      Open: ({ payload }) => load(payload.options),
+      Close: () => Effect.zipRight(load(undefined, "close"), close)
+    }
+  }))
+
+/**
+ * Delivers the effects of a runner's rooms. Returns the index that journal writes must keep, or null if the runner has
+ * no effects to deliver.
+ */
+const startEffectDelivery = Effect.fnUntraced(
+  function*(context: RunnerContext, shards: Shards, storing: Storing.Storing) {
+    if ((yield* EffectHandler) === null) {
+      if (context.game.Effect === undefined) return null
+      yield* Effect.logWarning(unhandled)
+    }
+    const { peerId } = yield* NodeIdentity
+    const index = new OutboxIndex(context, shards, storing)
+    yield* Delivery.start({
+      hosted: Effect.sync(() => shards.awake().flatMap(({ state }) => state.sealed === undefined ? state : [])),
+      // The standby holds what has been shown, and the journal outlives them both.
+      safeSeq: ({ room }) => {
+        const hosted = shards.rooms.get(room)
+        return Math.min(hosted?.audience.shown?.seq ?? 0, hosted?.journal.kept ?? 0)
+      },
+      settle: (room, settlement) =>
+        Effect.sync(() => {
+          const [hosted, reign] = [shards.rooms.get(room), shards.reignOver(room)]
+          if (reign === null) return false
+          const message = { _tag: "settle", reign, room, ...settlement } as const
+          if (hosted === undefined) {
+            if (reign.host !== peerId) context.post.sendInput(reign.host, message)
+            return false
+          }
+          // The next version delivers a sealed room's effects again, with the same keys.
+          if (hosted.state.sealed !== undefined) return false
+          if (hosted.state.ended || !pendingIn(hosted.state).some(({ key }) => key === settlement.key)) return false
+          shards.handleRequest(peerId, message)
+          shards.flush()
+          return true
+        }),
+      isOnlyHolder: Effect.sync(() => [...shards.rooms.values()].some((room) => room.journal.kept < room.pendingAtSeq))
+    })
+    return index
+  }
+)
 
 export interface Options {
   /**
@@ -140,7 +251,7 @@ const listen = Effect.fnUntraced(
     const known = yield* KnownRegistry
     const enrolment = yield* Enrolment.make(context, storing)
     const lobby = yield* Lobby.make(context, shards, storing)
-    const admitsGateway = yield* GatewayGuard.make(post)
+    const admitsGateway = yield* makeGatewayGuard(post)
     const [supervision, { peerId: self }] = [yield* Supervision.ofNode, yield* NodeIdentity]
     supervision.submit = (say, { room }) =>
       Effect.sync(() => {
@@ -277,7 +388,7 @@ export const layer = (options: Options = {}) =>
     context.post.activity.busyWhile(() => shards.rooms.size > 0 || !placing.isReady() || storing.trouble() !== null)
     yield* listen(context, shards, placing, storing)
     yield* organ("room ticker", PeriodicTasks.ticking(context, shards, placing.look))
-    const index = yield* RunnerEffects.start(context, shards, storing)
+    const index = yield* startEffectDelivery(context, shards, storing)
     const stored = yield* StoredRooms.start(context, shards, storing, index)
     const isRelieved = () => placing.isRelieved() && stored.isDone()
     const writeEveryMs = waitsForJournal
@@ -290,7 +401,7 @@ export const layer = (options: Options = {}) =>
     yield* organ("action writer", actionWrites.run(shards, write))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
-        Layer.provide(Opening.layer(context, shards, stored.wake)),
+        Layer.provide(entityLayer(context, shards, stored.wake)),
         Layer.provide(ShardingLinks.layer(group, { group, peerId: (yield* NodeIdentity).peerId })),
         Layer.provide(Layer.succeed(RunnerStorage, placing.storage))
       )

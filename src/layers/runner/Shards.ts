@@ -6,6 +6,7 @@
  * owner. As soon as B learns this, it stops acknowledging A's events and continues from its own copy. Clients have only
  * seen events that B acknowledged.
  */
+import { Effect } from "effect"
 import { OwnedShard } from "../../core/cluster/OwnedShard.ts"
 import { memberOf } from "../../core/cluster/Registry.ts"
 import { ShardLocks } from "../../core/cluster/ShardLocks.ts"
@@ -22,10 +23,27 @@ import type { ReignRef } from "../../protocol/Reign.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import { HostedRoom } from "./HostedRoom.ts"
 import { Replication } from "./Replication.ts"
-import { RoomLocks } from "./RoomLocks.ts"
 import * as RulesChange from "./RulesChange.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import { Standby } from "./Standby.ts"
+
+/** Lets one fiber at a time decide about a stored room, so that none acts on rows that another has since replaced. */
+class RoomLocks {
+  private readonly locks = new Map<RoomId, { readonly turn: Effect.Semaphore; users: number }>()
+
+  hold<A, E>(room: RoomId, effect: Effect.Effect<A, E>): Effect.Effect<A, E> {
+    return Effect.acquireUseRelease(
+      Effect.sync(() => {
+        const lock = this.locks.get(room) ?? { turn: Effect.unsafeMakeSemaphore(1), users: 0 }
+        this.locks.set(room, lock)
+        lock.users++
+        return lock
+      }),
+      ({ turn }) => turn.withPermits(1)(effect),
+      (lock) => Effect.sync(() => --lock.users === 0 && this.locks.delete(room))
+    )
+  }
+}
 
 export class Shards {
   readonly owned = new Map<number, OwnedShard>()

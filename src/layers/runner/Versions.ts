@@ -6,12 +6,51 @@ import { returnedAtMs } from "../../core/room/Renewal.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Registry } from "../../protocol/Registry.ts"
 import { ClusterStorage } from "../../services/cluster/ClusterStorage.ts"
+import { type LinkChange, PeerLinks } from "../../services/PeerLinks.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { membersOf, shardOf, versionOf } from "../cluster/Ring.ts"
+import { inline } from "../queues/Subscribers.ts"
 import { isLive, isReleased, type Namesake } from "./Namesakes.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Storing } from "./Storing.ts"
-import * as Undoing from "./Undoing.ts"
+
+type UndoStage = "waiting" | "begun" | "over"
+
+/**
+ * Follows this runner's `undoVersion`. An undo begins when the version's last runner has gone. If that version joins
+ * again, it is a new deploy, unless a runner that joins after it asks for the undo too.
+ */
+const followUndo = Effect.fnUntraced(function*({ game, membership, undoVersion = 0 }: RunnerContext) {
+  const [known, links] = [yield* KnownRegistry, yield* PeerLinks]
+  const isCovered = (version: number): boolean => version > game.version && version <= undoVersion
+  /** The linked peers that ask for this undo. */
+  const asking = new Set<PeerId>()
+  let stage: UndoStage = undoVersion > 0 ? "waiting" : "over"
+  /** The number of the last member that has joined with such a version. */
+  let latest = 0
+
+  const follow = ({ members }: Registry): void => {
+    const running = members.filter(({ group }) => isCovered(versionOf(group)))
+    latest = Math.max(latest, ...running.map(({ number }) => number))
+    const isAsked = stage === "waiting" || members.some(({ number, peerId }) => number > latest && asking.has(peerId))
+    if (stage === "begun" && running.length > 0) stage = "over"
+    if (isAsked && running.length === 0 && membership.me !== undefined) stage = "begun"
+  }
+  if (undoVersion > 0) {
+    known.watch(follow)
+    follow(known.now)
+    yield* links.watch(inline((change: LinkChange) => {
+      if (change._tag === "down") asking.delete(change.peerId)
+      else if (change._tag === "up" && change.peer.undoes === undoVersion) asking.add(change.peer.peerId)
+      follow(known.now)
+    }))
+  }
+
+  return {
+    undo: (): UndoStage => stage,
+    isWithdrawn: (version: number): boolean => stage !== "over" && isCovered(version)
+  }
+})
 
 /** Positive if rooms move from `b` to `a` while both have runners. Within a version, they go to the later deploy. */
 const compare = (registry: Registry, a: string, b: string): number => {
@@ -28,7 +67,7 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
   /** A group gains stored rooms only while it has runners, so they are read again whenever one has joined or left. */
   let stored = { members: "", groups: [] as ReadonlyArray<string> }
 
-  const { isWithdrawn, undo } = yield* Undoing.make(context)
+  const { isWithdrawn, undo } = yield* followUndo(context)
 
   const isRunning = (group: string): boolean => membersOf(known.now, group).length > 0
   const isNewer = (group: string): boolean => compare(known.now, group, own) > 0

@@ -1,34 +1,176 @@
-/** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
+/**
+ * Handles messages from clients: applies the rate limit, validates each message and dispatches it. Inputs and actions
+ * enter the node here, and go to the host through the client's seat (`clients/SeatsHeld`).
+ */
 import { Effect } from "effect"
+import type { Watcher } from "../../core/client/session/RoomFeed.ts"
+import { uncheckable } from "../../core/data/ClientValues.ts"
+import { withoutCause } from "../../core/data/text/Disclosure.ts"
 import { loggable } from "../../core/data/text/Thrown.ts"
 import * as Boundary from "../../core/host/sequencer/Boundary.ts"
+import { markChecked, notBeforeSeen, type Timed } from "../../core/host/sequencer/Inputs.ts"
 import { LogLimiter } from "../../core/network/admission/LogLimiter.ts"
+import * as Actions from "../../core/room/Actions.ts"
 import { playerOptionsProblem } from "../../core/room/context/PlayerOptions.ts"
+import { fingerprintOf } from "../../core/room/InputLedger.ts"
+import { tokenOfAccount } from "../../core/room/SeatTokens.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { Result } from "../../protocol/Action.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { decodeBody, FrameError } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
-import { type Ping, ScreenMessage } from "../../protocol/Session.ts"
+import { type Inputs, type Ping, ScreenMessage, type SendActions } from "../../protocol/Session.ts"
 import { SeatError } from "../../services/clients/GameClient.ts"
 import { Rejections } from "../../services/clients/Rejections.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import { runner } from "../../services/node/Organs.ts"
 import { queued } from "../queues/HandleEach.ts"
+import { shortcutOf } from "../queues/Shortcuts.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
-import { ClientActions } from "./ClientActions.ts"
-import * as ClientInputs from "./ClientInputs.ts"
 import * as ClientSeats from "./ClientSeats.ts"
-import { type ClientSession, encode, invalidMessagesMax } from "./ClientSession.ts"
+import { type ClientSession, encode, invalidMessagesMax, refuse } from "./ClientSession.ts"
 import type { Gate } from "./Gate.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import * as PageBots from "./PageBots.ts"
-import { refuse } from "./Refusals.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
 import type * as TabBots from "./TabBots.ts"
+
+const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
+  inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)
+
+/** The inputs before the first invalid one, in normal form, and the message that refuses that one. */
+const validateInputs = ({ game, logFault }: InputDependencies, inputs: ReadonlyArray<NumberedInput>) => {
+  const valid: Array<NumberedInput> = []
+  for (const [number, input] of inputs) {
+    const checked = Boundary.unchangedInput(game.Input, input)
+    if (typeof checked === "string") {
+      const isFault = checked.startsWith(uncheckable("input"))
+      if (isFault) logFault(checked)
+      const detail = isFault ? withoutCause(checked) : checked
+      const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail })
+      return { valid, refusal }
+    }
+    valid.push([number, checked.value])
+  }
+  return { valid, refusal: null }
+}
+
+/** The ticks to forward. Only a game with `prediction` uses them. */
+const ticksFor = (game: Timed, { feed, roundTripMs }: ClientSession, ticks: ReadonlyArray<number> | undefined) =>
+  game.prediction ? ticks?.map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, roundTripMs)) : undefined
+
+interface InputDependencies {
+  readonly game: AnyGame
+  readonly submit: Effect.Effect.Success<ReturnType<typeof queued>>
+  readonly countRejection: () => void
+  /** Receives what a filter of the `Input` schema has thrown. */
+  readonly logFault: (problem: string) => void
+}
+
+/** Validates a client's inputs and forwards them to its seat. Returns false if the message breaks the protocol. */
+const forwardInputs = (
+  deps: InputDependencies,
+  session: ClientSession,
+  { epoch, inputs, ticks }: typeof Inputs.Type
+): boolean => {
+  const { countRejection, game, submit } = deps
+  const { feed, seating } = session
+  if (seating === null) return true
+  // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
+  // the new epoch.
+  if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return true
+  if (!areConsecutive(inputs) || (ticks ?? inputs).length !== inputs.length) return false
+  const { refusal, valid } = validateInputs(deps, inputs)
+  // A mistake in the game's own client causes this, so the client learns the field and stays connected.
+  if (refusal !== null) {
+    countRejection()
+    session.send(refusal)
+  }
+  if (valid.length === 0) return true
+  if (!seating.audit.sent(valid)) return false
+  markChecked(valid, game.Input)
+  const named = ticksFor(game, session, ticks?.slice(0, valid.length))
+  // An input must not overtake the same client's earlier requests.
+  if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
+  return true
+}
+
+/** Forwards one client's actions to the host, and returns their results once the room shows them. */
+class ClientActions implements Watcher {
+  /** The client's latest batch. */
+  private batch: SendActions | null = null
+  isAnswered = true
+
+  constructor(
+    private readonly session: ClientSession,
+    private readonly game: AnyGame,
+    private readonly gameClient: Complete.GameClient,
+    private readonly submit: (request: Effect.Effect<void>) => void
+  ) {}
+
+  /**
+   * Returns false for a batch that no correct client sends. A connection has only one sender, so that it cannot push
+   * other senders' receipts out of the room.
+   */
+  receive(sent: SendActions): boolean {
+    if (sent.sender !== (this.batch ?? sent).sender) return false
+    const checked = Boundary.actions(sent.actions, this.game.actionBytesMax)
+    const batch = typeof checked === "string" ? sent : { ...sent, actions: checked.value }
+    const { gameClient, game, session } = this
+    const { room } = batch
+    const spectator = batch.spectator && Boundary.playerName(session.access?.name ?? batch.spectator)
+    if (room !== session.room || (spectator !== null && session.awaitsAdmission)) return true
+    this.batch = batch
+    this.isAnswered = false
+    session.feed?.eager.add(session)
+    const refusal = isShowing(room) || gameClient.resultIn === undefined
+      ? "This room does not accept actions."
+      : typeof checked === "string"
+      ? checked
+      : Actions.refusalOf(game, spectator !== null)
+    if (refusal === null) this.viewed()
+    else this.answer(Actions.refusing(batch, refusal))
+    // A batch that was applied before the removal has its true result by now.
+    if (!this.isAnswered && spectator !== null && this.isRemoved(room)) {
+      this.answer(Actions.refusing(batch, new SeatError({ reason: "removed" }).detail))
+    }
+    if (this.isAnswered) return typeof checked !== "string"
+    // A player who is not seated here yet repeats the batch later.
+    const request = spectator === null
+      ? session.seating?.held.relay?.(batch)
+      : gameClient.relay?.(room, spectator, batch)
+    if (request !== undefined) this.submit(request)
+    return true
+  }
+
+  viewed(): void {
+    const result = this.isAnswered ? null : this.result()
+    if (result !== null) this.answer(result)
+  }
+
+  /** The result of the latest batch as of the newest view, or null if it has not been applied. */
+  result(): Result | null {
+    const { batch, gameClient, session } = this
+    const shown = session.feed?.newest
+    return batch?.room !== session.room || shown == null ? null : gameClient.resultIn?.(shown, batch) ?? null
+  }
+
+  private isRemoved(room: RoomId): boolean {
+    const { access } = this.session
+    return access !== null && this.gameClient.isRemoved(room, tokenOfAccount(access.account))
+  }
+
+  private answer(result: Result): void {
+    this.isAnswered = true
+    this.session.answer(encode({ _tag: "action-result", ...result }))
+  }
+}
 
 /** How long to keep trying to open a room. */
 const openWithinMs = 5_000
@@ -151,7 +293,7 @@ export const make = Effect.fnUntraced(function*(
     switch (message._tag) {
       case "inputs":
         if (message.at !== undefined) session.pongLater(message.at)
-        return ClientInputs.forward(forInputs, session, message) ? undefined : reject(session)
+        return forwardInputs(forInputs, session, message) ? undefined : reject(session)
       case "actions":
         session.actions ??= new ClientActions(session, game, gameClient, submit)
         return session.actions.receive(message) ? undefined : reject(session)

@@ -14,8 +14,7 @@ import * as Complete from "../../services/node/Complete.ts"
 import { runner } from "../../services/node/Organs.ts"
 import { forEachSeat } from "../clients/SeatNumbers.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
-import { type ClientSession, encode } from "./ClientSession.ts"
-import * as Refusals from "./Refusals.ts"
+import { type ClientSession, encode, refuse } from "./ClientSession.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
 export type Join = Extract<ScreenMessage, { readonly _tag: "join" }>
@@ -76,8 +75,8 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     return fiber === undefined ? Effect.void : Fiber.interrupt(fiber)
   }
 
-  const refuse = (session: ClientSession, subscription: number, reason: SeatError["reason"]): void =>
-    Refusals.refuse(session, subscription, new SeatError({ reason }))
+  const refuseFor = (session: ClientSession, subscription: number, reason: SeatError["reason"]): void =>
+    refuse(session, subscription, new SeatError({ reason }))
 
   const holdSeat = (session: ClientSession, { room, seat, subscription }: SeatJoin) =>
     gameClient.take(room, seat).pipe(
@@ -94,7 +93,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
       Effect.catchTag("SeatError", (error) =>
         Effect.sync(() => {
           if (joined.get(session)?.seat === seat) withdraw(session, false)
-          if (!ofWholeRoom.has(error.reason)) Refusals.refuse(session, subscription, error)
+          if (!ofWholeRoom.has(error.reason)) refuse(session, subscription, error)
         })),
       Effect.scoped
     )
@@ -113,19 +112,19 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     // A replaced token must not even interrupt the client that has the seat.
     if (yields || gameClient.isOutdated(room, seat)) {
       run(released)
-      return refuse(session, subscription, "token")
+      return refuseFor(session, subscription, "token")
     }
     for (const other of others) {
       if (retry !== undefined && clientOf(joined.get(other)!) !== clientOf(join)) continue
       other.seating?.held.handOver()
-      refuse(other, other.subscription, "token")
+      refuseFor(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))
     }
     // An unlisted room was charged to whoever asked for it.
     const shut = isUnlisted(room) ? null : quotas.enter(room, session.source)
     if (shut !== null || !quotas.sit(room, seat.token, session.source)) {
       run(released)
-      return refuse(session, subscription, shut ?? "address")
+      return refuseFor(session, subscription, shut ?? "address")
     }
     joined.set(session, join)
     session.token = token

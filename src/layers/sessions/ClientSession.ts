@@ -7,7 +7,9 @@ import { FlowControl } from "../../core/client/session/FlowControl.ts"
 import { pingEveryMs } from "../../core/client/session/Pings.ts"
 import type { RoomFeed, Watcher } from "../../core/client/session/RoomFeed.ts"
 import { ViewSender } from "../../core/client/session/ViewSender.ts"
+import { withoutCause } from "../../core/data/text/Disclosure.ts"
 import * as Path from "../../core/election/health/Path.ts"
+import { faultRefusal } from "../../core/host/sequencer/Requests.ts"
 import type { Source } from "../../core/network/admission/Source.ts"
 import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 import type { Account } from "../../protocol/Account.ts"
@@ -19,7 +21,7 @@ import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
 import { isBackendRoom } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { heartbeatMs } from "../../protocol/ViewBits.ts"
-import type { ShownView } from "../../services/clients/GameClient.ts"
+import type { SeatError, ShownView } from "../../services/clients/GameClient.ts"
 import type { ScreenEnd, ScreenSocket } from "../../services/clients/Screens.ts"
 import type * as Complete from "../../services/node/Complete.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
@@ -478,4 +480,25 @@ export class ClientSession implements Watcher {
     this.socket.end("slow")
     return true
   }
+}
+
+/**
+ * Turns a `SeatError` into a message that clients of every release understand. Older clients keep their seat's token
+ * after `version`. See `Refused.last` for `last`.
+ */
+export const refuse = (
+  session: ClientSession,
+  subscription: number,
+  { detail, reason }: SeatError,
+  last?: Result | null
+): void => {
+  const why = reason === "outdated" || reason === "migration"
+    ? { reason: "version" as const, cause: reason }
+    : reason === "expired"
+    ? { reason: "ended" as const, cause: reason }
+    : reason === "refused"
+    ? faultRefusal
+    : { reason }
+  const told = reason === "migration" ? withoutCause(detail) : detail
+  session.send(encode({ _tag: "refused", subscription, ...why, detail: told, ...(last !== undefined && { last }) }))
 }

@@ -5,15 +5,102 @@
 import { Effect } from "effect"
 import { mayRest } from "../../core/client/session/Pings.ts"
 import { restingOf } from "../../core/client/session/RestOffer.ts"
+import type { RoomFeed } from "../../core/client/session/RoomFeed.ts"
 import * as Timeouts from "../../core/election/health/Timeouts.ts"
 import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
+import type { Client } from "../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
-import { Activity, paced, tabIdleMs } from "../../services/node/Activity.ts"
+import { Activity, type ActivityService, paced, tabIdleMs } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { organ } from "../../services/node/Organs.ts"
 import * as DeadlineTimer from "../queues/DeadlineTimer.ts"
-import type { ClientSession } from "./ClientSession.ts"
-import { RestingClients } from "./RestingClients.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
+
+/** A client still pings every second, unless the browser throttles its timers. */
+const promptAtRestAfterMs = 1_200
+/** After this long the node wakes, and the usual timeout begins. */
+const wakeAfterMs = 2_200
+
+/** Notifies clients while their tab's node is idle, so that they expect no views and send no keepalives. */
+class RestingClients {
+  /** No player is marked as absent for silence before this time. */
+  excusedUntilMs = -Infinity
+  isResting = false
+  private readonly notified = new WeakSet<ClientSession>()
+
+  constructor(private readonly activity: ActivityService, private readonly sessions: ReadonlySet<ClientSession>) {}
+
+  look(nowMs: number): void {
+    const { activity, notified, sessions } = this
+    const silentMs = ({ feed, heardAtMs, isPresent, seating }: ClientSession): number =>
+      feed?.newest?.view.match != null && seating !== null && isPresent ? nowMs - heardAtMs : 0
+    for (const session of sessions) if (silentMs(session) >= wakeAfterMs) activity.stir()
+    const rests = activity.isPatient()
+    if (rests || this.isResting) this.excusedUntilMs = nowMs
+    this.isResting = rests
+    for (const session of sessions) {
+      if (!session.knowsFaults) continue
+      const isDue = rests
+        ? !notified.has(session) || silentMs(session) >= promptAtRestAfterMs
+        : notified.delete(session)
+      if (rests) notified.add(session)
+      if (isDue) session.send(encode({ _tag: "prompt", ...rests && { rests } }))
+    }
+  }
+}
+
+/** A player in a match sends its keepalives in time, unless the browser throttles the timers of a hidden tab. */
+const promptInMatchAfterMs = 150
+/** A new host has to hear of a client before that reports a stall. */
+const requestEveryMs = 200
+
+/**
+ * Serves the clients that depend on a steady flow of views, which an idle room does not have. Returns a function to
+ * call with each check of a client. That returns the time until the next call.
+ */
+export const makeIdleRoomCheck = (
+  gameClient: Client,
+  run: (effect: Effect.Effect<void>) => void,
+  showsTimers: boolean
+) => {
+  const prompt = encode({ _tag: "prompt" })
+  const promptedAtMs = new WeakMap<ClientSession, number>()
+  const requestedAtMs = new WeakMap<RoomFeed, number>()
+
+  const caughtUp = new WeakMap<ClientSession, RoomFeed>()
+
+  const keepTicking = (feed: RoomFeed, nowMs: number): number => {
+    if (gameClient.keepTicking === undefined) return Infinity
+    if (feed.newest === null) return 0
+    const passedMs = Math.abs(nowMs - (requestedAtMs.get(feed) ?? -Infinity))
+    if (passedMs < requestEveryMs) return requestEveryMs - passedMs
+    requestedAtMs.set(feed, nowMs)
+    run(gameClient.keepTicking(feed.newest.view.room))
+    return requestEveryMs
+  }
+
+  return (session: ClientSession, nowMs: number): number => {
+    const { feed, isPresent, knowsFaults, seating } = session
+    if (feed === null) return Infinity
+    // A client that does not know of faults does not know of idle rooms either.
+    if (!knowsFaults) return keepTicking(feed, nowMs)
+    if (showsTimers && caughtUp.get(session) !== feed) {
+      if (feed.newest === null) return promptInMatchAfterMs
+      caughtUp.set(session, feed)
+      // The last view may be a minute old, and the client counts a timer down from it.
+      if (feed.newest.view.context!.timers.length > 0) keepTicking(feed, nowMs)
+    }
+    if (feed.newest?.view.match == null || seating === null || !isPresent) return Infinity
+    const leftMs = promptInMatchAfterMs - session.silentMs(nowMs)
+    if (leftMs > 0) return leftMs
+    // A brief outage makes thousands of resting clients late at once, so each is prompted only once.
+    const { heardAtMs, restsUntilMs } = session
+    if (restsUntilMs > heardAtMs && (promptedAtMs.get(session) ?? -Infinity) > heardAtMs) return promptInMatchAfterMs
+    promptedAtMs.set(session, nowMs)
+    session.answer(prompt)
+    return leftMs
+  }
+}
 
 /** The precision of all timeouts. */
 const stepMs = 50

@@ -3,14 +3,184 @@
  * that has not asked for changes gets the whole view each time. An unlisted room appears only in the view of its own clients.
  */
 import { Effect, Iterable } from "effect"
+import * as RoomChanges from "../../core/client/session/RoomChanges.ts"
+import { hash } from "../../core/data/StateHash.ts"
 import { isOpen } from "../../core/room/Match.ts"
-import type { Elsewhere } from "../../protocol/Session.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Cluster, Elsewhere, RoomSummary } from "../../protocol/Session.ts"
 import type { RoomListOption } from "../../protocol/SessionRequests.ts"
+import { isUnlisted } from "../../protocol/Unlisted.ts"
 import type { ClusterView } from "../../services/clients/GameClient.ts"
 import { NearbyPages } from "../../services/http/NearbyPages.ts"
 import { runner } from "../../services/node/Organs.ts"
-import type { ClientSession } from "./ClientSession.ts"
-import { Edition, type Form, type Sight } from "./ClusterEdition.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
+
+/** What one client is shown. */
+interface Sight {
+  readonly isNearby: boolean
+  /** Whether it gets all listed rooms. */
+  readonly hasList: boolean
+  /** The room that it gets besides those. */
+  readonly own: string | null
+}
+
+type Details = Omit<Cluster, "_tag" | "log" | "rooms">
+
+const roomNews = new WeakMap<RoomSummary, number>()
+
+const newsOfRoom = (summary: RoomSummary | undefined): number | undefined => {
+  if (summary === undefined) return undefined
+  if (!roomNews.has(summary)) roomNews.set(summary, hash({ ...summary, clock: 0 }))
+  return roomNews.get(summary)
+}
+
+const detailsNews = new WeakMap<Details, number>()
+
+const newsOfDetails = (details: Details): number => {
+  const { host, nodes, ...rest } = details
+  if (!detailsNews.has(details)) {
+    detailsNews.set(details, hash([rest, host?.peerId ?? null, nodes.map(({ rttMs: _, ...node }) => node)]))
+  }
+  return detailsNews.get(details)!
+}
+
+class Form {
+  private readonly news: number
+  private whole: Uint8Array | undefined
+  private readonly changes = new WeakMap<Form, Uint8Array>()
+
+  constructor(
+    private readonly details: Details,
+    private readonly log: Cluster["log"],
+    private readonly rooms: Cluster["rooms"]
+  ) {
+    this.news = newsOfDetails(details)
+  }
+
+  /** The message for a client that holds `base`. */
+  bodyAfter(base: Form | null): Uint8Array {
+    const { details, log, rooms } = this
+    if (base === null) return this.whole ??= encode({ _tag: "cluster", ...details, log, rooms })
+    const body = this.changes.get(base) ?? encode({
+      _tag: "changes",
+      ...this.news !== base.news && { details },
+      ...hash(log) !== hash(base.log) && { log },
+      rooms: RoomChanges.between(base.rooms, rooms)
+    })
+    this.changes.set(base, body)
+    return body
+  }
+}
+
+/** The rooms of an edition. Editions share it for as long as no room changes. */
+class Rooms {
+  readonly byName: ReadonlyMap<string | null, RoomSummary>
+  /** The list that clients get. It leaves space for a client's own room. */
+  readonly listed: ReadonlyArray<RoomSummary>
+  readonly listedNames: ReadonlySet<string>
+  readonly listNews: number
+  readonly isCut: boolean
+
+  constructor(readonly all: ReadonlyArray<RoomSummary>) {
+    const listed = all.filter(({ room }) => !isUnlisted(room))
+    this.byName = new Map(all.map((one) => [one.room, one]))
+    this.listed = all.length > roomsMax ? RoomChanges.shortened(listed, roomsMax - 1) : listed
+    this.isCut = this.listed.length < listed.length
+    this.listedNames = new Set(this.listed.map(({ room }) => room))
+    this.listNews = hash(this.listed.map(newsOfRoom))
+  }
+}
+
+/** One view of the cluster, in the forms that its clients may see. Each message is encoded lazily, and only once. */
+class Edition {
+  /** A change of this concerns every client. */
+  readonly news: number
+  /** A change of this concerns the clients that get the list. */
+  readonly listNews: number
+  private readonly view: ClusterView
+  private readonly rooms: Rooms
+  private readonly unavailable: ReadonlySet<string | null>
+  private readonly forms = new Map<string, Form>()
+  /** Indexed by `isNearby`. All forms share them, unless they have unavailable rooms. */
+  private readonly details: Array<Details> = []
+  private roundTripsBody: Uint8Array | undefined
+
+  constructor(
+    view: ClusterView,
+    private readonly nearby: ReadonlyArray<Elsewhere>,
+    before: Edition | null
+  ) {
+    this.rooms = before?.rooms.all === view.rooms ? before.rooms : new Rooms(view.rooms)
+    this.view = this.rooms.isCut ? { ...view, hasMoreRooms: true } : view
+    const { log, pages, rooms: _, unavailableRooms = [], ...rest } = this.view
+    this.news = hash([newsOfDetails({ ...rest, elsewhere: pages }), log, nearby])
+    this.unavailable = new Set(unavailableRooms)
+    this.listNews = hash([this.rooms.listNews, unavailableRooms.filter((room) => !isUnlisted(room))])
+  }
+
+  get listLength(): number {
+    return this.rooms.listed.length
+  }
+
+  get roundTrips(): Uint8Array {
+    return this.roundTripsBody ??= encode({ _tag: "round-trips", host: this.view.host, nodes: this.view.nodes })
+  }
+
+  /** Whether a client that gets the list needs its own room in addition. */
+  omits(room: string): boolean {
+    return isUnlisted(room) || (this.rooms.byName.has(room) && !this.rooms.listedNames.has(room))
+  }
+
+  /** The rooms that look different than they did `before`. */
+  changedSince(before: Edition): ReadonlySet<string> {
+    const changed = new Set<string>()
+    const compare = (one: Edition, other: Edition): void => {
+      for (const room of one.unavailable) if (!other.unavailable.has(room)) changed.add(room!)
+      if (one.rooms === other.rooms) return
+      for (const summary of one.rooms.all) {
+        const counterpart = other.rooms.byName.get(summary.room)
+        if (counterpart !== summary && newsOfRoom(counterpart) !== newsOfRoom(summary)) changed.add(summary.room)
+      }
+    }
+    compare(this, before)
+    compare(before, this)
+    return changed
+  }
+
+  /** It differs between two editions if they look different, apart from round trips and clocks. */
+  newsFor({ hasList, own }: Sight): string {
+    const ownNews = newsOfRoom(this.rooms.byName.get(own))
+    return `${this.news} ${hasList && this.listNews} ${ownNews} ${this.unavailable.has(own)} ${own}`
+  }
+
+  formFor({ hasList, isNearby, own }: Sight): Form {
+    const key = JSON.stringify([isNearby, hasList, own])
+    const known = this.forms.get(key)
+    if (known !== undefined) return known
+    const { log, pages, rooms: _, unavailableRooms = [], ...rest } = this.view
+    const { byName, listed } = this.rooms
+    const isListed = (room: string): boolean => hasList && room !== own && !this.omits(room)
+    const unavailable = [
+      ...this.unavailable.has(own) ? [own as RoomId] : [],
+      ...hasList ? unavailableRooms.filter(isListed) : []
+    ].slice(0, roomsMax)
+    const shared = this.details[Number(isNearby)] ??= {
+      ...rest,
+      elsewhere: isNearby ? [...this.nearby, ...pages] : pages
+    }
+    const details = unavailable.length === 0 ? shared : { ...shared, unavailableRooms: unavailable }
+    const form = new Form(details, log, withRoom(hasList ? listed : [], byName.get(own)))
+    this.forms.set(key, form)
+    return form
+  }
+}
+
+/** The lists are in the order of the rooms' names. */
+const withRoom = (rooms: ReadonlyArray<RoomSummary>, extra: RoomSummary | undefined): ReadonlyArray<RoomSummary> => {
+  if (extra === undefined) return rooms
+  return [...rooms.filter(({ room }) => room < extra.room), extra, ...rooms.filter(({ room }) => room > extra.room)]
+}
 
 /** A change of the list reaches this many clients with each view of the cluster. The others wait for their turn. */
 const listUpdatesMax = 1_024

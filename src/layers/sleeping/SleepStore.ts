@@ -5,7 +5,7 @@
 import { Effect } from "effect"
 import * as Expiry from "../../core/host/Expiry.ts"
 import type { RoomState } from "../../core/room/Room.ts"
-import type { IndexEntry } from "../../core/storage/sleep/IndexEntry.ts"
+import { hashOf, type IndexEntry, sleeperOf } from "../../core/storage/sleep/IndexEntry.ts"
 import type { Outranks } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
@@ -18,12 +18,72 @@ import { appendSynced, type Disk } from "../journal/Disk.ts"
 import { usualKeep } from "../journal/JournalOver.ts"
 import { narrowed } from "./Directory.ts"
 import * as ExpiredFiles from "./ExpiredFiles.ts"
+import type { Loaded } from "./Loading.ts"
 import * as Loading from "./Loading.ts"
 import type { Barred } from "./Reopening.ts"
 import * as RetiredFiles from "./RetiredFiles.ts"
-import * as RoomFiles from "./RoomFiles.ts"
-import type * as Scanning from "./Scanning.ts"
+import * as Scanning from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
+
+type Expired = Effect.Effect.Success<ReturnType<typeof ExpiredFiles.open>>
+
+/** One room's files change one at a time. Rooms share this many locks. */
+const lockCount = 16
+
+/** Finds, reads and removes a room's files, and keeps the index true to what it finds. */
+const makeRoomFiles = (disk: Disk, { files, index, segments }: Loaded, expired: Expired) => {
+  const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
+
+  /** A room that start-up took from the stored index enters `files` when it is first used. */
+  const filesOf = (room: RoomId, key: string): Scanning.Files | undefined => {
+    const entry = files.has(key) ? undefined : index.entry(room)
+    if (entry?.file != null) files.set(key, { sleeper: sleeperOf(entry), name: entry.file, others: [] })
+    return files.get(key)
+  }
+  const withFiles = <A>(room: RoomId, use: (key: string) => Effect.Effect<A, JournalError>) => {
+    const key = SleeperFile.keyOf(room)
+    return locks[parseInt(key.slice(0, 4), 16) % lockCount]!.withPermits(1)(Effect.suspend(() => use(key)))
+  }
+
+  const read = Effect.fnUntraced(function*(room: RoomId, key: string) {
+    const [sleeper, stored] = [index.get(room), filesOf(room, key)]
+    if (sleeper?.ended === true) {
+      const kept = expired.find(sleeper)
+      return SleeperFile.ofEnd(sleeper, kept && (yield* expired.read(kept.name)))
+    }
+    if (sleeper === undefined || stored === undefined) return null
+    const file = SleeperFile.decode(yield* disk.read(stored.name))
+    const isIntact = typeof file !== "string" && file.sleeper.room === room
+    if (isIntact && hashOf(file.sleeper) === hashOf(sleeper)) return { ...file, sleeper }
+    // An intact file that differs from its entry has been restored under the same name.
+    files.set(key, { ...stored, sleeper: isIntact ? file.sleeper : null })
+    if (index.get(room) === sleeper) {
+      if (isIntact) index.set(file.sleeper, stored.name)
+      else index.markDamaged(room)
+    }
+    segments.changed(room, true)
+    if (isIntact) return file
+    return yield* Effect.as(Effect.logError(Scanning.damaged(disk, stored.name)), null)
+  })
+
+  /** Removes the room's files and its entry, each if it `isMeant`. Null stands for a damaged file. */
+  const remove = (room: RoomId, isMeant: (sleeper: Sleeper | null) => boolean): Effect.Effect<void, JournalError> =>
+    withFiles(
+      room,
+      Effect.fnUntraced(function*(key) {
+        const stored = filesOf(room, key)
+        if (stored !== undefined && isMeant(stored.sleeper)) {
+          for (const name of [...stored.others, stored.name]) yield* disk.remove(name)
+          files.delete(key)
+        }
+        if (index.entry(room) === undefined || !isMeant(index.get(room) ?? null)) return
+        segments.changed(room, true)
+        index.delete(room)
+      })
+    )
+
+  return { filesOf, read, remove, withFiles }
+}
 
 type File = SleeperFile.SleeperFile
 
@@ -57,7 +117,7 @@ export const open = Effect.fnUntraced(
     const { files, index, segments, strays } = found
     const rest = narrowed(disk, strays)
     const expired = yield* ExpiredFiles.open(rest, game, strays)
-    const { filesOf, read, remove, withFiles } = RoomFiles.make(disk, found, expired)
+    const { filesOf, read, remove, withFiles } = makeRoomFiles(disk, found, expired)
     let number = found.lastNumber
     for (const name of found.losers) {
       const file = SleeperFile.decode(yield* disk.read(name))

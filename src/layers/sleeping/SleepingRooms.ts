@@ -2,36 +2,237 @@
  * Adds sleeping rooms to the layers of a ticking game. Every node stores every sleeping room, as it holds every room that
  * is awake. A room's log is then the newer of its file and its copy in memory.
  */
-import { Array as Arr, Context, Effect, Layer } from "effect"
-import { markOf } from "../../core/storage/sleep/Marks.ts"
-import { roomsMax } from "../../protocol/Event.ts"
+import { Array as Arr, Context, Effect, Layer, Schedule, type Scope, Stream } from "effect"
+import * as Expiry from "../../core/host/Expiry.ts"
+import { checkEveryMs } from "../../core/host/Expiry.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { markOf, wasPlayed } from "../../core/storage/sleep/Marks.ts"
+import { type Head, roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { equals, ref } from "../../protocol/Reign.ts"
-import { SleepMessage } from "../../protocol/Sleeper.ts"
+import { bucketCount, type Mark, SleepMessage } from "../../protocol/Sleeper.ts"
+import { SeatError } from "../../services/clients/GameClient.ts"
 import { Election, type ElectionService } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Replica, type ReplicaService } from "../../services/host/Replica.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { every, organ, runner } from "../../services/node/Organs.ts"
-import { Journal } from "../../services/storage/Journal.ts"
+import { errand, every, organ, runner } from "../../services/node/Organs.ts"
+import { Journal, type JournalService } from "../../services/storage/Journal.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
+import type { Rooms } from "../clients/RoomAccess.ts"
+import { retry } from "../queues/Retry.ts"
 import type { Hooks } from "../ticking/HostContext.ts"
 import { SleepHooks } from "../ticking/SleepHooks.ts"
 import * as ArchiveFiles from "./ArchiveFiles.ts"
 import { Calls } from "./Calls.ts"
 import * as Copying from "./Copying.ts"
+import * as CopyRequests from "./Copying.ts"
 import { CopyProgress } from "./CopyProgress.ts"
-import * as CopyRequests from "./CopyRequests.ts"
-import * as Journaling from "./Journaling.ts"
+import { saveEveryMs } from "./IndexFiles.ts"
 import * as KnownPeers from "./KnownPeers.ts"
 import type { Parts } from "./Parts.ts"
+import { reopened, type Rules } from "./Reopening.ts"
 import * as Resting from "./Resting.ts"
+import * as RetiredFiles from "./RetiredFiles.ts"
+import { isDisplaced } from "./Scanning.ts"
 import { SleepDisk } from "./SleepDisk.ts"
-import * as Upkeep from "./Upkeep.ts"
+import * as SleeperFile from "./SleeperFile.ts"
+import type { SleepStore } from "./SleepStore.ts"
 import * as Waking from "./Waking.ts"
-import { Watchers } from "./Watchers.ts"
+
+const retryEveryMs = 2_000
+
+/**
+ * Keeps a node's journal and its sleeping rooms consistent: at start-up, and when a room ends. `mayBeStale`: other
+ * nodes may have continued the restored rooms, and there is no quorum to wait for them. Those rooms then sleep as they
+ * are, because any event of a new epoch would make them the newer copies.
+ */
+const reconcileJournal = Effect.fnUntraced(
+  function*(stored: SleepStore, mayBeStale: boolean, onEnd: (room: RoomId) => void) {
+    const [game, journal, clock] = yield* Effect.all([CurrentGame, Complete.Journal, Effect.clock])
+    const run = yield* runner("ends of sleeping rooms")
+    const { index, outranks, unexpired } = stored
+
+    const end = (mark: Mark): void => {
+      const file = stored.end(mark)
+      if (file === null) return
+      run(retry(stored.keep(file), Schedule.spaced(retryEveryMs)))
+      onEnd(mark.room)
+    }
+    /** For an end whose state this node does not have. */
+    const ended = ({ reign, room, seed, seq, why }: Head): void => {
+      const last = index.get(room)
+      if (last === undefined || last.seed !== seed) return
+      const { isSuccessor, openedAtMs, version } = last
+      end({ room, reign, seq, seed, ...(why && { why }), version, openedAtMs, isSuccessor })
+    }
+
+    /** Stores the room's previous state if it has begun to expire. */
+    const track = (state: RoomState): void => {
+      const isExpiring = Expiry.isExpiring(game, state)
+      if (!isExpiring && !state.ended) return void unexpired.set(state.room, state)
+      const before = unexpired.get(state.room)
+      unexpired.delete(state.room)
+      if (!isExpiring || before?.seed !== state.seed) return
+      const copy = Expiry.copyOf(
+        game,
+        markOf(game.version, before).version,
+        before,
+        Expiry.latestMs(state, clock.unsafeCurrentTimeMillis())
+      )
+      if (copy !== null) run(retry(stored.keepExpired(copy), Schedule.spaced(retryEveryMs)))
+    }
+
+    journal.found.ends.forEach(ended)
+    const rooms: Array<RoomState> = []
+    for (const state of journal.found.rooms) {
+      const file = mayBeStale && wasPlayed(state) && SleeperFile.ofState(game, state, clock.unsafeCurrentTimeMillis())
+      if (file) yield* Effect.ignore(stored.keep(file))
+      const latest = index.get(state.room)
+      const mark = markOf(game.version, state)
+      if (latest === undefined || outranks(mark, latest)) {
+        rooms.push(state)
+        continue
+      }
+      const loser = wasPlayed(state) && isDisplaced(mark, latest) && SleeperFile.ofState(game, state, latest.savedAtMs)
+      if (loser) run(retry(RetiredFiles.keepLoser(stored.rest, loser), Schedule.spaced(retryEveryMs)))
+      journal.release(state.room)
+    }
+    rooms.forEach(track)
+
+    const replicas: JournalService = {
+      ...journal,
+      found: {
+        ...journal.found,
+        rooms,
+        isWhole: journal.found.isWhole && stored.isWhole,
+        // A name that this version has used is no longer reserved.
+        reserved: [...stored.reserved, ...journal.found.reserved ?? []].filter(({ room }) => !index.entry(room))
+      },
+      append: (state, event) => {
+        track(state)
+        journal.append(state, event)
+        if (state.ended && wasPlayed(state)) end(markOf(game.version, state))
+      },
+      conclude: (head) => {
+        unexpired.delete(head.room)
+        journal.conclude(head)
+        ended(head)
+      }
+    }
+    return { ended, journal: replicas }
+  }
+)
+
+const verifyAfterMs = 10_000
+const verifyEveryMs = 100
+const repairEveryMs = 2_000
+
+const saveIndex = Effect.fnUntraced(function*({ saveIndex }: SleepStore) {
+  for (let reported = "";; yield* Effect.sleep(saveEveryMs)) {
+    const result = yield* Effect.either(saveIndex)
+    if (result._tag === "Right" || reported === (reported = result.left.detail)) continue
+    yield* Effect.annotateLogs(Effect.logWarning("cannot save the index of sleeping rooms"), { reason: reported })
+  }
+})
+
+/** Slowly reads the files that start-up has skipped, so that damage is found while other copies still exist. */
+const verify = Effect.fnUntraced(function*({ index, isVerified, read }: SleepStore) {
+  for (let bucket = 0; bucket < bucketCount; bucket++) {
+    for (const { room } of index.entriesIn(bucket).filter((entry) => !isVerified(entry))) {
+      yield* Effect.catchAll(
+        Effect.delay(read(room), verifyEveryMs),
+        ({ detail }) => Effect.annotateLogs(Effect.logWarning("cannot read a sleeping room"), { room, reason: detail })
+      )
+    }
+  }
+})
+
+/** Returns a function that checks whether any read has found damage since its last call. */
+const newDamage = ({ index: { damaged } }: SleepStore): () => boolean => {
+  let known = new Set(damaged)
+  return () => {
+    const isNew = [...damaged].some((room) => !known.has(room))
+    known = new Set(damaged)
+    return isNew
+  }
+}
+
+/** Starts the background work on a node's sleeping rooms. */
+const startUpkeep = Effect.fnUntraced(function*(stored: SleepStore, isStored: boolean, repair: Effect.Effect<void>) {
+  yield* organ("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(checkEveryMs)))
+  if (!isStored) return
+  yield* organ("repair of sleeping rooms", every(repairEveryMs, Effect.when(repair, newDamage(stored))))
+  yield* organ("index of sleeping rooms", saveIndex(stored))
+  yield* errand("check of sleeping rooms", Effect.delay(verify(stored), verifyAfterMs))
+})
+
+/** A room that can be opened is awake by then, so its file is rarely read twice. */
+const refusalCheckEveryMs = 500
+
+/** The rooms that this node's clients watch. A host cannot tell from a room's log that it has spectators. */
+class Watchers {
+  private readonly counts = new Map<RoomId, number>()
+  /** Called when a room gets its first watcher. */
+  added: (room: RoomId) => void = () => {}
+
+  /** Set once the game server has started. */
+  rules: Rules | null = null
+
+  constructor(private readonly stored: SleepStore) {}
+
+  get rooms(): ReadonlyArray<RoomId> {
+    return [...this.counts.keys()]
+  }
+
+  /** The replica as clients use it. */
+  replica(replica: ReplicaService): ReplicaService & Pick<Rooms, "barred"> {
+    const { update } = Complete.ofReplica(replica)
+    return {
+      ...replica,
+      shown: (room) => Stream.unwrapScoped(Effect.as(this.watch(room), replica.shown(room))),
+      follow: (room, listener) => Effect.zipRight(this.watch(room), replica.follow(room, listener)),
+      barred: (room) =>
+        Effect.gen(this, function*() {
+          for (let wasRefused = false; replica.now(room) === null;) {
+            yield* Effect.sleep(refusalCheckEveryMs)
+            const error = replica.now(room) === null && update().hasRules
+              ? yield* this.refusalOf(room)
+              : null
+            // Another node may be about to supply what this one cannot open.
+            if (error !== null && wasRefused) return error
+            wasRefused = error !== null
+          }
+          return yield* Effect.never
+        })
+    }
+  }
+
+  /** Every node has the room's file, and gets the same result from it as the host. */
+  private refusalOf(room: RoomId): Effect.Effect<SeatError | null> {
+    return Effect.map(Effect.orElseSucceed(this.stored.read(room), () => null), (file) => {
+      const state = this.stored.gapIn(room)
+        ?? (file?.state == null || this.rules === null ? null : reopened(this.rules, file.sleeper.version, file.state))
+      if (state === null || !("detail" in state)) return null
+      return new SeatError({ reason: state.reason, explanation: state.detail })
+    })
+  }
+
+  private watch(room: RoomId): Effect.Effect<unknown, never, Scope.Scope> {
+    const change = (by: number): number => {
+      const count = (this.counts.get(room) ?? 0) + by
+      if (count === 0) this.counts.delete(room)
+      else this.counts.set(room, count)
+      return count
+    }
+    return Effect.acquireRelease(
+      Effect.sync(() => change(1) === 1 && this.added(room)),
+      () => Effect.sync(() => change(-1))
+    )
+  }
+}
 
 const announceEveryMs = 1_000
 const decode = bodyReader(SleepMessage)
@@ -47,7 +248,7 @@ const hooksOf = Effect.fnUntraced(
     const { calls, context, known, run, stored } = parts
     const resting = Resting.make(parts, copying)
     const waking = Waking.make(parts, copying, resting)
-    const answer = CopyRequests.make(parts, election, progress)
+    const answer = CopyRequests.makeRequestHandler(parts, election, progress)
 
     const watched = (rooms: ReadonlyArray<RoomId>): void => {
       const hosting = context.hosting
@@ -66,7 +267,7 @@ const hooksOf = Effect.fnUntraced(
       if (role !== "peer" || reign === null) return Effect.sync(copying.compareAgain)
       return Effect.asVoid(calls.send(reign.host, ref(reign), { _tag: "watched", rooms: [], hasDamage: true }))
     })
-    yield* Upkeep.start(stored, parts.isStored, repair)
+    yield* startUpkeep(stored, parts.isStored, repair)
     watchers.rules = context
     watchers.added = (room) => void run(Effect.suspend(() => announce([room])))
     yield* organ(
@@ -127,7 +328,7 @@ const make = Effect.gen(function*() {
   const watchers = new Watchers(stored)
   let copying: Copying.Copying | null = null
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
-  const { ended, journal } = yield* Journaling.make(stored, mayBeStale, (room) => copying?.changed(room))
+  const { ended, journal } = yield* reconcileJournal(stored, mayBeStale, (room) => copying?.changed(room))
   const [clock, detector] = yield* Effect.all([Effect.clock, Complete.FailureDetector])
   const [archive, progress] = [
     ArchiveFiles.make(stored),

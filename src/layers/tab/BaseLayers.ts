@@ -1,5 +1,7 @@
 /** The layers that a tab runs above its links in either role. Nothing here may import the engine's code. */
-import { Layer } from "effect"
+import { Effect, Layer } from "effect"
+import { errand } from "../../services/node/Organs.ts"
+import { PageThread } from "../../services/tab/PageThread.ts"
 import * as MembersLinks from "../links/MembersLinks.ts"
 import * as CheckpointLinks from "./CheckpointLinks.ts"
 import * as Company from "./Company.ts"
@@ -9,9 +11,25 @@ import * as PartyLinks from "./PartyLinks.ts"
 import * as PartyMoves from "./PartyMoves.ts"
 import * as Roles from "./Roles.ts"
 import * as RoomOrders from "./RoomOrders.ts"
-import * as SpeedCheck from "./SpeedCheck.ts"
 import * as StoredCheckpoint from "./StoredCheckpoint.ts"
 import * as TunnelsLinks from "./tunnel/TunnelsLinks.ts"
+
+/** The pause between two checks doubles. */
+const pausesMs = { first: 1_000, most: 120_000 }
+
+const checkSpeed = Effect.gen(function*() {
+  const [directory, page] = [yield* Directory.Directory, yield* PageThread]
+  for (let pauseMs = pausesMs.first; yield* page.isSlow; pauseMs = Math.min(2 * pauseMs, pausesMs.most)) {
+    directory.set({ isSlow: true })
+    yield* Effect.sleep(pauseMs)
+  }
+  directory.set({ isSlow: undefined })
+})
+
+/** Marks the card of a slow tab. The device may only have been busy, so the check is repeated until it passes. */
+const speedCheck: Layer.Layer<never, never, Directory.Directory> = Layer.scopedDiscard(
+  errand("speed check", checkSpeed)
+)
 
 export const layer = Roles.layer.pipe(
   Layer.provideMerge(CheckpointLinks.layer),
@@ -22,7 +40,7 @@ export const layer = Roles.layer.pipe(
   Layer.provideMerge(StoredCheckpoint.layer),
   Layer.provideMerge(PartyLinks.layer),
   Layer.provideMerge(PartyMoves.layer),
-  Layer.provideMerge(SpeedCheck.layer),
+  Layer.provideMerge(speedCheck),
   Layer.provideMerge(Directory.layer),
   Layer.provideMerge(MembersLinks.layerPrivate)
 )

@@ -1,14 +1,44 @@
 /** Carries out `RoomOrders` on a replica, each with the authority of the tab that gave it. */
 import { Effect, Layer } from "effect"
+import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/host/recording/Finding.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
-import type { TokenHash } from "../../protocol/Ids.ts"
+import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
+import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
 import type { RoomOrder } from "../../protocol/RoomOrders.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { Replica } from "../../services/host/Replica.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Moderating from "../clients/Moderating.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import { type Result, RoomOrders } from "./RoomOrders.ts"
-import * as TabRecordings from "./TabRecordings.ts"
+
+/** The recordings of a replica's rooms. Any tab of the party may have them, because each gets the rooms' whole state. */
+interface TabRecordings {
+  readonly list: (room: RoomId) => ReadonlyArray<RecordingInfo>
+  /** Returns a sentence if there is no file. */
+  readonly file: (room: RoomId, key?: string) => { readonly file: string } | string
+}
+
+const makeRecordings = Effect.map(
+  Effect.all([Replica, Supervision.ofNode]),
+  ([{ now }, { supervisor: { recorder } }]): TabRecordings => ({
+    list: (room) => listOf(suspensionOf(now(room)), recorder.failures.find({ room })),
+    file: (room, key) => {
+      const state = now(room)
+      const saved = savedWith(state, key)
+      if (saved !== null) return fileOf(saved)
+      if (key === undefined) {
+        return state === null
+          ? "This tab does not have the room."
+          : fileOf(recorder.recent(state))
+      }
+      const [kept] = recorder.failures.find({ room, key })
+      return kept === undefined
+        ? whyUnreadable(state) ?? "This tab has no recording with that key."
+        : fileOf(kept.recording)
+    }
+  })
+)
 
 type Vacate = Extract<RoomOrder, { readonly _tag: "vacate" }>
 
@@ -17,7 +47,7 @@ const belongsTo = ({ member, seats }: Vacate, { node, tokenHash }: SeatRecord): 
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [orders, replica, server, { repeatMs }] = yield* Effect.all([RoomOrders, Replica, GameServer, ClusterConfig])
-  const recordings = yield* TabRecordings.make
+  const recordings = yield* makeRecordings
   const moderateAs = (moderator: TokenHash | null) => Moderating.make(replica, server, moderator, repeatMs)
 
   /** The seats stay reserved if another tab moderates their room. */

@@ -1,7 +1,8 @@
 /** Tells a tab who else is in its match, seated or not, and puts its own player on its card. */
-import { Context, Effect, Layer, Struct } from "effect"
+import { Context, Effect, Layer, Schema, Struct } from "effect"
 import { hashToken } from "../../core/room/SeatTokens.ts"
 import type { Facts, OwnSeat } from "../../core/tab/Joining.ts"
+import { PlayerRecords } from "../../core/tab/PlayerRecords.ts"
 import type { Card } from "../../protocol/Card.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -11,6 +12,7 @@ import {
   type PartyCard,
   type RoomsOutline,
   type SeatClaim,
+  StoredPlayers,
   type Visitor
 } from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -20,8 +22,33 @@ import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { Calls } from "../links/Calls.ts"
 import { Directory } from "./Directory.ts"
 import { PartyMoves } from "./PartyMoves.ts"
-import * as StoredPlayers from "./StoredPlayers.ts"
+import { put, type Store } from "./Store.ts"
 import { TabSetup } from "./TabSetup.ts"
+
+const playersKey = "players"
+
+/**
+ * `PlayerRecords` in a `Store`, so that absent players keep their names and seats through a reload of this tab. Damaged
+ * records are no reason to stop the node, because each tab that returns sends its own again.
+ */
+const loadPlayers = Effect.fnUntraced(function*(store: Store) {
+  const found = yield* store.read(playersKey).pipe(
+    Effect.flatMap(([entry]) => Schema.validate(StoredPlayers)(entry?.[1] ?? [])),
+    Effect.catchAll((error) =>
+      Effect.as(Effect.logWarning("cannot read the names and seats of absent players", error), [])
+    )
+  )
+  const [players, changed] = [new PlayerRecords(found), yield* Effect.makeLatch(false)]
+  let saved = JSON.stringify(found)
+  const write = Effect.suspend(() => {
+    changed.unsafeClose()
+    const { stored } = players
+    if (saved === (saved = JSON.stringify(stored))) return Effect.void
+    return Effect.catchAll(store.write([put(playersKey, stored)], false), Effect.logError)
+  })
+  yield* organ("player records", repeatedly(changed.whenOpen(write)))
+  return { players, save: (): void => changed.unsafeOpen() }
+})
 
 interface OwnRooms extends RoomsOutline, Pick<Facts, "lacksRules" | "migrationFailure"> {
   /** The name on the newest seat at each node. */
@@ -49,7 +76,7 @@ const make = Effect.gen(function*() {
   const [calls, directory, members, moves] = yield* Effect.all([Calls, Directory, WiderParty, PartyMoves])
   const [{ onParty, store, visitor }, moderator, clock] = yield* Effect.all([TabSetup, Moderator, Effect.clock])
   const [run, changed] = [yield* runner("party calls"), yield* Effect.makeLatch(false)]
-  const { players, save } = yield* StoredPlayers.make(store)
+  const { players, save } = yield* loadPlayers(store)
   const self = directory.own().id
   /** What each linked node without a card has been told of this tab's player. */
   let told = new Map<PeerId, string>()

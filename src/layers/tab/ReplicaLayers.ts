@@ -1,30 +1,183 @@
 /** The layers that a tab runs while it is a replica. They are rebuilt for each promotion. */
-import { Context, Effect, Layer } from "effect"
+import { Context, Effect, Layer, Stream } from "effect"
+import { isUnchanged, needsTicks } from "../../core/host/sequencer/Stillness.ts"
+import type { RoomState } from "../../core/room/Room.ts"
+import { mayIdle } from "../../core/room/Stepless.ts"
+import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
+import { moderatedMax } from "../../protocol/Party.ts"
+import { AddressLimits, type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
+import { GameClient } from "../../services/clients/GameClient.ts"
+import { Screens } from "../../services/clients/Screens.ts"
+import { Election } from "../../services/Election.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { Replica } from "../../services/host/Replica.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { ClusterMembers } from "../../services/network/ClusterMembers.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { Activity, tabIdleMs } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import * as Complete from "../../services/node/Complete.ts"
+import { errand, organ, repeatedly } from "../../services/node/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Journal, noJournal } from "../../services/storage/Journal.ts"
+import { heldRooms } from "../clients/RoomAccess.ts"
+import * as ClusterActivity from "../cluster/ClusterActivity.ts"
 import { OuterMembers } from "../engine/EngineParts.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
+import { TickDeferral } from "../journal/TickDeferral.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
+import { inline } from "../queues/Subscribers.ts"
+import { noGate } from "../sessions/Gate.ts"
+import { PageStore, type Store } from "../sessions/PageStore.ts"
+import * as Serving from "../sessions/Serving.ts"
 import * as CheckpointSender from "./CheckpointSender.ts"
 import * as Coordinating from "./Coordinating.ts"
-import * as DeferredTicks from "./DeferredTicks.ts"
+import { Directory } from "./Directory.ts"
 import { EngineLinks } from "./EngineLinks.ts"
 import * as EngineOrders from "./EngineOrders.ts"
 import { LinksOfRun } from "./EngineRuns.ts"
 import * as HostPreference from "./HostPreference.ts"
 import * as InheritedJournal from "./InheritedJournal.ts"
-import * as PartyRooms from "./PartyRooms.ts"
+import { PartyLinks } from "./PartyLinks.ts"
 import * as Returning from "./Returning.ts"
 import * as StoredDisk from "./StoredDisk.ts"
-import * as TabActivity from "./TabActivity.ts"
 import type { TabEngine } from "./TabEngines.ts"
 import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
 import { TabSetup } from "./TabSetup.ts"
-import * as TabSessions from "./tunnel/TabSessions.ts"
+import { moveMsOf } from "./tunnel/SeatMoves.ts"
+import { ServedTabs } from "./tunnel/ServedTabs.ts"
+import { Tunnels } from "./Tunnels.ts"
+
+interface DeferredTicks {
+  /** Goes below the journal. */
+  readonly before: Layer.Layer<TickDeferral>
+  /** Goes above the engine. */
+  readonly after: Layer.Layer<never, never, CurrentGame | FailureDetector>
+}
+
+/**
+ * A tab stores plain ticks only once a second while another node holds them too. Alone it stores each tick before
+ * showing it, because a closing tab gets no time for a last write, and every reload would lose play.
+ */
+const deferTicks = (): DeferredTicks => {
+  const off = Effect.unsafeMakeLatch(true)
+  let isOn = false
+  const watch = Effect.gen(function*() {
+    // Such a game has too few ticks to gain anything.
+    if (mayIdle(yield* CurrentGame)) return
+    const detector = yield* FailureDetector
+    yield* detector.watch(() =>
+      Effect.flatMap(detector.health, (peers) => {
+        isOn = [...peers.values()].some(({ leaving, state }) => state === "up" && !leaving)
+        return isOn ? off.close : off.open
+      })
+    )
+  })
+  return {
+    before: Layer.succeed(TickDeferral, { isOn: () => isOn, whenOff: off.await }),
+    after: Layer.scopedDiscard(watch)
+  }
+}
+
+/** Slows a tab's engine down while no room changes (see `core/cluster/Idleness`). Goes below the engine. */
+const activityLayer: Layer.Layer<never> = Layer.scoped(
+  Activity,
+  ClusterActivity.make({ beatEveryMs: tabIdleMs, isTab: true })
+)
+
+/** Goes above the engine, and reports its work. */
+const activityMonitor = Layer.scopedDiscard(Effect.gen(function*() {
+  const [activity, election, replica] = [yield* ClusterActivity.service, yield* Election, yield* Replica]
+  const [game, { beatEveryMs }] = [yield* CurrentGame, yield* ClusterConfig]
+  let seen = new Map<RoomId, RoomState>()
+  const isActive = (state: RoomState): boolean => {
+    const before = seen.get(state.room)
+    return before !== state && (before === undefined || !isUnchanged(before, state) || needsTicks(game, state))
+  }
+  activity.busyWhile(() => {
+    const states = Effect.runSync(replica.rooms)
+    const isBusy = states.length === 0 || states.some(isActive)
+    seen = new Map(states.map((state) => [state.room, state]))
+    return isBusy
+  })
+  activity.busyWhile(() => election.now().role === "electing" || beatEveryMs >= tabIdleMs)
+  const directory = yield* Directory
+  let { tab } = directory.own()
+  yield* directory.watch(() => {
+    if (tab !== (tab = directory.own().tab)) activity.stir()
+  })
+  yield* election.watch(inline(activity.stir))
+  yield* replica.follow(mainRoom, () => {
+    const state = activity.isPatient() ? replica.now(mainRoom) : null
+    if (state !== null && isActive(state)) activity.stir()
+  })
+}))
+
+const people = ({ seats }: RoomState): RoomState["seats"] => seats.filter(({ profile }) => profile.bot !== true)
+
+/** Whether leaving would lose more than one player's seat. */
+const hasPlay = (room: RoomState): boolean =>
+  people(room).length > 1 || room.nextSeat > 2 || room.seats.some(({ lastInput }) => lastInput > 0)
+
+/** Reports what a replica's rooms mean for its own page and for the party. */
+const partyRoomsReporter = Layer.scopedDiscard(Effect.gen(function*() {
+  const [{ cluster }, directory, party, replica] = yield* Effect.all([
+    GameClient,
+    Directory,
+    PartyLinks,
+    Complete.Replica
+  ])
+  const changed = yield* Effect.makeLatch(true)
+
+  const report = Effect.gen(function*() {
+    changed.unsafeClose()
+    const rooms = yield* heldRooms(replica)
+    const update = replica.update()
+    const lacksRules = !update.hasRules
+    party.setRooms({
+      standing: rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting",
+      moderators: rooms.flatMap(({ moderation, room }) => moderation ? { room, moderator: moderation.moderator } : [])
+        .slice(0, moderatedMax),
+      names: Object.fromEntries(rooms.flatMap(people).map(({ node, profile }) => [node, profile.name])),
+      lacksRules,
+      migrationFailure: lacksRules ? null : rooms.flatMap(({ room }) => update.problemOf(room) ?? [])[0] ?? null
+    })
+  })
+
+  yield* Effect.addFinalizer(() => Effect.sync(() => party.setRooms(null)))
+  // A new seat shows on its player's card before the next cluster view.
+  yield* directory.watch(() => changed.unsafeOpen())
+  yield* errand("party's cluster views", Stream.runForEach(cluster, () => changed.open))
+  yield* organ("party's rooms", repeatedly(changed.whenOpen(report)))
+}))
+
+/** The node has no bots of its own, because each tab brings its own along. */
+const noBots: Store = { found: { access: null, bots: [] }, save: () => Effect.void }
+
+/** A replica's own page has no quotas, so an app should not meet these in ordinary play. */
+const perTab: PerAddress = { ...usual, seats: 64, rooms: 32 }
+
+/** The engine's side of `Tunnels`. */
+const sessionsLayer = Layer.scoped(
+  Screens,
+  Effect.gen(function*() {
+    const [{ cluster }, { peerId }, replica, tunnels] = yield* Effect.all([GameClient, NodeIdentity, Replica, Tunnels])
+    const screens = yield* Serving.make(noGate).pipe(
+      Effect.provideService(PageStore, noBots),
+      Effect.provideService(AddressLimits, perTab)
+    )
+    yield* tunnels.serveWith({
+      cluster,
+      tabs: new ServedTabs(screens, peerId, moveMsOf(yield* ClusterConfig), tunnels.toTab),
+      hasSeats: Effect.map(
+        replica.rooms,
+        (rooms) => rooms.some(({ seats }) => seats.some(({ awaySince, node }) => node === peerId && awaySince === null))
+      )
+    })
+    return screens
+  })
+)
 
 /** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
 const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }
@@ -45,13 +198,13 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
     const isCommitted = game.ordering === "committed"
     const inherit = yield* InheritedJournal.prepare
     const [returning, checkpoints] = [yield* Returning.make, yield* CheckpointSender.make]
-    const ticks = DeferredTicks.make()
+    const ticks = deferTicks()
     const below = Layer.mergeAll(
       Layer.succeed(ClusterConfig, { ...config, listenMs: listenMs ?? timeouts?.listenMs ?? returning.listenMs }),
       // The copy fixes `acceptedBefore` for this run.
       Layer.succeed(NodeIdentity, { ...identity }),
       Layer.effect(OuterMembers, ClusterMembers),
-      TabActivity.layer,
+      activityLayer,
       returning.before,
       ticks.before
     )
@@ -65,15 +218,15 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       )
     return Layer.mergeAll(
       Coordinating.layer,
-      TabActivity.monitor,
+      activityMonitor,
       HostPreference.layer,
-      PartyRooms.layer,
+      partyRoomsReporter,
       EngineOrders.layer,
       checkpoints.layer,
       returning.after,
       ticks.after
     ).pipe(
-      Layer.provideMerge(TabSessions.layer),
+      Layer.provideMerge(sessionsLayer),
       Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(links),
       Layer.provideMerge(stored),

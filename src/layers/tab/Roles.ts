@@ -3,14 +3,168 @@ import { Context, Effect, Layer } from "effect"
 import { describe, isSame } from "../../core/host/RulesId.ts"
 import { problemOfReplicas, usualReplicas } from "../../core/tab/ReplicaCount.ts"
 import { awaitsSuccessor, orderFor, type PartyView, staysLight } from "../../core/tab/roles/OwnRole.ts"
+import { SelfPromotion, type Situation } from "../../core/tab/roles/SelfPromotion.ts"
+import { givenUpWithinMs } from "../../core/tab/TunnelLiveness.ts"
+import { Meeting } from "../../services/network/Meeting.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import { Alarm } from "../../webrtc/Clock.ts"
+import * as Complete from "../../services/node/Complete.ts"
+import { runner } from "../../services/node/Organs.ts"
+import { WiderParty } from "../../services/tab/WiderParty.ts"
+import { Alarm, type Clock } from "../../webrtc/Clock.ts"
+import type { RelayStatus } from "../../webrtc/Driver.ts"
+import { inline } from "../queues/Subscribers.ts"
 import * as DriverClock from "../webrtc/DriverClock.ts"
-import * as Bidding from "./Bidding.ts"
+import { presenceAt } from "../webrtc/Presence.ts"
 import { Directory, linkedCards } from "./Directory.ts"
-import * as RoleChanges from "./RoleChanges.ts"
-import { TabLinks } from "./TabLinks.ts"
+import { HeardReplicas } from "./HeardReplicas.ts"
+import { put } from "./Store.ts"
+import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
+import { type Phase, TabRole } from "./TabRole.ts"
 import { TabSetup } from "./TabSetup.ts"
+import { Tunnels } from "./Tunnels.ts"
+
+const roleKey = "role"
+/** After this long, a tab that is still loading the engine gives way to others. */
+const loadMs = 15_000
+/** The pause after a failed load. It doubles each time while the tab can play without the engine. */
+const retryMs = 5_000
+const doublingsMax = 6
+/** A tab that cannot play without the engine stops after this many failures. */
+const triesMax = 3
+
+/** Carries out a tab's changes of role, shows them on its card and in its status, and stores the role for its return. */
+const makeRoleChanges = Effect.fnUntraced(function*(clock: Clock) {
+  const [directory, role, { isFounder, learn, store }] = yield* Effect.all([Directory, TabRole, TabSetup])
+  const [{ vacate }, run] = [yield* Tunnels, yield* runner("starting the engine")]
+  const { incarnation, replicas } = directory.own()
+  let [[, stored] = []] = yield* Effect.orDie(store.read(roleKey))
+  // Releases up to 0.4.0 stored no role, and all their tabs were replicas.
+  const startsAsReplica = replicas === "all" ||
+    (stored === undefined ? isFounder || incarnation > 1 : stored !== "light")
+  let [isWanted, isVacating, failures, failuresAlone] = [startsAsReplica, false, 0, 0]
+  let reported: string | null = null
+
+  const show = (phase: Phase): void => {
+    const isRunning = phase === "replica" || phase === "stopping"
+    const next = isRunning || (isWanted && reported !== "light") ? "replica" : "light"
+    if (next !== reported) learn({ role: reported = next })
+    // Until its engine has stopped, the journal may hold more than the checkpoint.
+    if (next !== stored) run(Effect.ignore(store.write([put(roleKey, stored = next)], false)))
+    directory.set({ role: isRunning ? "replica" : isWanted ? "starting" : "light" })
+  }
+  const giveWay = (): void => {
+    isWanted = false
+    role.stop()
+    directory.set({ role: "light", lacksEngine: true })
+  }
+  const [late, retry] = [new Alarm(clock, giveWay), new Alarm(clock, () => directory.set({ lacksEngine: undefined }))]
+
+  const loaded = (failure: string | null): void => {
+    late.set(Infinity)
+    if (failure === null) return directory.set({ lacksEngine: undefined })
+    failuresAlone = directory.host() === null ? failuresAlone + 1 : 0
+    if (failuresAlone >= triesMax) return void run(Effect.fail(failure))
+    // A tab that has started as a replica may hold the only copy of the match, so it keeps trying.
+    if (reported === "replica") return
+    retry.set(clock.nowMs() + retryMs * 2 ** (failuresAlone > 0 ? 0 : Math.min(failures++, doublingsMax)))
+    giveWay()
+  }
+
+  if (startsAsReplica) role.start()
+  let before = role.phase()
+  show(before)
+  yield* role.watch(inline((phase: Phase) => {
+    if (before === "starting") loaded(role.loadFailure())
+    show(before = phase)
+  }))
+
+  return {
+    promote: (): void => {
+      if (isWanted || role.phase() !== "light" || directory.own().lacksEngine) return
+      isWanted = true
+      late.set(clock.nowMs() + loadMs)
+      show("starting")
+      role.start()
+    },
+    /** Another replica may fail while the clients move, so `isSurplus` is asked again afterwards. */
+    demote: (isSurplus: () => boolean): void => {
+      if (isVacating || !isWanted || role.phase() !== "replica") return
+      isVacating = true
+      run(Effect.map(vacate, () => {
+        isVacating = false
+        if (!isSurplus()) return
+        isWanted = false
+        role.stop()
+      }))
+    }
+  }
+})
+
+const lookEveryMs = 100
+
+/** Without any relay, the tabs of one browser still meet. */
+const meetingStateOf = (relays: ReadonlyArray<RelayStatus>): Situation["meeting"] =>
+  relays.length === 0 || relays.some(({ refusal, state }) => state === "connected" && refusal === undefined)
+    ? "working"
+    : relays.every(({ state }) => state === "failed")
+    ? "failed"
+    : "connecting"
+
+/**
+ * Connects `SelfPromotion` to what a light client hears. Calls `start` when this tab should start its engine although
+ * nobody has asked it to.
+ */
+const bidForPromotion = Effect.fnUntraced(function*(clock: Clock, start: () => void) {
+  const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Complete.Meeting])
+  const [{ admits }, config] = [yield* WiderParty, yield* ClusterConfig]
+  const { crowd } = presenceAt(yield* Meeting)
+  const policy = new SelfPromotion(clock.random(), config.suspectAfterMs)
+  let [hasPlayed, wasLeft, unlinkedAtMs] = [false, false, -Infinity]
+  let [hadSeveral, severalAtMs] = [false, -Infinity]
+
+  const look = (): void => {
+    const [own, hasHost] = [directory.own(), directory.host() !== null]
+    hasPlayed ||= hasHost
+    const others = Array.from(directory.others().values(), ({ card }) => card)
+    if (hadSeveral) severalAtMs = clock.nowMs()
+    hadSeveral = others.filter(({ role }) => role === "replica").length > 1
+    const answers = heard.list().filter(({ heardAtMs, peerId }) => heardAtMs > unlinkedAtMs && admits(peerId))
+    const move = policy.step(
+      {
+        own,
+        others,
+        hasHost,
+        hearsReplica: answers.some(({ serves }) => serves !== null && isSame(serves, own.rules)),
+        hearsNode: answers.length > 0,
+        meeting: meetingStateOf(meeting.relays()),
+        hasPlayed,
+        wasLeft,
+        isEarly: wasLeft && !hasHost && clock.nowMs() - severalAtMs < givenUpWithinMs(config)
+      },
+      clock.dateMs(),
+      crowd.spreadMs
+    )
+    if (move === "start") return start()
+    if (move !== "rest") alarm.advance(clock.nowMs() + lookEveryMs + crowd.spreadMs / 50)
+    if (move === "bid" && !own.bids && hasPlayed) {
+      heard.seek()
+      meeting.check()
+    }
+    // The winner's bid keeps the others waiting until it announces itself as a replica.
+    if (own.role !== "starting") directory.set({ bids: move === "bid" || undefined })
+  }
+  const alarm = new Alarm(clock, look)
+
+  yield* links.watch(inline((change: TabLinkChange) => {
+    if (change._tag !== "down") return
+    unlinkedAtMs = clock.nowMs()
+    wasLeft = change.reason === "left" || change.reason === "closed"
+    look()
+  }))
+  yield* directory.watch(look)
+  yield* heard.watch(inline(look))
+  meeting.listen({ relay: look })
+})
 
 export class Roles extends Context.Tag("hostless/tab/Roles")<Roles, {
   /** Call it before the tab stops. The last replica waits here until a light client has taken the match. */
@@ -29,7 +183,7 @@ const make = Effect.gen(function*() {
   if (problem !== null) return yield* Effect.fail({ detail: `"replicas" in hostless.json ${problem}` })
   const clock = yield* DriverClock.make
   directory.set({ replicas: quorum ? "all" : setup.replicas ?? usualReplicas })
-  const changes = yield* RoleChanges.make(clock)
+  const changes = yield* makeRoleChanges(clock)
   const settling = new Alarm(clock, directory.settle)
   const mayLeave = Effect.unsafeMakeLatch(false)
 
@@ -56,7 +210,7 @@ const make = Effect.gen(function*() {
   }
 
   yield* directory.watch(look)
-  yield* Bidding.run(clock, changes.promote)
+  yield* bidForPromotion(clock, changes.promote)
 
   return Roles.of({
     leave: Effect.suspend(() => {

@@ -4,18 +4,61 @@
  * A message may still be in flight when its receiver has stopped one engine and started the next. Runs are therefore
  * numbered, and an engine only gets the messages that a peer has sent after acknowledging its run (see `EngineRun`).
  */
-import { type Context, Effect, type Scope } from "effect"
+import { type Context, Effect, type Schema, type Scope } from "effect"
 import { EngineRun } from "../../protocol/EngineRun.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
 import { membersMax } from "../../protocol/ReignRef.ts"
+import type { Notice } from "../../protocol/Shards.ts"
 import { runner } from "../../services/node/Organs.ts"
 import type { LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import type { Refusal } from "../links/LinkProtocol.ts"
 import type { OverlayService } from "../links/Overlay.ts"
 import { inline, Subscribers } from "../queues/Subscribers.ts"
-import { Channels } from "./Channels.ts"
 import type { EngineLinks } from "./EngineLinks.ts"
-import type { TabLinkChange, TabLinks, TabPeer } from "./TabLinks.ts"
+import type { Channel, TabLinkChange, TabLinks, TabPeer } from "./TabLinks.ts"
+
+/** Carries the messages of `TabLinks.channel` as notices. */
+class Channels {
+  private readonly receivers = new Map<string, (from: PeerId, body: Uint8Array) => boolean>()
+
+  constructor(private readonly send: (to: PeerId, notice: Notice) => boolean) {}
+
+  readonly open = <A, I>(
+    name: string,
+    schema: Schema.Schema<A, I>,
+    receive: (from: PeerId, message: A) => void
+  ): Effect.Effect<Channel<A>, never, Scope.Scope> => {
+    const read = bodyReader(schema)
+    const listen = Effect.sync(() => {
+      if (this.receivers.has(name)) throw new Error(`The channel "${name}" is already open.`)
+      this.receivers.set(name, (from, body) => {
+        const message = read(body)
+        if (message !== null) receive(from, message)
+        return message !== null
+      })
+      return this.sender<A>(name)
+    })
+    return Effect.acquireRelease(listen, () => Effect.sync(() => this.receivers.delete(name)))
+  }
+
+  sender<A>(channel: string): Channel<A> {
+    const noticeOf = (message: A): Notice => ({ _tag: "notice", channel, body: encodeBody(message, "msgpack") })
+    return {
+      send: (to, message) => this.send(to, noticeOf(message)),
+      broadcast: (to, message) => {
+        let notice: Notice | undefined
+        for (const peerId of to) this.send(peerId, notice ??= noticeOf(message))
+      }
+    }
+  }
+
+  /** Returns false if the message is invalid. */
+  receive(from: PeerId, { body, channel }: Notice): boolean {
+    return this.receivers.get(channel)?.(from, body) ?? true
+  }
+}
 
 const changesMax = 16_384
 const runChannel = "run"

@@ -2,17 +2,19 @@
  * A complete node for a browser tab's Worker. Its identity, links and `BaseLayers` last for the whole run, and
  * `ReplicaLayers` come and go above them. Nothing that it imports needs Node.
  */
-import { Effect, Layer } from "effect"
+import { Effect, Layer, Schema } from "effect"
 import { withSource } from "../../core/host/faults/Revision.ts"
 import { rulesOf } from "../../core/host/RulesId.ts"
 import { tabSettings } from "../../core/tab/Settings.ts"
+import { StoredMembers } from "../../protocol/Members.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
 import type { Discovery } from "../../services/Discovery.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import type { MessageQueues } from "../../services/MessageQueues.ts"
 import type { BeatChannel } from "../../services/network/BeatChannel.ts"
+import { MembersStore } from "../../services/network/ClusterMembers.ts"
 import type { Meeting } from "../../services/network/Meeting.ts"
-import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { IdentityError, NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { labelled } from "../../services/node/NodeLabels.ts"
@@ -24,13 +26,41 @@ import { Overlay } from "../links/Overlay.ts"
 import * as BaseLayers from "./BaseLayers.ts"
 import { type EngineCode, EngineRuns } from "./EngineRuns.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
+import { put, type Store } from "./Store.ts"
 import * as StoredIdentity from "./StoredIdentity.ts"
-import * as StoredMembers from "./StoredMembers.ts"
 import { Switchboard } from "./Switchboard.ts"
 import { TabDiscovery } from "./TabDiscovery.ts"
 import { TabLinks } from "./TabLinks.ts"
 import { TabRole } from "./TabRole.ts"
 import { type Setup, TabSetup } from "./TabSetup.ts"
+
+const membersKey = "members"
+
+/**
+ * `MembersStore` in a `Store`, so that a reload does not forget a lock or a removal. Damaged contents stop the node,
+ * which would otherwise admit the nodes that were removed.
+ */
+const membersIn = (store: Store): Layer.Layer<never, IdentityError> =>
+  Layer.effect(
+    MembersStore,
+    Effect.flatMap(
+      store.read(membersKey),
+      ([entry]) => Schema.validate(Schema.NullOr(StoredMembers))(entry?.[1] ?? null)
+    )
+      .pipe(
+        Effect.mapError(() =>
+          new IdentityError({
+            reason: "corrupt",
+            detail: "This tab's list of members cannot be read. Clear the site's data to join as a new player."
+          })
+        ),
+        Effect.map((found) => ({
+          found,
+          save: (contents: StoredMembers) =>
+            Effect.catchAll(store.write([put(membersKey, contents)], true), Effect.logError)
+        }))
+      )
+  )
 
 type Transport = PeerLinks | Discovery | BeatChannel | MessageQueues | Meeting
 
@@ -86,7 +116,7 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
       Layer.succeed(HeardReplicas, discovery.service),
       Layer.succeed(TabRole, runs.service),
       Layer.succeed(TabSetup, setup),
-      StoredMembers.layer(store),
+      membersIn(store),
       Layer.fresh(Organs.layer)
     )
     return Layer.scopedDiscard(Effect.zipRight(runs.run, discovery.run)).pipe(

@@ -1,7 +1,7 @@
 import { Effect } from "effect"
 import { assert, it } from "vitest"
 import type { RoomState } from "../../../src/core/room/Room.ts"
-import { SeatMonitor } from "../../../src/layers/clients/SeatMonitor.ts"
+import { SeatMonitor } from "../../../src/layers/clients/SeatsHeld.ts"
 import { room } from "../../core/logs.ts"
 
 const record = { seat: 1, tokenHash: "a", node: "here", awaySince: null, lastInput: 0 }

@@ -37,7 +37,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a light client's own promotion",
-    edits: [edit("layers/tab/Bidding.ts", "return start()", "return")],
+    edits: [edit("layers/tab/Roles.ts", "return start()", "return")],
     scenario,
     caughtBy: /^playable:/
   },

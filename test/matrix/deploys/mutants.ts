@@ -84,7 +84,7 @@ const regressions: ReadonlyArray<Mutant<Title>> = [
   },
   {
     lacks: "resuming an undo that a later runner asks for",
-    edits: [edit("layers/runner/Undoing.ts", "number > latest && asking.has(peerId)", "false")],
+    edits: [edit("layers/runner/Versions.ts", "number > latest && asking.has(peerId)", "false")],
     scenario: "an undo completes although a runner restarts with the undone version",
     caughtBy: /^stuck:/
   },

@@ -7,7 +7,7 @@ const policy = "core/host/WaitingRooms.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "ending the search when the match begins",
-    edits: [edit("layers/clients/QuickMatching.ts", "if (hasBegun(state, seat)) return room", "")],
+    edits: [edit("layers/clients/RoomFinders.ts", "if (hasBegun(state, seat)) return room", "")],
     scenario: { way: "LAN", title: "a player whose match has begun is never moved" },
     caughtBy: /^moved/
   },

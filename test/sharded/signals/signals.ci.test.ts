@@ -7,7 +7,6 @@ import { ConditionTimer } from "../../../src/core/cluster/ConditionTimer.ts"
 import * as Registry from "../../../src/core/cluster/Registry.ts"
 import * as RegistryEvents from "../../../src/core/cluster/RegistryEvents.ts"
 import * as Monitoring from "../../../src/layers/cluster/Monitoring.ts"
-import * as OperatorLog from "../../../src/layers/cluster/OperatorLog.ts"
 import { publicName } from "../../../src/layers/gateway/GatewayView.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
 import * as Ink from "../../../src/programs/cli/Ink.ts"
@@ -99,7 +98,7 @@ it("a flood of events is cut short, and the next line counts the dropped ones", 
   const lines: Array<string> = []
   VirtualTime.runSync(
     Effect.gen(function*() {
-      const log = yield* OperatorLog.make
+      const log = yield* Monitoring.makeOperatorLog
       for (let i = 0; i < 300; i++) log({ level: "warning", text: "flood", notes: {} })
       yield* Effect.sleep("1 second")
       for (const text of ["next", "last"]) log({ level: "warning", text, notes: {} })

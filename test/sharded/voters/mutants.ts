@@ -7,7 +7,7 @@ const leading = "core/cluster/voters/Leading.ts"
 
 const known = "layers/cluster/voters/KnownVoters.ts"
 const life = "layers/cluster/voters/VoterLife.ts"
-const recovery = "layers/cluster/voters/VoterRecovery.ts"
+const recovery = "layers/cluster/voters/VoterLife.ts"
 
 const wiping = "each voter loses its disk in turn"
 const recovering = "two voters lose their disks, and the third is recovered"

@@ -4,6 +4,8 @@ import { ConditionTimer } from "../../../core/cluster/ConditionTimer.ts"
 import * as Joining from "../../../core/cluster/voters/Joining.ts"
 import * as Listed from "../../../core/cluster/voters/Listed.ts"
 import { addressOf, labelOf, shortId } from "../../../core/cluster/voters/Names.ts"
+import { entryOf } from "../../../core/cluster/voters/Roster.ts"
+import { alone } from "../../../core/raft/Recovery.ts"
 import { GroupId, nameOf, PeerId } from "../../../protocol/Ids.ts"
 import type { AdvertisedPlace } from "../../../protocol/Registry.ts"
 import type { Origin, Runner } from "../../../protocol/Voters.ts"
@@ -15,11 +17,51 @@ import { idleMs, paced } from "../../../services/node/Activity.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { organ } from "../../../services/node/Organs.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
+import * as Command from "../../raft/Command.ts"
 import type * as RaftLogLinks from "../../raft/RaftLogLinks.ts"
 import type { Known } from "./KnownVoters.ts"
 import * as VoterDisk from "./VoterDisk.ts"
+import { noteOf } from "./VoterLog.ts"
 import * as VoterLog from "./VoterLog.ts"
-import * as VoterRecovery from "./VoterRecovery.ts"
+
+const cannotRecover = (detail: string) => new RaftStorageError({ reason: "missing", detail })
+
+/**
+ * Continues a cluster from one voter's log, after a majority of the disks is lost or from a backup. The result has a
+ * new cluster id, so a voter that was believed lost is refused if it returns. `wanted` is the id of the cluster to
+ * recover, and `next` the new origin, whose only founder is this runner. A log that has already been recovered from
+ * `wanted` is left alone, so a forgotten option does no harm.
+ */
+const recoverAlone = Effect.fnUntraced(
+  function*(disk: RaftStorageService, log: VoterDisk.Opened | null, wanted: string, next: Origin) {
+    const isWanted = (id: string | undefined) => id !== undefined && [id, shortId(id)].includes(wanted)
+    if (log === null || VoterDisk.lastIndexOf(log.stored) === 0) {
+      return yield* cannotRecover(
+        "This runner has no log to recover. Give it the --data-dir of a voter, or start it without --recover."
+      )
+    }
+    const { id, origin, stored } = log
+    if (isWanted(origin.recovers)) return log
+    if (!isWanted(origin.id)) {
+      return yield* cannotRecover(
+        `This runner's data belongs to cluster ${shortId(origin.id)}, but --recover names ${wanted}.`
+      )
+    }
+    const self = { ...next.founders[0]!, id }
+    const entries = stored.entries.filter(({ index }) => index > stored.snapshot.index)
+    const recovered = yield* VoterDisk.write(
+      disk,
+      { id, origin: { ...next, founders: [self], recovers: origin.id } },
+      alone({ ...stored, entries }, id, Command.note(noteOf([entryOf(self)]))),
+      VoterDisk.lastIndexOf(stored)
+    )
+    yield* Effect.annotateLogs(Effect.logWarning("cluster recovered with this runner as its only voter"), {
+      from: shortId(origin.id),
+      founding: shortId(next.id)
+    })
+    return recovered
+  }
+)
 
 export interface Options extends Partial<RaftLogLinks.Options> {
   /**
@@ -162,7 +204,7 @@ export const make = Effect.fnUntraced(
     }))
     const stored = recover === undefined
       ? loaded
-      : yield* VoterRecovery.recover(disk, loaded, recover, yield* newOrigin([self]))
+      : yield* recoverAlone(disk, loaded, recover, yield* newOrigin([self]))
     if (stored === null) report()
     else yield* start(stored)
     known.watch(() => running?.log.relink())

@@ -1,23 +1,101 @@
 /** Implements `Tunnels`: decides who serves this tab's page, whenever a link, a card or the engine changes. */
 import { Effect, Layer, Stream } from "effect"
+import { isSame } from "../../../core/host/RulesId.ts"
+import { majority } from "../../../core/raft/Quorum.ts"
+import type { Facts } from "../../../core/tab/Joining.ts"
 import { type Candidate, ReplicaChoice } from "../../../core/tab/ReplicaChoice.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
+import type { RulesId } from "../../../protocol/RulesId.ts"
 import type { ClusterView } from "../../../services/clients/GameClient.ts"
 import { Meeting } from "../../../services/network/Meeting.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
+import * as Complete from "../../../services/node/Complete.ts"
 import { errand, organ, repeatedly } from "../../../services/node/Organs.ts"
+import { WiderParty } from "../../../services/tab/WiderParty.ts"
 import { Alarm } from "../../../webrtc/Clock.ts"
 import { inline, Subscribers } from "../../queues/Subscribers.ts"
 import * as DriverClock from "../../webrtc/DriverClock.ts"
 import { presenceAt } from "../../webrtc/Presence.ts"
 import { Directory } from "../Directory.ts"
 import { HeardReplicas } from "../HeardReplicas.ts"
+import { TabLinks } from "../TabLinks.ts"
 import { TabRole } from "../TabRole.ts"
+import { TabSetup } from "../TabSetup.ts"
 import { type Engine, Tunnels } from "../Tunnels.ts"
-import * as Candidates from "./Candidates.ts"
-import * as Progress from "./Progress.ts"
 import * as SeatMoves from "./SeatMoves.ts"
 import * as Wiring from "./Wiring.ts"
+
+/** Collects what the links, the meeting and the directory know about each replica that could serve this tab. */
+const makeCandidates = Effect.fnUntraced(function*(isFailing: (id: PeerId) => boolean) {
+  const [directory, heard, links] = yield* Effect.all([Directory, HeardReplicas, TabLinks])
+  const [party, setup] = yield* Effect.all([WiderParty, TabSetup])
+  /** Remembered without a link too, or the tab would dial such a replica again and again. */
+  const relayed = new Set<PeerId>()
+
+  return (): ReadonlyArray<Candidate> => {
+    const [replicas, cards] = [new Map<PeerId, RulesId>(), directory.others()]
+    for (const { peerId, serves } of heard.list()) if (serves !== null) replicas.set(peerId, serves)
+    for (const [id, { card, via }] of cards) {
+      if (via !== "meeting" && card.role === "replica") replicas.set(id, card.rules)
+    }
+    for (const { knowsLight, peerId, role, rules } of links.peers()) {
+      if (knowsLight && role === "replica" && rules !== undefined) replicas.set(peerId, rules)
+      else replicas.delete(peerId)
+    }
+    for (const { peerId, route } of setup.facts().routes?.peers ?? []) {
+      if (peerId !== null && route !== null) relayed[route === "direct" ? "delete" : "add"](peerId)
+    }
+    for (const id of relayed) if (!replicas.has(id)) relayed.delete(id)
+    return [...replicas].filter(([id]) => party.admits(id)).map(([id, rules]) => {
+      const { holdsMatch = false, host = null, isBehind = false, isSlow = false, tab = "visible" } =
+        cards.get(id)?.card ?? {}
+      return {
+        id,
+        isLinked: links.peer(id) !== undefined,
+        hasRules: isSame(rules, directory.own().rules),
+        isFailing: isFailing(id),
+        host: holdsMatch ? host : null,
+        isBehind,
+        isWeak: isSlow || tab !== "visible" || relayed.has(id)
+      }
+    })
+  }
+})
+
+/** Reports the facts that depend on who serves this tab's page: its own engine, or another replica. */
+const makeProgress = Effect.gen(function*() {
+  const [directory, links, { facts, learn }] = yield* Effect.all([Directory, Complete.PeerLinks, TabSetup])
+  let [hasPlayed, isLost] = [false, false]
+
+  /** An engine sets `isReconnecting` too, after a freeze, so only changes are reported. */
+  const report = (news: Partial<Facts>, isServed: boolean): void => {
+    hasPlayed ||= news.hasHost === true
+    const all = isLost === (isLost = hasPlayed && !isServed) ? news : { ...news, isReconnecting: isLost }
+    const known = Object.keys(all).map((name) => facts()[name as keyof Facts])
+    if (JSON.stringify(known) !== JSON.stringify(Object.values(all))) learn(all)
+  }
+
+  return {
+    ofEngine: ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterView): void =>
+      report({
+        diagnoses,
+        hasHost: host !== null,
+        linked: nodes.length - 1,
+        majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
+      }, true),
+    ofLight: (server: Candidate | null): Effect.Effect<void> =>
+      Effect.map(links.routes, (routes) => {
+        const reached = [...directory.others().values()].filter(({ via }) => via !== "meeting").length
+        const hasHost = server?.host != null
+        // One link reaches the whole party, so the other replicas are neither awaited nor a problem.
+        const diagnoses = routes?.diagnoses?.filter(({ code, peer }) =>
+          code === "nobody" ? !hasHost : peer === null || server === null
+        )
+        const linked = reached === 0 ? 0 : Math.max(reached, facts().heard)
+        report({ diagnoses: diagnoses ?? [], hasHost, linked, majority: null }, server !== null)
+      })
+  }
+})
 
 /** Routes and diagnoses change without an event. */
 const lookEveryMs = { playing: 5_000, waiting: 1_000 }
@@ -30,11 +108,11 @@ const make = Effect.gen(function*() {
     HeardReplicas,
     TabRole
   ])
-  const [clock, due, progress] = yield* Effect.all([DriverClock.make, Effect.makeLatch(true), Progress.make])
+  const [clock, due, progress] = yield* Effect.all([DriverClock.make, Effect.makeLatch(true), makeProgress])
   const changed = (): void => due.unsafeOpen()
   let engine: (Engine & { view: ClusterView | null; vacantUntilMs: number }) | null = null
   const wiring = yield* Wiring.make(clock, () => engine?.tabs ?? null, changed)
-  const candidates = yield* Candidates.make(wiring.isFailing)
+  const candidates = yield* makeCandidates(wiring.isFailing)
   const [{ page }, alarm, choice] = [wiring, new Alarm(clock, changed), new ReplicaChoice(clock.random)]
   const { crowd } = presenceAt(yield* Meeting)
   const servers = new Subscribers<PeerId | null>("the serving replica", 16, "sliding")

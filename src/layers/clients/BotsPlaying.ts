@@ -107,7 +107,9 @@ interface Seen {
 /** Sends a bot's actions one at a time. After each, the bot must not think until it sees a view with the result. */
 const turnOf = Effect.fnUntraced(function*(held: Complete.HeldSeat, failure: (detail: string) => BotFailedError) {
   const actions = yield* Mailbox.make<unknown>()
-  let [latestSeq, neededSeq, isActing] = [0, 0, false]
+  let latestSeq = 0
+  let neededSeq = 0
+  let isActing = false
   const actOnce = Effect.gen(function*() {
     const action = yield* Effect.orDie(actions.take)
     const result = yield* Effect.either(held.action(action))
@@ -142,7 +144,10 @@ const viewQueue = Effect.gen(function*() {
     if (latest !== null) unseen.unsafeOffer(latest)
   })
   return {
-    offer: (shown: ShownView): void => void unseen.unsafeOffer(latest = shown),
+    offer: (shown: ShownView): void => {
+      latest = shown
+      unseen.unsafeOffer(shown)
+    },
     take: Effect.orDie(unseen.take),
     tickOf: ({ view }: ShownView): number => mayIdle(game) ? ticks : view.clock,
     repeating: mayIdle(game) ? every(1000 / game.tickRate, repeat) : Effect.void
@@ -178,7 +183,8 @@ export const play = (
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
     let coming: Array<Seen> = []
     let newest: Seen | null = null
-    let [thoughtAtMs, thoughtAtClock] = [-Infinity, -1]
+    let thoughtAtMs = -Infinity
+    let thoughtAtClock = -1
     const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
     const queue = yield* viewQueue
     let actedAtMs = -Infinity
@@ -212,7 +218,12 @@ export const play = (
       if (verdict === "disputed") yield* client.dispute(options.room, seat, `number ${number} with hash ${hash}`)
       const { paused, placed } = client.placement(shown) ?? {}
       // The bot's memory is of play that the inspector may have undone.
-      if (placed?.seq !== placedAt) [placedAt, memory, newest, coming] = [placed?.seq, bot.start, null, []]
+      if (placed?.seq !== placedAt) {
+        placedAt = placed?.seq
+        memory = bot.start
+        newest = null
+        coming = []
+      }
       if (paused !== undefined) return
       if (view.match !== null) {
         const due = Match.due(view.match, seat, true)

@@ -49,7 +49,9 @@ export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
 
 /** Returns a function that finds what a deploy means for this node's clients. */
 const deployReader = Effect.gen(function*() {
-  const [own, replica, { name }] = [rulesOf(yield* CurrentGame), yield* Complete.Replica, yield* NodeIdentity]
+  const own = rulesOf(yield* CurrentGame)
+  const replica = yield* Complete.Replica
+  const { name } = yield* NodeIdentity
   const deploys = new Deploys(own, (yield* ClusterConfig).undoVersion)
   const rulesAt = (peer?: Peer) => peer?.rules ?? own
   return (hostId: PeerId | null, peers: ReadonlyArray<Peer>, rooms: ReadonlyArray<RoomState>) => {

@@ -75,7 +75,8 @@ export const layer = Layer.scoped(
     const replica = yield* Complete.Replica
     const server = yield* GameServer
     const { lookAround, nameOf } = yield* ClusterPicture.make
-    const [bars, clock] = [new BarredByRules(replica), yield* Effect.clock]
+    const bars = new BarredByRules(replica)
+    const clock = yield* Effect.clock
     const { client, giveUpOrphans } = yield* OverReplica.make({ ...replica, barred: bars.barred }, server, nameOf)
 
     const cluster = yield* SubscriptionRef.make(yield* lookAround)

@@ -58,7 +58,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const nowMs = yield* Monotonic.reader
   const stages = new Map<RoomId, Stage>()
   const isWatched = Effect.unsafeMakeLatch(false)
-  let [opened, framedAtMs] = [0, 0]
+  let opened = 0
+  let framedAtMs = 0
   let featured: RoomId | null = null
 
   const frame = Effect.sync(() => {

@@ -92,14 +92,16 @@ export class LocalActions {
 
   private sendAll() {
     return Effect.gen(this, function*() {
-      const sender = this.sender ??= yield* freshToken
+      this.sender ??= yield* freshToken
+      const { sender } = this
       const shown: { state: RoomState | null } = { state: null }
       yield* this.deps.replica.follow(this.room, ({ state }) => {
         if (state.reign.epoch !== shown.state?.reign.epoch) {
           this.queue = ActionQueue.sendAgain(this.queue)
           this.changed.unsafeOpen()
         }
-        this.look(shown.state = state, sender)
+        shown.state = state
+        this.look(state, sender)
       })
       yield* errand(
         "barred room watcher",

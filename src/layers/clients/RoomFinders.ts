@@ -25,7 +25,10 @@ import { select } from "../queues/Select.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
 
-const [askAgainMs, reservationCheckEveryMs, reportEveryMs, checkViewsEveryMs] = [200, 20, 100, 1_000]
+const askAgainMs = 200
+const reservationCheckEveryMs = 20
+const reportEveryMs = 100
+const checkViewsEveryMs = 1_000
 const planEveryMs = 250
 
 const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolean): MatchRequest => ({
@@ -60,7 +63,8 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
   )
 
   const report = Effect.gen(function*() {
-    const [atMs, main] = [yield* Clock.currentTimeMillis, replica.now(mainRoom)]
+    const atMs = yield* Clock.currentTimeMillis
+    const main = replica.now(mainRoom)
     const all = yield* quickRooms
     const listed = new Set(main?.fillings?.map(({ room }) => room))
     // No other room's report would matter.
@@ -86,7 +90,8 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
     run(Effect.scoped(Effect.gen(function*() {
       yield* replica.follow(mainRoom, ({ state }) => shown = state)
       while (yield* report) yield* Effect.sleep(Duration.millis(reportEveryMs))
-      ;[isReporting, shown] = [false, null]
+      isReporting = false
+      shown = null
     })))
   })
 
@@ -107,11 +112,14 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
   const yielded = new WeakSet<object>()
   const betterRoom: RoomFinderService["betterRoom"] = Effect.fnUntraced(function*(room, waiter) {
     const { avoided, connection } = waiter
-    let [basis, sinceMs] = [undefined as string | undefined, 0]
+    let basis = undefined as string | undefined
+    let sinceMs = 0
     while (true) {
       // All players of a room decide at the same instant, before the first one's move changes the plan.
       yield* Effect.sleep(Duration.millis(planEveryMs - (yield* Clock.currentTimeMillis) % planEveryMs))
-      const [atMs, state, seat] = [yield* Clock.currentTimeMillis, replica.now(room), waiter.seat()]
+      const atMs = yield* Clock.currentTimeMillis
+      const state = replica.now(room)
+      const seat = waiter.seat()
       if (seat === null) return yield* Effect.never
       if (state === null) continue
       if (hasBegun(state, seat)) return room
@@ -119,7 +127,10 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
       const isFree = mayDisband(state)
       if (isFree && isStalled(game, state)) return null
       const move = isFree ? moveOf(game, shown?.fillings ?? [], state, { avoided, seat }, atMs) : null
-      if (move?.basis !== basis) [basis, sinceMs] = [move?.basis, atMs]
+      if (move?.basis !== basis) {
+        basis = move?.basis
+        sinceMs = atMs
+      }
       if (move === null || Math.abs(atMs - sinceMs) < move.afterMs - planEveryMs / 2) continue
       if (move.isYielding && yielded.has(connection)) continue
       if (move.isYielding) yielded.add(connection)

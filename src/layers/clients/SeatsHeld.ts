@@ -52,7 +52,8 @@ class Leaving {
   constructor(private readonly replica: Pick<Replica["Type"], "shown">, private readonly scope: Scope.Scope) {}
 
   begin(key: string, departure: Departure): Effect.Effect<void> {
-    const [{ isSeated, request, room }, { pending }] = [departure, this]
+    const { isSeated, request, room } = departure
+    const { pending } = this
     pending.set(key, departure)
     const repeats = Effect.gen(function*() {
       for (let waitedMs = 0; waitedMs < leaveWithinMs; waitedMs += leaveAgainMs) {
@@ -257,7 +258,8 @@ const inputSender = (
 /** Asks the host for the player's seat. */
 const asking = ({ acting, peerId: node, replica, server }: SeatDeps, room: RoomId, player: Player, tenure: Tenure) =>
   Effect.suspend(() => {
-    const [state, { options, profile }] = [replica.now(room), player]
+    const state = replica.now(room)
+    const { options, profile } = player
     if (tenure.isSuperseded(state)) return Effect.void
     // Only the room's state shows whether the client has a guest's seat there.
     if (state === null && tenure.adopts) {
@@ -287,7 +289,9 @@ const take = (deps: SeatDeps): Client["take"] =>
     const record = () => tenure.recordIn(replica.now(room))
     const standing = () => standingAt(peerId, claim, record())
     const numbers = new SeatNumbers()
-    let [held, isHandedOver, moveMs] = [HeldSeats.asked, false, null as number | null]
+    let held = HeldSeats.asked
+    let isHandedOver = false
+    let moveMs = null as number | null
 
     const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((ownSeat) => requestOf(room, ownSeat, batch))
     const actions = new LocalActions(deps.acting, room, relay)

@@ -21,7 +21,8 @@ const ignore = (): void => {}
 /** Waits, without a timeout, for a server that knows a host. */
 export const ask = (address: string, playerKey?: PlayerKey): Effect.Effect<ServerRooms, ServerListError, ServerList> =>
   Effect.scoped(Effect.gen(function*() {
-    const [endpoint, clock] = [yield* ServerConnection.endpointAt(address), yield* Effect.clock]
+    const endpoint = yield* ServerConnection.endpointAt(address)
+    const clock = yield* Effect.clock
     if (playerKey !== undefined) endpoint.seal(PlayerKeys.ofPlayer(playerKey, yield* SecureRandom))
     const welcome = yield* Deferred.make<typeof Welcome.Type>()
     const driver = new SessionDriver({

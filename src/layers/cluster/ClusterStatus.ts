@@ -73,7 +73,8 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
     const notReady = reasonOf(now)
     const rooms = now.rooms()
     const { inputsInvalid = 0, ...counted } = counters
-    const [voters, promotion] = [knownVoters.status(), knownVoters.waitsFor()]
+    const voters = knownVoters.status()
+    const promotion = knownVoters.waitsFor()
     const frames = yield* links.counters
     const health = yield* detector.health
     const runners = known.now.members.map(({ group, isDraining, name, number, peerId }) => {

@@ -40,17 +40,13 @@ const noMajority = (known: Known): string => {
 
 type Ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) => Effect.Effect<A, unknown>
 
-const [readRegistry, readRows, readBoolean] = [
-  bodyReader(Registry),
-  bodyReader(JournalRows),
-  bodyReader(Schema.Boolean)
-]
-const [readGroups, readDue, readNames, readListed] = [
-  bodyReader(Schema.Array(ShardGroup)),
-  bodyReader(Schema.Array(DueRoom)),
-  bodyReader(Schema.Array(RoomId)),
-  bodyReader(Schema.Array(ListedRoom))
-]
+const readRegistry = bodyReader(Registry)
+const readRows = bodyReader(JournalRows)
+const readBoolean = bodyReader(Schema.Boolean)
+const readGroups = bodyReader(Schema.Array(ShardGroup))
+const readDue = bodyReader(Schema.Array(DueRoom))
+const readNames = bodyReader(Schema.Array(RoomId))
+const readListed = bodyReader(Schema.Array(ListedRoom))
 const readPage = bodyReader(SearchPage)
 
 /** Every runner has this service. It is looked up, because the layers' released requirements cannot grow. */

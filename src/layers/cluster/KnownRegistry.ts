@@ -65,7 +65,8 @@ class Known {
   /** The current registry as a message for peers. */
   get message(): RegistryMessage {
     const { foundedMs, version } = this.now
-    return this.told ??= { _tag: "registry", foundedMs, version, body: encodeBody(this.now, "msgpack") }
+    this.told ??= { _tag: "registry", foundedMs, version, body: encodeBody(this.now, "msgpack") }
+    return this.told
   }
 
   /** Listeners are called synchronously with each newer registry, in order of registration. */

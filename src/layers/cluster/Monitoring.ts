@@ -19,14 +19,16 @@ import { Routes } from "./Routes.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
 /** The burst is enough for a full cluster to join at once. */
-const [linesPerSecond, burst] = [2, 256]
+const linesPerSecond = 2
+const burst = 256
 
 /**
  * Writes a runner's or gateway's events to the log, at a limited rate. Returns a synchronous function, which still
  * works while the node shuts down. A line that follows dropped ones has their number in `suppressed`.
  */
 export const makeOperatorLog: Effect.Effect<(event: LogEvent) => void> = Effect.gen(function*() {
-  const [clock, run] = [yield* Effect.clock, Runtime.runSync(yield* Effect.runtime<never>())]
+  const clock = yield* Effect.clock
+  const run = Runtime.runSync(yield* Effect.runtime<never>())
   const nowMs = (): number => Monotonic.nowMs(clock)
   const bucket = new TokenBucket(linesPerSecond, burst, nowMs())
   let suppressed = 0
@@ -108,7 +110,8 @@ export const cluster = (role: Role) =>
 
     const voterEvents = new VoterEvents()
     const look = (): void => {
-      const [cuts, status] = [routes.cuts(), voters.status()]
+      const cuts = routes.cuts()
+      const status = voters.status()
       const unreachable = cuts.filter(({ via }) => via.length === 0).length
       set("unreachable", unreachable)
       set("relayed", cuts.length - unreachable)

@@ -40,7 +40,8 @@ export const advertised = Effect.fnUntraced(
       }. Give the HOST or HOST:PORT at which others reach this runner.`
       return yield* new DiscoveryError({ reason: "address", detail })
     }
-    const [{ host }, port] = [parsed, parsed.port ?? bound.port]
+    const { host } = parsed
+    const port = parsed.port ?? bound.port
     if (isIP(host) !== 0) return { address: host, port }
     const [found] = yield* StaticPlaces.resolve(parsed, port)
     if (found === undefined) {

@@ -45,14 +45,19 @@ const readHead = refusingNewer(
 const readJournal = bodyReader(Schema.Tuple(Schema.String, JournalRows, Schema.optionalElement(Listing)))
 
 const framed = (value: unknown): ReadonlyArray<Uint8Array> => {
-  const [length, body] = [new Uint8Array(4), encodeBody(value, "msgpack")]
+  const length = new Uint8Array(4)
+  const body = encodeBody(value, "msgpack")
   new DataView(length.buffer).setUint32(0, body.length)
   return [length, body]
 }
 
 function* framesOf(bytes: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-  for (let at = 0; at < bytes.length;) yield bytes.subarray(at + 4, at += 4 + view.getUint32(at))
+  for (let at = 0; at < bytes.length;) {
+    const start = at + 4
+    at = start + view.getUint32(at)
+    yield bytes.subarray(start, at)
+  }
 }
 
 /** Why this release cannot use a stored log, or null. */

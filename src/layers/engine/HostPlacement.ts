@@ -16,7 +16,9 @@ import { TabPresence } from "../../services/tab/TabPresence.ts"
 const lookEveryMs = 1_000
 
 export const run = Effect.gen(function*() {
-  const [election, detector, server] = [yield* Election, yield* Complete.FailureDetector, yield* Complete.GameServer]
+  const election = yield* Election
+  const detector = yield* Complete.FailureDetector
+  const server = yield* Complete.GameServer
   // With preemption the highest id hosts, and would take the role back.
   if ((yield* ClusterConfig).preempt && (yield* election.status).by === "bully") return
   const { peerId: self } = yield* NodeIdentity
@@ -25,7 +27,8 @@ export const run = Effect.gen(function*() {
 
   /** The followers that would keep the role: neither overloaded, nor in a tab that is less fit than this node. */
   const eligible = Effect.gen(function*() {
-    const [health, well] = [yield* detector.health, yield* detector.well]
+    const health = yield* detector.health
+    const well = yield* detector.well
     const host: Candidate = { peerId: self, tab: presence(), isOverloaded: false }
     const followers = new Map<PeerId, Reach>()
     for (const peerId of yield* server.followers) {

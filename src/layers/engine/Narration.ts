@@ -17,7 +17,8 @@ const ofStanding = (self: string, { reign, role }: Standing, nameOf: NameOf): Wo
   if (role === "electing" || reign === null) {
     return { role, label: "no host", detail: `${self} has no host.` }
   }
-  const [{ epoch }, does] = [reign, role === "host" ? "hosts" : `follows ${nameOf(reign.host)}`]
+  const { epoch } = reign
+  const does = role === "host" ? "hosts" : `follows ${nameOf(reign.host)}`
   return {
     role,
     epoch,
@@ -29,7 +30,8 @@ const ofStanding = (self: string, { reign, role }: Standing, nameOf: NameOf): Wo
 
 const ofHealth = (self: string, change: HealthChange, nameOf: NameOf): Words | null => {
   if (change._tag === "up" || change.peerId === null) return null
-  const [about, other] = [change.peerId, nameOf(change.peerId)]
+  const about = change.peerId
+  const other = nameOf(change.peerId)
   if (change._tag === "suspected") {
     return {
       about,

@@ -115,7 +115,8 @@ const membershipOf = (
   servers: Servers | undefined
 ): Pick<Status, "conflicts" | "election" | "voters"> => {
   if (servers === undefined) return { election }
-  const [voters, conflicts] = [servers.voters(), servers.conflicts()]
+  const voters = servers.voters()
+  const conflicts = servers.conflicts()
   const reported = voters?.members.filter(({ role }) => role === "voter").map(({ id }) => id).sort()
   return {
     election: { ...election, voters: reported ?? election.voters },
@@ -167,7 +168,8 @@ export const layer = Layer.scoped(
 
     const status = Effect.gen(function*() {
       const { reign } = yield* election.standing
-      const [states, copying] = [yield* nodeStates, sleeping?.copying()]
+      const states = yield* nodeStates
+      const copying = sleeping?.copying()
       const health = yield* detector.health
       const reason = yield* noHost.now
       const rooms = yield* replica.rooms

@@ -103,8 +103,11 @@ const makeAudit = Effect.gen(function*() {
 
 /** Creates the regular update of the node's gauges. */
 const makeGauges = Effect.gen(function*() {
-  const [detector, election] = [yield* FailureDetector, yield* Election]
-  const [queues, server, tags] = [yield* MessageQueues, yield* GameServer, yield* NodeLabels.ofMetrics]
+  const detector = yield* FailureDetector
+  const election = yield* Election
+  const queues = yield* MessageQueues
+  const server = yield* GameServer
+  const tags = yield* NodeLabels.ofMetrics
   return Effect.gen(function*() {
     links.unsafeUpdate((yield* detector.health).size, tags)
     hosting.unsafeUpdate(election.now().role === "host" ? 1 : 0, tags)

@@ -136,7 +136,8 @@ export class AttachedRooms {
     if (attached === undefined) return
     const { post, registry } = this.deps
     const lock = this.lockOf(attached)
-    const reign = attached.reign = lock && { epoch: lock.epoch, host: memberOf(registry(), lock.owner)!.peerId }
+    const reign = lock && { epoch: lock.epoch, host: memberOf(registry(), lock.owner)!.peerId }
+    attached.reign = reign
     attached.heardAtMs = post.nowMs()
     this.checks.advance(room, attached.heardAtMs + againMs)
     if (reign !== null) this.subscribe(reign.host, room, reign.epoch, from)
@@ -151,7 +152,8 @@ export class AttachedRooms {
     const epoch = registry.version + 1 as Epoch
     for (const [room, attached] of this.all) {
       if (attached.reign?.host !== owner) continue
-      const [standby, state] = [memberOf(registry, this.lockOf(attached)?.standby ?? 0), this.stateOf(room)]
+      const standby = memberOf(registry, this.lockOf(attached)?.standby ?? 0)
+      const state = this.stateOf(room)
       if (standby !== undefined) this.subscribe(standby.peerId, room, epoch, state)
     }
   }
@@ -176,7 +178,8 @@ export class AttachedRooms {
   /** Whether silence is normal, because the room's owner has sent its state and nothing has been asked of it since. */
   readonly isIdle = (room: RoomId, nowMs: number = this.deps.post.nowMs()): boolean => {
     if (!mayIdle(this.deps.game)) return false
-    const [{ expectedAtMs, reign }, state] = [this.all.get(room)!, this.stateOf(room)]
+    const { expectedAtMs, reign } = this.all.get(room)!
+    const state = this.stateOf(room)
     return state !== null && state.sealed === undefined && state.reign.epoch === reign?.epoch &&
       nowMs - expectedAtMs > doubtMs
   }
@@ -247,7 +250,8 @@ export class AttachedRooms {
   }
 
   private subscribe(runner: PeerId, room: RoomId, epoch: Epoch, from: Room.RoomState | null): void {
-    const [{ fingerprint }, head] = [this.rules, from && headOf(from)]
+    const { fingerprint } = this.rules
+    const head = from && headOf(from)
     this.deps.post.send(runner, { _tag: "watch", room, epoch, head, ...(fingerprint && { fingerprint }) })
   }
 

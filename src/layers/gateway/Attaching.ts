@@ -77,7 +77,8 @@ const requestsFor = Effect.fnUntraced(function*(
   refusals: PubSub.PubSub<Stream.Stream.Success<RequestTarget["refusals"]>>,
   refused: Pick<WeakMap<Attached, SeatError["reason"]>, "get">
 ) {
-  const [links, { peerId }] = [yield* PeerLinks, yield* NodeIdentity]
+  const links = yield* PeerLinks
+  const { peerId } = yield* NodeIdentity
   /** A placeholder: the real `Reign` depends on the message's room and is filled in afterwards. */
   const unknown = { epoch: 0 as Epoch, host: peerId }
   const requests: RequestTarget = {

@@ -122,7 +122,8 @@ export const make = Effect.fnUntraced(
       const failing = members.map(({ peerId }) => peerId).filter((runner) => !canHost(runner))
       down.look(failing.length === members.length ? [...failing, "all"] : failing, post.nowMs())
       const runners = members.map((member): NodeView => {
-        const [{ peerId }, name] = [member, publicName(member)]
+        const { peerId } = member
+        const name = publicName(member)
         const state = canHost(peerId) ? "up" : down.has(peerId) ? "down" : "suspect"
         const rttMs = health.get(peerId)?.rttMs ?? null
         return { peerId, name, address: "", state, rttMs, self: false, role: "host", clientPort: null, epoch: null }

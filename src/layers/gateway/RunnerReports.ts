@@ -33,8 +33,10 @@ export class RunnerReports {
   }
 
   /** The same array for as long as no list changes. */
-  readonly rooms = (): ReadonlyArray<RoomSummary> =>
+  readonly rooms = (): ReadonlyArray<RoomSummary> => {
     this.all ??= [...this.lobbies.values()].flatMap(({ rooms }) => rooms)
+    return this.all
+  }
 
   readonly needAccounts = (): boolean => [...this.lobbies.values()].some(({ needsAccounts }) => needsAccounts)
 }

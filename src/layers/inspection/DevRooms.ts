@@ -94,7 +94,8 @@ const stepAfresh = Effect.fnUntraced(function*(host: DevHost, room: RoomId, old:
 
 const step = Effect.fnUntraced(function*(host: DevHost, room: RoomId, request: ControlRequest<"step">) {
   const { by = 1, unit = "event" } = request
-  const [at, [, timeline]] = [currentOf(yield* pause(host, room)), yield* host.find(room)]
+  const at = currentOf(yield* pause(host, room))
+  const [, timeline] = yield* host.find(room)
   if (by <= 0 || at < timeline.last) return yield* seek(host, room, { at: stepped(timeline, at, by, unit) })
   const event = timeline.failure?.event
   if (!event && host.context.game.ordering === "committed") {
@@ -111,7 +112,8 @@ const step = Effect.fnUntraced(function*(host: DevHost, room: RoomId, request: C
 
 const skip = (host: DevHost, room: RoomId): Call<RoomState> =>
   add(host, room, (state) => {
-    const [{ time }, nowMs] = [state, Math.round(host.context.wallMs())]
+    const { time } = state
+    const nowMs = Math.round(host.context.wallMs())
     if (time?.deadlineMs == null) return conflict("The room has no deadline.")
     if (holdsDeadline(state)) return conflict("The deadline is on hold while the match waits for a player.")
     const atMs = nowMs - Math.ceil(time.deadlineMs - time.elapsedMs)
@@ -123,7 +125,9 @@ const act = (host: DevHost, room: RoomId, request: ControlRequest<"act">): Call<
     host,
     room,
     Effect.fnUntraced(function*(state): Effect.fn.Return<Addition, RoomsError> {
-      const [{ action, input }, { game }, { seat }] = [request, host.context, yield* recordOf(state, request.seat)]
+      const { action, input } = request
+      const { game } = host.context
+      const { seat } = yield* recordOf(state, request.seat)
       if ((action === undefined) === (input === undefined)) {
         return yield* invalid("action", "Expected either it or an input")
       }
@@ -173,7 +177,8 @@ const save = Effect.fnUntraced(function*(host: DevHost, room: RoomId) {
 
 /** The file's timeline and its last state under the present rules. */
 const openRecording = Effect.fnUntraced(function*(host: DevHost, file: Recording) {
-  const [{ context: { game }, quietly }, [recording, position]] = [host, unpinned(file)]
+  const { context: { game }, quietly } = host
+  const [recording, position] = unpinned(file)
   const { events, from, version } = recording
   if (from === null && events.length === 0) {
     const { failure } = new Cursor(game, recording).retry()
@@ -198,7 +203,8 @@ const openRecording = Effect.fnUntraced(function*(host: DevHost, file: Recording
 /** Loads a saved position or a failure into a dev room. */
 const load = Effect.fnUntraced(
   function*(host: DevHost, room: RoomId, { file }: ControlRequest<"load">): Effect.fn.Return<Controlled, RoomsError> {
-    const [{ game }, recording] = [host.context, readRecording(file)]
+    const { game } = host.context
+    const recording = readRecording(file)
     if (typeof recording === "string") return yield* unusable(recording)
     if (recording.game !== game.name) {
       return yield* unusable(`The file belongs to ${recording.game}, not to ${game.name}.`)
@@ -277,7 +283,8 @@ export class DevRooms {
     const timed = (name: string, rule: Rule): Rule => (...given) => {
       const nowMs = this.isQuiet ? undefined : this.host?.context.nowMs
       if (nowMs === undefined) return rule(...given)
-      const [sinceMs, result] = [nowMs(), rule(...given)]
+      const sinceMs = nowMs()
+      const result = rule(...given)
       this.meters.called(name, nowMs() - sinceMs)
       return result
     }
@@ -311,7 +318,8 @@ export class DevRooms {
 
   private readonly bot: Control<"bot"> = (host, room, { level = "medium" }) =>
     Effect.gen(this, function*() {
-      const [[state], token] = [yield* host.find(room), yield* BotsPlaying.freshToken]
+      const [state] = yield* host.find(room)
+      const token = yield* BotsPlaying.freshToken
       const profile = BotProfiles.choose(token, state.seats.map((record) => record.profile))
       const seated = yield* Deferred.make<void, RoomsError>()
       const record = (): void => Deferred.unsafeDone(seated, Effect.void)

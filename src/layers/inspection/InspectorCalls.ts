@@ -88,7 +88,8 @@ const makeInspect = ({ game, host, quietly, rooms }: Surroundings): (request: In
     if (from === null && events.length === 0) {
       return yield* new RoomsError({ reason: "failed", detail: `The room has failed to open: ${failure!.message}` })
     }
-    const [timeline, earlier] = [new Timeline(game, recording), latest?.deref()]
+    const timeline = new Timeline(game, recording)
+    const earlier = latest?.deref()
     if (earlier !== undefined) timeline.inherit(earlier)
     latest = new WeakRef(timeline)
     return { timeline, failure }
@@ -121,10 +122,12 @@ const makeInspect = ({ game, host, quietly, rooms }: Surroundings): (request: In
         replay(quietly, timeline, goal, () => looping.has("replay")),
         ({ failure }) => failure?.thrown instanceof RuleTimeout && looping.add("replay")
       )
-    const [before, after] = [at > timeline.first ? (yield* reach(at - 1)).state : null, yield* reach(at)]
+    const before = at > timeline.first ? (yield* reach(at - 1)).state : null
+    const after = yield* reach(at)
     if (after.state === null) return yield* failureOf(after.failure!)
     const shown = (state: RoomState) => quietly(() => positionOf(game, state, looping))
-    const [position, { seq }] = [shown(after.state), after.state]
+    const position = shown(after.state)
+    const { seq } = after.state
     const cause = after.failure === null ? "A rule does not return." : failureOf(after.failure).detail
     const problems = [...position.problems, ...seq < at ? [`The present rules cannot reach event ${at}. ${cause}`] : []]
     const { seats } = live?.paused && currentOf(live) === at ? shown(live) : position
@@ -166,7 +169,8 @@ const checked =
 
 export const make = Effect.fnUntraced(
   function*(rooms: Pick<RoomsService, "read" | "recording"> | null): Effect.fn.Return<OtherCalls> {
-    const [dev, game] = [yield* CurrentDevRooms, Option.getOrNull(yield* Effect.serviceOption(CurrentGame))]
+    const dev = yield* CurrentDevRooms
+    const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
     if (rooms === null || game === null) return {}
     const inspect = makeInspect({
       game,

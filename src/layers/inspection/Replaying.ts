@@ -32,7 +32,8 @@ export const replay = Effect.fnUntraced(function*(
   for (let sinceNs = clock.unsafeCurrentTimeNanos();;) {
     const state = timeline.nearest(at)
     if (state !== null && (state.seq >= Math.min(at, timeline.last) || stops(state))) return { state, failure: null }
-    const [beganNs, failure] = [clock.unsafeCurrentTimeNanos(), quietly(() => timeline.advance(at, count))]
+    const beganNs = clock.unsafeCurrentTimeNanos()
+    const failure = quietly(() => timeline.advance(at, count))
     const isQuick = clock.unsafeCurrentTimeNanos() - beganNs < turnNs
     count = isQuick ? Math.min(2 * count, eventsAtOnceMax) : Math.ceil(count / 2)
     if (failure !== null) return { state: timeline.nearest(at), failure }

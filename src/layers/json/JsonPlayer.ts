@@ -178,7 +178,10 @@ export class JsonPlayer {
     if (request.type === "ping") return this.wire.send({ type: "pong" })
     if (request.type === "join") return this.begin(request)
     if (this.join === null) return "type: The first message must be a join."
-    if (request.type === "token") return void (this.token = request.token)
+    if (request.type === "token") {
+      this.token = request.token
+      return
+    }
     const { playing, waiting } = this
     if (waiting !== null) {
       this.waiting = [...waiting.filter(({ type }) => type !== request.type), request]

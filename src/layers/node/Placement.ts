@@ -109,13 +109,15 @@ const correctionOf = Effect.fnUntraced(function*(place: Place, asked: string, gi
 export const placed = Effect.fnUntraced(
   function*<E, R>(given: Given, game: string, run: (placement: Placement) => Effect.Effect<void, E, R>) {
     const advertise = Option.getOrUndefined(given.advertise)
-    const [asked, voters] = [yield* OwnAddress.find(Option.getOrUndefined(given.ip)), yield* resolveList(given)]
+    const asked = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
+    const voters = yield* resolveList(given)
     const runAt = (bound: Place, otherPlace?: Place) =>
       Effect.flatMap(
         storageOf(given, { game, voters, otherPlace, place: localOf(bound) }),
         (storage) => run({ address: bound.address, linkPort: bound.port, advertise, storage })
       )
-    const [own, guess] = [ownAmong(voters, asked, given), defaultPlace(asked, given)]
+    const own = ownAmong(voters, asked, given)
+    const guess = defaultPlace(asked, given)
     if (advertise !== undefined) return yield* runAt(guess, own.length === 1 ? own[0] : undefined)
     if (own.length > 1) {
       return yield* new StartError({

@@ -72,7 +72,8 @@ interface Candidate {
 const candidatesIn = Effect.fnUntraced(function*(parent: string, wanted: Named) {
   const found: Array<Candidate> = []
   for (const name of yield* Effect.promise(() => Fs.readdir(parent).catch(() => []))) {
-    const [dataDir, first] = [join(parent, name), parseName(name, wanted)]
+    const dataDir = join(parent, name)
+    const first = parseName(name, wanted)
     if (first === null && !name.startsWith(prefixOf(wanted))) continue
     const mark = yield* Effect.promise(() => Fs.stat(join(logOf(dataDir), "raft.mark")).catch(() => null))
     const place = (yield* lastPlace(dataDir)) ?? first?.place ?? null

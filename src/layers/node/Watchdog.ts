@@ -17,7 +17,8 @@ const layout = {
   slowCall: "void globalThis[Symbol.for('hostless/slow')]()"
 } as const
 
-const [taskKey, slowKey] = [Symbol.for("hostless/task"), Symbol.for("hostless/slow")]
+const taskKey = Symbol.for("hostless/task")
+const slowKey = Symbol.for("hostless/slow")
 const globals = globalThis as Record<symbol, unknown>
 const taskCall = { expression: "void globalThis[Symbol.for('hostless/task')]()" }
 const startMsMax = 5_000
@@ -28,7 +29,10 @@ const taskNumberMax = 2 ** 30
 const watch = (shared: Int32Array, { cells, reasons, slowCall, slowMs: noticeMs }: typeof layout): never => {
   const { Session } = process.getBuiltinModule("node:inspector")
   const memoryBytes = Math.min(process.getBuiltinModule("node:os").totalmem(), process.constrainedMemory() || Infinity)
-  const [pollMs, idlePollMs, gapMaxMs, mebibyte] = [10, 20, 200, 2 ** 20]
+  const pollMs = 10
+  const idlePollMs = 20
+  const gapMaxMs = 200
+  const mebibyte = 2 ** 20
   Atomics.store(shared, cells.isReady, 1)
   Atomics.notify(shared, cells.isReady)
   for (let batches = 0, task = 0;;) {
@@ -46,7 +50,9 @@ const watch = (shared: Int32Array, { cells, reasons, slowCall, slowMs: noticeMs 
       continue
     }
 
-    const [withinMs, cpu, bytes] = [shared[cells.withinMs]!, process.cpuUsage(), process.memoryUsage.rss()]
+    const withinMs = shared[cells.withinMs]!
+    const cpu = process.cpuUsage()
+    const bytes = process.memoryUsage.rss()
     // An array that grows needs its old and its new copy at once, and V8 aborts if one reaches a gigabyte.
     const leftBytes = Math.min(shared[cells.heapLeftMiB]! * mebibyte, memoryBytes - bytes)
     const bytesMax = Math.max(64 * mebibyte, Math.min(leftBytes / 2, 512 * mebibyte * Math.max(1, withinMs / 2_000)))
@@ -122,7 +128,8 @@ export class Watchdog {
     Atomics.add(shared, cells.batches, 1)
     globals[taskKey] = () => {
       for (; at < count; at++) {
-        const number = this.taskNumber = this.taskNumber % taskNumberMax + 1
+        const number = this.taskNumber % taskNumberMax + 1
+        this.taskNumber = number
         Atomics.store(shared, cells.task, number)
         if (Atomics.load(shared, cells.isParked) === 1) Atomics.notify(shared, cells.task)
         task(at)

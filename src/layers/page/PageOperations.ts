@@ -207,7 +207,8 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const byCaller = <E, R>(
     answer: (isShown: (one: { readonly room: string }) => boolean, isOperator: boolean) => Answer<E, R>
   ) => {
-    const [forOperators, forPlayers] = [answer(() => true, true), answer(({ room }) => !isUnlisted(room), false)]
+    const forOperators = answer(() => true, true)
+    const forPlayers = answer(({ room }) => !isUnlisted(room), false)
     return toInspect(Effect.flatMap(
       HttpServerRequest.HttpServerRequest,
       (request) => PageAccess.mayDecide(socket, request) ? forOperators : forPlayers

@@ -60,7 +60,8 @@ interface PageShutdown {
  */
 const makeShutdown = (isProxied: boolean, stopDelayMs: number | undefined): PageShutdown => {
   let phase: "running" | "leaving" | "closed" = "running"
-  let [checkedAtMs, unfinished] = [-Infinity, 0]
+  let checkedAtMs = -Infinity
+  let unfinished = 0
 
   // These waits concern real sockets, so they do not use `Clock`.
   const shutDown = async (): Promise<void> => {
@@ -225,7 +226,8 @@ const randomKey = (): string => randomBytes(16).toString("hex")
 const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   const store = yield* PageStore
   const before = store?.found.access
-  const [key, ownKey] = [options.key ?? before?.key ?? randomKey(), before?.ownKey ?? randomKey()]
+  const key = options.key ?? before?.key ?? randomKey()
+  const ownKey = before?.ownKey ?? randomKey()
   const bindPage = (server: Listener, host: string): Effect.Effect<number, GatewayError> => {
     const bindAt = (requestedPort: number | null): Effect.Effect<number, GatewayError> => {
       const asRequested = bind(server, host, requestedPort ?? undefined)
@@ -309,7 +311,8 @@ const serverOf = Effect.fnUntraced(
     let refused = 0
     const isMounted = (yield* Mount) !== null
 
-    const [idle, warn] = [yield* idleMax, yield* Warnings.make]
+    const idle = yield* idleMax
+    const warn = yield* Warnings.make
     const { isAllowed, makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
       request.url = inside(request, outside)
       // Monitoring may use any host name: health checks are public, and a page that rebinds DNS does not know the token.

@@ -185,7 +185,8 @@ const make = Effect.gen(function*() {
     })
   }
 
-  const [archive, build] = [yield* PageArchive, socket.app ?? socket.webRoot]
+  const archive = yield* PageArchive
+  const build = socket.app ?? socket.webRoot
   if (archive !== null && build !== null) yield* OwnBuild.publish(archive, build)
 
   const routes = PageRoutes.make(

@@ -60,7 +60,8 @@ export const make = (parts: Parts, spreading: Spreading) => {
       ) {
         return false
       }
-      const [state, before] = [store.get(room)?.state, store.head(room)]
+      const state = store.get(room)?.state
+      const before = store.head(room)
       if (state?.ended === true) return false
       if (context.isOpaque(room) && state?.stranded === undefined) {
         return yield* Effect.fail(

@@ -47,7 +47,9 @@ const drop = (parts: Parts, { end, room, seed }: Deletion): void => {
   const { context, deletions: { set }, stored } = parts
   const { journal, rooms, store } = context
   const isIt = (match: MatchRef | undefined): boolean => match?.room === room && match.seed === seed
-  const [awake, head, isKnown] = [store.get(room)?.state, store.head(room), knownAs(parts, room).some(isIt)]
+  const awake = store.get(room)?.state
+  const head = store.head(room)
+  const isKnown = knownAs(parts, room).some(isIt)
   if (isIt(blockedHead(parts, room))) rooms.blocking!.lift(room)
   else if (journal.found.blocked?.some(isIt)) parts.run(journal.keepBlocked(room, () => blockedHead(parts, room)))
 
@@ -99,7 +101,8 @@ export const make = (parts: Parts, places: ReadonlyArray<Remains>) => {
   const keepSweeping = Effect.gen(function*() {
     for (let reported = ""; deletions.unswept().length > 0;) {
       const result = yield* Effect.either(Effect.delay(sweep, sweepAfterMs))
-      if (result._tag === "Right" || reported === (reported = result.left.detail)) continue
+      if (result._tag === "Right" || result.left.detail === reported) continue
+      reported = result.left.detail
       yield* Effect.annotateLogs(Effect.logWarning("cannot remove deleted matches, retrying"), { reason: reported })
     }
     isSweeping = false
@@ -111,7 +114,10 @@ export const make = (parts: Parts, places: ReadonlyArray<Remains>) => {
       parts.context.supervisor.recorder.failures.deleteMatch(deletion)
       undropped.add(deletion)
     }
-    if (!isSweeping && (isSweeping = news.length > 0)) run(keepSweeping)
+    if (!isSweeping && news.length > 0) {
+      isSweeping = true
+      run(keepSweeping)
+    }
     return news
   }
   begin(deletions.unswept())
@@ -141,7 +147,8 @@ export const make = (parts: Parts, places: ReadonlyArray<Remains>) => {
       }
       const found = (yield* Effect.mapError(Effect.forEach(places, (place) => place.find(search)), diskFailure)).flat()
       if ("room" in search) {
-        const [{ room }, before] = [search, store.get(search.room)?.state.predecessor]
+        const { room } = search
+        const before = store.get(search.room)?.state.predecessor
         found.push(...knownAs(parts, room).filter(({ ended, seed }) => !ended || seed !== undefined))
         if (before !== undefined) found.push({ room, seed: before.seed })
         if (stored?.gapIn(room) != null) found.push({ room })

@@ -13,9 +13,11 @@ export type DeletionFile = Effect.Effect.Success<ReturnType<typeof open>>
 /** Without a disk, the deletions last as long as the process, and so do the rooms. */
 export const open = Effect.fnUntraced(function*(disk: Disk | null, cluster: string) {
   const name = `cluster-${tagOf({ cluster, peerId: null })}.deleted`
-  const [set, unswept] = [new DeletionSet(), new Map<string, Deletion>()]
+  const set = new DeletionSet()
+  const unswept = new Map<string, Deletion>()
   const found = disk === null ? [] : new TextDecoder().decode(yield* disk.read(name)).split("\n").slice(1)
-  let [lines, invalid] = [found.length, 0]
+  let lines = found.length
+  let invalid = 0
   for (const line of found.map((text) => decode(text))) {
     if (Option.isNone(line)) invalid++
     else {
@@ -42,7 +44,8 @@ export const open = Effect.fnUntraced(function*(disk: Disk | null, cluster: stri
     if (disk !== null && length > 0) {
       const all = invalid > 0 || lines > 3 * set.size ? set.buckets.flat() : null
       yield* all === null ? appendSynced(disk, name, encode(unwritten)) : replace(disk, name, encode(all))
-      ;[lines, invalid] = [all?.length ?? lines + length, 0]
+      lines = all?.length ?? lines + length
+      invalid = 0
     }
     unwritten.splice(0, length)
   })

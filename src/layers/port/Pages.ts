@@ -39,8 +39,9 @@ export const pageOf = (
     .filter(({ listing, room }) => matches(listing, visited?.has(room) ? others : filter))
     .sort(byName)
   let bytes = 0
-  const rooms = found.slice(0, limit).filter((entry, at) =>
-    (bytes += encodeBody(entry, "msgpack").length) <= bytesMax || at === 0
-  )
+  const rooms = found.slice(0, limit).filter((entry, at) => {
+    bytes += encodeBody(entry, "msgpack").length
+    return bytes <= bytesMax || at === 0
+  })
   return { rooms, next: rooms.length < found.length ? rooms.at(-1)!.room : last }
 }

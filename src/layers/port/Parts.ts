@@ -57,7 +57,8 @@ export const isReady = ({ context, isSure }: Parts, hosting: Hosting): Effect.Ef
 
 /** Waits until clients may see the state, which is also when its effects may be delivered. */
 export const untilSafe = (parts: Parts, hosting: Hosting, state: RoomState): Effect.Effect<unknown, Failed> => {
-  const [{ store }, { reign, room, seed, seq }] = [parts.context, state]
+  const { store } = parts.context
+  const { reign, room, seed, seq } = state
   const isSafe = (): boolean => {
     const { shown, state: now } = store.get(room) ?? {}
     if (shown?.seed === seed) return contains(shown, state)

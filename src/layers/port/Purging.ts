@@ -28,7 +28,8 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
 
   /** Tabs keep no deletions, so they get an ordinary end. */
   const endInTabs = (hosting: Hosting, room: RoomId): Effect.Effect<void> => {
-    const [state, others] = [store.get(room)?.state, spreading.peers(hosting)]
+    const state = store.get(room)?.state
+    const others = spreading.peers(hosting)
     const tabs = [...hosting.followers.peers].filter((peer) => !others.includes(peer))
     if (state === undefined || tabs.length === 0) return Effect.void
     const seq = state.seq + 1 as Seq

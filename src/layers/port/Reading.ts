@@ -37,12 +37,14 @@ const fromArchive = Effect.mapError(({ detail, reason }: ArchiveError) =>
 export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
   const { calls, context, deletions, stored } = parts
   const { recorder } = context.supervisor
-  const [{ game, rooms, store }, archive] = [context, stored && ArchiveFiles.make(stored)]
+  const { game, rooms, store } = context
+  const archive = stored && ArchiveFiles.make(stored)
 
   return {
     read: Effect.fnUntraced(function*(hosting: Hosting, room: RoomId) {
       yield* spreading.confirm(hosting)
-      const [awake, problem] = [store.get(room)?.state, unreadable(parts, room)]
+      const awake = store.get(room)?.state
+      const problem = unreadable(parts, room)
       if (problem !== null) return yield* Effect.fail(problem)
       if (awake !== undefined && !context.isOpaque(room)) yield* untilSafe(parts, hosting, awake)
       const state = awake ?? (archive && (yield* fromArchive(archive.read(room))))

@@ -43,7 +43,8 @@ export const inJournal = (game: AnyGame, { checkpoint, disk, mayName, remove }: 
   /** An erase searches several times, and an attempt that has timed out must not start from the beginning. */
   let last = { account: "", byFile: new Map<string, ReadonlyArray<MatchRef>>() }
   const findAccount = Effect.fnUntraced(function*(account: string) {
-    const { byFile } = last = last.account === account ? last : { account, byFile: new Map() }
+    if (last.account !== account) last = { account, byFile: new Map() }
+    const { byFile } = last
     yield* checkpoint
     const inArchive = yield* collect(
       yield* mayName(account),

@@ -23,14 +23,16 @@ export const layer = Layer.scoped(
     Effect.all([CurrentGame, Election, Rooms, Supervision.ofNode]),
     ([game, election, rooms, { supervisor }]): RoomPortService => {
       const current = Effect.gen(function*() {
-        const [{ reign, role }, log] = [election.now(), rooms.log()]
+        const { reign, role } = election.now()
+        const log = rooms.log()
         if (log !== null && role !== "electing" && reign !== null && equals(reign, rooms.reign())) return log
         return yield* new RoomsError({ reason: "unavailable", detail: "This server has not caught up with a host." })
       })
       return {
         read: Effect.fnUntraced(function*(room) {
           const { all, blocked } = yield* current
-          const [state, detail] = [all.rooms.get(room), blocked.get(room)]
+          const state = all.rooms.get(room)
+          const detail = blocked.get(room)
           if (state === undefined && detail != null) return yield* new RoomsError({ reason: "unreadable", detail })
           return foundRoom(game, state, true)
         }),

@@ -77,12 +77,14 @@ const handlersOf = (
   spreading: Spreading
 ): Handlers => {
   const { alone, context, deletions: { set } } = parts
-  const [change, purging] = [Changing.make(parts, spreading), Purging.make(parts, deleting, spreading)]
+  const change = Changing.make(parts, spreading)
+  const purging = Purging.make(parts, deleting, spreading)
   const { failures, list, read, recent } = Reading.make(parts, spreading, purging)
 
   const asHost = <R, A>(handle: (hosting: Hosting, request: R) => Effect.Effect<A, Failed>) => (request: R) =>
     Effect.suspend(() => {
-      const [hosting, late] = [context.hosting, failed("unavailable", "The host is still catching up with its peers.")]
+      const hosting = context.hosting
+      const late = failed("unavailable", "The host is still catching up with its peers.")
       return hosting === null
         ? Effect.fail(noHost)
         : Effect.flatMap(until(parts, hosting, isReady(parts, hosting), late), () => handle(hosting, request))
@@ -127,10 +129,8 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
       handlers[request._tag](request as never, reign, from) as Effect.Effect<ResultOf<R["_tag"]>, Failed>,
       report
     )
-  const [small, large] = [
-    Effect.unsafeMakeSemaphore(forwardedMax.small),
-    Effect.unsafeMakeSemaphore(forwardedMax.large)
-  ]
+  const small = Effect.unsafeMakeSemaphore(forwardedMax.small)
+  const large = Effect.unsafeMakeSemaphore(forwardedMax.large)
   let answering = 0
 
   const call: Call = (request) => {
@@ -173,7 +173,8 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
 /** Also provides what the replica and the game server need. The port works once the game server has started. */
 export const layer = Layer.scopedContext(Effect.gen(function*() {
   const [game, election, sleep, reports] = yield* Effect.all([CurrentGame, Election, SleepDisk, DesyncReports])
-  const [storage, { cluster }] = [storageOf(yield* Journal), yield* ClusterConfig]
+  const storage = storageOf(yield* Journal)
+  const { cluster } = yield* ClusterConfig
   const deletions = yield* Effect.orDie(DeletionFile.open(storage?.disk ?? null, cluster))
   if (sleep !== null) sleep.stored.isDeleted = deletions.set.has
   const places = [

@@ -82,7 +82,8 @@ export class Spreading {
   /** With a quorum, checks that no other host has been elected, which could have acknowledged changes of its own. */
   confirm(hosting: Hosting) {
     return Effect.suspend(() => {
-      const [{ calls, run }, peers] = [this.parts, this.peers(hosting)]
+      const { calls, run } = this.parts
+      const peers = this.peers(hosting)
       // Tabs cannot answer, so they count for as long as they follow.
       const confirmed = [...hosting.followers.peers].filter((peer) => !peers.includes(peer))
       for (const peer of isMajority(hosting, confirmed) ? [] : peers) {
@@ -115,7 +116,8 @@ export class Spreading {
   /** Returns whether the peer has stored everything. */
   private compare(exchange: Exchange) {
     return Effect.gen(this, function*() {
-      const [{ alone, calls, deletions: { set }, syncing }, { hosting, peer, unsent }] = [this.parts, exchange]
+      const { alone, calls, deletions: { set }, syncing } = this.parts
+      const { hosting, peer, unsent } = exchange
       const hashes = [...set.hashes]
       let reply = yield* calls.call(peer, hosting.reign, { _tag: "deletions", deletions: unsent.splice(0) })
       for (const [bucket, hash] of reply.hashes.entries()) {

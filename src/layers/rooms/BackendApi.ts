@@ -19,7 +19,8 @@ import { httpStatuses } from "./HttpStatuses.ts"
 import { GameValue, requests } from "./Requests.ts"
 
 const { Int, NullOr, Struct } = Schema
-const [Text, List] = [Schema.String, Schema.Array]
+const Text = Schema.String
+const List = Schema.Array
 
 const named = <A, I>(identifier: string, schema: Schema.Schema<A, I>): Schema.Schema<A, I> =>
   schema.annotations({ identifier })

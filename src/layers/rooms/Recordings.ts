@@ -23,7 +23,8 @@ const unlessBlocked = ({ port }: Backend, room: RoomId): Call<RoomState | undefi
 
 export const recordings = (backend: Backend, { after, id }: RequestOf<"recordings">): Call<RecordingList> =>
   Effect.gen(function*() {
-    const [{ port }, only] = [backend, id === undefined ? null : { room: yield* roomOf(id) }]
+    const { port } = backend
+    const only = id === undefined ? null : { room: yield* roomOf(id) }
     const start = after === undefined ? null : yield* roomOf(after, "after")
     const { next, rooms } = only !== null
       ? { rooms: [only], next: null }

@@ -18,7 +18,9 @@ const perSeat = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Sch
 const stable = (text: Schema.Schema<string>): Schema.Schema<string> =>
   text.pipe(Schema.filter((one) => !/^\ufeff|\p{Surrogate}/u.test(one) || "is not well-formed Unicode"))
 
-const [id, account, key] = [Schema.String, stable(Account.fields.id), stable(ChangeKey)]
+const id = Schema.String
+const account = stable(Account.fields.id)
+const key = stable(ChangeKey)
 const flag = optional(Schema.Boolean)
 
 /** The pattern of `Profile` stays out of the OpenAPI document, because other languages cannot parse it. */

@@ -35,7 +35,9 @@ const uuidOf = (random: Uint8Array): string =>
   Encoding.encodeHex(random).replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-")
 
 const serviceOf = Effect.fnUntraced(function*(stopped: Effect.Effect<void>) {
-  const [game, port, randomBytes] = [yield* CurrentGame, yield* Effect.serviceOption(RoomPort), yield* SecureRandom]
+  const game = yield* CurrentGame
+  const port = yield* Effect.serviceOption(RoomPort)
+  const randomBytes = yield* SecureRandom
   if (Option.isNone(port)) {
     const detail = "This kind of node takes no calls from a backend."
     return methodsOver<RoomsService>(() => Effect.fail(new RoomsError({ reason: "unsupported", detail })))
@@ -53,7 +55,8 @@ export const make: Effect.Effect<RoomsService, never, CurrentGame> = serviceOf(E
 
 const start: Effect.Effect<RoomsService, never, CurrentGame | Scope.Scope> = Effect.gen(function*() {
   const stopped = yield* Effect.acquireRelease(Effect.makeLatch(), ({ open }) => open)
-  const [rooms, hooks] = [yield* serviceOf(stopped.await), yield* HookRooms]
+  const rooms = yield* serviceOf(stopped.await)
+  const hooks = yield* HookRooms
   if (hooks !== null) yield* Deferred.succeed(hooks, yield* clientOf(rooms, "hook"))
   return rooms
 })

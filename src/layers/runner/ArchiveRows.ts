@@ -59,7 +59,8 @@ export const make = Effect.fnUntraced(function*(
     limit: number,
     visit: (room: RoomId, rows: Rows) => Effect.Effect<ReadonlyArray<A>, E>
   ): Effect.fn.Return<Page<A>, E | ArchiveError> {
-    const [rooms, untilMs] = [[] as Array<A>, nowMs() + pageWithinMs]
+    const rooms: Array<A> = []
+    const untilMs = nowMs() + pageWithinMs
     for (let { after } = request;;) {
       const { found, next } = yield* search({ ...request, after })
       for (const rows of Arr.isNonEmptyReadonlyArray(found) ? Arr.groupWith(found, (a, b) => a.room === b.room) : []) {

@@ -82,7 +82,8 @@ export type Fetch = (shard: OwnedShard, room: RoomId) => Effect.Effect<Arrival, 
 export const make = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, versions: Versions, transfers: Transfers) {
     const { game, group } = context
-    const [call, failures] = [yield* RoomCalling.make, failuresOf(context)]
+    const call = yield* RoomCalling.make
+    const failures = failuresOf(context)
     const notices = yield* UndoNotices.make
     const { holderOf } = versions
 
@@ -99,7 +100,9 @@ export const make = Effect.fnUntraced(
 
     /** Asks another group's runner to seal the room. If this group has sealed it, reminds the successor instead. */
     const negotiate = Effect.fnUntraced(function*(one: Namesake) {
-      const [{ room }, holder, successor] = [one.last, holderOf(one), versions.successor()]
+      const { room } = one.last
+      const holder = holderOf(one)
+      const successor = versions.successor()
       if (holder !== undefined) {
         yield* failures.recent(room) ?? Effect.void
         const answer = yield* call(holder, { _tag: "give", room, version: game.version })
@@ -141,9 +144,11 @@ export const make = Effect.fnUntraced(
     })
 
     const step = Effect.fnUntraced(function*(shard: OwnedShard, room: RoomId, all: ReadonlyArray<Namesake>): Step {
-      const [live, own] = [ranked(all, group), all.find((one) => one.group === group)]
+      const live = ranked(all, group)
+      const own = all.find((one) => one.group === group)
       if (live.length === 0) return { _tag: "free", end: latestOf(all.filter(({ isMoved }) => !isMoved)), own }
-      const [first, here] = [live[0]!, live.find((one) => one === own)]
+      const first = live[0]!
+      const here = live.find((one) => one === own)
       if (first.lacksMigration) return yield* blocked(first, first.problem!, true)
       const best = isAhead(first) || wouldDisplace(context, first, here) ? here : first
       if (best === undefined) return yield* outdated

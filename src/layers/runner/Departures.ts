@@ -89,7 +89,8 @@ export const make = Effect.fnUntraced(function*(
 
   /** The rooms that have yet to leave, if all runners of this version are draining. */
   const waiting = (): ReadonlyArray<RoomId> => {
-    const [successor, { joined }] = [versions.successor(), known.now]
+    const successor = versions.successor()
+    const { joined } = known.now
     if (successor === undefined || !storing.hasRooms || !isRetiring(known.now, group)) return []
     if (staying.successor !== successor || staying.joined !== joined) {
       staying = { successor, joined, isAll: false, rooms: new Set() }
@@ -100,12 +101,16 @@ export const make = Effect.fnUntraced(function*(
   }
 
   const send = Effect.fnUntraced(function*(room: RoomId) {
-    const [now, owner] = [staying, versions.ownerOf(staying.successor, room)]
+    const now = staying
+    const owner = versions.ownerOf(staying.successor, room)
     if (owner === undefined || now.isAll || !shards.rooms.has(room)) return
     const answer = yield* call(owner, { _tag: "take", room, version: game.version })
     const { state } = shards.rooms.get(room) ?? {}
     if (answer._tag === "later" || state === undefined || state.sealed !== undefined) return
-    if (answer._tag === "none") return void (now.isAll = true)
+    if (answer._tag === "none") {
+      now.isAll = true
+      return
+    }
     now.rooms.add(room)
     const reason = answer._tag === "refused" ? answer.detail : "The new version has another room of this name."
     yield* Effect.annotateLogs(Effect.logWarning("room stays in this version"), { room, reason })

@@ -148,7 +148,8 @@ export class HostedRoom extends LiveRoom {
     const { audience, context: { game, wallMs }, state } = this
     if (!this.phase.takesEvents) return true
     if (this.context.supervisor.retries.due(state) !== null) return false
-    const [sleeps, hasEffects] = [game.lifetime !== undefined, pendingIn(state).length > 0]
+    const sleeps = game.lifetime !== undefined
+    const hasEffects = pendingIn(state).length > 0
     const isUsed = audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))
     this.usedAtMs = isUsed ? Infinity : Math.min(this.usedAtMs, nowMs)
     if (hasEffects || nowMs - this.usedAtMs < (sleeps ? Sleep.restMs : emptyRoomMs)) {

@@ -33,7 +33,8 @@ export const read = (
   rows: ReadonlyArray<JournalRow>
 ): Namesake | undefined => {
   if (rows.length === 0) return undefined
-  const [record, version] = [lastRecord(rows), versionOf(group)]
+  const record = lastRecord(rows)
+  const version = versionOf(group)
   const isLegacy = typeof record !== "string" && record.rules === undefined
   const found = { group, last: rows.at(-1)!, isMoved: hasMoved(rows), isLegacy }
   if (typeof record === "string") return { ...found, state: null, problem: record }

@@ -29,9 +29,10 @@ export const ticking = Effect.fnUntraced(
     const clock = yield* Effect.clock
     const lastDueMs = (): number => nowMs() - clock.unsafeCurrentTimeMillis() % periodMs
     for (let dueMs = lastDueMs();; dueMs += periodMs) {
-      for (let rest; (rest = post.activity.rest(0, idleMs)) !== null; dueMs = lastDueMs() + periodMs) {
+      for (let rest = post.activity.rest(0, idleMs); rest !== null; rest = post.activity.rest(0, idleMs)) {
         pace.paused()
         yield* rest
+        dueMs = lastDueMs() + periodMs
       }
       yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
       if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs += Math.floor((nowMs() - dueMs) / periodMs) * periodMs
@@ -58,13 +59,15 @@ export const journaling = (
     const taken = new Map<HostedRoom, JournalRow>()
     let bytes = 0
     if (!mayAppend()) return Effect.succeed(false)
-    const [atMs, probedMs] = [nowMs(), probedAtMs()]
+    const atMs = nowMs()
+    const probedMs = probedAtMs()
     for (const room of rooms) {
       if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
       taken.set(room, row)
       room.writtenAtMs = atMs
-      if ((bytes += row.bytes.length) > writeBytesMax) break
+      bytes += row.bytes.length
+      if (bytes > writeBytesMax) break
     }
     const lists = index?.rows()
     const rows = [...taken.values(), ...lists?.rows ?? []]

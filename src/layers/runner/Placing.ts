@@ -39,7 +39,8 @@ const isDrained = (registry: Registry, group: string, me: Member | undefined): b
 
 /** `RunnerStorage` on top of the registry's locks, without `release`. */
 const locksFor = Effect.fnUntraced(function*({ group, membership }: RunnerContext, shards: Shards, storing: Storing) {
-  const [known, { peerId }] = [yield* KnownRegistry, yield* NodeIdentity]
+  const known = yield* KnownRegistry
+  const { peerId } = yield* NodeIdentity
   const ids = Array.from({ length: shardCount }, (_, shard) => ShardId.make(group, shard + 1))
   const held = () => Array.from(shards.owned.keys(), (shard) => ids[shard]!)
 
@@ -66,7 +67,8 @@ export const make = Effect.fnUntraced(
     const { game, gateways, group, membership, post } = context
     const known = yield* KnownRegistry
     const run = yield* runner("shard moves")
-    const [ownersAmong, standbysAmong] = [Ring.assigner(), Ring.assigner()]
+    const ownersAmong = Ring.assigner()
+    const standbysAmong = Ring.assigner()
     /** Shards that `Sharding` has asked to release. Each latch opens when the request is resolved. */
     const releasing = new Map<number, Effect.Latch>()
     let joined = { count: 0, atMs: 0 }
@@ -82,7 +84,8 @@ export const make = Effect.fnUntraced(
       const { me } = membership
       if (joined.count !== known.now.joined) joined = { count: known.now.joined, atMs: post.nowMs() }
       const others = members().filter((one) => post.health.get(one.peerId) === "up")
-      const [heirs, standbys] = [owners(), standbysAmong(Ring.eligible(others))]
+      const heirs = owners()
+      const standbys = standbysAmong(Ring.eligible(others))
       const changes: Array<LockChange> = []
       let budget = roomsAtOnce * Math.max(1, 1_000 / game.tickRate / restMs)
       // A draining runner has priority on the registry until its rooms have moved.
@@ -91,7 +94,10 @@ export const make = Effect.fnUntraced(
           isDraining && locksOf(known.now, group).some((lock) => lock?.owner === number)
         )
       let isPrompt: boolean | undefined
-      const mayMove = () => isPrompt ??= shards.replication.moveTiming.mayMove(post.nowMs(), restMs)
+      const mayMove = (): boolean => {
+        isPrompt ??= shards.replication.moveTiming.mayMove(post.nowMs(), restMs)
+        return isPrompt
+      }
       isSettled = true
       // Shards without a standby come first.
       for (

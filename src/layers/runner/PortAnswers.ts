@@ -48,7 +48,8 @@ const makeRoomPages = Effect.fnUntraced(
     /** Reads the few rooms that are awake, instead of searching the archive for them. */
     const playing = Effect.fnUntraced(function*(query: PortQuery, awake: ReadonlySet<RoomId>) {
       const names = [...awake].filter((room) => room > (query.after ?? "")).sort()
-      const [rooms, untilMs] = [[] as Array<ListedRoom>, nowMs() + pageWithinMs]
+      const rooms: Array<ListedRoom> = []
+      const untilMs = nowMs() + pageWithinMs
       for (const room of names) {
         const listing = yield* archive.describe(room)
         if (listing !== null && matches(listing, { ...query, status: "asleep" })) rooms.push({ room, listing })
@@ -87,7 +88,8 @@ const failed = (reason: RoomAnswerOf<"failed">["reason"], detail: string): RoomA
 
 export const make = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, storing: Storing, parts: Changing.Parts & Purging.Parts) {
-    const [{ game, group, post, supervisor }, { archive, versions }] = [context, parts]
+    const { game, group, post, supervisor } = context
+    const { archive, versions } = parts
     const change = Changing.make(context, shards, storing, parts)
     const purge = yield* Purging.make(context, shards, storing, parts)
     const operate = yield* Operating.make(context, shards, storing, parts)

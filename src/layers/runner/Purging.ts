@@ -71,7 +71,8 @@ export const make = Effect.fnUntraced(
     })
 
     const holdingsOf = Effect.fnUntraced(function*(room: RoomId) {
-      const [groups, range] = [yield* archive.allGroups, UndoneRows.rangeOf(room)]
+      const groups = yield* archive.allGroups
+      const range = UndoneRows.rangeOf(room)
       const { found } = yield* archive.search({ groups, ...range, limit: countMax })
       const places = [
         ...groups.flatMap((from) => [room, ExpiredRows.nameOf(room)].map((name) => ({ group: from, room: name }))),

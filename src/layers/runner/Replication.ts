@@ -44,7 +44,10 @@ class Bundles<To> {
   add(to: To, epoch: Epoch, events: ReadonlyArray<Event>, state: Room.RoomState, step = 0): void {
     const { room, seq } = state
     let bundle = this.waiting.get(to)
-    if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [], weight: 0 })
+    if (bundle === undefined) {
+      bundle = { logs: [], epochs: [], steps: [], weight: 0 }
+      this.waiting.set(to, bundle)
+    }
     const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: digestOf(state) } : null
     bundle.epochs.push(epoch)
     bundle.steps.push(step)
@@ -141,7 +144,8 @@ export class Replication {
   held(from: PeerId, { by, fingerprint, shards }: ShardMessageOf<"held">): void {
     if (memberOf(this.locks.registry, by)?.peerId !== from) return
     if (this.noteRules(from, fingerprint)) this.relinked(from)
-    const [nowMs, { waitsForJournal }] = [this.context.nowMs(), this.context]
+    const nowMs = this.context.nowMs()
+    const { waitsForJournal } = this.context
     for (const [number, epoch, step, turn] of shards) {
       const shard = this.owned.get(number)
       if (shard?.lock.epoch !== epoch) continue
@@ -190,7 +194,8 @@ export class Replication {
     const { lock: { epoch, turn }, rooms, shard } = owned
     owned.send(nowMs, (to, next) => {
       if (next !== null && this.withOtherRules.has(this.locks.peerOf(to))) {
-        const [peer, { state, step }] = [this.locks.peerOf(to), next]
+        const peer = this.locks.peerOf(to)
+        const { state, step } = next
         const record = this.rooms.get(state.room)!.records.write(peer, state)
         post.send(peer, { _tag: "record", to, room: state.room, epoch, step, ...record })
       } else if (next !== null) this.toStandbys.add(to, epoch, next.events, next.state, next.step)

@@ -157,7 +157,8 @@ export class RoomJournal {
     const { room, seq } = state
     this.unwritten = []
     this.weight = 0
-    const [before, now] = [this.listing, listed(game, state)]
+    const before = this.listing
+    const now = listed(game, state)
     this.listing = JSON.stringify(now.listing)
     if (events === null || this.wantedAt === seq || state.ended) {
       const row = snapshotRow(game, shard, epoch, state)
@@ -170,7 +171,10 @@ export class RoomJournal {
   }
 
   written({ isSnapshot, seq }: JournalRow, isKept: boolean): void {
-    if (!isKept) return void (this.unwritten = null)
+    if (!isKept) {
+      this.unwritten = null
+      return
+    }
     this.kept = Math.max(this.kept, seq)
     if (isSnapshot) this.wholeAt = Math.max(this.wholeAt, seq)
   }

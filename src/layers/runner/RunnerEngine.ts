@@ -140,7 +140,8 @@ const startEffectDelivery = Effect.fnUntraced(
       },
       settle: (room, settlement) =>
         Effect.sync(() => {
-          const [hosted, reign] = [shards.rooms.get(room), shards.reignOver(room)]
+          const hosted = shards.rooms.get(room)
+          const reign = shards.reignOver(room)
           if (reign === null) return false
           const message = { _tag: "settle", reign, room, ...settlement } as const
           if (hosted === undefined) {
@@ -198,10 +199,12 @@ const resigned =
 const makeContext = Effect.fnUntraced(
   function*({ advertised, journalSync, released = () => {}, undoVersion }: Options) {
     const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
-    const [group, handler] = [groupOf(game), yield* EffectHandler]
+    const group = groupOf(game)
+    const handler = yield* EffectHandler
     const { address, port } = links.place
     const logRefusal = StateAudit.refusals(game)
-    const [config, measure] = [yield* ClusterConfig, yield* ClusterMetrics.make]
+    const config = yield* ClusterConfig
+    const measure = yield* ClusterMetrics.make
     return {
       game,
       group,
@@ -252,7 +255,8 @@ const listen = Effect.fnUntraced(
     const enrolment = yield* Enrolment.make(context, storing)
     const lobby = yield* Lobby.make(context, shards, storing)
     const admitsGateway = yield* makeGatewayGuard(post)
-    const [supervision, { peerId: self }] = [yield* Supervision.ofNode, yield* NodeIdentity]
+    const supervision = yield* Supervision.ofNode
+    const { peerId: self } = yield* NodeIdentity
     supervision.submit = (say, { room }) =>
       Effect.sync(() => {
         const reign = shards.reignOver(room)
@@ -414,7 +418,8 @@ export const layer = (options: Options = {}) =>
       Effect.sync(() => {
         const hasLease = membership.hasLease(nowMs())
         const rooms = (): ReadonlyArray<RoomState> => PeriodicTasks.shownOf(shards)
-        const [trouble, awaitsHandover] = [storing.trouble(), membership.awaitsHandover(nowMs())]
+        const trouble = storing.trouble()
+        const awaitsHandover = membership.awaitsHandover(nowMs())
         return {
           rooms,
           counters,

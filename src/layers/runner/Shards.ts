@@ -235,7 +235,9 @@ export class Shards {
 
   /** Continues a room from this runner's copy. Other rules cannot continue a sealed room, so they only store it. */
   private inherit(shard: OwnedShard, state: RoomState): HostedRoom | null {
-    const [{ context }, { cause }, reign] = [this, shard.lock, this.reignOf(shard)]
+    const { context } = this
+    const { cause } = shard.lock
+    const reign = this.reignOf(shard)
     const change = RulesChange.decide(context, state)
     if (change === null) {
       const { lastMoves, recent } = this.standby.copies.byShard.get(shard.shard)!

@@ -76,7 +76,8 @@ export class Standby {
     if (unconfirmed.size === 0 || !membership.hasLease(nowMs())) return
     const byOwner = new Map<number, Array<readonly [number, Epoch, number, number]>>()
     for (const shard of unconfirmed) {
-      const [lock, copy] = [this.locks.all[shard], copies.byShard.get(shard)]
+      const lock = this.locks.all[shard]
+      const copy = copies.byShard.get(shard)
       if (lock == null || copy?.epoch !== lock.epoch) continue
       if (!byOwner.has(lock.owner)) byOwner.set(lock.owner, [])
       byOwner.get(lock.owner)!.push([shard, lock.epoch, copy.step, copy.turn])

@@ -46,7 +46,8 @@ const reporter = (health: StorageHealth, nowMs: () => number, measure: Measure) 
   }
   update()
   return (access: Access): Effect.Effect<void> => {
-    const [reason, beganMs] = [health.problem(access), sinceMs.get(access)]
+    const reason = health.problem(access)
+    const beganMs = sinceMs.get(access)
     if ((reason === null) === (beganMs === undefined)) return Effect.void
     if (beganMs === undefined) sinceMs.set(access, nowMs())
     else sinceMs.delete(access)
@@ -99,7 +100,8 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
   /** Returns whether the storage responded. */
   const learn = (operation: Operation, request: Effect.Effect<Registry, ClusterStorageError>): Effect.Effect<boolean> =>
     Effect.suspend(() => {
-      const [askedMs, before] = [nowMs(), known.now.version]
+      const askedMs = nowMs()
+      const before = known.now.version
       return Effect.map(ask(operation, request), (registry) => {
         if (registry === null) return false
         if (registry.version < before) throw emptied()

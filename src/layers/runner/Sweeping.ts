@@ -43,7 +43,10 @@ export const make = Effect.fnUntraced(function*(
   })
   let undo = versions.undo()
   const waiting = (): ReadonlyArray<OwnedShard> => {
-    if (undo !== versions.undo()) [undo, turn] = [versions.undo(), { ...turn, swept: new WeakSet(), closedVersion: 0 }]
+    if (undo !== versions.undo()) {
+      undo = versions.undo()
+      turn = { ...turn, swept: new WeakSet(), closedVersion: 0 }
+    }
     return storing.hasRooms ? [...shards.owned.values()].filter((shard) => !turn.swept.has(shard)) : []
   }
 
@@ -90,7 +93,8 @@ export const make = Effect.fnUntraced(function*(
   )
 
   const look = Effect.gen(function*() {
-    const [fresh, { swept }] = [waiting(), turn]
+    const fresh = waiting()
+    const { swept } = turn
     if (fresh.length === 0) return
     if (versions.undo() === "waiting") yield* warnOfWait
     for (const from of yield* answered(versions.others)) {

@@ -41,8 +41,10 @@ export const undoneRow = ({ lock: { epoch }, shard }: OwnedShard, state: RoomSta
 export const make = (context: RunnerContext, shards: Shards, storing: Storing, versions: Versions): Keep => {
   const { group } = context
   const keep = Effect.fnUntraced(function*(state: RoomState) {
-    const [{ room, seq }, name] = [state, nameOf(state)]
-    const [rows, copies] = [yield* storing.journal(group, room), yield* storing.journal(group, name)]
+    const { room, seq } = state
+    const name = nameOf(state)
+    const rows = yield* storing.journal(group, room)
+    const copies = yield* storing.journal(group, name)
     const owned = shards.owned.get(shardOf(group, room))
     if (rows === null || copies === null || owned === undefined) return later
     const present = shards.rooms.get(room)?.state ?? Namesakes.read(context, group, rows)?.state ?? undefined

@@ -21,7 +21,8 @@ type UndoStage = "waiting" | "begun" | "over"
  * again, it is a new deploy, unless a runner that joins after it asks for the undo too.
  */
 const followUndo = Effect.fnUntraced(function*({ game, membership, undoVersion = 0 }: RunnerContext) {
-  const [known, links] = [yield* KnownRegistry, yield* PeerLinks]
+  const known = yield* KnownRegistry
+  const links = yield* PeerLinks
   const isCovered = (version: number): boolean => version > game.version && version <= undoVersion
   /** The linked peers that ask for this undo. */
   const asking = new Set<PeerId>()

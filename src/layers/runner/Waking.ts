@@ -110,7 +110,8 @@ export const make = Effect.fnUntraced(
 
     const load = Effect.fnUntraced(
       function*(room: RoomId, options?: RoomOptions | Opener | null, purpose: Demand | "close" = "client") {
-        const [shard, hosted] = [shards.owned.get(shardOf(group, room)), shards.rooms.get(room)]
+        const shard = shards.owned.get(shardOf(group, room))
+        const hosted = shards.rooms.get(room)
         // An ended room is unloaded as soon as its last event is in the journal.
         if (hosted?.state.sealed !== undefined) return yield* outdated
         if (hosted !== undefined) return hosted.state.ended ? yield* away : hosted

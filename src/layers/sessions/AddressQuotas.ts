@@ -68,7 +68,8 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
       if (rooms.isOpening(room)) rooms.left(room, holder)
       return false
     }
-    const [charge, seemsNew] = [seats.add(room, token, holder), rooms.isOpening(room)]
+    const charge = seats.add(room, token, holder)
+    const seemsNew = rooms.isOpening(room)
     const refund = (wasOwn: boolean): void => {
       charge.isVisit = wasOwn
       if (wasOwn && seemsNew) rooms.release(room)

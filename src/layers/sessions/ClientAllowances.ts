@@ -17,7 +17,9 @@ const ownLeast = 2_048
 const guesses = { perSecond: 0.2, atOnce: 20, accountsPerAddress: 4 }
 
 const configured = Effect.gen(function*() {
-  const [given, capacity, hasAccounts] = [yield* AddressLimits, yield* Capacity, (yield* Accounts) !== null]
+  const given = yield* AddressLimits
+  const capacity = yield* Capacity
+  const hasAccounts = (yield* Accounts) !== null
   const explicit: Partial<PerAddress> = given === usual ? {} : given.explicit ?? given
   return { capacity, explicit, hasAccounts, limits: limitsOf({ usual, explicit, capacity, hasAccounts }) }
 })
@@ -38,7 +40,8 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
     here: Math.max(capacity.screens, ownLeast)
   })
   const bucketsOf = (factor: number) => new SourceBuckets(factor * guesses.perSecond, factor * guesses.atOnce)
-  const [byAccount, byAddress] = [bucketsOf(1), bucketsOf(hasAccounts ? guesses.accountsPerAddress : 1)]
+  const byAccount = bucketsOf(1)
+  const byAddress = bucketsOf(hasAccounts ? guesses.accountsPerAddress : 1)
 
   const limiter = new LogLimiter()
   const report = (quota: Resource | "codes", per: "account" | "address" | "node", { account, name }: Holder): void => {

@@ -84,7 +84,8 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
       Effect.flatMap((held) =>
         forEachSeat(held, (number) => {
           session.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
-          const [name, grant] = [seat.account && held.name(), held.grant()]
+          const name = seat.account && held.name()
+          const grant = held.grant()
           session.send(
             encode({ _tag: "seated", subscription, room, seat: number, ...name && { name }, ...grant && { grant } })
           )

@@ -109,7 +109,8 @@ const stepMs = 50
  * The limit on absences that pause no match. If more players fall silent at once, the outage is probably at this node's end.
  * They are back within seconds, and logging all their absences and returns would overload it.
  */
-const [absencesPerSecond, absencesAtOnce] = [25, 100]
+const absencesPerSecond = 25
+const absencesAtOnce = 100
 const postponedMs = 1_000
 
 type Run = (effect: Effect.Effect<void>) => void

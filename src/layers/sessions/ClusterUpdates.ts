@@ -61,7 +61,10 @@ class Form {
   /** The message for a client that holds `base`. */
   bodyAfter(base: Form | null): Uint8Array {
     const { details, log, rooms } = this
-    if (base === null) return this.whole ??= encode({ _tag: "cluster", ...details, log, rooms })
+    if (base === null) {
+      this.whole ??= encode({ _tag: "cluster", ...details, log, rooms })
+      return this.whole
+    }
     const body = this.changes.get(base) ?? encode({
       _tag: "changes",
       ...this.news !== base.news && { details },
@@ -124,7 +127,8 @@ class Edition {
   }
 
   get roundTrips(): Uint8Array {
-    return this.roundTripsBody ??= encode({ _tag: "round-trips", host: this.view.host, nodes: this.view.nodes })
+    this.roundTripsBody ??= encode({ _tag: "round-trips", host: this.view.host, nodes: this.view.nodes })
+    return this.roundTripsBody
   }
 
   /** Whether a client that gets the list needs its own room in addition. */
@@ -165,10 +169,9 @@ class Edition {
       ...this.unavailable.has(own) ? [own as RoomId] : [],
       ...hasList ? unavailableRooms.filter(isListed) : []
     ].slice(0, roomsMax)
-    const shared = this.details[Number(isNearby)] ??= {
-      ...rest,
-      elsewhere: isNearby ? [...this.nearby, ...pages] : pages
-    }
+    const shared = this.details[Number(isNearby)]
+      ?? { ...rest, elsewhere: isNearby ? [...this.nearby, ...pages] : pages }
+    this.details[Number(isNearby)] = shared
     const details = unavailable.length === 0 ? shared : { ...shared, unavailableRooms: unavailable }
     const form = new Form(details, log, withRoom(hasList ? listed : [], byName.get(own)))
     this.forms.set(key, form)

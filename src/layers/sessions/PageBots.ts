@@ -70,7 +70,8 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const run = yield* runner<GameClient | CurrentGame>("added bots")
   const byRoom = new Map<RoomId, RoomBots>()
   const botsMax = Math.max(botsLeast, Math.floor((yield* Capacity).screens / clientsPerBot))
-  const [allowance, sponsors] = [quotas.allowances.bots, new WeakMap<object, Sponsor>()]
+  const allowance = quotas.allowances.bots
+  const sponsors = new WeakMap<object, Sponsor>()
 
   const seats = new WeakMap<SavedBot, Complete.HeldSeat>()
   const saved = new Set(store?.found.bots)
@@ -91,7 +92,8 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     const next = seated.includes(sponsor.holder) ? undefined : seated.find((one) => allowance.refusal(one) === null)
     if (next === undefined) return
     allowance.add(sponsor.holder, -1)
-    allowance.add(sponsor.holder = next, 1)
+    sponsor.holder = next
+    allowance.add(next, 1)
   }
 
   /** Removes one bot for each person who joins, and all bots when the last person leaves. */

@@ -48,7 +48,8 @@ const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["o
     ClusterConfig,
     NodeIdentity
   ])
-  const [saves, links] = [(yield* PageStore) !== null, Option.getOrNull(yield* Effect.serviceOption(PeerLinks))]
+  const saves = (yield* PageStore) !== null
+  const links = Option.getOrNull(yield* Effect.serviceOption(PeerLinks))
   const isStored = saves || (yield* DiskHealth) !== null
   const { version } = game
   const turnedAway = new WeakSet<ClientSession>()
@@ -320,7 +321,8 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   }
   const handlers: Handlers = { now, receive, broke: countRejection, gone, hear: timeouts.hear }
   const owner: SessionOwner = { now, remind: timeouts.remind, disputed: disputing(gameClient, run) }
-  const [activity, unnamedSource] = [yield* Activity, unnamedSources()]
+  const activity = yield* Activity
+  const unnamedSource = unnamedSources()
   const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
     if (activity?.isTab) activity.stir()
     const session = new ClientSession(socket, quotas.connect(source), metrics, owner)

@@ -102,7 +102,8 @@ export const make = Effect.fnUntraced(
       if (!deadlines.has(session)) return Effect.void
       if (error._tag === "Obstacle") return Effect.sync(() => defer(session, message, error.detail))
       const { isTemporary, why } = groundsIn(error) ?? {}
-      const [{ reason }, detail] = [error, error.detail.slice(0, reasonLengthMax)]
+      const { reason } = error
+      const detail = error.detail.slice(0, reasonLengthMax)
       if (reason === "failed") {
         defer(session, message, "The server could not check your sign-in. Try again.")
         return report("onAuth", error.detail, [message.token ?? ""])

@@ -16,7 +16,8 @@ export const make = ({ gapIn, index, read }: SleepStore): RoomArchive => ({
     }),
   due: (query) => Effect.sync(() => index.due.page(query)),
   read: Effect.fnUntraced(function*(room) {
-    const [file, gap] = [yield* Effect.mapError(read(room), away), gapIn(room)]
+    const file = yield* Effect.mapError(read(room), away)
+    const gap = gapIn(room)
     if (gap !== null) return yield* new ArchiveError({ reason: "unreadable", detail: gap.detail })
     return file?.state == null ? null : withRules(file.state, file.sleeper.version)
   })

@@ -42,7 +42,8 @@ export class Batches {
     const { nowMs } = this.parts.context
     return Effect.gen(this, function*() {
       for (let done = 0; done < rooms.length;) {
-        const [{ size }, beganMs] = [this, nowMs()]
+        const { size } = this
+        const beganMs = nowMs()
         this.size = sizeMin
         const moved = yield* move(rooms.slice(done, done + size))
         done += moved

@@ -36,13 +36,15 @@ export class CopyProgress {
 
   /** `mainSeq` is the position of this node's main room, for `look`. */
   begin(peer: PeerId, mainSeq = 0): void {
-    const [status, reportAtMs] = [{ copied: 0, left: null }, this.nowMs() + firstReportMs]
+    const status = { copied: 0, left: null }
+    const reportAtMs = this.nowMs() + firstReportMs
     this.copy = { peer, mainSeq, status, activeAtMs: -Infinity, reportAtMs, isReported: false }
   }
 
   /** Counts only between `begin` and `end`. */
   advance(rooms: number, left: number | null): Effect.Effect<void> {
-    const [{ copy }, nowMs] = [this, this.nowMs()]
+    const { copy } = this
+    const nowMs = this.nowMs()
     if (copy === null) return Effect.void
     const copied = copy.status.copied + rooms
     copy.status = { copied, left }

@@ -97,8 +97,11 @@ const storeFetched = Effect.fnUntraced(function*(exchange: Exchange, room: RoomI
 /** Owes the peer the bucket's rooms that are newer here, and returns the marks that are newer there. */
 const compareBucket = Effect.fnUntraced(function*(exchange: Exchange, bucket: number, hash: number) {
   const { hosting: { reign }, parts, parts: { calls, stored: { index, outranks } }, peer } = exchange
-  const [lacking, newer] = [new Set(index.entriesIn(bucket).map(({ room }) => room)), [] as Array<RoomId>]
-  for (let [after, isLast]: [RoomId | null, boolean] = [null, hash === 0]; !isLast;) {
+  const lacking = new Set(index.entriesIn(bucket).map(({ room }) => room))
+  const newer: Array<RoomId> = []
+  let after: RoomId | null = null
+  let isLast = hash === 0
+  while (!isLast) {
     const request = { _tag: "list", bucket, after, withDamaged: true } as const
     const marks: ReadonlyArray<ListedMark> = (yield* calls.call(peer, reign, request)).marks
     for (const mark of marks) {
@@ -107,7 +110,8 @@ const compareBucket = Effect.fnUntraced(function*(exchange: Exchange, bucket: nu
       if (isWanted(parts, mark)) newer.push(mark.room)
     }
     yield* exchange.progressed(0, null)
-    ;[after, isLast] = [marks.at(-1)?.room ?? null, marks.length < marksPerReplyMax]
+    after = marks.at(-1)?.room ?? null
+    isLast = marks.length < marksPerReplyMax
   }
   for (const room of lacking) exchange.owe(room)
   return newer
@@ -140,7 +144,10 @@ const sendOwed = (exchange: Exchange): Effect.Effect<void, Failed> => {
   const rooms = [...owed]
   exchange.sending = rooms.length
   owed.clear()
-  const sent = (count: number) => exchange.progressed(count, (exchange.sending -= count) + owed.size)
+  const sent = (count: number) => {
+    exchange.sending -= count
+    return exchange.progressed(count, exchange.sending + owed.size)
+  }
   return batches.each(rooms, (batch) => Effect.tap(batches.put(batch, exchange.sending + owed.size), sent)).pipe(
     Effect.tapError(() => Effect.sync(() => rooms.slice(-exchange.sending).forEach((room) => owed.add(room))))
   )
@@ -162,7 +169,8 @@ const runExchange = Effect.fnUntraced(function*(exchange: Exchange) {
   for (let reported = ""; context.hosting === hosting;) {
     const result = yield* Effect.either(exchangeRound(exchange))
     if (result._tag === "Right" || context.hosting !== hosting) continue
-    if (reported !== (reported = result.left.detail)) {
+    if (result.left.detail !== reported) {
+      reported = result.left.detail
       yield* Effect.annotateLogs(Effect.logWarning("cannot copy sleeping rooms, retrying"), { peer, reason: reported })
     }
     yield* Effect.sleep(retryAfterMs)
@@ -269,7 +277,8 @@ export const make = (parts: Parts, ended: (head: typeof SyncAnswer.Type["heads"]
         if (!exchange.offered.has(room)) exchange.owe(room)
         exchange.offered.add(room)
       }
-      return exchange.isAdmitted ||= exchange.isInStep
+      exchange.isAdmitted ||= exchange.isInStep
+      return exchange.isAdmitted
     },
     /** The host has stored a newer file of the room. */
     changed: (room: RoomId): void => all(context.hosting).forEach((exchange) => exchange.owe(room)),

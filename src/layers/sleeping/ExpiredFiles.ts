@@ -26,7 +26,8 @@ export const open = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, names
   const of = (room: RoomId): ReadonlyArray<Entry> => entries.get(room) ?? []
   const find = ({ room, seed }: Pick<Entry, "room" | "seed">) => of(room).find((one) => one.seed === seed)
   const all = (): ReadonlyArray<Entry> => [...entries.values()].flat()
-  let [latestDueMs, wereOld] = [0, new Set<Entry>()]
+  let latestDueMs = 0
+  let wereOld = new Set<Entry>()
 
   const read = (name: string): Effect.Effect<ExpiredCopy | null, JournalError> =>
     Effect.tap(
@@ -62,7 +63,8 @@ export const open = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, names
     remove,
     /** Stores the copy durably, unless this node has one that is as new. */
     keep: Effect.fnUntraced(function*(copy: ExpiredCopy) {
-      const [entry, other] = [entryOf(copy), find(copy.state)]
+      const entry = entryOf(copy)
+      const other = find(copy.state)
       if (other !== undefined && compareHeads(entry, other) <= 0) return
       // An earlier attempt may have left a part of the file.
       yield* disk.remove(entry.name)
@@ -74,7 +76,8 @@ export const open = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, names
       wallMs >= latestDueMs ? [] : all().filter((entry) => Expiry.wasEarly(entry, wallMs)),
     /** The copies to delete. Call it every `Expiry.checkEveryMs`. */
     outdated: (wallMs: number): ReadonlyArray<Entry> => {
-      const [before, sorted] = [wereOld, all().toSorted((a, b) => b.dueAtMs - a.dueAtMs)]
+      const before = wereOld
+      const sorted = all().toSorted((a, b) => b.dueAtMs - a.dueAtMs)
       wereOld = new Set(sorted.filter((entry, at) => at >= sleepersMax || Expiry.isOld(entry, wallMs)))
       return [...wereOld].filter((entry) => before.has(entry))
     }

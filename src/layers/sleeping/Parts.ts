@@ -42,7 +42,8 @@ export const evict = ({ context, stored }: Parts, room: RoomId): void => {
 /** Call it with the lock held, after the file was stored. Drops the awake copy of its room, unless that is newer. */
 export const dropAwakeCopy = (parts: Parts, { sleeper, state }: SleeperFile.SleeperFile, reign: ReignRef): void => {
   const { context: { game, rooms, rules, store }, stored: { index, outranks } } = parts
-  const [latest, awake] = [index.get(sleeper.room), store.get(sleeper.room)?.state]
+  const latest = index.get(sleeper.room)
+  const awake = store.get(sleeper.room)?.state
   if (latest === undefined || awake === undefined) return
   const mark = markOf(game.version, awake)
   const isReplaced = outranks(latest, mark)

@@ -27,10 +27,8 @@ const barred = (detail: string): Barred => ({ reason: "migration", detail })
 
 /** `version` is the one that saved the state. */
 export const reopened = ({ changeOf, game }: Rules, version: number, given: RoomState): Reopened | Barred => {
-  const [state, saved] = [
-    withRules(given, version),
-    `Room "${given.room}" was saved by version ${version} of ${game.name}`
-  ]
+  const state = withRules(given, version)
+  const saved = `Room "${given.room}" was saved by version ${version} of ${game.name}`
   if (wear(state) > wornMax) return barred(`${saved}, but its counters are out of range.`)
   const change = changeOf(state)
   if (change !== null) return change._tag === "stranded" ? barred(change.problem) : { state, change }

@@ -14,7 +14,8 @@ const dayMs = 86_400_000
 /** Copies a file that `next` does not continue. Call it before `next` is written, so that no crash comes in between. */
 export const keep = Effect.fnUntraced(
   function*(disk: Disk, game: AnyGame, before: Files, next: SleeperFile.SleeperFile) {
-    const [{ name, sleeper: old }, { sleeper, state }] = [before, next]
+    const { name, sleeper: old } = before
+    const { sleeper, state } = next
     const lost = old === null || old.ended === true ? 0 : eventsLost(old, sleeper, state)
     if (old !== null && lost === 0) return
     const bytes = yield* disk.read(name)

@@ -59,7 +59,8 @@ export const scan = Effect.fnUntraced(
     const losers: Array<string> = []
     const reserved = new Map<string, Reservation | null>()
     for (const [at, { key, name, version }] of all.entries()) {
-      const [found, before] = [read[at]!, files.get(key)]
+      const found = read[at]!
+      const before = files.get(key)
       const isRelated = typeof found === "string"
         ? version === game.version || migratesFrom(game, version)
         : SleeperFile.isRelated(game, found)

@@ -46,7 +46,8 @@ const makeRoomFiles = (disk: Disk, { files, index, segments }: Loaded, expired: 
   }
 
   const read = Effect.fnUntraced(function*(room: RoomId, key: string) {
-    const [sleeper, stored] = [index.get(room), filesOf(room, key)]
+    const sleeper = index.get(room)
+    const stored = filesOf(room, key)
     if (sleeper?.ended === true) {
       const kept = expired.find(sleeper)
       return SleeperFile.ofEnd(sleeper, kept && (yield* expired.read(kept.name)))

@@ -22,7 +22,9 @@ export interface SleeperFile {
   readonly bytes: Uint8Array
 }
 
-const [readSleeper, readState, readCopy] = [bodyReader(Sleeper), bodyReader(RoomSnapshot), bodyReader(ExpiredCopy)]
+const readSleeper = bodyReader(Sleeper)
+const readState = bodyReader(RoomSnapshot)
+const readCopy = bodyReader(ExpiredCopy)
 
 export const encode = (...records: ReadonlyArray<unknown>): Uint8Array =>
   new FrameWriter().write(records.map((record) => ({ kind: 1, body: encodeBody(record, "msgpack") })))

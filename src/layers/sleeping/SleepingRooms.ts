@@ -133,7 +133,8 @@ const repairEveryMs = 2_000
 const saveIndex = Effect.fnUntraced(function*({ saveIndex }: SleepStore) {
   for (let reported = "";; yield* Effect.sleep(saveEveryMs)) {
     const result = yield* Effect.either(saveIndex)
-    if (result._tag === "Right" || reported === (reported = result.left.detail)) continue
+    if (result._tag === "Right" || result.left.detail === reported) continue
+    reported = result.left.detail
     yield* Effect.annotateLogs(Effect.logWarning("cannot save the index of sleeping rooms"), { reason: reported })
   }
 })
@@ -330,10 +331,8 @@ const make = Effect.gen(function*() {
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
   const { ended, journal } = yield* reconcileJournal(stored, mayBeStale, (room) => copying?.changed(room))
   const [clock, detector] = yield* Effect.all([Effect.clock, Complete.FailureDetector])
-  const [archive, progress] = [
-    ArchiveFiles.make(stored),
-    new CopyProgress(() => Monotonic.nowMs(clock))
-  ]
+  const archive = ArchiveFiles.make(stored)
+  const progress = new CopyProgress(() => Monotonic.nowMs(clock))
   yield* detector.excuseStall(() => progress.isMoving)
 
   return Context.make(Decorated, { journal, replica: (replica) => watchers.replica(replica) }).pipe(
@@ -348,7 +347,8 @@ const make = Effect.gen(function*() {
       Effect.flatMap(runner("sleeping rooms"), (fork) => {
         const run: Parts["run"] = (task) => fork(task, { immediate: false })
         const parts: Parts = { ...host, ...rest, archive, stored, known, run, calls: new Calls(host.context.links) }
-        return hooksOf(parts, copying = Copying.make(parts, ended), watchers, election, progress)
+        copying = Copying.make(parts, ended)
+        return hooksOf(parts, copying, watchers, election, progress)
       }))
   )
 })

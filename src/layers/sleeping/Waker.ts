@@ -41,7 +41,8 @@ export const make = (
     )
 
   return Effect.gen(function*() {
-    const [sinceMs, beganMs] = [Math.round(wallMs()) - recentMs, nowMs()]
+    const sinceMs = Math.round(wallMs()) - recentMs
+    const beganMs = nowMs()
     for (let pages = 0; pages < pagesPerLook && nowMs() - beganMs < lookWithinMs; pages++) {
       const page = yield* pageAfter(cursor)
       const next = page[duePerPage - 1] ?? null

@@ -172,7 +172,8 @@ const alarms = (
     if (nowMs() < nextLookMs || !mayWake(hosting)) return
     restore(hosting)
     wakeUndone(hosting)
-    const [isDue, nextMs] = [index.due.mayHave(wallMs()), nowMs() + lookEveryMs]
+    const isDue = index.due.mayHave(wallMs())
+    const nextMs = nowMs() + lookEveryMs
     nextLookMs = isDue ? Infinity : nextMs
     if (isDue) run(Effect.map(look, () => nextLookMs = nextMs))
   }
@@ -267,7 +268,8 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
       if (_tag === "settle" || _tag === "quit-seat") return Effect.succeed(true)
       if (restoring.want(hosting, room)) return Effect.succeed(false)
       want(hosting, room)
-      const [state, sleeper] = [store.get(room)?.state, index.get(room)]
+      const state = store.get(room)?.state
+      const sleeper = index.get(room)
       if (state !== undefined) {
         // The room may have been resting, and the request would have to be repeated.
         return Effect.map(ordering.order(hosting, room, sequencer.catchUp(state)), () => store.get(room) !== undefined)

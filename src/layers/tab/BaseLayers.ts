@@ -18,7 +18,8 @@ import * as TunnelsLinks from "./tunnel/TunnelsLinks.ts"
 const pausesMs = { first: 1_000, most: 120_000 }
 
 const checkSpeed = Effect.gen(function*() {
-  const [directory, page] = [yield* Directory.Directory, yield* PageThread]
+  const directory = yield* Directory.Directory
+  const page = yield* PageThread
   for (let pauseMs = pausesMs.first; yield* page.isSlow; pauseMs = Math.min(2 * pauseMs, pausesMs.most)) {
     directory.set({ isSlow: true })
     yield* Effect.sleep(pauseMs)

@@ -35,8 +35,12 @@ const firstViewMs = 250
 
 const make = Effect.gen(function*() {
   const [links, directory, role, company] = yield* Effect.all([TabLinks, Directory, TabRole, Company])
-  const [stored, { reject }, run] = [yield* StoredCheckpoint, yield* PeerLinks, yield* runner("checkpoints")]
-  const [tunnels, rota, due] = [yield* Tunnels, new Rota(), Effect.unsafeMakeLatch(false)]
+  const stored = yield* StoredCheckpoint
+  const { reject } = yield* PeerLinks
+  const run = yield* runner("checkpoints")
+  const tunnels = yield* Tunnels
+  const rota = new Rota()
+  const due = Effect.unsafeMakeLatch(false)
   let source: { readonly id: PeerId; readonly parts: Assembler; isAnswered: boolean } | null = null
 
   const subscribers = new Map<PeerId, Subscriber>()

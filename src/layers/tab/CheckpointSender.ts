@@ -60,7 +60,8 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
     Election
   ])
   const [{ lastSeen }, directory, clock] = yield* Effect.all([Company, Directory, Effect.clock])
-  const [{ rules }, encoder] = [directory.own(), new ContentsEncoder()]
+  const { rules } = directory.own()
+  const encoder = new ContentsEncoder()
   const nowMs = (): number => Monotonic.nowMs(clock)
   const warnOfSize = yield* Effect.once(Effect.logWarning(
     `The rooms exceed ${checkpointBytesMax} bytes, so light clients get no copy of them. Set "replicas" to "all".`
@@ -72,7 +73,8 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
     if (reign === null || role === "electing" || lastSeen.away !== null) return null
     const contents = contentsOf(ordering, rules)
     if (!contents.rooms.some(({ room }) => room === mainRoom)) return null
-    const [body, position] = [encoder.encode(contents), positionOf([...contents.rooms, ...contents.ends])!]
+    const body = encoder.encode(contents)
+    const position = positionOf([...contents.rooms, ...contents.ends])!
     const header = { format: checkpointFormat, reign: storedPartOf(reign), rules, position }
     return { ...header, bytes: body.length, sum: sumOf(body), body }
   }
@@ -121,7 +123,8 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
   })
   const serveNext = Effect.gen(function*() {
     due.unsafeClose()
-    const [turn, atMs] = [rota.next(isFree), nowMs()]
+    const turn = rota.next(isFree)
+    const atMs = nowMs()
     const woken = Effect.zipRight(due.await, Effect.sleep(settleMs))
     if (turn === null) return yield* rota.behind.length > 0 ? Effect.sleep(retryMs) : woken
     if (turn.atMs > atMs) return yield* Effect.timeoutOption(woken, Math.ceil(turn.atMs - atMs))

@@ -68,7 +68,8 @@ const make = Effect.gen(function*() {
   const [setup, directory, links, party] = yield* Effect.all([TabSetup, Directory, TabLinks, WiderParty])
   const [stored, { nameOf }, clock] = yield* Effect.all([StoredCheckpoint, PartyLinks, Effect.clock])
   const { game, replicas = usualReplicas, store } = setup
-  const [heard, epochs] = [yield* HeardReplicas, new UsedEpochs()]
+  const heard = yield* HeardReplicas
+  const epochs = new UsedEpochs()
   const { crowd } = presenceAt(yield* Meeting)
   const values = yield* StoredValues.make(store, "company record")
   /** Undefined if there is no entry. A damaged one counts as the value that makes the tab most `cautious`. */
@@ -85,8 +86,10 @@ const make = Effect.gen(function*() {
   const monotonicMs = (): number => Monotonic.nowMs(clock)
   const { id: self, rules } = directory.own()
   const lastSeen = new LastSeenPeers(self, present ?? [], nowMs())
-  const [last, listeners] = [{ record: String(present), wait: "" }, [] as Array<() => void>]
-  let [engine, hostlessSinceMs]: [EngineView | null, number | null] = [null, monotonicMs()]
+  const last = { record: String(present), wait: "" }
+  const listeners: Array<() => void> = []
+  let engine: EngineView | null = null
+  let hostlessSinceMs: number | null = monotonicMs()
 
   const cards = (): ReadonlyArray<Card> =>
     [...directory.others().values()].filter(({ card, via }) =>
@@ -110,7 +113,10 @@ const make = Effect.gen(function*() {
       absent: isAsking && canContinue() ? absent.map(nameOf) : null,
       isReconnecting: lastSeen.away === "frozen" && isBehind
     }
-    if (last.wait !== (last.wait = JSON.stringify(wait))) setup.onWait?.(wait)
+    const text = JSON.stringify(wait)
+    if (text === last.wait) return
+    last.wait = text
+    setup.onWait?.(wait)
   }
   const publish = (peers: Nodes, hasHost: boolean): void => {
     const position = hasHost ? null : ownPosition()
@@ -124,7 +130,8 @@ const make = Effect.gen(function*() {
   }
   const look = (hasPlayed = false): void => {
     lastSeen.look(nowMs())
-    const [peers, hasHost] = [peersOf(), engine?.hasHost() ?? directory.host() !== null]
+    const peers = peersOf()
+    const hasHost = engine?.hasHost() ?? directory.host() !== null
     hostlessSinceMs = hasHost ? null : hostlessSinceMs ?? monotonicMs()
     // A crowd takes turns to bid, to call the roll and to dial.
     const hostlessMs = monotonicMs() - (hostlessSinceMs ?? Infinity) - 3 * crowd.spreadMs
@@ -132,9 +139,13 @@ const make = Effect.gen(function*() {
     if (hasPlayed && hasHost) lastSeen.played(peers, nowMs())
     if (setup.takeChoice?.() === true) lastSeen.dismiss()
     const record = lastSeen.record(peers)
-    if (last.record !== (last.record = String(record))) values.write(keys.present, record)
+    if (String(record) !== last.record) {
+      last.record = String(record)
+      values.write(keys.present, record)
+    }
     if (!hadLightClients && replicas !== "all" && directory.others().size >= replicas) {
-      values.write(keys.hadLightClients, hadLightClients = true)
+      hadLightClients = true
+      values.write(keys.hadLightClients, true)
     }
     const runs = heard.list().map(({ endpoint, peerId }) => `${peerId} ${endpoint}`)
     epochs.hearReplicas(runs, engine === null && lastSeen.away === null ? stored.position() : null, hasHost)

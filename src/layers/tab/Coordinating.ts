@@ -35,7 +35,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [directory, links, clock] = yield* Effect.all([Directory, TabLinks, Effect.clock])
   const { id: self, rules } = directory.own()
   const lag = new Lag()
-  let [coordinator, offeredAtMs] = [null as Coordinator | null, -Infinity]
+  let coordinator = null as Coordinator | null
+  let offeredAtMs = -Infinity
 
   /** Null unless this tab coordinates. */
   const situationUnder = Effect.fnUntraced(function*(host: PeerId, hasRooms: boolean) {
@@ -68,7 +69,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       coordinator = null
       return directory.set({ plan: undefined })
     }
-    const { handOverTo, ...plan } = (coordinator ??= new Coordinator(slackMs)).step(situation, nowMs)
+    coordinator ??= new Coordinator(slackMs)
+    const { handOverTo, ...plan } = coordinator.step(situation, nowMs)
     directory.set({ plan: plan.promoted.length + plan.demoted.length > 0 ? plan : undefined })
     if (handOverTo === null || nowMs - offeredAtMs < offerAgainMs) return
     if (yield* server.handOver(handOverTo)) offeredAtMs = nowMs

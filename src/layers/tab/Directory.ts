@@ -34,7 +34,9 @@ export const linkedCards = (directory: DirectoryService): ReadonlyArray<Card> =>
 
 export const make = (first: Card): DirectoryService => {
   const listeners = new Set<() => void>()
-  let [own, isSettled, pending] = [first, false, 0]
+  let own = first
+  let isSettled = false
+  let pending = 0
   let others: ReadonlyMap<PeerId, Entry> = new Map()
 
   const notify = (): void => {

@@ -20,7 +20,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [directory, links, meeting, party] = yield* Effect.all([Directory, TabLinks, Meeting, WiderParty])
   const clock = yield* DriverClock.make
   const table = new CardTable(directory.own().id)
-  const [{ crowd }, slackMs] = [presenceAt(meeting), slackWithin((yield* ClusterConfig).suspectAfterMs)]
+  const { crowd } = presenceAt(meeting)
+  const slackMs = slackWithin((yield* ClusterConfig).suspectAfterMs)
   let bidAtMs = -Infinity
 
   const publish = (): void => {
@@ -39,8 +40,10 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     bidAtMs = clock.nowMs()
     bidding.set(bidAtMs + bidEveryMs)
   }
-  const [expiry, bidding] = [new Alarm(clock, publish), new Alarm(clock, bid)]
-  const [urgent, batch] = [new Alarm(clock, () => send(true)), new Alarm(clock, () => send(false))]
+  const expiry = new Alarm(clock, publish)
+  const bidding = new Alarm(clock, bid)
+  const urgent = new Alarm(clock, () => send(true))
+  const batch = new Alarm(clock, () => send(false))
 
   const channel = yield* links.channel("cards", CardNews, (from, news) => {
     table.receive(from, news)

@@ -73,7 +73,8 @@ export class EngineRuns<R> {
     yield* this.preload
     const { code, wanted } = this
     if (code === null || wanted === null) return this.enter("light")
-    const scope = this.scope = yield* Scope.make()
+    const scope = yield* Scope.make()
+    this.scope = scope
     // Forked first and so closed last: a host needs its peers to hand over.
     const joined = yield* Scope.fork(scope, scope.strategy)
     const services = yield* Layer.buildWithScope(Layer.fresh(code(wanted)), scope)

@@ -25,7 +25,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const server = yield* Complete.GameServer
   const presence = yield* TabPresence
   const { peerId: self } = yield* NodeIdentity
-  const [links, own] = [yield* PeerLinks, rulesOf(yield* CurrentGame)]
+  const links = yield* PeerLinks
+  const own = rulesOf(yield* CurrentGame)
   let hosting: { readonly epoch: number; readonly sinceMs: number } | null = null
 
   const look = Effect.gen(function*() {
@@ -33,7 +34,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     if (role !== "host" || reign === null) return
     const nowMs = yield* Clock.currentTimeMillis
     if (hosting?.epoch !== reign.epoch) hosting = { epoch: reign.epoch, sinceMs: nowMs }
-    const [health, tooSlow] = [yield* detector.health, yield* detector.tooSlow]
+    const health = yield* detector.health
+    const tooSlow = yield* detector.tooSlow
     // If the game or a common machine is the cause, the others are only about to be found too slow.
     const well = tooSlow.includes(self) ? yield* detector.well : null
     const able = new Set((yield* links.peers).flatMap(({ peerId, rules = own }) => isSame(rules, own) ? peerId : []))

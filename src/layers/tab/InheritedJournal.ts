@@ -23,9 +23,12 @@ const checkpointLagMs = 60_000
 /** Null if the checkpoint is unreadable. A room that these rules cannot load is blocked. */
 const open = Effect.fnUntraced(function*(checkpoint: Checkpoint) {
   yield* checkFormat(checkpoint)
-  const [game, contents] = [yield* CurrentGame, decodeContents(checkpoint.body)]
+  const game = yield* CurrentGame
+  const contents = decodeContents(checkpoint.body)
   if (contents === null || contents.rooms.some((state) => wear(state) > wornMax)) return null
-  const [rules, rooms, blocked] = [rulesOf(game), new Set(contents.rooms), [...contents.blocked]]
+  const rules = rulesOf(game)
+  const rooms = new Set(contents.rooms)
+  const blocked = [...contents.blocked]
   for (const state of contents.rooms) {
     const loaded = mayRun(rules, state) ? load(game, state) : null
     if (loaded?._tag !== "blocked") continue
@@ -41,7 +44,8 @@ const takeIn = Effect.fnUntraced(function*(journal: Complete.Journal, contents: 
   const own: Contents = { blocked: [], ...journal.found }
   const { blocked, ends, rooms, undone } = inherit(own, contents)
   for (const state of own.rooms) {
-    const [{ room }, next] = [state, rooms.find((one) => one.room === state.room)]
+    const { room } = state
+    const next = rooms.find((one) => one.room === state.room)
     if (next === undefined) journal.release(room)
     else if (undone.includes(state)) {
       const replay = journal.keepUndone(room, next.seed)

@@ -38,12 +38,15 @@ const loadPlayers = Effect.fnUntraced(function*(store: Store) {
       Effect.as(Effect.logWarning("cannot read the names and seats of absent players", error), [])
     )
   )
-  const [players, changed] = [new PlayerRecords(found), yield* Effect.makeLatch(false)]
+  const players = new PlayerRecords(found)
+  const changed = yield* Effect.makeLatch(false)
   let saved = JSON.stringify(found)
   const write = Effect.suspend(() => {
     changed.unsafeClose()
     const { stored } = players
-    if (saved === (saved = JSON.stringify(stored))) return Effect.void
+    const text = JSON.stringify(stored)
+    if (text === saved) return Effect.void
+    saved = text
     return Effect.catchAll(store.write([put(playersKey, stored)], false), Effect.logError)
   })
   yield* organ("player records", repeatedly(changed.whenOpen(write)))
@@ -75,12 +78,14 @@ const standingWithoutRooms = ({ position, role }: Card): Facts["standing"] =>
 const make = Effect.gen(function*() {
   const [calls, directory, members, moves] = yield* Effect.all([Calls, Directory, WiderParty, PartyMoves])
   const [{ onParty, store, visitor }, moderator, clock] = yield* Effect.all([TabSetup, Moderator, Effect.clock])
-  const [run, changed] = [yield* runner("party calls"), yield* Effect.makeLatch(false)]
+  const run = yield* runner("party calls")
+  const changed = yield* Effect.makeLatch(false)
   const { players, save } = yield* loadPlayers(store)
   const self = directory.own().id
   /** What each linked node without a card has been told of this tab's player. */
   let told = new Map<PeerId, string>()
-  let [rooms, reported] = [null as OwnRooms | null, ""]
+  let rooms = null as OwnRooms | null
+  let reported = ""
   /** The last one stays while a light client has no replica. */
   let outline: RoomsOutline | undefined
   players.update(self, { seats: players.of(self).seats ?? [], ...visitor })
@@ -110,7 +115,8 @@ const make = Effect.gen(function*() {
   }
 
   const writeCard = (): void => {
-    const [own, others] = [players.of(self), members.withoutCard()]
+    const own = players.of(self)
+    const others = members.withoutCard()
     const call = { _tag: "visitor", name: own.name, queued: own.queued }
     for (const { peerId } of others) {
       players.update(peerId, { name: rooms?.names[peerId] ?? players.of(peerId).name })
@@ -141,7 +147,10 @@ const make = Effect.gen(function*() {
     const moderated = moderators.flatMap((one) => one.moderator === moderator ? one.room : [])
     const party = { isLocked: list.isLocked, people: players.people(list), moderated }
     const facts = { party, standing, lacksRules, migrationFailure }
-    if (reported !== (reported = JSON.stringify(facts))) onParty?.(facts)
+    const text = JSON.stringify(facts)
+    if (text === reported) return
+    reported = text
+    onParty?.(facts)
   }
 
   yield* directory.watch(() => changed.unsafeOpen())
@@ -160,7 +169,9 @@ const make = Effect.gen(function*() {
       changed.unsafeOpen()
     },
     setRooms: (now) => {
-      if (JSON.stringify(rooms) !== JSON.stringify(rooms = now)) changed.unsafeOpen()
+      const hasChanged = JSON.stringify(rooms) !== JSON.stringify(now)
+      rooms = now
+      if (hasChanged) changed.unsafeOpen()
     },
     nameOf: (member) => players.nameOf(member),
     seatsOf: (member) => players.seatsOf(member)

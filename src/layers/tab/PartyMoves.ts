@@ -47,7 +47,8 @@ const make = Effect.gen(function*() {
   /** The keys depend on the current link, so that a request cannot be replayed on the next one. */
   const keysWith = ({ key }: Member, sender: PeerId) =>
     Effect.try(() => {
-      const [secret, { topic }] = [keyPair!.agree(hexToBytes(key)), Invitation.keysOf(config.invitation!)]
+      const secret = keyPair!.agree(hexToBytes(key))
+      const { topic } = Invitation.keysOf(config.invitation!)
       const derive = (use: string): Uint8Array => Invitation.deriveKey(secret, `move ${use} ${topic} ${sender}`)
       return { request: derive("request"), confirmation: derive("confirmation") }
     })
@@ -71,7 +72,8 @@ const make = Effect.gen(function*() {
 
   calls.serve("move", (body) =>
     Effect.gen(function*() {
-      const [move, sender] = [readMove(body), moderator()]
+      const move = readMove(body)
+      const sender = moderator()
       if (move === null || sender === undefined) return null
       if (move.to !== self) return yield* passOn(move)
       const keys = yield* keysWith(sender, sender.peerId)
@@ -106,7 +108,8 @@ const make = Effect.gen(function*() {
         return yield* new MembersError({ reason: "moderator", detail: "Only the moderator can move the game." })
       }
       const others = party.list().members.filter(({ isSelf }) => !isSelf)
-      const [far, near] = [others.filter(isBeyond), others.filter((member) => !isBeyond(member))]
+      const far = others.filter(isBeyond)
+      const near = others.filter((member) => !isBeyond(member))
       const asked = run(leftBehind(far, invitation))
       yield* Effect.timeoutOption(asked.await, headStartMs)
       return [...yield* leftBehind(near, invitation), ...yield* Fiber.join(asked)].map(({ peerId }) => peerId)

@@ -88,8 +88,11 @@ const activityLayer: Layer.Layer<never> = Layer.scoped(
 
 /** Goes above the engine, and reports its work. */
 const activityMonitor = Layer.scopedDiscard(Effect.gen(function*() {
-  const [activity, election, replica] = [yield* ClusterActivity.service, yield* Election, yield* Replica]
-  const [game, { beatEveryMs }] = [yield* CurrentGame, yield* ClusterConfig]
+  const activity = yield* ClusterActivity.service
+  const election = yield* Election
+  const replica = yield* Replica
+  const game = yield* CurrentGame
+  const { beatEveryMs } = yield* ClusterConfig
   let seen = new Map<RoomId, RoomState>()
   const isActive = (state: RoomState): boolean => {
     const before = seen.get(state.room)
@@ -105,7 +108,9 @@ const activityMonitor = Layer.scopedDiscard(Effect.gen(function*() {
   const directory = yield* Directory
   let { tab } = directory.own()
   yield* directory.watch(() => {
-    if (tab !== (tab = directory.own().tab)) activity.stir()
+    if (directory.own().tab === tab) return
+    tab = directory.own().tab
+    activity.stir()
   })
   yield* election.watch(inline(activity.stir))
   yield* replica.follow(mainRoom, () => {
@@ -193,11 +198,14 @@ const links = Layer.effectContext(Effect.gen(function*() {
 /** A host hands over when the scope closes. */
 export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
   Layer.unwrapEffect(Effect.gen(function*() {
-    const [setup, identity, config] = [yield* TabSetup, yield* NodeIdentity, yield* ClusterConfig]
+    const setup = yield* TabSetup
+    const identity = yield* NodeIdentity
+    const config = yield* ClusterConfig
     const { game, store, timeouts } = setup
     const isCommitted = game.ordering === "committed"
     const inherit = yield* InheritedJournal.prepare
-    const [returning, checkpoints] = [yield* Returning.make, yield* CheckpointSender.make]
+    const returning = yield* Returning.make
+    const checkpoints = yield* CheckpointSender.make
     const ticks = deferTicks()
     const below = Layer.mergeAll(
       Layer.succeed(ClusterConfig, { ...config, listenMs: listenMs ?? timeouts?.listenMs ?? returning.listenMs }),

@@ -34,10 +34,12 @@ const thawedMs = 1_500
 /** For one run of the engine. `before` goes below it and `after` above it. */
 export const make = Effect.gen(function*() {
   const [company, directory, heard, stored] = yield* Effect.all([Company, Directory, HeardReplicas, StoredCheckpoint])
-  const [{ beatEveryMs, suspectAfterMs }, clock] = [yield* ClusterConfig, yield* Effect.clock]
+  const { beatEveryMs, suspectAfterMs } = yield* ClusterConfig
+  const clock = yield* Effect.clock
   const { lastSeen, linked } = company
   const nowMs = (): number => Monotonic.nowMs(clock)
-  const [startedAtMs, found] = [nowMs(), stored.position()]
+  const startedAtMs = nowMs()
+  const found = stored.position()
   const epochFloor = company.epochs.floorFrom(found)
   const heardWithinMs = Math.max(1_000, 4 * beatEveryMs)
   /** True until a tab that was a light client has played as a replica. */
@@ -72,22 +74,27 @@ export const make = Effect.gen(function*() {
   }
 
   const watch = Effect.fnUntraced(function*({ store }: RoomOrdering["Type"]) {
-    const [election, detector] = [yield* Election, yield* FailureDetector]
+    const election = yield* Election
+    const detector = yield* FailureDetector
     position = () => positionOf(store.heads())
     const hasHost = (): boolean => election.now().role !== "electing"
-    let [health, last] = [yield* detector.health, position()]
+    let health = yield* detector.health
+    let last = position()
     yield* company.attach({ nodes: () => nodesOf(health), hasHost, position })
     yield* Effect.addFinalizer(() => Effect.sync(() => stored.get() === null && stored.supersede(position())))
     /** An idle room has no events to show that a thawed tab has caught up, so its host's heartbeats must. */
     const isBackAtRest = (): boolean => {
       const awakeMs = clock.unsafeCurrentTimeMillis() - lastSeen.backAtMs
       if (lastSeen.away !== "frozen" || awakeMs < thawedMs + heardWithinMs) return false
-      const [{ reign, role }, nodes] = [election.now(), nodesOf(health)]
+      const { reign, role } = election.now()
+      const nodes = nodesOf(health)
       if (role === "electing" || reign === null || last?.reign.epoch !== reign.epoch) return false
       return role === "host" ? company.absent(nodes).length === 0 : nodes.get(reign.host)?.isHeard === true
     }
     const look = Effect.map(detector.health, (now) => {
-      const hasPlayed = comparePositions(last, last = position()) !== 0 && hasHost()
+      const before = last
+      last = position()
+      const hasPlayed = comparePositions(before, last) !== 0 && hasHost()
       health = now
       company.look(hasPlayed || isBackAtRest())
       if (hasPlayed && stored.get() === "damaged") stored.supersede(last)

@@ -35,21 +35,31 @@ const triesMax = 3
 /** Carries out a tab's changes of role, shows them on its card and in its status, and stores the role for its return. */
 const makeRoleChanges = Effect.fnUntraced(function*(clock: Clock) {
   const [directory, role, { isFounder, learn, store }] = yield* Effect.all([Directory, TabRole, TabSetup])
-  const [{ vacate }, run] = [yield* Tunnels, yield* runner("starting the engine")]
+  const { vacate } = yield* Tunnels
+  const run = yield* runner("starting the engine")
   const { incarnation, replicas } = directory.own()
   let [[, stored] = []] = yield* Effect.orDie(store.read(roleKey))
   // Releases up to 0.4.0 stored no role, and all their tabs were replicas.
   const startsAsReplica = replicas === "all" ||
     (stored === undefined ? isFounder || incarnation > 1 : stored !== "light")
-  let [isWanted, isVacating, failures, failuresAlone] = [startsAsReplica, false, 0, 0]
+  let isWanted = startsAsReplica
+  let isVacating = false
+  let failures = 0
+  let failuresAlone = 0
   let reported: string | null = null
 
   const show = (phase: Phase): void => {
     const isRunning = phase === "replica" || phase === "stopping"
     const next = isRunning || (isWanted && reported !== "light") ? "replica" : "light"
-    if (next !== reported) learn({ role: reported = next })
+    if (next !== reported) {
+      reported = next
+      learn({ role: next })
+    }
     // Until its engine has stopped, the journal may hold more than the checkpoint.
-    if (next !== stored) run(Effect.ignore(store.write([put(roleKey, stored = next)], false)))
+    if (next !== stored) {
+      stored = next
+      run(Effect.ignore(store.write([put(roleKey, next)], false)))
+    }
     directory.set({ role: isRunning ? "replica" : isWanted ? "starting" : "light" })
   }
   const giveWay = (): void => {
@@ -57,7 +67,8 @@ const makeRoleChanges = Effect.fnUntraced(function*(clock: Clock) {
     role.stop()
     directory.set({ role: "light", lacksEngine: true })
   }
-  const [late, retry] = [new Alarm(clock, giveWay), new Alarm(clock, () => directory.set({ lacksEngine: undefined }))]
+  const late = new Alarm(clock, giveWay)
+  const retry = new Alarm(clock, () => directory.set({ lacksEngine: undefined }))
 
   const loaded = (failure: string | null): void => {
     late.set(Infinity)
@@ -75,7 +86,8 @@ const makeRoleChanges = Effect.fnUntraced(function*(clock: Clock) {
   show(before)
   yield* role.watch(inline((phase: Phase) => {
     if (before === "starting") loaded(role.loadFailure())
-    show(before = phase)
+    before = phase
+    show(phase)
   }))
 
   return {
@@ -116,14 +128,19 @@ const meetingStateOf = (relays: ReadonlyArray<RelayStatus>): Situation["meeting"
  */
 const bidForPromotion = Effect.fnUntraced(function*(clock: Clock, start: () => void) {
   const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Complete.Meeting])
-  const [{ admits }, config] = [yield* WiderParty, yield* ClusterConfig]
+  const { admits } = yield* WiderParty
+  const config = yield* ClusterConfig
   const { crowd } = presenceAt(yield* Meeting)
   const policy = new SelfPromotion(clock.random(), config.suspectAfterMs)
-  let [hasPlayed, wasLeft, unlinkedAtMs] = [false, false, -Infinity]
-  let [hadSeveral, severalAtMs] = [false, -Infinity]
+  let hasPlayed = false
+  let wasLeft = false
+  let unlinkedAtMs = -Infinity
+  let hadSeveral = false
+  let severalAtMs = -Infinity
 
   const look = (): void => {
-    const [own, hasHost] = [directory.own(), directory.host() !== null]
+    const own = directory.own()
+    const hasHost = directory.host() !== null
     hasPlayed ||= hasHost
     const others = Array.from(directory.others().values(), ({ card }) => card)
     if (hadSeveral) severalAtMs = clock.nowMs()

@@ -30,7 +30,8 @@ const askAgainMs = 200
 /** The orders of light clients whose answers a replica keeps until they are fetched. */
 const pendingMax = 8
 
-const [readCall, readPiece] = [bodyReader(OrderCall), bodyReader(AnswerPiece)]
+const readCall = bodyReader(OrderCall)
+const readPiece = bodyReader(AnswerPiece)
 const answerOf = (isDone: boolean, text: string): Answer => {
   const bytes = new TextEncoder().encode(text)
   return bytes.length <= answerBytesMax ? { isDone, bytes } : answerOf(false, "The answer is too large to send.")
@@ -50,7 +51,8 @@ const make = Effect.gen(function*() {
   calls.serve("orders", (body, from) => {
     const call = readCall(body)
     if (call === null || start === null) return Effect.succeed(null)
-    const [name, end] = [`${from} ${call.id}`, call.offset + pieceBytesMax]
+    const name = `${from} ${call.id}`
+    const end = call.offset + pieceBytesMax
     const fiber = pending.get(name) ?? (call.offset === 0 ? start(call.order) : null)
     if (fiber === null) return Effect.succeed(null)
     setBounded(pending, name, fiber, pendingMax)
@@ -75,7 +77,8 @@ const make = Effect.gen(function*() {
 
   return RoomOrders.of({
     carryOut: Effect.fnUntraced(function*(order) {
-      const [id, endMs] = [yield* Random.nextIntBetween(0, 2 ** 30), clock.unsafeCurrentTimeMillis() + patienceMs]
+      const id = yield* Random.nextIntBetween(0, 2 ** 30)
+      const endMs = clock.unsafeCurrentTimeMillis() + patienceMs
       for (; clock.unsafeCurrentTimeMillis() < endMs; yield* Effect.sleep(askAgainMs)) {
         const to = tunnels.server() ?? self
         const answer = to !== self ? yield* fetchFrom(to, id, order) : start && (yield* awaited(start(order)))

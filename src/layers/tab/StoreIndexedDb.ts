@@ -29,7 +29,8 @@ const storeOf = (database: IDBDatabase): Store => {
     read: (prefix) =>
       transact("readonly", "default", (entries) => {
         const range = IDBKeyRange.bound(prefix, endOf(prefix))
-        const [keys, values] = [entries.getAllKeys(range), entries.getAll(range)]
+        const keys = entries.getAllKeys(range)
+        const values = entries.getAll(range)
         return () => keys.result.map((key, at) => [key as string, values.result[at]] as const)
       }),
     write: (changes, isSynced) =>

@@ -37,11 +37,14 @@ export const checkFormat = (value: unknown): Effect.Effect<void, IdentityError> 
 }
 
 const make = Effect.gen(function*() {
-  const [{ store }, game] = [yield* TabSetup, yield* CurrentGame]
-  const [rules, prefix] = [rulesOf(game), `checkpoint/${game.name}/`]
+  const { store } = yield* TabSetup
+  const game = yield* CurrentGame
+  const rules = rulesOf(game)
+  const prefix = `checkpoint/${game.name}/`
   const read = (key: string) =>
     Effect.mapError(store.read(key), ({ message }) => new IdentityError({ reason: "unreadable", detail: message }))
-  const [all, [[, note] = []]] = [yield* read(prefix), yield* read(keys.journal)]
+  const all = yield* read(prefix)
+  const [[, note] = []] = yield* read(keys.journal)
   for (const [, value] of all) yield* checkFormat(value)
   // The checkpoint of an unrelated version stays where it is, until that version returns.
   const own = all.filter(([, value]) => !isCheckpoint(value) || isRelated(rules, value.rules))
@@ -60,7 +63,8 @@ const make = Effect.gen(function*() {
     if (held === "damaged") write(keys.aside, unreadable)
     else if (held !== null && next !== null && compare(next.reign, held.reign) < 0) write(keys.aside, held)
     for (const key of heldKeys) write(key, null)
-    ;[held, heldKeys] = [next, next === null ? [] : [`${prefix}${next.rules.version}`]]
+    held = next
+    heldKeys = next === null ? [] : [`${prefix}${next.rules.version}`]
     for (const key of heldKeys) write(key, next)
   }
 

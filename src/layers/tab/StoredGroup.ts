@@ -37,7 +37,8 @@ const keysOf = (root: string) => ({
 
 /** The log under `root`, among entries of the store. */
 const logIn = (all: ReadonlyArray<readonly [string, unknown]>, root: string) => {
-  const [keys, values] = [keysOf(root), new Map(all)]
+  const keys = keysOf(root)
+  const values = new Map(all)
   const tip = values.get(keys.tip) as Uint8Array | undefined
   const stored: Stored | null = !values.has(keys.hard) && !values.has(keys.snapshot) ? null : {
     hardState: values.get(keys.hard) as HardState | undefined ?? empty.hardState,
@@ -73,19 +74,22 @@ const logsIn = (all: ReadonlyArray<readonly [string, unknown]>) =>
   all.flatMap(([key]) => {
     const [, root, number, shape] = /^(raft\/.+\/(?:(\d+)\/(\d+)|log-\d+)\/)group$/.exec(key) ?? []
     if (root === undefined) return []
-    const [{ kept, stored }, version] = [logIn(all, root), Number(number)]
+    const { kept, stored } = logIn(all, root)
+    const version = Number(number)
     const named = number !== undefined && { rules: { version, oldest: version, shape: Number(shape) } }
     const use = all.find(([one]) => one === keysOf(root).use)?.[1] as Use | undefined ?? { ...onlyBy(version), turn: 0 }
     return stored === null ? [] : [{ root, use, stored, kept: { ...named, ...kept! }, atMs: tipOf(stored)?.atMs ?? 0 }]
   }).sort((a, b) => b.use.turn - a.use.turn || b.atMs - a.atMs || b.use.version - a.use.version)
 
 export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
-  const [prefix, rules] = [`raft/${game.name}/`, rulesOf(game)]
+  const prefix = `raft/${game.name}/`
+  const rules = rulesOf(game)
   const logs = Effect.map(orFail(store.read(prefix)), logsIn)
 
   /** The log of unrelated rules stays in the store in case they return. */
   const choose = Effect.map(logs, (all) => {
-    const [log, turn] = [all.find(({ use }) => isRelated(use, rules)), (all[0]?.use.turn ?? 0) + 1]
+    const log = all.find(({ use }) => isRelated(use, rules))
+    const turn = (all[0]?.use.turn ?? 0) + 1
     const use: Use = { ...openedBy(rules, log?.use), turn }
     // A log that these rules began may since have passed to a version that is unrelated to them.
     const named = `${prefix}${rules.version}/${rules.shape}/`

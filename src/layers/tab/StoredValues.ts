@@ -4,7 +4,8 @@ import { organ } from "../../services/node/Organs.ts"
 import { type Change, put, type Store } from "./Store.ts"
 
 export const make = Effect.fnUntraced(function*(store: Store, name: string) {
-  const [unsaved, changed] = [new Map<string, Change>(), Effect.unsafeMakeLatch(false)]
+  const unsaved = new Map<string, Change>()
+  const changed = Effect.unsafeMakeLatch(false)
   const save = Effect.suspend(() => {
     const changes = [...unsaved.values()]
     unsaved.clear()

@@ -49,7 +49,10 @@ class Channels {
       send: (to, message) => this.send(to, noticeOf(message)),
       broadcast: (to, message) => {
         let notice: Notice | undefined
-        for (const peerId of to) this.send(peerId, notice ??= noticeOf(message))
+        for (const peerId of to) {
+          notice ??= noticeOf(message)
+          this.send(peerId, notice)
+        }
       }
     }
   }

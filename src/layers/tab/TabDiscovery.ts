@@ -79,7 +79,8 @@ export class TabDiscovery {
 
   /** Call once the tab has its first role. */
   readonly run: Effect.Effect<void, never, Needs> = Effect.gen(this, function*() {
-    const [{ disconnect }, links] = [yield* PeerLinks, yield* TabLinks]
+    const { disconnect } = yield* PeerLinks
+    const links = yield* TabLinks
     const presence = presenceAt(yield* Meeting)
     this.crowd = presence.crowd
     this.luck = yield* Random.next

@@ -59,7 +59,10 @@ export class VirtualPaths {
 
   direction(from: PeerId, to: PeerId): Direction {
     let outward = this.directions.get(from)
-    if (outward === undefined) this.directions.set(from, outward = new Map())
+    if (outward === undefined) {
+      outward = new Map()
+      this.directions.set(from, outward)
+    }
     let direction = outward.get(to)
     if (direction === undefined) {
       direction = {

@@ -31,7 +31,8 @@ export const layer = (given: string, { address, port }: Place, isListed: boolean
   Layer.scoped(
     RaftStorage,
     Effect.gen(function*() {
-      const [dataDir, scope] = [expandHome(given), yield* Effect.scope]
+      const dataDir = expandHome(given)
+      const scope = yield* Effect.scope
       // Forked now, so that the storage is closed after the log that uses it.
       const own = yield* Scope.fork(scope, scope.strategy)
       const open = yield* Effect.cached(Effect.gen(function*() {

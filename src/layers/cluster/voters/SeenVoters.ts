@@ -21,7 +21,9 @@ const decode = Schema.decodeUnknown(
 /** Nothing is written as long as all other voters are listed. */
 export const layer = (file: string, isListed: (peerId: PeerId) => boolean) =>
   Layer.scopedDiscard(Effect.gen(function*() {
-    const [known, directory, name] = [yield* KnownVoters, dirname(file), basename(file)]
+    const known = yield* KnownVoters
+    const directory = dirname(file)
+    const name = basename(file)
     const run = yield* queued("writer of the voters' addresses", writesWaitingMax)
     known.remembered = yield* Effect.tryPromise(() => WholeFile.read(directory, name, fileBytesMax)).pipe(
       Effect.flatMap(decode),

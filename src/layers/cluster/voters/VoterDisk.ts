@@ -26,7 +26,8 @@ const format = formats.voters
 const readLabel = bodyReader(Schema.Struct({ format: formatUpTo(format), id: PeerId, origin: Origin }))
 
 const withLabel = (label: Label, snapshot: Snapshot): Snapshot => {
-  const [prefix, body] = [Buffer.alloc(prefixBytes, marker), encodeBody({ format, ...label }, "msgpack")]
+  const prefix = Buffer.alloc(prefixBytes, marker)
+  const body = encodeBody({ format, ...label }, "msgpack")
   prefix.writeUInt32BE(body.length, 1)
   return { ...snapshot, data: joined([prefix, body, snapshot.data]) }
 }

@@ -119,7 +119,8 @@ export const make = Effect.fnUntraced(
     const [{ name, peerId }, links, queues] = yield* Effect.all([NodeIdentity, PeerLinks, MessageQueues])
     const { entries = () => fixedEntries(listed, options), formerId = peerId, foundAfterMs = 1_000, recover } = options
     const { address, host, port }: AdvertisedPlace = options.advertised ?? links.place
-    const [scope, clock] = [yield* Effect.scope, yield* Effect.clock]
+    const scope = yield* Effect.scope
+    const clock = yield* Effect.clock
     const nowMs = () => Monotonic.nowMs(clock)
     let self: Runner = { id: yield* newId, peerId, name, place: { address, port } }
     let list = Listed.match(entries(), [])
@@ -128,7 +129,8 @@ export const make = Effect.fnUntraced(
     const listedIds = (): ReadonlyArray<PeerId> => list.runners.map(({ peerId }) => peerId)
     const completeIds = (): ReadonlyArray<PeerId> => list.unresolved.length > 0 ? [] : listedIds()
     let running: { readonly log: VoterLog.VoterLog; readonly scope: Scope.CloseableScope } | null = null
-    let [startedMs, term] = [nowMs(), 0]
+    let startedMs = nowMs()
+    let term = 0
 
     const report = () =>
       known.report({ _tag: "presence", self, list: completeIds(), hasDisk: true, log: running?.log.report() ?? null })

@@ -89,7 +89,8 @@ class PagePort {
     }
     if (readPiece(body)?.hasSkipped) this.owner.skipped()
     postBytes(this.port, body)
-    if ((leg.unconfirmedBytes += body.length) < confirmedBytes) return
+    leg.unconfirmedBytes += body.length
+    if (leg.unconfirmedBytes < confirmedBytes) return
     this.signal(leg.unconfirmedBytes)
     leg.unconfirmedBytes = 0
   }
@@ -161,7 +162,8 @@ export class OwnPage implements Owner {
     if (botsAt === server) return
     if (botsAt !== null) {
       if (this.ports.some((port) => port.uses(botsAt))) return
-      this.send(this.botsWereAt = botsAt, { _tag: "bots", bots: null })
+      this.botsWereAt = botsAt
+      this.send(botsAt, { _tag: "bots", bots: null })
     }
     this.botsAt = server
     this.startBots()
@@ -188,11 +190,15 @@ export class OwnPage implements Owner {
 
   receive(from: PeerId, message: Exclude<FromReplica, { readonly _tag: "dismissed" | "leaving" }>): void {
     if (isPiece(message) || message._tag !== "bots") return this.ports.forEach((port) => port.receive(from, message))
-    if (from === this.botsAt) return this.saveBots(this.bots = message.bots)
+    if (from === this.botsAt) {
+      this.bots = message.bots
+      return this.saveBots(this.bots)
+    }
     // The report of a new bot may have crossed the move.
     const added = message.bots.filter(({ token }) => !this.bots.some((bot) => bot.token === token))
     if (from !== this.botsWereAt || added.length === 0) return
-    this.saveBots(this.bots = [...this.bots, ...added])
+    this.bots = [...this.bots, ...added]
+    this.saveBots(this.bots)
     this.startBots()
   }
 

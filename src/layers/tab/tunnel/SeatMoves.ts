@@ -14,7 +14,8 @@ export const moveMsOf = ({ suspectAfterMs }: Timeouts): number => 6_000 + 8 * su
 export const layer = Layer.scoped(
   MovingSeats,
   Effect.gen(function*() {
-    const [directory, moveMs] = [yield* Directory, moveMsOf(yield* ClusterConfig)]
+    const directory = yield* Directory
+    const moveMs = moveMsOf(yield* ClusterConfig)
     /** A card leaves the directory with its tab. */
     const lastCards = new Map<PeerId, Card>()
     let hasSeenLight = false

@@ -33,7 +33,8 @@ const makeCandidates = Effect.fnUntraced(function*(isFailing: (id: PeerId) => bo
   const relayed = new Set<PeerId>()
 
   return (): ReadonlyArray<Candidate> => {
-    const [replicas, cards] = [new Map<PeerId, RulesId>(), directory.others()]
+    const replicas = new Map<PeerId, RulesId>()
+    const cards = directory.others()
     for (const { peerId, serves } of heard.list()) if (serves !== null) replicas.set(peerId, serves)
     for (const [id, { card, via }] of cards) {
       if (via !== "meeting" && card.role === "replica") replicas.set(id, card.rules)
@@ -65,12 +66,15 @@ const makeCandidates = Effect.fnUntraced(function*(isFailing: (id: PeerId) => bo
 /** Reports the facts that depend on who serves this tab's page: its own engine, or another replica. */
 const makeProgress = Effect.gen(function*() {
   const [directory, links, { facts, learn }] = yield* Effect.all([Directory, Complete.PeerLinks, TabSetup])
-  let [hasPlayed, isLost] = [false, false]
+  let hasPlayed = false
+  let isLost = false
 
   /** An engine sets `isReconnecting` too, after a freeze, so only changes are reported. */
   const report = (news: Partial<Facts>, isServed: boolean): void => {
     hasPlayed ||= news.hasHost === true
-    const all = isLost === (isLost = hasPlayed && !isServed) ? news : { ...news, isReconnecting: isLost }
+    const wasLost = isLost
+    isLost = hasPlayed && !isServed
+    const all = isLost === wasLost ? news : { ...news, isReconnecting: isLost }
     const known = Object.keys(all).map((name) => facts()[name as keyof Facts])
     if (JSON.stringify(known) !== JSON.stringify(Object.values(all))) learn(all)
   }
@@ -113,15 +117,23 @@ const make = Effect.gen(function*() {
   let engine: (Engine & { view: ClusterView | null; vacantUntilMs: number }) | null = null
   const wiring = yield* Wiring.make(clock, () => engine?.tabs ?? null, changed)
   const candidates = yield* makeCandidates(wiring.isFailing)
-  const [{ page }, alarm, choice] = [wiring, new Alarm(clock, changed), new ReplicaChoice(clock.random)]
+  const { page } = wiring
+  const alarm = new Alarm(clock, changed)
+  const choice = new ReplicaChoice(clock.random)
   const { crowd } = presenceAt(yield* Meeting)
   const servers = new Subscribers<PeerId | null>("the serving replica", 16, "sliding")
-  let [wasServed, isStopping, kept] = [false, false, ""]
+  let wasServed = false
+  let isStopping = false
+  let kept = ""
 
   const chooseOther = (): Candidate | null => {
     choice.staysPut = page.hasNarrowLink
     const { againAtMs, kept: ids, server } = choice.choose(candidates(), clock.nowMs(), crowd.spreadMs)
-    if (kept !== (kept = [...ids].sort().join())) heard.keep(ids)
+    const keptNow = [...ids].sort().join()
+    if (keptNow !== kept) {
+      kept = keptNow
+      heard.keep(ids)
+    }
     alarm.advance(Math.min(againAtMs, clock.nowMs() + lookEveryMs[server?.host ? "playing" : "waiting"]))
     // A newcomer who fills a vacancy plays only as a replica.
     return wasServed || (role.phase() === "light" && directory.isSettled()) ? server : null
@@ -139,7 +151,8 @@ const make = Effect.gen(function*() {
   const choose = Effect.suspend(() => {
     due.unsafeClose()
     if (isStopping) return Effect.void
-    const [before, other] = [page.server, otherServer()]
+    const before = page.server
+    const other = otherServer()
     page.moveTo(other?.id ?? (engine && self))
     if (page.server !== before) servers.publish(page.server)
     wasServed ||= page.server !== null
@@ -152,7 +165,8 @@ const make = Effect.gen(function*() {
   yield* organ("choice of replica", repeatedly(Effect.zipRight(due.await, choose)))
 
   const serveWith = Effect.fnUntraced(function*(given: Engine) {
-    const current = engine = { ...given, view: null as ClusterView | null, vacantUntilMs: -Infinity }
+    const current = { ...given, view: null as ClusterView | null, vacantUntilMs: -Infinity }
+    engine = current
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
         engine = null
@@ -169,7 +183,8 @@ const make = Effect.gen(function*() {
   })
 
   const vacate = Effect.gen(function*() {
-    const [current, untilMs] = [engine, clock.nowMs() + vacating.withinMs]
+    const current = engine
+    const untilMs = clock.nowMs() + vacating.withinMs
     if (current === null) return
     current.vacantUntilMs = clock.nowMs() + Wiring.leavingMs
     wiring.announceLeaving()

@@ -37,6 +37,13 @@ describe("a completed service", () => {
     expect(machine.wantsSnapshot()).toBe(false)
   })
 
+  it("calls a method that the service has replaced since", () => {
+    const own = { ...noJournal, isSaving: () => true }
+    const journal = Complete.ofJournal(own)
+    own.isSaving = () => false
+    expect(journal.isSaving()).toBe(false)
+  })
+
   it("reads a getter every time", () => {
     let isWhole = false
     const journal = Complete.ofJournal({

@@ -51,9 +51,13 @@ const withDefaults = <Service extends object, Name extends keyof Service & strin
   for (let owner = service; owner !== null && owner !== Object.prototype; owner = Object.getPrototypeOf(owner)) {
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
       if (name === "constructor" || Object.hasOwn(complete, name)) continue
-      // A function may have properties of its own, such as a synchronous shortcut.
-      if (typeof value === "function") complete[name] = Object.assign(value.bind(service), value)
-      else Object.defineProperty(complete, name, { enumerable: true, get: () => members[name] })
+      if (typeof value !== "function") {
+        Object.defineProperty(complete, name, { enumerable: true, get: () => members[name] })
+        continue
+      }
+      // The service may replace a method later. A function may have properties too, such as a synchronous shortcut.
+      const forward = (...args: ReadonlyArray<unknown>): unknown => Reflect.apply(members[name] as never, service, args)
+      complete[name] = Object.assign(forward, value)
     }
   }
   return complete as Completed<Service, Name>

@@ -59,6 +59,8 @@ const canary = async (fleet: Fleet): Promise<void> => {
   if (!fleet.isTabs) await fleet.expectPlay()
   // Without a majority, a canary that is cut off may be a cluster of its own.
   await fleet.disturb(mode.hasMajority ? ["kill", "cut"] : ["kill"])
+  // A canary that has migrated the rooms cannot be withdrawn, so the story would not reach its audit.
+  ledger.auditRules()
   pages.published = current
   await fleet.replace(node, current)
   await fleet.converge(current)

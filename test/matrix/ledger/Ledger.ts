@@ -2,6 +2,7 @@
 import type { World } from "../../evenings/World.ts"
 import { patienceMs, type Running } from "../harness/Running.ts"
 import type { Mode } from "../modes.ts"
+import { ofRules } from "./changes.ts"
 import type { Action, State } from "./game.ts"
 import { entriesOf, type Entry, type History, type Intent } from "./History.ts"
 import type { Recorder } from "./Recorder.ts"
@@ -77,6 +78,12 @@ export class Ledger {
     // The last views and effects have to arrive, and anything that is wrongly repeated needs time to show.
     await world.sleep(1_000)
     const violations = this.violations()
+    if (violations.length > 0) throw new Error(violations.slice(0, 10).join("\n"))
+  }
+
+  /** Checks which rules have applied the moves so far. Unlike `audit`, it needs no settled cluster. */
+  auditRules(): void {
+    const violations = [...ofRules(this.mode, this.history)]
     if (violations.length > 0) throw new Error(violations.slice(0, 10).join("\n"))
   }
 

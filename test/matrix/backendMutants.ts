@@ -5,27 +5,31 @@ import type { Scenario } from "./backendDeletions.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "waiting until a change is safe",
-    edits: [edit("layers/port/Changing.ts", "yield* untilSafe(parts, hosting, state)", "yield* Effect.void")],
+    edits: [edit("layers/port/BackendChanges.ts", "yield* untilSafe(parts, hosting, state)", "yield* Effect.void")],
     scenario: { way: "quorum", title: "a host that is cut off acknowledges nothing that is then lost" },
     caughtBy: /^answer/
   },
   {
     lacks: "asking a majority before a read",
     edits: [
-      edit("layers/port/Spreading.ts", "Effect.sync(() => isMajority(hosting, confirmed))", "Effect.succeed(true)")
+      edit(
+        "layers/port/DeletionExchange.ts",
+        "Effect.sync(() => isMajority(hosting, confirmed))",
+        "Effect.succeed(true)"
+      )
     ],
     scenario: { way: "quorum", title: "a host that is cut off neither reads nor deletes" },
     caughtBy: /^answers/
   },
   {
     lacks: "comparing deletions before a sync",
-    edits: [edit("layers/port/Spreading.ts", "deletions === this.parts.deletions.set.digest", "true")],
+    edits: [edit("layers/port/DeletionExchange.ts", "deletions === this.parts.deletions.set.digest", "true")],
     scenario: { way: "quorum", title: "a deleted room does not return with the host that was down" },
     caughtBy: /^(rooms|files)/
   },
   {
     lacks: "completing a deletion after a restart",
-    edits: [edit("layers/port/Deleting.ts", "begin(deletions.unswept())", "begin([])")],
+    edits: [edit("layers/port/LocalDeletion.ts", "begin(deletions.unswept())", "begin([])")],
     scenario: { way: "servers", title: "a deletion survives a power cut, and reaches the copies of another version" },
     caughtBy: /^(rooms|files)/
   },

@@ -7,8 +7,8 @@ import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Rooms } from "../committed/Rooms.ts"
 import * as Supervision from "../faults/Supervision.ts"
+import { awakeEntries, foundRoom } from "./BackendReads.ts"
 import { blockedEntry, pageOf } from "./Pages.ts"
-import { awakeEntries, foundRoom } from "./Reading.ts"
 
 const refuse = (): Effect.Effect<never, RoomsError> =>
   new RoomsError({

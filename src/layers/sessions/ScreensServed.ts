@@ -3,7 +3,7 @@ import { Layer } from "effect"
 import { ofPlayer } from "../../services/clients/Capacity.ts"
 import { Screens } from "../../services/clients/Screens.ts"
 import * as Reception from "./Reception.ts"
-import * as Serving from "./Serving.ts"
+import * as Serving from "./SessionServer.ts"
 
 /**
  * The default limit on the clients that a player's node serves.

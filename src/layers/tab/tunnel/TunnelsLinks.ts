@@ -23,7 +23,7 @@ import { TabRole } from "../TabRole.ts"
 import { TabSetup } from "../TabSetup.ts"
 import { type Engine, Tunnels } from "../Tunnels.ts"
 import * as SeatMoves from "./SeatMoves.ts"
-import * as Wiring from "./Wiring.ts"
+import * as Wiring from "./TunnelRouter.ts"
 
 /** Collects what the links, the meeting and the directory know about each replica that could serve this tab. */
 const makeCandidates = Effect.fnUntraced(function*(isFailing: (id: PeerId) => boolean) {

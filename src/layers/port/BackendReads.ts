@@ -11,10 +11,10 @@ import type { FoundRoom, PortEntry, PortQuery } from "../../services/clients/Roo
 import type { ArchiveError } from "../../services/storage/RoomArchive.ts"
 import * as ArchiveFiles from "../sleeping/ArchiveFiles.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
+import type { Spreading } from "./DeletionExchange.ts"
 import { blockedEntry, pageOf } from "./Pages.ts"
 import { type Parts, unreadable, untilSafe } from "./Parts.ts"
-import type { Purging } from "./Purging.ts"
-import type { Spreading } from "./Spreading.ts"
+import type { Purging } from "./RoomDeletion.ts"
 
 export const foundRoom = (game: AnyGame, state: RoomState | null | undefined, isAwake: boolean): FoundRoom | null =>
   state?.ended === false ? { state, version: (originOf(state) ?? game).version, isAwake } : null

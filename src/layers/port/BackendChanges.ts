@@ -8,8 +8,8 @@ import type { ChangeAnswer, RoomChange } from "../../protocol/RoomChange.ts"
 import { reopened } from "../sleeping/Reopening.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
+import type { Spreading } from "./DeletionExchange.ts"
 import { diskFailure, isReady, type Parts, unreadable, until, untilSafe } from "./Parts.ts"
-import type { Spreading } from "./Spreading.ts"
 
 /** A room that can be opened is normally awake by then. */
 const wakeWithinMs = 1_000

@@ -17,8 +17,8 @@ import { readLog } from "../journal/StoredLog.ts"
 import { namesIn } from "../sleeping/Directory.ts"
 import * as SleeperFile from "../sleeping/SleeperFile.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
+import type { Spreading } from "./DeletionExchange.ts"
 import { diskFailure, isReady, type Parts, unreadable, until, untilSafe } from "./Parts.ts"
-import type { Spreading } from "./Spreading.ts"
 
 const discardedInLogs = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
   const files = numbered((yield* namesIn(disk)).map((name) => ({ name, bytes: 0, atMs: 0 })))

@@ -5,9 +5,9 @@ import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { Search } from "../../protocol/PortMessage.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import { accountsNow, type Deleting, knownAs } from "./Deleting.ts"
+import type { Spreading } from "./DeletionExchange.ts"
+import { accountsNow, type Deleting, knownAs } from "./LocalDeletion.ts"
 import { hostChanged, isReady, type Parts } from "./Parts.ts"
-import type { Spreading } from "./Spreading.ts"
 
 export type Purging = ReturnType<typeof make>
 

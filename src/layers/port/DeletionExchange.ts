@@ -9,7 +9,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { failed } from "../../protocol/PortMessage.ts"
 import type { SyncAnswer } from "../../protocol/Replication.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import type { Deleting } from "./Deleting.ts"
+import type { Deleting } from "./LocalDeletion.ts"
 import { isMajority, noMajority, type Parts, until } from "./Parts.ts"
 
 const retryAfterMs = 500

@@ -41,7 +41,7 @@ class BarredByRules {
   }
 
   /** Call it with each new view. */
-  look({ deploy, host }: ClusterView, nowMs: number): void {
+  review({ deploy, host }: ClusterView, nowMs: number): void {
     const isOutdated = deploy?.inForce !== undefined && deploy.inForce > deploy.version
     const update = host === null ? undefined : this.replica.update()
     for (const waiter of this.waiters) {
@@ -84,7 +84,7 @@ export const layer = Layer.scoped(
     const refresh = Effect.flatMap(lookAround, (view) => {
       if (isDeploying(view)) deploying.unsafeOpen()
       else deploying.unsafeClose()
-      bars.look(view, clock.unsafeCurrentTimeMillis())
+      bars.review(view, clock.unsafeCurrentTimeMillis())
       return SubscriptionRef.set(cluster, view)
     })
     /** Open when something has changed since the last refresh. */

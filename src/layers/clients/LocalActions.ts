@@ -82,7 +82,7 @@ export class LocalActions {
     if (settled.length > 0) this.changed.unsafeOpen()
   }
 
-  private look(state: RoomState, sender: SeatToken): void {
+  private settleFrom(state: RoomState, sender: SeatToken): void {
     const { flight } = this.queue
     const result = flight && Actions.resultOf(state, hashToken(sender), flight)
     if (result !== null) this.update(ActionQueue.settle(ActionQueue.answered(this.queue, result), state.seq))
@@ -101,7 +101,7 @@ export class LocalActions {
           this.changed.unsafeOpen()
         }
         shown.state = state
-        this.look(state, sender)
+        this.settleFrom(state, sender)
       })
       yield* errand(
         "barred room watcher",

@@ -29,14 +29,14 @@ const readRegistry = bodyReader(Registry)
 
 class Known {
   now = empty
-  private told: RegistryMessage | null = null
+  private encoded: RegistryMessage | null = null
   private readonly listeners: Array<(registry: Registry) => void> = []
   /** Null once a current registry has arrived. */
   private waiting: Array<() => void> | null = []
 
   /** Like `recall`, for a registry that is current. */
-  learn(registry: Registry, told: RegistryMessage | null = null): void {
-    this.recall(registry, told)
+  learn(registry: Registry, encoded: RegistryMessage | null = null): void {
+    this.recall(registry, encoded)
     const { waiting } = this
     this.waiting = null
     for (const listener of waiting ?? []) listener()
@@ -46,27 +46,27 @@ class Known {
    * Adopts a newer registry, which may be as old as this runner's disk. Throws if the storage has been recreated,
    * because its epochs then restart from zero.
    */
-  recall(registry: Registry, told: RegistryMessage | null = null): void {
+  recall(registry: Registry, encoded: RegistryMessage | null = null): void {
     const { foundedMs, version } = this.now
     if (version > 0 && registry.foundedMs > foundedMs) throw emptied()
     if (registry.version <= version || registry.foundedMs < foundedMs || !isSound(registry)) return
     this.now = registry
-    this.told = told
+    this.encoded = encoded
     for (const listener of this.listeners) listener(registry)
   }
 
   /** Like `learn`, for a registry received from a runner. */
-  hear(told: RegistryMessage): void {
-    if (told.version <= this.now.version && told.foundedMs <= this.now.foundedMs) return
-    const registry = readRegistry(told.body)
-    if (registry?.version === told.version) this.learn(registry, told)
+  hear(encoded: RegistryMessage): void {
+    if (encoded.version <= this.now.version && encoded.foundedMs <= this.now.foundedMs) return
+    const registry = readRegistry(encoded.body)
+    if (registry?.version === encoded.version) this.learn(registry, encoded)
   }
 
   /** The current registry as a message for peers. */
   get message(): RegistryMessage {
     const { foundedMs, version } = this.now
-    this.told ??= { _tag: "registry", foundedMs, version, body: encodeBody(this.now, "msgpack") }
-    return this.told
+    this.encoded ??= { _tag: "registry", foundedMs, version, body: encodeBody(this.now, "msgpack") }
+    return this.encoded
   }
 
   /** Listeners are called synchronously with each newer registry, in order of registration. */

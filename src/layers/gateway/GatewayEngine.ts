@@ -34,7 +34,7 @@ import { hidePrivate } from "../engine/PrivateServices.ts"
 import { handleInline } from "../queues/Inline.ts"
 import { retry } from "../queues/Retry.ts"
 import { select } from "../queues/Select.ts"
-import * as Attaching from "./GatewayRooms.ts"
+import * as GatewayRooms from "./GatewayRooms.ts"
 import * as GatewayView from "./GatewayView.ts"
 import * as OwnRunner from "./OwnRunner.ts"
 import { lacksOnAuth, RunnerReports } from "./RunnerReports.ts"
@@ -129,7 +129,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const listing = Layer.succeed(RunnerStorage, ShardingLinks.listing(() => known.now, group, null))
   const sharding = yield* Layer.build(Layer.provide(ShardingLinks.layer(group, null), listing))
   const placement = yield* Effect.provide(RoomEntity.placement(group), sharding)
-  const { replica, rooms, states, use, wake, requests } = yield* Attaching.make(group, post, placement, measure)
+  const { replica, rooms, states, use, wake, requests } = yield* GatewayRooms.make(group, post, placement, measure)
   const runners = new RunnerReports()
   const view = yield* GatewayView.make(group, post, runners, {
     attached: select(replica, (state) => summaryOf(game, state)),

@@ -8,7 +8,7 @@ import type { ChangeAnswer, RoomChange } from "../../protocol/RoomChange.ts"
 import { reopened } from "../sleeping/Reopening.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
-import type { Spreading } from "./DeletionExchange.ts"
+import type { DeletionExchange } from "./DeletionExchange.ts"
 import { diskFailure, isReady, type Parts, unreadable, until, untilSafe } from "./Parts.ts"
 
 /** A room that can be opened is normally awake by then. */
@@ -38,7 +38,7 @@ const storedCopy = Effect.fnUntraced(function*({ context, stored }: Parts, room:
   return "detail" in found ? yield* Effect.fail(failed("unreadable", found.detail)) : (found.change ?? found).state
 })
 
-export const make = (parts: Parts, spreading: Spreading) => {
+export const make = (parts: Parts, deletionExchange: DeletionExchange) => {
   const { alone, context, deletions, ordering, stored } = parts
   const { game, sequencer, store } = context
   const full = `The host has ${context.roomsMax} rooms in memory, which is the limit of --max-rooms.`
@@ -103,7 +103,7 @@ export const make = (parts: Parts, spreading: Spreading) => {
       (error) => error === late ? Effect.asVoid(storedCopy(parts, room, "asleep")) : Effect.void
     )
     if (state !== null && !context.isOpaque(room)) yield* untilSafe(parts, hosting, state)
-    if (!hasEvents) yield* spreading.confirm(hosting)
+    if (!hasEvents) yield* deletionExchange.confirm(hosting)
     return answer
   })
 }

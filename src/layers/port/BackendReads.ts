@@ -11,10 +11,10 @@ import type { FoundRoom, PortEntry, PortQuery } from "../../services/clients/Roo
 import type { ArchiveError } from "../../services/storage/RoomArchive.ts"
 import * as ArchiveFiles from "../sleeping/ArchiveFiles.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import type { Spreading } from "./DeletionExchange.ts"
+import type { DeletionExchange } from "./DeletionExchange.ts"
 import { blockedEntry, pageOf } from "./Pages.ts"
 import { type Parts, unreadable, untilSafe } from "./Parts.ts"
-import type { Purging } from "./RoomDeletion.ts"
+import type { RoomDeletion } from "./RoomDeletion.ts"
 
 export const foundRoom = (game: AnyGame, state: RoomState | null | undefined, isAwake: boolean): FoundRoom | null =>
   state?.ended === false ? { state, version: (originOf(state) ?? game).version, isAwake } : null
@@ -34,7 +34,7 @@ const fromArchive = Effect.mapError(({ detail, reason }: ArchiveError) =>
   failed(reason === "away" ? "unavailable" : reason, detail)
 )
 
-export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
+export const make = (parts: Parts, deletionExchange: DeletionExchange, roomDeletion: RoomDeletion) => {
   const { calls, context, deletions, stored } = parts
   const { recorder } = context.supervisor
   const { game, rooms, store } = context
@@ -42,7 +42,7 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
 
   return {
     read: Effect.fnUntraced(function*(hosting: Hosting, room: RoomId) {
-      yield* spreading.confirm(hosting)
+      yield* deletionExchange.confirm(hosting)
       const awake = store.get(room)?.state
       const problem = unreadable(parts, room)
       if (problem !== null) return yield* Effect.fail(problem)
@@ -58,7 +58,7 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
       }),
 
     failures: Effect.fnUntraced(function*(hosting: Hosting, query: FailureQuery) {
-      const theirs = spreading.peers(hosting).map((peer) =>
+      const theirs = deletionExchange.peers(hosting).map((peer) =>
         calls.call(peer, hosting.reign, { _tag: "own-failures", query })
       )
       const all = [
@@ -72,8 +72,8 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
     list: Effect.fnUntraced(function*(hosting: Hosting, query: PortQuery) {
       const { status, ...rest } = query
       const visited = query.pastAccount === undefined
-        ? yield* Effect.as(spreading.confirm(hosting), new Set<RoomId>())
-        : yield* purging.roomsOf(hosting, query.pastAccount)
+        ? yield* Effect.as(deletionExchange.confirm(hosting), new Set<RoomId>())
+        : yield* roomDeletion.roomsOf(hosting, query.pastAccount)
       // The awake rooms come first, because one that leaves the memory meanwhile is in the archive by then.
       const held = [
         ...[...visited].flatMap((room) => {

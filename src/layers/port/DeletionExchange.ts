@@ -9,7 +9,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { failed } from "../../protocol/PortMessage.ts"
 import type { SyncAnswer } from "../../protocol/Replication.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import type { Deleting } from "./LocalDeletion.ts"
+import type { LocalDeletion } from "./LocalDeletion.ts"
 import { isMajority, noMajority, type Parts, until } from "./Parts.ts"
 
 const retryAfterMs = 500
@@ -27,11 +27,11 @@ interface Exchange {
   isRunning: boolean
 }
 
-export class Spreading {
+export class DeletionExchange {
   private readonly exchanges = new Map<PeerId, Exchange>()
   private round = 0
 
-  constructor(private readonly parts: Parts, private readonly deleting: Deleting) {}
+  constructor(private readonly parts: Parts, private readonly localDeletion: LocalDeletion) {}
 
   /** The peers that take part in a backend's calls. Tabs do not. */
   peers(hosting: Hosting): ReadonlyArray<PeerId> {
@@ -55,7 +55,7 @@ export class Spreading {
 
   /** Call it with the lock held. Applies the deletions, and sends them to all peers. Returns the round for `untilStored`. */
   publish(hosting: Hosting, deletions: ReadonlyArray<Deletion>): number {
-    const news = this.deleting.apply(deletions)
+    const news = this.localDeletion.apply(deletions)
     this.round++
     for (const exchange of this.all(hosting)) {
       // The comparison of hashes finds the rest.
@@ -76,7 +76,7 @@ export class Spreading {
       return isEnough && isMajority(hosting, holders)
     }
     const late = failed("unavailable", "Too few servers have stored the deletion.")
-    return Effect.zipRight(this.deleting.save, until(this.parts, hosting, Effect.sync(isStored), late))
+    return Effect.zipRight(this.localDeletion.save, until(this.parts, hosting, Effect.sync(isStored), late))
   }
 
   /** With a quorum, checks that no other host has been elected, which could have acknowledged changes of its own. */
@@ -126,7 +126,7 @@ export class Spreading {
         const { deletions } = reply
         if (reply.hashes[bucket] === set.hashes[bucket]) continue
         yield* alone(Effect.sync(() => this.publish(hosting, deletions)))
-        yield* Effect.option(this.deleting.save)
+        yield* Effect.option(this.localDeletion.save)
       }
       if (!exchange.isAdmitted) {
         exchange.isAdmitted = true

@@ -68,7 +68,7 @@ const dropSleeping = Effect.fnUntraced(function*({ stored }: Parts, { end, room,
   for (const copy of stored.expired.of(room)) if (copy.seed === seed) yield* stored.expired.remove(copy)
 })
 
-export type Deleting = ReturnType<typeof make>
+export type LocalDeletion = ReturnType<typeof make>
 
 export const make = (parts: Parts, places: ReadonlyArray<Remains>) => {
   const { context: { journal, store }, deletions, run, stored } = parts

@@ -17,7 +17,7 @@ import { readLog } from "../journal/StoredLog.ts"
 import { namesIn } from "../sleeping/Directory.ts"
 import * as SleeperFile from "../sleeping/SleeperFile.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import type { Spreading } from "./DeletionExchange.ts"
+import type { DeletionExchange } from "./DeletionExchange.ts"
 import { diskFailure, isReady, type Parts, unreadable, until, untilSafe } from "./Parts.ts"
 
 const discardedInLogs = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
@@ -123,19 +123,31 @@ export const locally = (parts: Parts, operation: Local): Answered =>
       : { _tag: "discarded", histories: Array.from(all, ([key, state]) => describeDiscarded(key, state)), next: null })
 
 /** The peers stop too, or the next host would play on. */
-const stopAll = ({ calls, context }: Parts, spreading: Spreading, hosting: Hosting, stop: Stop): Answered => {
-  const theirs = spreading.peers(hosting).map((peer) => calls.call(peer, hosting.reign, { _tag: "own-stop", stop }))
+const stopAll = (
+  { calls, context }: Parts,
+  deletionExchange: DeletionExchange,
+  hosting: Hosting,
+  stop: Stop
+): Answered => {
+  const theirs = deletionExchange.peers(hosting).map((peer) =>
+    calls.call(peer, hosting.reign, { _tag: "own-stop", stop })
+  )
   return Effect.map(
     Effect.all([stopHere(context.supervisor, stop), ...theirs], { concurrency: "unbounded" }),
     (all): Outcome => ({ _tag: "stop", isStopped: !all.includes(false) })
   )
 }
 
-export const asHost = (parts: Parts, spreading: Spreading, hosting: Hosting, operation: Operation): Answered =>
+export const asHost = (
+  parts: Parts,
+  deletionExchange: DeletionExchange,
+  hosting: Hosting,
+  operation: Operation
+): Answered =>
   isLocal(operation)
     ? locally(parts, operation)
     : operation._tag === "space"
     ? Effect.succeed(spaceOf(parts))
     : operation._tag === "restore"
     ? restore(parts, hosting, operation.state)
-    : stopAll(parts, spreading, hosting, operation)
+    : stopAll(parts, deletionExchange, hosting, operation)

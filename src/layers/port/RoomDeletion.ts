@@ -5,20 +5,22 @@ import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { Search } from "../../protocol/PortMessage.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import type { Spreading } from "./DeletionExchange.ts"
-import { accountsNow, type Deleting, knownAs } from "./LocalDeletion.ts"
+import type { DeletionExchange } from "./DeletionExchange.ts"
+import { accountsNow, knownAs, type LocalDeletion } from "./LocalDeletion.ts"
 import { hostChanged, isReady, type Parts } from "./Parts.ts"
 
-export type Purging = ReturnType<typeof make>
+export type RoomDeletion = ReturnType<typeof make>
 
-export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => {
+export const make = (parts: Parts, localDeletion: LocalDeletion, deletionExchange: DeletionExchange) => {
   const { alone, calls, context: { links, store }, deletions: { set } } = parts
 
   /** A host that has lost its majority fails here, so it records no deletion that would take effect much later. */
   const find = Effect.fnUntraced(function*(hosting: Hosting, search: Search) {
-    const theirs = spreading.peers(hosting).map((peer) => calls.call(peer, hosting.reign, { _tag: "search", search }))
-    const found = yield* Effect.all([deleting.find(search), ...theirs], { concurrency: "unbounded" })
-    yield* spreading.confirm(hosting)
+    const theirs = deletionExchange.peers(hosting).map((peer) =>
+      calls.call(peer, hosting.reign, { _tag: "search", search })
+    )
+    const found = yield* Effect.all([localDeletion.find(search), ...theirs], { concurrency: "unbounded" })
+    yield* deletionExchange.confirm(hosting)
     return distinct(found.flat())
   })
 
@@ -29,7 +31,7 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
   /** Tabs keep no deletions, so they get an ordinary end. */
   const endInTabs = (hosting: Hosting, room: RoomId): Effect.Effect<void> => {
     const state = store.get(room)?.state
-    const others = spreading.peers(hosting)
+    const others = deletionExchange.peers(hosting)
     const tabs = [...hosting.followers.peers].filter((peer) => !others.includes(peer))
     if (state === undefined || tabs.length === 0) return Effect.void
     const seq = state.seq + 1 as Seq
@@ -49,18 +51,18 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
       const published = yield* alone(Effect.gen(function*() {
         if (!(yield* isReady(parts, hosting))) return null
         const all = (yield* choose).filter((one) => !set.has(one)).map((one) => ({ ...one, number: set.nextNumber }))
-        return { all, round: spreading.publish(hosting, all) }
+        return { all, round: deletionExchange.publish(hosting, all) }
       }))
       if (published === null) return yield* Effect.fail(hostChanged)
-      yield* spreading.untilStored(hosting, published.round)
+      yield* deletionExchange.untilStored(hosting, published.round)
       return published.all
     }
   )
 
   const forget = (hosting: Hosting, account: string, matches: ReadonlyArray<MatchRef>) => {
     const request = { _tag: "forget", account, matches } as const
-    const theirs = spreading.peers(hosting).map((peer) => calls.call(peer, hosting.reign, request))
-    return Effect.all([deleting.forget(account, matches), ...theirs], { concurrency: "unbounded" })
+    const theirs = deletionExchange.peers(hosting).map((peer) => calls.call(peer, hosting.reign, request))
+    return Effect.all([localDeletion.forget(account, matches), ...theirs], { concurrency: "unbounded" })
   }
 
   return {

@@ -27,16 +27,16 @@ import { SleepDisk } from "../sleeping/SleepDisk.ts"
 import { type Backend, BackendHooks } from "../ticking/BackendHooks.ts"
 import type { PortHooks } from "../ticking/HostContext.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import * as Changing from "./BackendChanges.ts"
-import * as Reading from "./BackendReads.ts"
+import * as BackendChanges from "./BackendChanges.ts"
+import * as BackendReads from "./BackendReads.ts"
 import { Calls } from "./Calls.ts"
-import { Spreading } from "./DeletionExchange.ts"
+import { DeletionExchange } from "./DeletionExchange.ts"
 import * as DeletionFile from "./DeletionFile.ts"
-import * as Deleting from "./LocalDeletion.ts"
-import * as Operating from "./OperatorCommands.ts"
+import * as LocalDeletion from "./LocalDeletion.ts"
+import * as OperatorCommands from "./OperatorCommands.ts"
 import { hostChanged, isReady, type Parts, until } from "./Parts.ts"
 import * as Remains from "./Remains.ts"
-import * as Purging from "./RoomDeletion.ts"
+import * as RoomDeletion from "./RoomDeletion.ts"
 
 type Call = <R extends Request>(request: R) => Effect.Effect<ResultOf<R["_tag"]>, Failed>
 type Handlers = {
@@ -73,13 +73,13 @@ const erasure: RoomPortService["erasure"] = {
 const handlersOf = (
   parts: Parts,
   election: ElectionService,
-  deleting: Deleting.Deleting,
-  spreading: Spreading
+  localDeletion: LocalDeletion.LocalDeletion,
+  deletionExchange: DeletionExchange
 ): Handlers => {
   const { alone, context, deletions: { set } } = parts
-  const change = Changing.make(parts, spreading)
-  const purging = Purging.make(parts, deleting, spreading)
-  const { failures, list, read, recent } = Reading.make(parts, spreading, purging)
+  const change = BackendChanges.make(parts, deletionExchange)
+  const roomDeletion = RoomDeletion.make(parts, localDeletion, deletionExchange)
+  const { failures, list, read, recent } = BackendReads.make(parts, deletionExchange, roomDeletion)
 
   const asHost = <R, A>(handle: (hosting: Hosting, request: R) => Effect.Effect<A, Failed>) => (request: R) =>
     Effect.suspend(() => {
@@ -98,22 +98,22 @@ const handlersOf = (
     "change": asHost((hosting, request) => change(hosting, request.room, request.change)),
     "read": asHost((hosting, { room }) => read(hosting, room)),
     "list": asHost((hosting, { query }) => list(hosting, query)),
-    "purge": asHost((hosting, { room }) => purging.purge(hosting, room)),
-    "purge-history": asHost((hosting, { account, dryRun }) => purging.purgeHistory(hosting, account, dryRun)),
+    "purge": asHost((hosting, { room }) => roomDeletion.purge(hosting, room)),
+    "purge-history": asHost((hosting, { account, dryRun }) => roomDeletion.purgeHistory(hosting, account, dryRun)),
     "recent": asHost((_, { room }) => recent(room)),
     "failures": asHost((hosting, { query }) => failures(hosting, query)),
-    "operate": asHost((hosting, { operation }) => Operating.asHost(parts, spreading, hosting, operation)),
+    "operate": asHost((hosting, { operation }) => OperatorCommands.asHost(parts, deletionExchange, hosting, operation)),
     "own-stop": ({ stop }, reign, from) => Effect.zipRight(fence(reign, from), stopHere(context.supervisor, stop)),
     "own-failures": ({ query }, reign, from) =>
       Effect.map(fence(reign, from), () => context.supervisor.recorder.failures.find(query)),
     "confirm": (_, reign, from) => fence(reign, from),
-    "search": ({ search }, reign, from) => Effect.zipRight(fence(reign, from), deleting.find(search)),
+    "search": ({ search }, reign, from) => Effect.zipRight(fence(reign, from), localDeletion.find(search)),
     "forget": ({ account, matches }, reign, from) =>
-      Effect.zipRight(fence(reign, from), deleting.forget(account, matches)),
+      Effect.zipRight(fence(reign, from), localDeletion.forget(account, matches)),
     "deletions": Effect.fnUntraced(function*({ bucket, deletions }, reign, from) {
       // A newer host has compared this node's deletions with its own already, and would not learn of these.
-      yield* Effect.flatten(alone(Effect.either(Effect.map(fence(reign, from), () => deleting.apply(deletions)))))
-      const isStored = yield* Effect.isSuccess(deleting.save)
+      yield* Effect.flatten(alone(Effect.either(Effect.map(fence(reign, from), () => localDeletion.apply(deletions)))))
+      const isStored = yield* Effect.isSuccess(localDeletion.save)
       return { isStored, hashes: set.hashes, deletions: bucket === undefined ? [] : set.buckets[bucket]! }
     })
   }
@@ -121,9 +121,9 @@ const handlersOf = (
 
 const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<Remains.Remains>) => {
   const { calls, context: { links, self }, deletions, run } = parts
-  const deleting = Deleting.make(parts, places)
-  const spreading = new Spreading(parts, deleting)
-  const handlers = handlersOf(parts, election, deleting, spreading)
+  const localDeletion = LocalDeletion.make(parts, places)
+  const deletionExchange = new DeletionExchange(parts, localDeletion)
+  const handlers = handlersOf(parts, election, localDeletion, deletionExchange)
   const handle = <R extends Request>(request: R, reign: ReignRef, from: PeerId) =>
     Effect.catchAllDefect(
       handlers[request._tag](request as never, reign, from) as Effect.Effect<ResultOf<R["_tag"]>, Failed>,
@@ -135,8 +135,8 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
 
   const call: Call = (request) => {
     const { reign, role } = election.now()
-    if (request._tag === "operate" && Operating.isLocal(request.operation)) {
-      return Operating.locally(parts, request.operation) as never
+    if (request._tag === "operate" && OperatorCommands.isLocal(request.operation)) {
+      return OperatorCommands.locally(parts, request.operation) as never
     }
     if (reign === null || role === "electing") return Effect.fail(noHost)
     if (role === "host") return handle(request, reign, self)
@@ -151,9 +151,9 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
 
   const hooks: PortHooks = {
     isDeleted: deletions.set.has,
-    admits: (hosting, peer, answer) => spreading.admits(hosting, peer, answer),
+    admits: (hosting, peer, answer) => deletionExchange.admits(hosting, peer, answer),
     gone: (peer) => {
-      spreading.gone(peer)
+      deletionExchange.gone(peer)
       calls.pending.abandon(({ to }) => to === peer, failed("unavailable", `Node ${peer} has gone during the call.`))
     },
     received: (from, { body, reign }) => {

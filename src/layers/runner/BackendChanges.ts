@@ -10,7 +10,7 @@ import type { PlacementError } from "../../services/cluster/RoomPlacement.ts"
 import { ArchiveError } from "../../services/storage/RoomArchive.ts"
 import { away } from "../cluster/RoomEntity.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
-import * as Confirming from "./Confirmations.ts"
+import * as Confirmations from "./Confirmations.ts"
 import type { ExpiredRows } from "./ExpiredRows.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -48,8 +48,8 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, {
       const answer = plan.answer(plan.drafts.length === 0 ? null : shards.order(room, plan.drafts))
       if (answer === null) continue
       const isLogged = room.state.seq > before.seq
-      yield* Confirming.stored(shards, room)
-      if (!isLogged) yield* Confirming.stillOwned(shards, storing, room)
+      yield* Confirmations.stored(shards, room)
+      if (!isLogged) yield* Confirmations.stillOwned(shards, storing, room)
       return answer
     }
     return yield* away
@@ -85,7 +85,7 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, {
       return yield* apply(hosted, change)
     }
     if (change._tag === "resume") yield* shards.roomLocks.hold(room, expired.discard(hosted.shard, room))
-    yield* Confirming.shown(shards, hosted)
+    yield* Confirmations.shown(shards, hosted)
     return first.answer!
   })
 

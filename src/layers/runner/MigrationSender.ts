@@ -23,7 +23,7 @@ const roomsAtOnce = 2
 const { later } = RoomCalling
 const done: RoomAnswer = { _tag: "done" }
 
-export type Departures = Effect.Effect.Success<ReturnType<typeof make>>
+export type MigrationSender = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(
   context: RunnerContext,

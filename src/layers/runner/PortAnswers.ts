@@ -15,10 +15,10 @@ import { groupOfRules, shardOf, versionOf } from "../cluster/Ring.ts"
 import * as RoomCalling from "../cluster/RoomCalling.ts"
 import { away } from "../cluster/RoomEntity.ts"
 import { type ArchiveRows, pageWithinMs } from "./ArchiveRows.ts"
-import * as Changing from "./BackendChanges.ts"
-import * as Confirming from "./Confirmations.ts"
-import * as Operating from "./OperatorCommands.ts"
-import * as Purging from "./RoomDeletion.ts"
+import * as BackendChanges from "./BackendChanges.ts"
+import * as Confirmations from "./Confirmations.ts"
+import * as OperatorCommands from "./OperatorCommands.ts"
+import * as RoomDeletion from "./RoomDeletion.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
@@ -33,7 +33,7 @@ const makeRoomPages = Effect.fnUntraced(
 
     const awakeHere = Effect.fnUntraced(function*(stores: boolean) {
       const behind = [...shards.rooms.values()].filter(({ needsWrite }) => stores && needsWrite)
-      const writes = behind.map((room) => Effect.ignore(Confirming.stored(shards, room)))
+      const writes = behind.map((room) => Effect.ignore(Confirmations.stored(shards, room)))
       yield* Effect.timeoutOption(Effect.all(writes), storeWithinMs)
       return [...shards.rooms.keys()]
     })
@@ -87,20 +87,25 @@ const failed = (reason: RoomAnswerOf<"failed">["reason"], detail: string): RoomA
 })
 
 export const make = Effect.fnUntraced(
-  function*(context: RunnerContext, shards: Shards, storing: Storing, parts: Changing.Parts & Purging.Parts) {
+  function*(
+    context: RunnerContext,
+    shards: Shards,
+    storing: Storing,
+    parts: BackendChanges.Parts & RoomDeletion.Parts
+  ) {
     const { game, group, post, supervisor } = context
     const { archive, versions } = parts
-    const change = Changing.make(context, shards, storing, parts)
-    const purge = yield* Purging.make(context, shards, storing, parts)
-    const operate = yield* Operating.make(context, shards, storing, parts)
+    const change = BackendChanges.make(context, shards, storing, parts)
+    const purge = yield* RoomDeletion.make(context, shards, storing, parts)
+    const operate = yield* OperatorCommands.make(context, shards, storing, parts)
     const pages = yield* makeRoomPages(context, shards, archive)
 
     const read = Effect.fnUntraced(function*(room: RoomId): Answered {
       const hosted = shards.rooms.get(room)
       if (hosted !== undefined && hosted.state.sealed === undefined) {
         const { state } = hosted
-        yield* Confirming.shown(shards, hosted)
-        yield* Confirming.stillOwned(shards, storing, hosted)
+        yield* Confirmations.shown(shards, hosted)
+        yield* Confirmations.stillOwned(shards, storing, hosted)
         return { _tag: "read", found: state.ended ? null : { state, version: game.version, isAwake: true } }
       }
       if (!shards.owned.has(shardOf(group, room)) || shards.unstored.has(room)) return yield* away

@@ -12,7 +12,7 @@ import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { shardOf, versionOf } from "../cluster/Ring.ts"
 import { away } from "../cluster/RoomEntity.ts"
 import type { ArchiveRows } from "./ArchiveRows.ts"
-import * as Confirming from "./Confirmations.ts"
+import * as Confirmations from "./Confirmations.ts"
 import * as ExpiredRows from "./ExpiredRows.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import * as Mentions from "./Mentions.ts"
@@ -65,7 +65,7 @@ export const make = Effect.fnUntraced(
       const waiting = hosted.state.ended ? [] : pendingIn(hosted.state)
       for (const { key } of waiting) shards.order(hosted, [{ _tag: "settled", key, answer: dropped }])
       hosted.isCopied = true
-      yield* Confirming.stored(shards, hosted)
+      yield* Confirmations.stored(shards, hosted)
       if (shards.rooms.get(hosted.state.room) === hosted) shards.tick([hosted])
       if (shards.rooms.has(hosted.state.room)) return yield* away
     })

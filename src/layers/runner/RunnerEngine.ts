@@ -46,7 +46,7 @@ import * as StateAudit from "../ticking/StateAudit.ts"
 import { ActionWrites } from "./ActionWrites.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import * as Lobby from "./Lobby.ts"
-import * as Enrolment from "./MembershipDriver.ts"
+import * as MembershipDriver from "./MembershipDriver.ts"
 import { OutboxIndex } from "./OutboxIndex.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
@@ -252,7 +252,7 @@ const listen = Effect.fnUntraced(
     const { gateways, group, membership, post } = context
     const { replication, standby } = shards
     const known = yield* KnownRegistry
-    const enrolment = yield* Enrolment.make(context, storing)
+    const membershipDriver = yield* MembershipDriver.make(context, storing)
     const lobby = yield* Lobby.make(context, shards, storing)
     const admitsGateway = yield* makeGatewayGuard(post)
     const supervision = yield* Supervision.ofNode
@@ -276,7 +276,7 @@ const listen = Effect.fnUntraced(
       if (!membership.isAwaited(post.nowMs()) || placementOf(registry) !== placementOf(before)) placing.changed()
       before = registry
       if (wasMember && membership.me === undefined && !shards.isStopped) {
-        enrolment.changed()
+        membershipDriver.changed()
         post.run(Effect.logWarning(membership.hasResigned ? resigned : removed))
       }
     })
@@ -288,7 +288,7 @@ const listen = Effect.fnUntraced(
         gateways.delete(peer)
         replication.unlinked(peer)
       }
-      if (isRunner(peer)) enrolment.changed()
+      if (isRunner(peer)) membershipDriver.changed()
       placing.changed()
     })
 
@@ -317,7 +317,7 @@ const listen = Effect.fnUntraced(
           return known.hear(message)
         case "pulse":
           membership.heard(from, message)
-          return enrolment.look()
+          return membershipDriver.look()
       }
     }
     yield* handleInline("shard message handler", "shards", (all) => {
@@ -332,11 +332,11 @@ const listen = Effect.fnUntraced(
     })
     yield* organ(
       "membership check",
-      paced(lookEveryMs, idleMs, Effect.sync(enrolment.look))
+      paced(lookEveryMs, idleMs, Effect.sync(membershipDriver.look))
     )
     yield* organ("lobby publisher", paced(1_000, 1_000, lobby.publish))
     yield* organ("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(context, shards)))
-    yield* enrolment.start
+    yield* membershipDriver.start
   }
 )
 

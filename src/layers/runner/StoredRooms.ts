@@ -17,15 +17,15 @@ import * as UndoneRooms from "../cluster/UndoneRooms.ts"
 import * as Alarms from "./Alarms.ts"
 import * as ArchiveRows from "./ArchiveRows.ts"
 import * as ExpiredRows from "./ExpiredRows.ts"
-import * as Arrivals from "./MigrationReceiver.ts"
-import * as Departures from "./MigrationSender.ts"
+import * as MigrationReceiver from "./MigrationReceiver.ts"
+import * as MigrationSender from "./MigrationSender.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import * as PortAnswers from "./PortAnswers.ts"
 import * as Retention from "./Retention.ts"
 import * as RulesChange from "./RulesChange.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
-import * as Sweeping from "./StoredRoomSweep.ts"
+import * as StoredRoomSweep from "./StoredRoomSweep.ts"
 import type { Storing } from "./Storing.ts"
 import * as Transfers from "./Transfers.ts"
 import * as UndoneRows from "./UndoneRows.ts"
@@ -47,7 +47,7 @@ const answering = (
   shards: Shards,
   storing: Storing,
   wake: Waking.Wake,
-  departures: Departures.Departures,
+  migrationSender: MigrationSender.MigrationSender,
   keepUndone: UndoneRooms.Keep,
   port: (call: PortCall) => Effect.Effect<RoomAnswer>
 ): Answering => {
@@ -92,7 +92,7 @@ const answering = (
       : call._tag === "undone"
       ? keepUndone(call)
       : call._tag === "give"
-      ? departures.give(call, from)
+      ? migrationSender.give(call, from)
       : call.version < rules.oldest || call.version > rules.version
       ? Effect.succeed({ _tag: "none" })
       : call._tag === "take"
@@ -115,14 +115,14 @@ export const start = Effect.fnUntraced(
     const { game, group } = context
     const versions = yield* Versions.make(context, storing)
     const transfers = Transfers.make(context, shards, storing, { index, versions })
-    const fetch = yield* Arrivals.make(context, shards, versions, transfers)
+    const fetch = yield* MigrationReceiver.make(context, shards, versions, transfers)
     yield* organ("rooms that cannot be hosted", paced(sendEveryMs, idleMs, storeUnhosted(shards, transfers)))
     const expired = ExpiredRows.make(context, shards, storing, transfers)
     const wake = yield* Waking.make(context, shards, storing, { expired, fetch, transfers })
     yield* Retention.start(context, shards, { expired, versions, wake })
-    const sweeping = yield* Sweeping.make(context, shards, storing, { fetch, transfers, versions })
-    yield* organ("room sweep", paced(Sweeping.everyMs, Sweeping.everyMs, sweeping.look))
-    const departures = yield* Departures.make(context, shards, storing, { index, versions, wake })
+    const sweeping = yield* StoredRoomSweep.make(context, shards, storing, { fetch, transfers, versions })
+    yield* organ("room sweep", paced(StoredRoomSweep.everyMs, StoredRoomSweep.everyMs, sweeping.look))
+    const migrationSender = yield* MigrationSender.make(context, shards, storing, { index, versions, wake })
     const keepUndone = UndoneRows.make(context, shards, storing, versions)
     shards.onDeposed = yield* UndoneRooms.sender(group, keepUndone)
     const archive = yield* ArchiveRows.make(context, storing, { transfers, versions })
@@ -157,14 +157,14 @@ export const start = Effect.fnUntraced(
     )
     yield* organ(
       "room departures",
-      repeatedly(retiring.whenOpen(Effect.zipRight(departures.sendAll, Effect.sleep(sendEveryMs))))
+      repeatedly(retiring.whenOpen(Effect.zipRight(migrationSender.sendAll, Effect.sleep(sendEveryMs))))
     )
     return {
       wake,
-      isDone: (): boolean => departures.isDone() && sweeping.isDone() && shards.unstored.size === 0,
+      isDone: (): boolean => migrationSender.isDone() && sweeping.isDone() && shards.unstored.size === 0,
       isUndoing: sweeping.isUndoing,
       closedRooms: sweeping.closedRooms,
-      answer: answering(context, shards, storing, wake, departures, keepUndone, port)
+      answer: answering(context, shards, storing, wake, migrationSender, keepUndone, port)
     }
   }
 )

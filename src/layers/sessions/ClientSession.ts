@@ -499,6 +499,8 @@ export const refuse = (
     : reason === "refused"
     ? faultRefusal
     : { reason }
-  const told = reason === "migration" ? withoutCause(detail) : detail
-  session.send(encode({ _tag: "refused", subscription, ...why, detail: told, ...(last !== undefined && { last }) }))
+  const publicDetail = reason === "migration" ? withoutCause(detail) : detail
+  session.send(
+    encode({ _tag: "refused", subscription, ...why, detail: publicDetail, ...(last !== undefined && { last }) })
+  )
 }

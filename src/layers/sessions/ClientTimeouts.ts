@@ -30,7 +30,7 @@ class RestingClients {
 
   constructor(private readonly activity: ActivityService, private readonly sessions: ReadonlySet<ClientSession>) {}
 
-  look(nowMs: number): void {
+  update(nowMs: number): void {
     const { activity, notified, sessions } = this
     const silentMs = ({ feed, heardAtMs, isPresent, seating }: ClientSession): number =>
       feed?.newest?.view.match != null && seating !== null && isPresent ? nowMs - heardAtMs : 0
@@ -182,7 +182,7 @@ export const make = Effect.fnUntraced(
     }
     // A tab has few clients, and they all depend on whether its node is idle.
     const checkAll = Effect.sync(() => {
-      tab?.look(now())
+      tab?.update(now())
       for (const session of sessions) check(session, 0)
     })
     const timer = tab === null ? yield* DeadlineTimer.make("client timeouts", stepMs, checkAndPlan) : null

@@ -27,26 +27,26 @@ interface Sight {
 
 type Details = Omit<Cluster, "_tag" | "log" | "rooms">
 
-const roomNews = new WeakMap<RoomSummary, number>()
+const roomDigests = new WeakMap<RoomSummary, number>()
 
-const newsOfRoom = (summary: RoomSummary | undefined): number | undefined => {
+const digestOfRoom = (summary: RoomSummary | undefined): number | undefined => {
   if (summary === undefined) return undefined
-  if (!roomNews.has(summary)) roomNews.set(summary, hash({ ...summary, clock: 0 }))
-  return roomNews.get(summary)
+  if (!roomDigests.has(summary)) roomDigests.set(summary, hash({ ...summary, clock: 0 }))
+  return roomDigests.get(summary)
 }
 
-const detailsNews = new WeakMap<Details, number>()
+const detailsDigests = new WeakMap<Details, number>()
 
-const newsOfDetails = (details: Details): number => {
+const digestOfDetails = (details: Details): number => {
   const { host, nodes, ...rest } = details
-  if (!detailsNews.has(details)) {
-    detailsNews.set(details, hash([rest, host?.peerId ?? null, nodes.map(({ rttMs: _, ...node }) => node)]))
+  if (!detailsDigests.has(details)) {
+    detailsDigests.set(details, hash([rest, host?.peerId ?? null, nodes.map(({ rttMs: _, ...node }) => node)]))
   }
-  return detailsNews.get(details)!
+  return detailsDigests.get(details)!
 }
 
 class Form {
-  private readonly news: number
+  private readonly digest: number
   private whole: Uint8Array | undefined
   private readonly changes = new WeakMap<Form, Uint8Array>()
 
@@ -55,7 +55,7 @@ class Form {
     private readonly log: Cluster["log"],
     private readonly rooms: Cluster["rooms"]
   ) {
-    this.news = newsOfDetails(details)
+    this.digest = digestOfDetails(details)
   }
 
   /** The message for a client that holds `base`. */
@@ -67,7 +67,7 @@ class Form {
     }
     const body = this.changes.get(base) ?? encode({
       _tag: "changes",
-      ...this.news !== base.news && { details },
+      ...this.digest !== base.digest && { details },
       ...hash(log) !== hash(base.log) && { log },
       rooms: RoomChanges.between(base.rooms, rooms)
     })
@@ -82,7 +82,7 @@ class Rooms {
   /** The list that clients get. It leaves space for a client's own room. */
   readonly listed: ReadonlyArray<RoomSummary>
   readonly listedNames: ReadonlySet<string>
-  readonly listNews: number
+  readonly listDigest: number
   readonly isCut: boolean
 
   constructor(readonly all: ReadonlyArray<RoomSummary>) {
@@ -91,16 +91,16 @@ class Rooms {
     this.listed = all.length > roomsMax ? RoomChanges.shortened(listed, roomsMax - 1) : listed
     this.isCut = this.listed.length < listed.length
     this.listedNames = new Set(this.listed.map(({ room }) => room))
-    this.listNews = hash(this.listed.map(newsOfRoom))
+    this.listDigest = hash(this.listed.map(digestOfRoom))
   }
 }
 
 /** One view of the cluster, in the forms that its clients may see. Each message is encoded lazily, and only once. */
 class Edition {
   /** A change of this concerns every client. */
-  readonly news: number
+  readonly digest: number
   /** A change of this concerns the clients that get the list. */
-  readonly listNews: number
+  readonly listDigest: number
   private readonly view: ClusterView
   private readonly rooms: Rooms
   private readonly unavailable: ReadonlySet<string | null>
@@ -117,9 +117,9 @@ class Edition {
     this.rooms = before?.rooms.all === view.rooms ? before.rooms : new Rooms(view.rooms)
     this.view = this.rooms.isCut ? { ...view, hasMoreRooms: true } : view
     const { log, pages, rooms: _, unavailableRooms = [], ...rest } = this.view
-    this.news = hash([newsOfDetails({ ...rest, elsewhere: pages }), log, nearby])
+    this.digest = hash([digestOfDetails({ ...rest, elsewhere: pages }), log, nearby])
     this.unavailable = new Set(unavailableRooms)
-    this.listNews = hash([this.rooms.listNews, unavailableRooms.filter((room) => !isUnlisted(room))])
+    this.listDigest = hash([this.rooms.listDigest, unavailableRooms.filter((room) => !isUnlisted(room))])
   }
 
   get listLength(): number {
@@ -144,7 +144,7 @@ class Edition {
       if (one.rooms === other.rooms) return
       for (const summary of one.rooms.all) {
         const counterpart = other.rooms.byName.get(summary.room)
-        if (counterpart !== summary && newsOfRoom(counterpart) !== newsOfRoom(summary)) changed.add(summary.room)
+        if (counterpart !== summary && digestOfRoom(counterpart) !== digestOfRoom(summary)) changed.add(summary.room)
       }
     }
     compare(this, before)
@@ -153,9 +153,9 @@ class Edition {
   }
 
   /** It differs between two editions if they look different, apart from round trips and clocks. */
-  newsFor({ hasList, own }: Sight): string {
-    const ownNews = newsOfRoom(this.rooms.byName.get(own))
-    return `${this.news} ${hasList && this.listNews} ${ownNews} ${this.unavailable.has(own)} ${own}`
+  digestFor({ hasList, own }: Sight): string {
+    const ownDigest = digestOfRoom(this.rooms.byName.get(own))
+    return `${this.digest} ${hasList && this.listDigest} ${ownDigest} ${this.unavailable.has(own)} ${own}`
   }
 
   formFor({ hasList, isNearby, own }: Sight): Form {
@@ -188,8 +188,8 @@ const withRoom = (rooms: ReadonlyArray<RoomSummary>, extra: RoomSummary | undefi
 /** A change of the list reaches this many clients with each view of the cluster. The others wait for their turn. */
 const listUpdatesMax = 1_024
 /** News for everybody reaches this many clients at a time. Telling thousands at once would stall the process, which is news too. */
-const newsAtOnce = 256
-const newsPauseMs = 20
+const updatesAtOnce = 256
+const updatePauseMs = 20
 /** A list of this length is not sent to a newcomer at once, because its first message may decline it. */
 const longList = 32
 
@@ -197,7 +197,7 @@ interface Reader {
   /** Null until the client has asked for changes. */
   listRequest: RoomListOption | null
   /** Of the latest form, which may still be waiting for a slow client. */
-  news: string | null
+  digest: string | null
   sent: Form | null
 }
 
@@ -237,7 +237,7 @@ export const make = Effect.fnUntraced(
 
     const readers = new WeakMap<ClientSession, Reader>()
     const readerOf = (session: ClientSession): Reader =>
-      readers.get(session) ?? readers.set(session, { listRequest: null, news: null, sent: null }).get(session)!
+      readers.get(session) ?? readers.set(session, { listRequest: null, digest: null, sent: null }).get(session)!
 
     const update = (session: ClientSession): void => {
       if (latest === null || !sessions.has(session)) return
@@ -247,9 +247,9 @@ export const make = Effect.fnUntraced(
       uninformed.delete(session)
       if (sight.hasList) listReaders.add(session)
       else listReaders.delete(session)
-      const news = latest.newsFor(sight)
-      if (reader.news === news) return
-      reader.news = news
+      const digest = latest.digestFor(sight)
+      if (reader.digest === digest) return
+      reader.digest = digest
       const form = latest.formFor(sight)
       session.sendCluster(() => {
         const base = reader.listRequest === null ? null : reader.sent
@@ -259,10 +259,10 @@ export const make = Effect.fnUntraced(
     }
 
     const inform = (): void => {
-      Array.from(Iterable.take(uninformed, newsAtOnce)).forEach(update)
+      Array.from(Iterable.take(uninformed, updatesAtOnce)).forEach(update)
       if (uninformed.size === 0 || isPausing) return
       isPausing = true
-      run(Effect.map(Effect.sleep(newsPauseMs), () => {
+      run(Effect.map(Effect.sleep(updatePauseMs), () => {
         isPausing = false
         inform()
       }))
@@ -271,12 +271,12 @@ export const make = Effect.fnUntraced(
     const publish = (edition: Edition): void => {
       const before = latest
       latest = edition
-      if (edition.news !== before?.news) {
+      if (edition.digest !== before?.digest) {
         for (const session of sessions) uninformed.add(session)
         return inform()
       }
       for (const room of edition.changedSince(before)) sessionsIn(room).forEach(update)
-      if (edition.listNews !== before.listNews) { for (const session of listReaders) waiting.add(session) }
+      if (edition.listDigest !== before.listDigest) { for (const session of listReaders) waiting.add(session) }
       Array.from(Iterable.take(waiting, listUpdatesMax)).forEach(update)
     }
 
@@ -296,7 +296,7 @@ export const make = Effect.fnUntraced(
       /** A client asks again if it has lost track, and then gets the whole view. */
       subscribe: (session: ClientSession, listRequest: RoomListOption): void => {
         const reader = readerOf(session)
-        if (reader.listRequest !== null) reader.news = reader.sent = null
+        if (reader.listRequest !== null) reader.digest = reader.sent = null
         reader.listRequest = listRequest
         update(session)
       },

@@ -31,7 +31,7 @@ export interface GateContext {
   readonly expel: (session: ClientSession) => void
 }
 
-export type GateMaker = (desk: GateContext) => Effect.Effect<Gate, never, CurrentGame | GameClient | Scope.Scope>
+export type GateMaker = (context: GateContext) => Effect.Effect<Gate, never, CurrentGame | GameClient | Scope.Scope>
 
 /** Lets everything through, as a tab does for its own page. */
 export const noGate: GateMaker = () =>

@@ -37,12 +37,12 @@ interface Visitor {
   hasSignedIn: boolean
 }
 
-export const make: GateMaker = Effect.fnUntraced(function*(desk) {
+export const make: GateMaker = Effect.fnUntraced(function*(context) {
   const accounts = yield* Accounts
   const { runners } = yield* GameClient
   const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
-  const signIns = accounts && (yield* SignIns.make(accounts, desk))
-  const finding = finder && (yield* RoomSearch.make(finder, desk.quotas))
+  const signIns = accounts && (yield* SignIns.make(accounts, context))
+  const finding = finder && (yield* RoomSearch.make(finder, context.quotas))
   const run = yield* runner("client requests")
   const visitors = new WeakMap<ClientSession, Visitor>()
 
@@ -77,7 +77,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
   const join = (session: ClientSession, message: Join, handle: Handle): Effect.Effect<void> | void => {
     const enter = (): void => isAdmitted(session, message) ? handle(session, message) : undefined
     const lookUp = message.seat &&
-      desk.quotas.lookUp(message.room, playerOf(session, message.seat).token, session.source)
+      context.quotas.lookUp(message.room, playerOf(session, message.seat).token, session.source)
     return lookUp === null ? enter() : Effect.scoped(Effect.map(lookUp, enter))
   }
 
@@ -127,7 +127,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
       if (!isShut()) return
       for (const session of sessions) {
         if (session.room !== null) refuse(session, session.subscription, lacksOnAuth)
-        desk.expel(session)
+        context.expel(session)
       }
     },
     entered: (session) => {

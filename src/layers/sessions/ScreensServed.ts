@@ -3,7 +3,7 @@ import { Layer } from "effect"
 import { ofPlayer } from "../../services/clients/Capacity.ts"
 import { Screens } from "../../services/clients/Screens.ts"
 import * as Reception from "./Reception.ts"
-import * as Serving from "./SessionServer.ts"
+import * as SessionServer from "./SessionServer.ts"
 
 /**
  * The default limit on the clients that a player's node serves.
@@ -12,4 +12,4 @@ import * as Serving from "./SessionServer.ts"
 export const screensMax: number = ofPlayer.screens
 
 /** Provides `Screens`. Gateways attach their connections to it. It uses `Accounts` and `RoomFinder` if they are there. */
-export const layer = Layer.scoped(Screens, Serving.make(Reception.make))
+export const layer = Layer.scoped(Screens, SessionServer.make(Reception.make))

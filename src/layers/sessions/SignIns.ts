@@ -20,7 +20,7 @@ const answerWithinMs = 10_000
 const signsInWithinMs = 30_000
 /** Closing at once could discard the refusal on its way to the client. */
 const closeAfterMs = 500
-const lookEveryMs = 500
+const expiryCheckEveryMs = 500
 const reasonLengthMax = 256
 
 const failed = (detail: string): AuthError => new AuthError({ reason: "failed", detail })
@@ -131,7 +131,7 @@ export const make = Effect.fnUntraced(
         }
       }
     }
-    yield* organ("token expiry", paced(lookEveryMs, lookEveryMs, Effect.sync(expire)))
+    yield* organ("token expiry", paced(expiryCheckEveryMs, expiryCheckEveryMs, Effect.sync(expire)))
 
     return {
       arrived: (session: ClientSession): void => void deadlines.set(session, now() + signsInWithinMs),

@@ -30,9 +30,9 @@ import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import { inline } from "../queues/Subscribers.ts"
 import { noGate } from "../sessions/Gate.ts"
 import { PageStore, type Store } from "../sessions/PageStore.ts"
-import * as Serving from "../sessions/SessionServer.ts"
+import * as SessionServer from "../sessions/SessionServer.ts"
 import * as CheckpointSender from "./CheckpointSender.ts"
-import * as Coordinating from "./CoordinatorDriver.ts"
+import * as CoordinatorDriver from "./CoordinatorDriver.ts"
 import { Directory } from "./Directory.ts"
 import { EngineLinks } from "./EngineLinks.ts"
 import * as EngineOrders from "./EngineOrders.ts"
@@ -168,7 +168,7 @@ const sessionsLayer = Layer.scoped(
   Screens,
   Effect.gen(function*() {
     const [{ cluster }, { peerId }, replica, tunnels] = yield* Effect.all([GameClient, NodeIdentity, Replica, Tunnels])
-    const screens = yield* Serving.make(noGate).pipe(
+    const screens = yield* SessionServer.make(noGate).pipe(
       Effect.provideService(PageStore, noBots),
       Effect.provideService(AddressLimits, perTab)
     )
@@ -225,7 +225,7 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
         Layer.provide(asFounder)
       )
     return Layer.mergeAll(
-      Coordinating.layer,
+      CoordinatorDriver.layer,
       activityMonitor,
       HostPreference.layer,
       partyRoomsReporter,

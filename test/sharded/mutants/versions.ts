@@ -75,7 +75,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "undoing the rooms that sleep",
     "an undo covers ended, sleeping and later rooms, and the same version can follow it",
-    ofRunner("Sweeping", "isUndo ? takeBack : keep", "keep")
+    ofRunner("StoredRoomSweep", "isUndo ? takeBack : keep", "keep")
   ),
   inStory(
     "refusing the events of an earlier release",
@@ -85,17 +85,17 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "storing a backend's change before its answer",
     "a command is not acknowledged before the storage has it",
-    ofRunner("Confirming", "room.journal.kept >= seq", "true")
+    ofRunner("Confirmations", "room.journal.kept >= seq", "true")
   ),
   inStory(
     "checking the owner before a backend's read",
     "a deposed owner answers no read",
-    ofRunner("PortAnswers", "yield* Confirming.stillOwned(shards, storing, hosted)", "void 0")
+    ofRunner("PortAnswers", "yield* Confirmations.stillOwned(shards, storing, hosted)", "void 0")
   ),
   inStory(
     "waiting for the standby before a backend's deletion",
     "a deleted room does not return from its standby",
-    ofRunner("Purging", "yield* transfers.awaitStandby(shard)", "void 0")
+    ofRunner("RoomDeletion", "yield* transfers.awaitStandby(shard)", "void 0")
   ),
   inStory(
     "telling a gateway of a backend's deletion",
@@ -110,7 +110,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "sparing other matches in a backend's erasure",
     "an expired room is restored, or erased without the match that has its name",
-    ofRunner("Purging", "account === undefined ?", "true ?")
+    ofRunner("RoomDeletion", "account === undefined ?", "true ?")
   ),
   inStory(
     "scrubbing after a snapshot that hides a backend's deletion",

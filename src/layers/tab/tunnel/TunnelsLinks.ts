@@ -23,7 +23,7 @@ import { TabRole } from "../TabRole.ts"
 import { TabSetup } from "../TabSetup.ts"
 import { type Engine, Tunnels } from "../Tunnels.ts"
 import * as SeatMoves from "./SeatMoves.ts"
-import * as Wiring from "./TunnelRouter.ts"
+import * as TunnelRouter from "./TunnelRouter.ts"
 
 /** Collects what the links, the meeting and the directory know about each replica that could serve this tab. */
 const makeCandidates = Effect.fnUntraced(function*(isFailing: (id: PeerId) => boolean) {
@@ -115,9 +115,9 @@ const make = Effect.gen(function*() {
   const [clock, due, progress] = yield* Effect.all([DriverClock.make, Effect.makeLatch(true), makeProgress])
   const changed = (): void => due.unsafeOpen()
   let engine: (Engine & { view: ClusterView | null; vacantUntilMs: number }) | null = null
-  const wiring = yield* Wiring.make(clock, () => engine?.tabs ?? null, changed)
-  const candidates = yield* makeCandidates(wiring.isFailing)
-  const { page } = wiring
+  const router = yield* TunnelRouter.make(clock, () => engine?.tabs ?? null, changed)
+  const candidates = yield* makeCandidates(router.isFailing)
+  const { page } = router
   const alarm = new Alarm(clock, changed)
   const choice = new ReplicaChoice(clock.random)
   const { crowd } = presenceAt(yield* Meeting)
@@ -156,7 +156,7 @@ const make = Effect.gen(function*() {
     page.moveTo(other?.id ?? (engine && self))
     if (page.server !== before) servers.publish(page.server)
     wasServed ||= page.server !== null
-    wiring.watchLinks()
+    router.watchLinks()
     if (other !== null || engine === null) return progress.ofLight(other)
     if (engine.view !== null) progress.ofEngine(engine.view)
     return Effect.void
@@ -170,7 +170,7 @@ const make = Effect.gen(function*() {
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
         engine = null
-        wiring.announceLeaving()
+        router.announceLeaving()
         for (const id of current.tabs.ids) if (id !== self || !isStopping) current.tabs.dismiss(id, true)
         changed()
       })
@@ -186,8 +186,8 @@ const make = Effect.gen(function*() {
     const current = engine
     const untilMs = clock.nowMs() + vacating.withinMs
     if (current === null) return
-    current.vacantUntilMs = clock.nowMs() + Wiring.leavingMs
-    wiring.announceLeaving()
+    current.vacantUntilMs = clock.nowMs() + TunnelRouter.leavingMs
+    router.announceLeaving()
     changed()
     while (clock.nowMs() < untilMs && (current.tabs.ids.length > 0 || (yield* current.hasSeats))) {
       yield* Effect.sleep(vacating.lookEveryMs)
@@ -200,10 +200,10 @@ const make = Effect.gen(function*() {
     watch: (observer) => servers.watch(() => [page.server], observer),
     farewell: () => {
       isStopping = true
-      if (engine !== null) wiring.announceLeaving()
+      if (engine !== null) router.announceLeaving()
     },
     serveWith,
-    toTab: wiring.toTab,
+    toTab: router.toTab,
     vacate
   })
 })

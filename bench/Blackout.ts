@@ -8,15 +8,15 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import * as Replay from "../src/core/diagnosis/replay/Replay.ts"
 import * as Room from "../src/core/room/Room.ts"
-import { Gather } from "../src/games/Gather.ts"
-import * as JournalFiles from "../src/layers/journal/JournalFiles.ts"
-import * as Reading from "../src/layers/journal/Reading.ts"
+import * as JournalFiles from "../src/layers/storage/journal/JournalFiles.ts"
+import * as Reading from "../src/layers/storage/journal/Reading.ts"
 import * as ExitCode from "../src/programs/cli/ExitCode.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
 import * as NodeProcess from "../src/programs/measure/bench/NodeProcess.ts"
 import type { Status } from "../src/protocol/Status.ts"
+import { Gather } from "../src/showcase/games/gather/Gather.ts"
 
 const flags = { bully: ["--no-preempt"], quorum: ["--quorum", "--no-preempt"], raft: ["--election", "raft"] }
 

@@ -4,7 +4,7 @@ import { Console, Effect } from "effect"
 import * as ExitCode from "../src/programs/cli/ExitCode.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
-import * as Runs from "../src/simulation/sharded/Runs.ts"
+import * as Runs from "../src/tools/simulation/sharded/Runs.ts"
 
 const options = {
   seed: OptionChecks.count("seed", 0, 1e9, 1, "the first run's seed"),

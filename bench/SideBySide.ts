@@ -1,9 +1,9 @@
 /** Measures a feature's CPU cost on a real host, as an A/B test with an A/A control. */
 import { Effect } from "effect"
 import { readdirSync, readFileSync } from "node:fs"
-import { Gather } from "../src/games/Gather.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
+import { Gather } from "../src/showcase/games/gather/Gather.ts"
 
 const pairs = 60
 const pairMs = 500

@@ -7,7 +7,7 @@ import { Console, Effect, Mailbox, Queue, Schedule, type Scope } from "effect"
 import { setImmediate } from "node:timers/promises"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
-import * as VirtualTime from "../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../src/tools/simulation/time/VirtualTime.ts"
 
 const options = {
   rounds: OptionChecks.count("rounds", 1, 100, 9, "how many times to measure each method"),

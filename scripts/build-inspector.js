@@ -24,7 +24,7 @@ const calls = Object.entries(paths).map(([path, { post }]) => ({
 
 const { metafile } = await build({
   absWorkingDir: root,
-  entryPoints: ["src/web/inspector/main.tsx"],
+  entryPoints: ["src/tools/inspector/main.tsx"],
   entryNames: "[name]-[hash]",
   outdir,
   bundle: true,
@@ -37,10 +37,10 @@ const { metafile } = await build({
 
 const page = Object.keys(metafile.outputs).reduce(
   (html, path) => html.replace(`main${extname(path)}`, basename(path)),
-  readFileSync(join(root, "src/web/inspector/index.html"), "utf8")
+  readFileSync(join(root, "src/tools/inspector/index.html"), "utf8")
 )
 writeFileSync(join(outdir, "index.html"), page)
-copyFileSync(join(root, "src/web/app/public/icon.svg"), join(outdir, "icon.svg"))
+copyFileSync(join(root, "src/browser/web/page/public/icon.svg"), join(outdir, "icon.svg"))
 
 // Headless Tree is under the MIT licence, but its packages have no licence file.
 const packages = packagesIn(metafile).filter((directory) => !directory.includes("@headless-tree/"))

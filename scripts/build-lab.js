@@ -68,7 +68,7 @@ const chapterOf = (file) => {
   }
 }
 
-const platform = join(root, "src/lab/worker/platform.ts")
+const platform = join(root, "src/showcase/lab/worker/platform.ts")
 
 /** @type {import("esbuild").Plugin} */
 const forBrowsers = {
@@ -85,7 +85,7 @@ const packages = new Set()
 const bundle = async (name, source, options) => {
   const { metafile } = await build({
     absWorkingDir: root,
-    entryPoints: { [name]: `src/lab/${source}` },
+    entryPoints: { [name]: `src/showcase/lab/${source}` },
     outdir,
     entryNames: "[name]-[hash]",
     bundle: true,
@@ -110,11 +110,11 @@ await bundle("offline", "page/offline.ts", {
 })
 writeFileSync(
   join(outdir, "index.html"),
-  readFileSync(join(root, "src/lab/page/index.html"), "utf8").replace(
+  readFileSync(join(root, "src/showcase/lab/page/index.html"), "utf8").replace(
     /main(\.\w+)/g,
     (_, end) => `${page.find((name) => name.startsWith("main-") && name.endsWith(end))}`
   )
 )
-copyFileSync(join(root, "src/web/app/public/icon.svg"), join(outdir, "icon.svg"))
+copyFileSync(join(root, "src/browser/web/page/public/icon.svg"), join(outdir, "icon.svg"))
 writeFileSync(join(outdir, "licences.md"), licencesOf(root, "Third-party licences in the lab", packages))
 if (process.env.npm_lifecycle_event === "lab:build") console.log(`The lab is in ${outdir}.`)

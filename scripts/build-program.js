@@ -97,7 +97,7 @@ const program = async (dir) => {
       }
     }
   )
-  await bundle(dir, { input: "src/layers/raft/storageThreadMain.ts" })
+  await bundle(dir, { input: "src/layers/consensus/raft/storageThreadMain.ts" })
   await bundle(dir, { input: "src/programs/rules/compiler.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
   const licences = licencesOf(root, "Third-party licences in the program", packagesOf(root, output))
   writeFileSync(join(dir, "licences.md"), `${licences}\n\n#${readFileSync(join(root, "NOTICE.md"), "utf8")}`)
@@ -111,7 +111,7 @@ const studies = (dir) =>
       flooder: "bench/flood/flooder.ts",
       frames: "bench/frames/node.ts",
       raftNode: "bench/raft/node.ts",
-      storageThreadMain: "src/layers/raft/storageThreadMain.ts"
+      storageThreadMain: "src/layers/consensus/raft/storageThreadMain.ts"
     },
     // `feel` plays the arena template.
     resolve: { alias: { "hostless/games": join(root, "src/games/index.ts") } }

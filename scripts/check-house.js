@@ -18,7 +18,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
               testkit may import protocol, core and games, and boardgame may also import client and webrtc;
               server may import protocol, core, games and services, and is open to layers and programs;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
-              the built-in page (src/web/app) uses the client only through src/client/index.ts;
+              the built-in page (src/browser/web/page) uses the client only through src/browser/client/index.ts;
               attach may import layers, server and all below them;
               layers may import client, which the JSON session runs for its players, and worker all that layers may;
               webrtc imports nothing, and is open to client, services and all that may import services;
@@ -32,7 +32,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   public      every public name is listed: no wildcard in the exports of package.json, no plain "export *", and a
               module that is published whole exports only what public-names.txt lists
   organs      src/layers starts fibers only through services/node/Organs, which supervises them
-  sockets     only src/layers/sockets creates Node servers and sockets, because it catches exceptions in listeners
+  sockets     only src/layers/network/sockets creates Node servers and sockets, because it catches exceptions in listeners
   marks       no TODO, FIXME or XXX in src or bench
   arithmetic  no ** in src/games: its rounding differs between engines
   retries     no test is retried: a guarantee that fails one run in three is broken
@@ -182,8 +182,10 @@ const checkImports = (source) => {
     if (!target.startsWith("src/")) return violation(`"${specifier}" is outside src: move it into src`)
     const taken = target.split("/")[1] ?? ""
     if (room === "layers" && taken === room) return checkFloors(source, line, target)
-    if (source.path.startsWith("src/web/app/") && clientInternals.test(target)) {
-      return violation(`the built-in page may use only what any app can: import src/client/index.ts, not ${target}`)
+    if (source.path.startsWith("src/browser/web/page/") && clientInternals.test(target)) {
+      return violation(
+        `the built-in page may use only what any app can: import src/browser/client/index.ts, not ${target}`
+      )
     }
     if (taken === room || allowed.some((name) => name === taken)) return []
     return violation(
@@ -251,7 +253,7 @@ const checkText = (source) => [
 ]
 
 /**
- * Outside src/layers/sockets, only types and the `isIP` functions may be imported from Node's network modules.
+ * Outside src/layers/network/sockets, only types and the `isIP` functions may be imported from Node's network modules.
  * @param {Source} source
  * @returns {Array<Violation>}
  */

@@ -11,6 +11,6 @@ export {
   reloadForUpdate,
   showNetworkSliders,
   simulateNetwork
-} from "../src/client/index.ts"
+} from "../src/browser/client/index.ts"
 export * from "../src/games/index.ts"
 export * from "../src/games/RulesEffect.ts"

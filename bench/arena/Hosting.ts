@@ -6,7 +6,7 @@ import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
-import { history } from "../../src/simulation/BotMatch.ts"
+import { history } from "../../src/tools/simulation/BotMatch.ts"
 
 const rounds = 7
 

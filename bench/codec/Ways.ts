@@ -3,10 +3,10 @@ import { BitWriter, readAll } from "../../src/core/data/codec/Bits.ts"
 import { type Codec, compile } from "../../src/core/data/codec/Codec.ts"
 import * as Delta from "../../src/core/data/Delta.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
-import { GatherView } from "../../src/games/gather/Schemas.ts"
 import { Gather, Pong } from "../../src/games/index.ts"
-import { PongView } from "../../src/games/pong/Schemas.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
+import { GatherView } from "../../src/showcase/games/gather/Schemas.ts"
+import { PongView } from "../../src/showcase/games/pong/Schemas.ts"
 import * as Played from "../computing/Played.ts"
 
 export type View = GatherView | PongView

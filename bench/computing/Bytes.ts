@@ -9,7 +9,7 @@ import type { AnyGame } from "../../src/games/Game.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { SeatId } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
-import { history } from "../../src/simulation/BotMatch.ts"
+import { history } from "../../src/tools/simulation/BotMatch.ts"
 
 /** Bytes per second to and from the first player, and through the busiest node. */
 export const bytes = (game: AnyGame, players: number, seconds: number) => {

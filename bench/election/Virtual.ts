@@ -3,16 +3,16 @@
  * be cut off from each other.
  */
 import { Effect } from "effect"
-import { Gather } from "../../src/games/Gather.ts"
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
-import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
-import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
 import * as Figures from "../../src/programs/cli/Figures.ts"
 import { decodeBody, lengthBytes } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { Election } from "../../src/services/Election.ts"
 import { Replica } from "../../src/services/host/Replica.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import type { Outcome } from "./Outcome.ts"
 
 export type Scenario = "partial partition" | "flapping"

@@ -1,10 +1,10 @@
 /** A bot behind the real client. It draws 60 frames a second, acts on what it sees, and records both. */
-import { connectIn } from "../../src/client/connect.ts"
-import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
-import { type NetworkConditions, simulateNetwork } from "../../src/client/NetworkSimulator.ts"
-import type { Endpoint } from "../../src/client/Transport.ts"
+import { connectIn } from "../../src/browser/client/connect.ts"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
+import { type NetworkConditions, simulateNetwork } from "../../src/browser/client/NetworkSimulator.ts"
+import type { Endpoint } from "../../src/browser/client/Transport.ts"
+import { type Clock, repeat } from "../../src/browser/webrtc/Clock.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
-import { type Clock, repeat } from "../../src/webrtc/Clock.ts"
 import type { Input, View } from "../../test/compat/releases/0.5.0/templates/arena/schemas.ts"
 import { gameOf, type Method, motion } from "./Rules.ts"
 

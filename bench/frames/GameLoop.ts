@@ -1,9 +1,9 @@
 /** A typical game loop: a fixed frame rate, with each frame blocking the thread for a while. */
 import { source } from "../../src/core/data/Random.ts"
-import { Gather } from "../../src/games/Gather.ts"
-import type { GatherInput } from "../../src/games/gather/Schemas.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import type { Profile, SeatId } from "../../src/protocol/Ids.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import type { GatherInput } from "../../src/showcase/games/gather/Schemas.ts"
 
 const players = 16
 /** Timers have millisecond resolution, so they cannot handle shorter waits. */

@@ -1,13 +1,13 @@
 /** The CPU cost of journalling many rooms. */
 import { FileSystem } from "@effect/platform"
 import { Effect, Layer } from "effect"
-import { Gather } from "../../src/games/Gather.ts"
-import * as JournalFiles from "../../src/layers/journal/JournalFiles.ts"
+import * as JournalFiles from "../../src/layers/storage/journal/JournalFiles.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { Journal } from "../../src/services/storage/Journal.ts"
-import { history } from "../../src/simulation/BotMatch.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import { history } from "../../src/tools/simulation/BotMatch.ts"
 import { spentMs } from "../SideBySide.ts"
 
 /** Appends precomputed events to a real disk at 60 Hz: 25 s of warm-up, then 20 s of measurement. */

@@ -6,13 +6,13 @@ import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { ReplayCursor } from "../../src/core/diagnosis/replay/ReplayCursor.ts"
 import { verify } from "../../src/core/diagnosis/replay/Verify.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
-import { Gather } from "../../src/games/Gather.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
-import * as JournalOver from "../../src/layers/journal/JournalOver.ts"
+import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
+import * as JournalOver from "../../src/layers/storage/journal/JournalOver.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
-import { history } from "../../src/simulation/BotMatch.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import { history } from "../../src/tools/simulation/BotMatch.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 
 const hour = 3_600 * Gather.tickRate
 

@@ -1,7 +1,7 @@
 /** Runs five nodes in the lab and times them from inside the page. */
 import { Effect } from "effect"
 import type * as Playwright from "playwright-core"
-import * as StaticPage from "../../src/layers/assets/StaticPage.ts"
+import * as StaticPage from "../../src/layers/http/assets/StaticPage.ts"
 import * as Figures from "../../src/programs/cli/Figures.ts"
 import * as Chromium from "../Chromium.ts"
 

@@ -1,9 +1,9 @@
 /** The parts of an initialised node: links over the workbench's network, a Raft log and a store. */
 import { Context, Effect, Layer, Stream } from "effect"
-import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
-import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBounded.ts"
-import * as KeyValueRaft from "../../src/layers/raft/KeyValueRaft.ts"
-import * as RaftStorageMemory from "../../src/layers/raft/RaftStorageMemory.ts"
+import * as KeyValueRaft from "../../src/layers/consensus/raft/KeyValueRaft.ts"
+import * as RaftStorageMemory from "../../src/layers/consensus/raft/RaftStorageMemory.ts"
+import * as NodeIdentityFixed from "../../src/layers/network/identity/NodeIdentityFixed.ts"
+import * as MessageQueuesBounded from "../../src/layers/network/queues/MessageQueuesBounded.ts"
 import { KeyValue } from "../../src/services/consensus/KeyValue.ts"
 import { RaftLog } from "../../src/services/consensus/RaftLog.ts"
 import { MaelstromNetwork, type MaelstromNetworkService } from "./MaelstromNetwork.ts"

@@ -5,8 +5,8 @@
  * section 2), but no other conversation does.
  */
 import { Effect, Layer } from "effect"
-import { messageOf } from "../../src/layers/links/LinkProtocol.ts"
-import { Subscribers } from "../../src/layers/queues/Subscribers.ts"
+import { messageOf } from "../../src/layers/network/links/LinkProtocol.ts"
+import { Subscribers } from "../../src/layers/network/queues/Subscribers.ts"
 import type { Conversation, MessageOf } from "../../src/protocol/Conversation.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import { toJson } from "../../src/protocol/PlainData.ts"

@@ -1,9 +1,9 @@
 /** Raft nodes in this process, with in-memory logs. */
 import { Context, Effect, Layer, type Scope } from "effect"
-import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
-import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBounded.ts"
-import * as RaftLogLinks from "../../src/layers/raft/RaftLogLinks.ts"
-import * as RaftStorageMemory from "../../src/layers/raft/RaftStorageMemory.ts"
+import * as RaftLogLinks from "../../src/layers/consensus/raft/RaftLogLinks.ts"
+import * as RaftStorageMemory from "../../src/layers/consensus/raft/RaftStorageMemory.ts"
+import * as NodeIdentityFixed from "../../src/layers/network/identity/NodeIdentityFixed.ts"
+import * as MessageQueuesBounded from "../../src/layers/network/queues/MessageQueuesBounded.ts"
 import { BenchError, until } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { RaftLog } from "../../src/services/consensus/RaftLog.ts"
 import { StateMachine } from "../../src/services/consensus/StateMachine.ts"

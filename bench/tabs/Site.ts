@@ -8,7 +8,7 @@ import { createRequire } from "node:module"
 import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { gzipSync } from "node:zlib"
-import * as MeetServer from "../../src/layers/meet/MeetServer.ts"
+import * as MeetServer from "../../src/layers/http/meet/MeetServer.ts"
 import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 
 export interface Plan {

@@ -29,6 +29,38 @@ export {
   reasonOf
 } from "../core/room/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
+export { gatherRules } from "../showcase/games/gather/Field.ts"
+export { Gather } from "../showcase/games/gather/Gather.ts"
+export type {
+  GatherInput,
+  GatherPhase,
+  GatherPlace,
+  GatherPlayer,
+  GatherScore,
+  GatherState,
+  GatherView
+} from "../showcase/games/gather/Schemas.ts"
+export { type PongBall, pongRules, type Side as PongSide } from "../showcase/games/pong/Board.ts"
+export { Pong } from "../showcase/games/pong/Pong.ts"
+export {
+  type PongGoal,
+  type PongInput,
+  PongOptions,
+  type PongPaddle,
+  type PongPhase,
+  type PongState,
+  type PongView
+} from "../showcase/games/pong/Schemas.ts"
+export { type RaftianPlace, raftianPlaces, raftianRules } from "../showcase/games/raftian/Board.ts"
+export { Raftian } from "../showcase/games/raftian/Raftian.ts"
+export type {
+  RaftianCity,
+  RaftianInput,
+  RaftianPhase,
+  RaftianState,
+  RaftianView
+} from "../showcase/games/raftian/Schemas.ts"
+export type { RaftianHappening, RaftianPerson } from "../showcase/games/raftian/Schemas.ts"
 export type { Context, Dice, LobbyContext, Player, PlayerContext, TimerContext } from "./form/Context.ts"
 export type { Draft } from "./form/Drafts.ts"
 export type { BotContext, ContextGame, StateOf } from "./form/Form.ts"
@@ -51,41 +83,15 @@ export {
   type SeatInput,
   seatsMax
 } from "./Game.ts"
-export { Gather } from "./Gather.ts"
-export { gatherRules } from "./gather/Field.ts"
-export type {
-  GatherInput,
-  GatherPhase,
-  GatherPlace,
-  GatherPlayer,
-  GatherScore,
-  GatherState,
-  GatherView
-} from "./gather/Schemas.ts"
-export { Pong } from "./Pong.ts"
-export { type PongBall, pongRules, type Side as PongSide } from "./pong/Board.ts"
-export {
-  type PongGoal,
-  type PongInput,
-  PongOptions,
-  type PongPaddle,
-  type PongPhase,
-  type PongState,
-  type PongView
-} from "./pong/Schemas.ts"
 export { prepare } from "./Prepare.ts"
-export { Raftian } from "./Raftian.ts"
-export { type RaftianPlace, raftianPlaces, raftianRules } from "./raftian/Board.ts"
-export type { RaftianCity, RaftianInput, RaftianPhase, RaftianState, RaftianView } from "./raftian/Schemas.ts"
-export type { RaftianHappening, RaftianPerson } from "./raftian/Schemas.ts"
 export * as Random from "./Random.ts"
 export * as SecretRandom from "./SecretRandom.ts"
 export * as Spatial from "./Spatial.ts"
 
+import { Gather } from "../showcase/games/gather/Gather.ts"
+import { Pong } from "../showcase/games/pong/Pong.ts"
+import { Raftian } from "../showcase/games/raftian/Raftian.ts"
 import type { AnyGame } from "./Game.ts"
-import { Gather } from "./Gather.ts"
-import { Pong } from "./Pong.ts"
-import { Raftian } from "./Raftian.ts"
 
 /** The built-in games, by name. */
 export const games: Readonly<Record<string, AnyGame>> = { gather: Gather, pong: Pong, raftian: Raftian }

@@ -1,8 +1,8 @@
 /** Several clients send bursts of actions through stalls, reconnects and failovers. */
 import { Context, Effect, Layer, Random, Runtime, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
-import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
-import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import * as VirtualClients from "../../src/layers/node/virtual/VirtualClients.ts"
+import { peerIdOf } from "../../src/layers/node/virtual/VirtualNode.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"

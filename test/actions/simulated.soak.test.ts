@@ -1,6 +1,6 @@
 /** Bots that send actions, under the simulator's random faults and all its oracles. */
 import { assert, it } from "vitest"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { freshSeeds } from "../setup/soak.ts"
 import { type Notes, scribbling } from "./notebook.ts"
 

@@ -7,7 +7,7 @@ const split: Scenario = { game: "market", durationMs: 6_000, faults: [at(2_000, 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "waiting until an effect's event is safe",
-    edits: [edit("layers/backend/Delivery.ts", "if (pending.seq > safeSeq) break", "")],
+    edits: [edit("layers/host/backend/Delivery.ts", "if (pending.seq > safeSeq) break", "")],
     scenario: { ...split, quorum: true, faults: [at(3_000, partition([A, B], 2_000))] },
     caughtBy: /^effects: .* before its event was safe/
   },

@@ -1,7 +1,7 @@
 /** A signed-in player's list of rooms. */
 import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
-import { listOwnRooms } from "../../src/client/index.ts"
+import { listOwnRooms } from "../../src/browser/client/index.ts"
 import { define, setDeadline } from "../../src/games/index.ts"
 import { type AuthRequest, refuse } from "../../src/server/index.ts"
 import { notebook } from "../actions/notebook.ts"

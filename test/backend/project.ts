@@ -2,7 +2,7 @@
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { WebSocket } from "ws"
-import { connect, type ConnectOptions } from "../../src/client/index.ts"
+import { connect, type ConnectOptions } from "../../src/browser/client/index.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { projectWith } from "../process/gameFile.ts"
 import { eventually, Lan, RealNode, temporaryDirectory } from "../process/nodes.ts"

@@ -1,6 +1,6 @@
 /** Plays short matches on real processes, and compares the database with what the players saw. */
 import { assert, onTestFinished } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import type { MatchResult } from "../../src/server/index.ts"
 import { sleep } from "../process/nodes.ts"

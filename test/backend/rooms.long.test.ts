@@ -1,6 +1,6 @@
 /** Quick match, codes and the lobby, through the public client. */
 import { assert, describe, it } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { WebStorage } from "../evenings/Browser.ts"
 import { failureOf, withGuests } from "../matrix/guests.ts"

@@ -6,8 +6,8 @@ import { type AnyGame, define, emit, Pong, refuse, setOptions } from "../../src/
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import type { MatchRequest } from "../../src/protocol/QuickMatch.ts"
 import { defineServer } from "../../src/server/index.ts"
-import * as BotMatch from "../../src/simulation/BotMatch.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import * as BotMatch from "../../src/tools/simulation/BotMatch.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 import { market, shop } from "./shop.ts"
 
 const reign = { epoch: 1, host: "00000000-0000-4000-8000-000000000000" } as never

@@ -1,7 +1,7 @@
 /** Effects under random faults. */
 import { assert, test } from "vitest"
-import * as Runs from "../../src/simulation/sharded/Runs.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Runs from "../../src/tools/simulation/sharded/Runs.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { freshSeeds } from "../setup/soak.ts"
 import { mall, market } from "./shop.ts"
 

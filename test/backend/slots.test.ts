@@ -1,7 +1,7 @@
 import { Effect } from "effect"
 import { setImmediate } from "node:timers/promises"
 import { assert, it } from "vitest"
-import * as Slots from "../../src/layers/backend/Slots.ts"
+import * as Slots from "../../src/layers/host/backend/Slots.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 
 it.each([[1, 16], [4, 34], [100, 64]])("%i busy rooms take turns in %i slots", async (rooms, slots) => {

@@ -1,7 +1,7 @@
 import { Effect } from "effect"
 import { assert, describe, it } from "vitest"
 import { brokenIn, undoneBetween } from "../../bench/election/Outcome.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, makeCluster, statusOf } from "../cluster/cluster.ts"
 
 describe("the election benchmark's count of undone play", () => {

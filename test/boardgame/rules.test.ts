@@ -1,11 +1,11 @@
 import { runInThisContext } from "node:vm"
 import { afterEach, assert, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest"
-import { withGlobals } from "../../src/boardgame/Globals.ts"
-import { type BoardgameOptions, fromBoardgameIO } from "../../src/boardgame/index.ts"
+import { withGlobals } from "../../src/browser/boardgame/Globals.ts"
+import { type BoardgameOptions, fromBoardgameIO } from "../../src/browser/boardgame/index.ts"
 import { attempt, Failed, install, type Interrupter, observed } from "../../src/core/host/faults/TimeLimit.ts"
 import { runInVm } from "../../src/layers/node/RuleTimeouts.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 import { type AnyGame, market, race, raid, tower } from "./games.ts"
 
 beforeEach(() => void vi.spyOn(console, "error").mockImplementation(() => {}))

@@ -1,7 +1,7 @@
 /** Runs the package's exported link and discovery suites through real brokers. */
 import { describe, test } from "vitest"
-import type * as BrokerTransport from "../../src/layers/broker/BrokerTransport.ts"
-import type * as Testing from "../../src/testing/index.ts"
+import type * as BrokerTransport from "../../src/layers/network/broker/BrokerTransport.ts"
+import type * as Testing from "../../src/tools/transportkit/index.ts"
 import { kinds, serverFor } from "./servers.ts"
 
 /** Import the built package, as other packages would. */

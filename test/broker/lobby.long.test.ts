@@ -1,7 +1,7 @@
 /** A lobby through real brokers, started after its members and then restarted. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import type { Told } from "../../src/layers/broker/Lobby.ts"
+import type { Told } from "../../src/layers/network/broker/Lobby.ts"
 import { eventually, Run } from "../process/nodes.ts"
 import { kinds, serverFor } from "./servers.ts"
 

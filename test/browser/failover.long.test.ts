@@ -1,7 +1,7 @@
 /** Two pages on two real nodes, while the host's process is killed. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
-import type { GatherView } from "../../src/games/gather/Schemas.ts"
+import type { GatherView } from "../../src/showcase/games/gather/Schemas.ts"
 import { relaxed } from "../process/machine.ts"
 import { agreed, Lan, type RealNode, untilAll } from "../process/nodes.ts"
 import { browsing, join, known, until } from "./browsing.ts"

@@ -1,13 +1,13 @@
 /** Every state of the built-in page, and the screens that it must fit. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert } from "vitest"
+import { english } from "../../src/browser/web/page/words/English.ts"
 import * as Match from "../../src/core/room/Match.ts"
-import { Gather } from "../../src/games/Gather.ts"
-import { gatherRules } from "../../src/games/gather/Field.ts"
-import type { GatherState } from "../../src/games/gather/Schemas.ts"
 import { Pong, Raftian } from "../../src/games/index.ts"
-import type { PongState } from "../../src/games/pong/Schemas.ts"
-import { english } from "../../src/web/app/words/English.ts"
+import { gatherRules } from "../../src/showcase/games/gather/Field.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import type { GatherState } from "../../src/showcase/games/gather/Schemas.ts"
+import type { PongState } from "../../src/showcase/games/pong/Schemas.ts"
 import { type Browsing, isDrawn, join, tokenOf, until } from "./browsing.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
 

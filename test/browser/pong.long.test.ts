@@ -1,8 +1,8 @@
 /** Pong in a real browser, on a real gateway, over a game in memory. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
-import { Pong } from "../../src/games/Pong.ts"
-import type { PongState, PongView } from "../../src/games/pong/Schemas.ts"
+import { Pong } from "../../src/showcase/games/pong/Pong.ts"
+import type { PongState, PongView } from "../../src/showcase/games/pong/Schemas.ts"
 import { browsing, comes, isDrawn, isNear, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, start } from "./fixture/server.ts"

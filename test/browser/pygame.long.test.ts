@@ -1,7 +1,7 @@
 /** The pygame example against a browser, on three real servers. */
 import { join as pathOf } from "node:path"
 import { assert, describe, it } from "vitest"
-import type { PongView } from "../../src/games/pong/Schemas.ts"
+import type { PongView } from "../../src/showcase/games/pong/Schemas.ts"
 import { relaxed } from "../process/machine.ts"
 import { agreed, eventually, Lan, untilAll } from "../process/nodes.ts"
 import { client, installed, pythonWith } from "../process/python.ts"

@@ -5,7 +5,7 @@ import type { Scenario } from "./rules.ts"
 const [views, digests, purity] = [
   "core/data/checks/ViewChecks.ts",
   "core/room/Digests.ts",
-  "simulation/oracles/Rules.ts"
+  "tools/simulation/oracles/Rules.ts"
 ]
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [

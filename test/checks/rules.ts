@@ -11,7 +11,7 @@ import * as Room from "../../src/core/room/Room.ts"
 import { viewAround } from "../../src/core/room/RoomViews.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
-import { checked } from "../../src/simulation/oracles/Rules.ts"
+import { checked } from "../../src/tools/simulation/oracles/Rules.ts"
 import { Host } from "../core/faults/supervised.ts"
 import { worldOf } from "./world.ts"
 

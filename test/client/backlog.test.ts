@@ -1,7 +1,7 @@
 import { afterEach, assert, beforeEach, it, vi } from "vitest"
-import { Connection } from "../../src/client/Connection.ts"
-import type { Endpoint } from "../../src/client/Transport.ts"
-import { systemClock } from "../../src/webrtc/Clock.ts"
+import { Connection } from "../../src/browser/client/Connection.ts"
+import type { Endpoint } from "../../src/browser/client/Transport.ts"
+import { systemClock } from "../../src/browser/webrtc/Clock.ts"
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

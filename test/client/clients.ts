@@ -1,9 +1,9 @@
 /** `connect`, `host` and `GameClientRemote` behind one interface. */
 import { Context, Effect, Exit, Layer, Runtime, Scope, Stream } from "effect"
-import type { ClientError, Room } from "../../src/client/index.ts"
+import type { ClientError, Room } from "../../src/browser/client/index.ts"
 import type { PositionStore } from "../../src/core/client/session/Positions.ts"
-import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
-import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import * as VirtualClients from "../../src/layers/node/virtual/VirtualClients.ts"
+import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { StoredPosition } from "../../src/protocol/StoredPosition.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"

@@ -1,8 +1,10 @@
 import { randomBytes } from "@noble/hashes/utils.js"
 import { afterEach, assert, beforeEach, describe, it, vi } from "vitest"
-import { joinByCode } from "../../src/client/tab/CodeJoin.ts"
-import { type CodeOffer, offerCode } from "../../src/client/tab/CodeOffer.ts"
-import * as Topic from "../../src/client/tab/Topic.ts"
+import { joinByCode } from "../../src/browser/client/tab/CodeJoin.ts"
+import { type CodeOffer, offerCode } from "../../src/browser/client/tab/CodeOffer.ts"
+import * as Topic from "../../src/browser/client/tab/Topic.ts"
+import { systemClock } from "../../src/browser/webrtc/Clock.ts"
+import type { MeetingDriver, MeetingEvent } from "../../src/browser/webrtc/Driver.ts"
 import * as Envelope from "../../src/core/network/noise/Envelope.ts"
 import { keyPairOf } from "../../src/core/network/noise/KeyPair.ts"
 import { agree, commitmentOf, meetingOf, pictures } from "../../src/core/tab/CodeCheck.ts"
@@ -10,8 +12,6 @@ import { attemptsMax, codeLifeMs, Doorkeeper } from "../../src/core/tab/Doorkeep
 import { wordsOf } from "../../src/core/tab/PictureWords.ts"
 import { CodeMessage } from "../../src/protocol/Party.ts"
 import { parseCode } from "../../src/protocol/Unlisted.ts"
-import { systemClock } from "../../src/webrtc/Clock.ts"
-import type { MeetingDriver, MeetingEvent } from "../../src/webrtc/Driver.ts"
 
 const fragment = "#join=h1-secret"
 const pass = (ms = 100) => vi.advanceTimersByTimeAsync(ms)

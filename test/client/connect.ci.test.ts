@@ -7,17 +7,17 @@ import {
   type Endpoint,
   reloadForUpdate,
   type StorageLike
-} from "../../src/client/index.ts"
+} from "../../src/browser/client/index.ts"
 import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
-import { Pong } from "../../src/games/Pong.ts"
-import * as ScreensServed from "../../src/layers/sessions/ScreensServed.ts"
-import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
-import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import * as ScreensServed from "../../src/layers/clients/sessions/ScreensServed.ts"
+import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
 import { Rejections } from "../../src/services/clients/Rejections.ts"
 import { Screens } from "../../src/services/clients/Screens.ts"
 import { Election } from "../../src/services/Election.ts"
 import { Organs } from "../../src/services/node/Organs.ts"
+import { Pong } from "../../src/showcase/games/pong/Pong.ts"
 import { notebook } from "../actions/notebook.ts"
 
 const game = notebook("tick")

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import type { DurableStorage } from "../../src/client/saved/DurableStorage.ts"
+import type { DurableStorage } from "../../src/browser/client/saved/DurableStorage.ts"
 import { Browser } from "../evenings/Browser.ts"
 import { Thread, World } from "../evenings/World.ts"
 

@@ -1,10 +1,10 @@
 /** Pools of one runner and one gateway, each with its own version of a game, behind the public client. */
 import { Context, Effect, Layer, Scope } from "effect"
-import { connectIn, type ConnectOptions } from "../../src/client/connect.ts"
-import type { Endpoint } from "../../src/client/index.ts"
+import { connectIn, type ConnectOptions } from "../../src/browser/client/connect.ts"
+import type { Endpoint } from "../../src/browser/client/index.ts"
 import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
-import * as ScreensServed from "../../src/layers/sessions/ScreensServed.ts"
+import * as ScreensServed from "../../src/layers/clients/sessions/ScreensServed.ts"
 import { Rejections } from "../../src/services/clients/Rejections.ts"
 import { Screens } from "../../src/services/clients/Screens.ts"
 import { Drain } from "../../src/services/cluster/Drain.ts"

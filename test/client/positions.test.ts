@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
-import { lastingMax, StoredPositions } from "../../src/client/StoredPositions.ts"
-import { TabStore } from "../../src/client/TabStore.ts"
+import { lastingMax, StoredPositions } from "../../src/browser/client/StoredPositions.ts"
+import { TabStore } from "../../src/browser/client/TabStore.ts"
 import { lostTicks, playedOf } from "../../src/core/client/session/Positions.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import type { StoredPosition } from "../../src/protocol/StoredPosition.ts"

@@ -1,5 +1,5 @@
 import { afterEach, assert, it, vi } from "vitest"
-import { reloadForUpdate } from "../../src/client/reloadForUpdate.ts"
+import { reloadForUpdate } from "../../src/browser/client/reloadForUpdate.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { WebStorage } from "../evenings/Browser.ts"
 

@@ -1,7 +1,7 @@
 import { assert, it } from "vitest"
+import { checkIce } from "../../src/browser/webrtc/IceCheck.ts"
+import { checkRelays } from "../../src/browser/webrtc/ServerUrls.ts"
 import { parseSite } from "../../src/core/tab/SiteFile.ts"
-import { checkIce } from "../../src/webrtc/IceCheck.ts"
-import { checkRelays } from "../../src/webrtc/ServerUrls.ts"
 
 const good = { urls: "stun:stun.example:3478" }
 

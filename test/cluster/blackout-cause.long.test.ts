@@ -2,10 +2,10 @@
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import { marksOf } from "../../src/core/diagnosis/replay/Marks.ts"
-import { idOf } from "../../src/layers/journal/Disk.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import { idOf } from "../../src/layers/storage/journal/Disk.ts"
+import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import { Journal } from "../../src/services/storage/Journal.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, makeCluster, stateOf } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
 

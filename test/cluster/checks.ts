@@ -1,7 +1,7 @@
 /** Assertions for every node that survives a scenario. */
 import { Effect, type Scope } from "effect"
 import { assert, it } from "vitest"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import {
   agreedHost,
   type Cluster,

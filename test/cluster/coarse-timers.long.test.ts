@@ -1,10 +1,10 @@
 /** By default, timers on Windows fire only at multiples of 15.625 ms. */
 import { Context, Effect } from "effect"
 import { assert, describe, it } from "vitest"
-import { Gather } from "../../src/games/Gather.ts"
 import { FailureDetector } from "../../src/services/network/FailureDetector.ts"
-import { AnyClock, type VirtualClock } from "../../src/simulation/time/VirtualClock.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import { AnyClock, type VirtualClock } from "../../src/tools/simulation/time/VirtualClock.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, makeCluster, statusOf } from "./cluster.ts"
 
 /** A machine's clock whose timers fire at the next multiple of `stepNanos`, shifted by `phaseNanos`, plus some jitter. */

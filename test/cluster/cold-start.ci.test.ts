@@ -2,8 +2,8 @@
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../src/core/room/Room.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, lostOf, makeCluster, mistakes, stateOf } from "./cluster.ts"
 
 /** Three nodes with one bot each. `down` kills a node and returns an effect that restarts it. */

@@ -4,7 +4,7 @@ import { assert, it } from "vitest"
 import { ofDesync } from "../../src/core/diagnosis/replay/Diff.ts"
 import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { DesyncReports } from "../../src/services/storage/DesyncReports.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, differentStates, makeCluster, statusOf } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
 

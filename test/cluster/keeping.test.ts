@@ -1,9 +1,9 @@
 /** A node with persistent state announces nothing that it has accepted until that is stored. */
 import { Context, Effect, Layer } from "effect"
 import { assert, describe } from "vitest"
-import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
-import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
-import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import * as NodeIdentityFixed from "../../src/layers/network/identity/NodeIdentityFixed.ts"
+import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
 import type { Epoch } from "../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../src/protocol/Reign.ts"
 import { Election } from "../../src/services/Election.ts"

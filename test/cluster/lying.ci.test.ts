@@ -8,7 +8,7 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import { claimEveryMs, claimMax } from "../../src/core/election/EpochLimits.ts"
-import { invalidMax, invalidWindowMs } from "../../src/layers/links/LinkProtocol.ts"
+import { invalidMax, invalidWindowMs } from "../../src/layers/network/links/LinkProtocol.ts"
 import { countMax, type Epoch, mainRoom, type Seq } from "../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../src/protocol/Reign.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"

@@ -1,8 +1,8 @@
 /** With a majority, acknowledged play survives changes of members, late handovers and the loss of the Raft logs. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
-import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import { GroupDisk } from "../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
+import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { slow } from "../setup/slow.ts"
 import { inTime, unbroken } from "./checks.ts"

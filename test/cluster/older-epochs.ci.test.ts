@@ -1,7 +1,7 @@
 /** Raft's figure 8: a majority that holds an event of an older epoch is not enough to show it. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, makeCluster, stateOf } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
 

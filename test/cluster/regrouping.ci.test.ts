@@ -4,8 +4,8 @@
  */
 import { Context, Effect } from "effect"
 import { assert } from "vitest"
-import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import { GroupDisk } from "../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
+import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import { type Epoch, GroupId } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import type { RaftGroupStorageService } from "../../src/services/consensus/RaftGroupStorage.ts"

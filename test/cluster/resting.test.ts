@@ -1,7 +1,7 @@
 /** In a large cluster, followers send each other fewer heartbeats without slowing failover. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, idOf, makeCluster, statusOf } from "./cluster.ts"
 
 it("eight nodes send a third of all-to-all heartbeats, and detect a silent host just as fast", () =>

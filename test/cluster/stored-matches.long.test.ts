@@ -2,9 +2,9 @@
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../src/core/room/Room.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import { Journal } from "../../src/services/storage/Journal.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, type TestNode } from "./cluster.ts"
 
 const modes = { bully: {}, quorum: { settings: { quorum: true } }, raft: { election: "raft" } } as const

@@ -1,7 +1,7 @@
 import { Effect } from "effect"
 import { assert } from "vitest"
 import { freshToken } from "../../src/layers/clients/Tokens.ts"
-import type { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import type { GroupDisk } from "../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { inTime } from "../cluster/checks.ts"

@@ -1,11 +1,11 @@
 /** The guarantees of a committed game, with real nodes on a virtual LAN in virtual time. */
 import { Context, Effect, Fiber, Option } from "effect"
 import { assert, describe } from "vitest"
-import { Raftian } from "../../src/games/Raftian.ts"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
-import type { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import type { GroupDisk } from "../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
+import { Raftian } from "../../src/showcase/games/raftian/Raftian.ts"
 import { inTime } from "../cluster/checks.ts"
 import { advance, makeCluster, stateOf, statusOf } from "../cluster/cluster.ts"
 import { slow } from "../setup/slow.ts"

@@ -2,7 +2,7 @@
 import { Context, Deferred, Effect } from "effect"
 import { assert } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
-import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import { GroupDisk } from "../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import { type InputNumber, mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { Election } from "../../src/services/Election.ts"

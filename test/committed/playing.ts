@@ -2,7 +2,7 @@
 import { Context, Effect } from "effect"
 import { assert } from "vitest"
 import * as Room from "../../src/core/room/Room.ts"
-import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import { GroupDisk } from "../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 import { NodeStatus } from "../../src/services/node/NodeStatus.ts"
 import { unbroken as anyUnbroken } from "../cluster/checks.ts"

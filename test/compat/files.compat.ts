@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import type * as Testkit from "../../src/testkit/index.ts"
+import type * as Testkit from "../../src/tools/testkit/index.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 import { deploy } from "./deployment.ts"
 import { programsFor } from "./golden.ts"

@@ -1,6 +1,6 @@
 /** What players and the backend saw of a stored game, and the check that any later version still shows it to them. */
 import { expect } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { agreed } from "../process/nodes.ts"
 import { type Delivery, type Deployment, until } from "./deployment.ts"
 

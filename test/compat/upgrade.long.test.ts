@@ -1,8 +1,8 @@
 /** A cluster of the previous release is upgraded one process at a time, as docs/run-a-cluster.md describes. */
 import { assert, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
-import { connect } from "../../src/client/connect.ts"
-import { Gather } from "../../src/games/Gather.ts"
+import { connect } from "../../src/browser/client/connect.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
 import { relaxed } from "../process/machine.ts"
 import { eventually, Lan, type Launcher, RealNode, temporaryDirectory, untilAll } from "../process/nodes.ts"
 import { hasPostgres, postgres } from "../process/postgres.ts"

@@ -1,9 +1,9 @@
 import { assert, describe, it } from "vitest"
 import { aheadMsMax, Prediction, slowAfterMs } from "../../src/core/client/prediction/Prediction.ts"
-import { Gather } from "../../src/games/Gather.ts"
-import { gatherRules } from "../../src/games/gather/Field.ts"
-import type { GatherInput, GatherState, GatherView } from "../../src/games/gather/Schemas.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
+import { gatherRules } from "../../src/showcase/games/gather/Field.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import type { GatherInput, GatherState, GatherView } from "../../src/showcase/games/gather/Schemas.ts"
 import { fc } from "../setup/chance.ts"
 
 const tickMs = 1000 / 60

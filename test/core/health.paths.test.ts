@@ -5,8 +5,8 @@ import * as Timeouts from "../../src/core/election/health/Timeouts.ts"
 import { Newcomers } from "../../src/core/network/Twins.ts"
 import { Followers } from "../../src/core/sync/Followers.ts"
 import * as Sync from "../../src/core/sync/Sync.ts"
-import { MuteLinks } from "../../src/layers/group/MuteLinks.ts"
-import { ClientSession } from "../../src/layers/sessions/ClientSession.ts"
+import { ClientSession } from "../../src/layers/clients/sessions/ClientSession.ts"
+import { MuteLinks } from "../../src/layers/consensus/group/MuteLinks.ts"
 import { mainRoom, type PeerId, type Seq } from "../../src/protocol/Ids.ts"
 
 const times = (count: number, ...samplesMs: ReadonlyArray<number>): ReadonlyArray<number> =>

@@ -3,12 +3,12 @@ import { assert, describe, it } from "vitest"
 import { diagnose, type Evidence } from "../../src/core/diagnosis/Diagnose.ts"
 import { Matches, type Own } from "../../src/core/tab/Matches.ts"
 import { mayTake, mustGiveWay, type Table } from "../../src/core/tab/Turns.ts"
-import { Pong } from "../../src/games/Pong.ts"
-import { causeOf } from "../../src/layers/webrtc/Diagnosing.ts"
+import { causeOf } from "../../src/layers/network/webrtc/Diagnosing.ts"
 import { RefusalReason } from "../../src/protocol/Handshake.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import type { Signpost, Standing } from "../../src/protocol/Party.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
+import { Pong } from "../../src/showcase/games/pong/Pong.ts"
 
 describe("the matches of a link", () => {
   const own = (standing: Standing): Own => ({ standing, hasHost: standing !== "waiting", players: [] })

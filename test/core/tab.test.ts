@@ -1,7 +1,7 @@
 import { assert, describe, it } from "vitest"
 import { type Candidate, successorOf } from "../../src/core/tab/HostChoice.ts"
 import { connectMs, type Facts, searchMs, stageOf } from "../../src/core/tab/Joining.ts"
-import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { peerIdOf } from "../../src/layers/node/virtual/VirtualNode.ts"
 
 describe("the stage of joining", () => {
   const none: Facts = {

@@ -2,7 +2,7 @@ import { assert, describe, it } from "vitest"
 import { decodeText } from "../../src/core/data/text/TextFile.ts"
 import { tidy } from "../../src/core/data/text/Typed.ts"
 import { originOf } from "../../src/core/network/eventrelay/Origins.ts"
-import { lengthMax, parse, withLine } from "../../src/lab/Scenario.ts"
+import { lengthMax, parse, withLine } from "../../src/showcase/lab/Scenario.ts"
 
 describe("a typed value", () => {
   it.each(["lan", " lan\r", "\ufefflan", "\"lan\"", "'lan' ", "“lan”", "\u00a0lan"])("%j is lan", (text) => {

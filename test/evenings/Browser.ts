@@ -1,10 +1,10 @@
 /** What the tabs of one browser profile share: `localStorage`, locks and databases. */
 import { Effect } from "effect"
-import type { BrowserProfile } from "../../src/client/saved/BrowserProfile.ts"
-import { DurableStorage, type Entry } from "../../src/client/saved/DurableStorage.ts"
+import type { BrowserProfile } from "../../src/browser/client/saved/BrowserProfile.ts"
+import { DurableStorage, type Entry } from "../../src/browser/client/saved/DurableStorage.ts"
+import { type Clock, sleep } from "../../src/browser/webrtc/Clock.ts"
 import type { Database } from "../../src/layers/tab/SavedStore.ts"
 import { inMemory, type Store } from "../../src/layers/tab/Store.ts"
-import { type Clock, sleep } from "../../src/webrtc/Clock.ts"
 
 export class WebStorage {
   constructor(readonly items = new Map<string, string>()) {}

@@ -4,14 +4,14 @@
  */
 import { Cause, Effect, Logger, LogLevel, Random, Scope } from "effect"
 import assert from "node:assert"
-import { Substitutes } from "../../src/simulation/Substitutes.ts"
-import { Chance } from "../../src/simulation/time/Chance.ts"
-import * as FiberCleanup from "../../src/simulation/time/FiberCleanup.ts"
-import { AnyClock, VirtualClock } from "../../src/simulation/time/VirtualClock.ts"
-import * as VirtualCrypto from "../../src/simulation/time/VirtualCrypto.ts"
-import * as VirtualGlobals from "../../src/simulation/time/VirtualGlobals.ts"
-import { VirtualProcess, VirtualScheduler } from "../../src/simulation/time/VirtualScheduler.ts"
-import type { Clock } from "../../src/webrtc/Clock.ts"
+import type { Clock } from "../../src/browser/webrtc/Clock.ts"
+import { Substitutes } from "../../src/tools/simulation/Substitutes.ts"
+import { Chance } from "../../src/tools/simulation/time/Chance.ts"
+import * as FiberCleanup from "../../src/tools/simulation/time/FiberCleanup.ts"
+import { AnyClock, VirtualClock } from "../../src/tools/simulation/time/VirtualClock.ts"
+import * as VirtualCrypto from "../../src/tools/simulation/time/VirtualCrypto.ts"
+import * as VirtualGlobals from "../../src/tools/simulation/time/VirtualGlobals.ts"
+import { VirtualProcess, VirtualScheduler } from "../../src/tools/simulation/time/VirtualScheduler.ts"
 
 /** A tick that is queued from a promise runs when no promise is left to settle. */
 const settled = () => new Promise<void>((resolve) => process.nextTick(resolve))

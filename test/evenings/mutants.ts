@@ -5,7 +5,7 @@ import type { Scenario } from "./stories.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the rollback notice",
-    edits: [edit("client/RoomNotices.ts", "else this.rollbacks.emit(rollback)", "")],
+    edits: [edit("browser/client/RoomNotices.ts", "else this.rollbacks.emit(rollback)", "")],
     scenario: "the first to leave continues alone",
     caughtBy: /^told:/
   },
@@ -29,7 +29,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a removed voter keeping its log",
-    edits: [edit("layers/group/GroupFollowing.ts", " && !state.isMatchInLog", "")],
+    edits: [edit("layers/consensus/group/GroupFollowing.ts", " && !state.isMatchInLog", "")],
     scenario: "a voter of a committed game wakes to learn that it was removed",
     caughtBy: /^no surprise:/
   },

@@ -1,7 +1,7 @@
 /** Who is told to reload when a site changes under its open tabs. */
 import { assert, describe, it } from "vitest"
-import type { Room } from "../../src/client/index.ts"
-import type { TabStatus } from "../../src/client/tab/TabStatus.ts"
+import type { Room } from "../../src/browser/client/index.ts"
+import type { TabStatus } from "../../src/browser/client/tab/TabStatus.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { gameOf, movesIn } from "../matrix/deployClients.ts"
 import { Browser } from "./Browser.ts"

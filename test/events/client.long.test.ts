@@ -1,7 +1,7 @@
 /** `room.onEvent`, in virtual time. test/matrix follows events through a failover on every engine. */
 import { Effect, Stream } from "effect"
 import { assert, it, vi } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { fatal } from "../../src/core/host/faults/Revision.ts"
 import { type AnyGame, Gather } from "../../src/games/index.ts"
 import * as GameEvents from "../../src/layers/clients/GameEvents.ts"

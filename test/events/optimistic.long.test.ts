@@ -1,7 +1,7 @@
 /** `predictAction`, in virtual time. */
 import { Schema } from "effect"
 import { assert, describe, it, vi } from "vitest"
-import type { ClientError } from "../../src/client/index.ts"
+import type { ClientError } from "../../src/browser/client/index.ts"
 import { define, refuse } from "../../src/games/index.ts"
 import { atTable, type Table, textOf } from "./table.ts"
 

@@ -4,7 +4,7 @@ import { Playback } from "../../src/core/diagnosis/replay/Playback.ts"
 import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { verify } from "../../src/core/diagnosis/replay/Verify.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
-import { history } from "../../src/simulation/BotMatch.ts"
+import { history } from "../../src/tools/simulation/BotMatch.ts"
 import { chimes } from "./chimes.ts"
 
 it("a replay plays the events that it passes, again after seeking back, and none that it skips", () => {

@@ -9,7 +9,7 @@ import { announce, type AnyGame, define, emit } from "../../src/games/index.ts"
 import { migrate } from "../../src/games/Migrate.ts"
 import { RoomSnapshot } from "../../src/protocol/Event.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 import { Bells, SecretBells } from "./bells.ts"
 import { after, opened, ring, ticks } from "./hosting.ts"
 

@@ -1,6 +1,6 @@
 /** Thin clients get each event exactly once under random faults. */
 import { assert, it } from "vitest"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { testSeed } from "../setup/chance.ts"
 import predicted, { chimes } from "./chimes.ts"
 

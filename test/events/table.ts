@@ -1,5 +1,5 @@
 /** Three servers, and clients whose incoming messages a test can see, hold back and drop. */
-import type { ConnectOptions, Endpoint, Room } from "../../src/client/index.ts"
+import type { ConnectOptions, Endpoint, Room } from "../../src/browser/client/index.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import { WebStorage } from "../evenings/Browser.ts"
 import type { World } from "../evenings/World.ts"

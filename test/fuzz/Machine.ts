@@ -2,8 +2,8 @@
 import { strict as assert } from "node:assert"
 import { createHash } from "node:crypto"
 import { crc32c } from "../../src/core/network/udp/Crc32c.ts"
-import type { Datagrams, DatagramSocket, SocketEvents } from "../../src/layers/udp/Datagrams.ts"
-import { UdpEndpoint } from "../../src/layers/udp/UdpEndpoint.ts"
+import type { Datagrams, DatagramSocket, SocketEvents } from "../../src/layers/network/udp/Datagrams.ts"
+import { UdpEndpoint } from "../../src/layers/network/udp/UdpEndpoint.ts"
 import type { Place } from "../../src/services/Discovery.ts"
 
 export const sumBytes = 4

@@ -1,6 +1,6 @@
 /** Fuzzes the UDP endpoint: unknown senders, dialers with cookies, and their later traffic. */
 import { strict as assert } from "node:assert"
-import type { UdpEndpoint } from "../../src/layers/udp/UdpEndpoint.ts"
+import type { UdpEndpoint } from "../../src/layers/network/udp/UdpEndpoint.ts"
 import type { Place } from "../../src/services/Discovery.ts"
 import { Machine, port, sumBytes, withSum } from "./Machine.ts"
 import { bodiesOf, streamOf } from "./Mutation.ts"

@@ -1,4 +1,4 @@
-/** Exceptions in connection handlers become Node warnings instead of crashes (`src/layers/sockets/HandlerErrors.ts`). */
+/** Exceptions in connection handlers become Node warnings instead of crashes (`src/layers/network/sockets/HandlerErrors.ts`). */
 export const listenForFaults = (): { readonly told: ReadonlyArray<unknown>; readonly stop: () => void } => {
   const { emitWarning } = process
   const told: Array<unknown> = []

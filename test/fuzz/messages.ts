@@ -2,7 +2,7 @@
 import { Arbitrary, Schema } from "effect"
 import { encodeFrame } from "../../src/protocol/Frame.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
-import { idOf } from "../../src/testing/LinkNodes.ts"
+import { idOf } from "../../src/tools/transportkit/LinkNodes.ts"
 import { plain } from "../protocol/plain.ts"
 import { FastCheck, testSeed } from "../setup/chance.ts"
 

@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { NoiseHandshake } from "../../src/core/network/noise/Handshake.ts"
 import { keyPairOf } from "../../src/core/network/noise/KeyPair.ts"
-import { SealedLink } from "../../src/layers/links/SealedLink.ts"
+import { SealedLink } from "../../src/layers/network/links/SealedLink.ts"
 import { joined } from "../../src/protocol/Bytes.ts"
 import { FrameError, frameOf } from "../../src/protocol/Frame.ts"
 import type { Outbox } from "../../src/services/MessageQueues.ts"

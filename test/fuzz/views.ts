@@ -2,12 +2,12 @@
 import { viewCodec } from "../../src/core/client/session/ViewCodec.ts"
 import { BitWriter } from "../../src/core/data/codec/Bits.ts"
 import * as Room from "../../src/core/room/Room.ts"
-import { Gather } from "../../src/games/Gather.ts"
 import { frameOf } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import type { RoomView } from "../../src/protocol/View.ts"
 import { encodeView, forSubscription } from "../../src/protocol/ViewBits.ts"
-import { idOf } from "../../src/testing/LinkNodes.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import { idOf } from "../../src/tools/transportkit/LinkNodes.ts"
 
 export const codec = viewCodec(Gather)
 

@@ -1,14 +1,14 @@
 /** Fuzz targets for what relays and WebRTC peers send. */
 import { strict as assert } from "node:assert"
+import { Kind } from "../../src/browser/webrtc/Driver.ts"
 import * as Envelope from "../../src/core/network/noise/Envelope.ts"
 import { Carrier, Multipath } from "../../src/core/network/routes/Multipath.ts"
 import * as Packets from "../../src/core/network/routes/Packets.ts"
-import * as MeetingCipher from "../../src/layers/webrtc/MeetingCipher.ts"
-import { messageBytesMax, RtcStream, windowBytes } from "../../src/layers/webrtc/RtcStream.ts"
+import * as MeetingCipher from "../../src/layers/network/webrtc/MeetingCipher.ts"
+import { messageBytesMax, RtcStream, windowBytes } from "../../src/layers/network/webrtc/RtcStream.ts"
 import { encodeFrame, frameOf } from "../../src/protocol/Frame.ts"
 import { MeshEnvelope } from "../../src/protocol/Meeting.ts"
 import { bodyReader } from "../../src/protocol/Reading.ts"
-import { Kind } from "../../src/webrtc/Driver.ts"
 import { bodiesOf, streamOf } from "./Mutation.ts"
 import type { Target } from "./Target.ts"
 

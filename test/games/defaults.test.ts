@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
 import { type AnyGame, define, Pong, Schema } from "../../src/games/index.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 
 const State = Schema.Struct({ total: Schema.Int, phase: Schema.Literal("idle", "busy") })
 

@@ -12,7 +12,7 @@ import jokers from "../../docs/fragments/migrations.ts"
 import pig from "../../docs/fragments/pig.ts"
 import race from "../../docs/fragments/race.ts"
 import { Shop } from "../../docs/fragments/server-effects.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 
 const players = ["Ada", "Bo"]
 const day = 24 * 60 * 60 * 1000

@@ -5,10 +5,10 @@ import { type Development, withDevelopment } from "../../src/core/host/faults/De
 import type { RoomState } from "../../src/core/room/Room.ts"
 import { type AnyGame, define, games, setDeadline } from "../../src/games/index.ts"
 import { contentCheck } from "../../src/games/StateProblems.ts"
-import * as StateAudit from "../../src/layers/ticking/StateAudit.ts"
+import * as StateAudit from "../../src/layers/host/ticking/StateAudit.ts"
 import { watching } from "../../src/programs/rules/MutationWatch.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, makeCluster } from "../cluster/cluster.ts"
 import { tallyOf } from "../cluster/tally.ts"
 

@@ -3,8 +3,8 @@ import { assert, beforeAll, it } from "vitest"
 import { Balls } from "../../docs/fragments/physics.ts"
 import { prepare } from "../../src/games/index.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 import { at, C, crash } from "../simulation/mutants/scenario.ts"
 
 beforeAll(() => prepare(Balls))

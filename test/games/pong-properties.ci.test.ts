@@ -3,7 +3,7 @@ import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as StateHash from "../../src/core/data/StateHash.ts"
 import { Pong, type PongState } from "../../src/games/index.ts"
-import { fly, speedAfter } from "../../src/games/pong/Ball.ts"
+import { fly, speedAfter } from "../../src/showcase/games/pong/Ball.ts"
 import {
   approachTo,
   awayShareMin,
@@ -14,7 +14,7 @@ import {
   rangeOf,
   reach,
   velocityFrom
-} from "../../src/games/pong/Board.ts"
+} from "../../src/showcase/games/pong/Board.ts"
 import { fc } from "../setup/chance.ts"
 import { slow } from "../setup/slow.ts"
 import { soaked } from "../setup/soak.ts"

@@ -3,7 +3,7 @@ import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as Delta from "../../src/core/data/Delta.ts"
 import { games, Pong, PongOptions, type PongState } from "../../src/games/index.ts"
-import { speedAfter } from "../../src/games/pong/Ball.ts"
+import { speedAfter } from "../../src/showcase/games/pong/Ball.ts"
 import { begun, input, profile, scene, seatOf, speedOf, steps } from "./pongScenes.ts"
 
 const accepts = <A>(schema: Schema.Schema<A>, value: unknown): boolean => {

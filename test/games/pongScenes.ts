@@ -7,9 +7,9 @@ import {
   type PongState,
   type SeatInput
 } from "../../src/games/index.ts"
-import { speedAfter } from "../../src/games/pong/Ball.ts"
-import { boardOf, guardsOf, rangeOf, type Side, sides } from "../../src/games/pong/Board.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
+import { speedAfter } from "../../src/showcase/games/pong/Ball.ts"
+import { boardOf, guardsOf, rangeOf, type Side, sides } from "../../src/showcase/games/pong/Board.ts"
 import { fc } from "../setup/chance.ts"
 import { botsPlay } from "./bots.ts"
 

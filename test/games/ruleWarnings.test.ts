@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
 import { announce, type AnyGame, define, Gather, Maths, Pong } from "../../src/games/index.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 
 afterEach(() => vi.restoreAllMocks())
 

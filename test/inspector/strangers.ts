@@ -1,7 +1,7 @@
 /** The scenario of the inspector's mutants. */
 import { Effect } from "effect"
-import { admitting, passFor } from "../../src/layers/backend/FrameAccounts.ts"
-import { isLocalUser } from "../../src/layers/http/RequestChecks.ts"
+import { admitting, passFor } from "../../src/layers/host/backend/FrameAccounts.ts"
+import { isLocalUser } from "../../src/layers/network/sockets/RequestChecks.ts"
 import type { Play } from "../mutation/Mutant.ts"
 
 const passes = (headers: object, remoteAddress = "127.0.0.1"): boolean =>

@@ -5,8 +5,8 @@ import { foreseenMsMax, type Point, Smoothing } from "../../src/core/client/smoo
 import { Gather, type GatherView } from "../../src/games/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
-import type { Paths } from "../../src/simulation/Paths.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import type { Paths } from "../../src/tools/simulation/Paths.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance } from "../cluster/cluster.ts"
 import { overInternet } from "./homes.ts"
 

@@ -1,8 +1,8 @@
 /** Clusters whose nodes are far apart, and what their players notice. */
 import { Context, Effect } from "effect"
 import { FailureDetector } from "../../src/services/network/FailureDetector.ts"
-import * as Paths from "../../src/simulation/Paths.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as Paths from "../../src/tools/simulation/Paths.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, type Cluster, idOf, makeCluster, type TestNode } from "../cluster/cluster.ts"
 
 /** Five players with round trips of 40 to 200 ms, 20 ms of jitter and 2 % loss. */

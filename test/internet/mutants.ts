@@ -25,7 +25,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the allowance in Raft's election timeout",
-    edits: [edit("layers/group/RaftGroupLinks.ts", "1 + 2 * allowanceMs / timeoutMs", "1")],
+    edits: [edit("layers/consensus/group/RaftGroupLinks.ts", "1 + 2 * allowanceMs / timeoutMs", "1")],
     scenario: "keeps a Raft follower waiting for one retransmission",
     caughtBy: /^(alarm|role):/
   },
@@ -73,7 +73,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the last survivor's memory of its silent host",
-    edits: [edit("layers/ticking/GameServerSequencing.ts", "isAlone ? lastHost :", "isAlone ? self :")],
+    edits: [edit("layers/host/ticking/GameServerSequencing.ts", "isAlone ? lastHost :", "isAlone ? self :")],
     scenario: "plays alone at once if the peers died one after the other",
     caughtBy: /^stands:/
   },

@@ -1,8 +1,8 @@
 /** Links to the lab, including those that release 5b4172e created with "Share this moment". */
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
-import { destinationOf } from "../../src/lab/Links.ts"
-import { parse, type Scenario, stepsIn } from "../../src/lab/Scenario.ts"
+import { destinationOf } from "../../src/showcase/lab/Links.ts"
+import { parse, type Scenario, stepsIn } from "../../src/showcase/lab/Scenario.ts"
 import { chapters } from "./chapters.ts"
 
 /** Each line holds a link, and the time and scenario that the release opened for it (its `whom` is `targets` here). */

@@ -1,9 +1,9 @@
 /** Checks each tutorial chapter's claim against the scenarios in its text. */
 import assert from "node:assert/strict"
-import { type NodeState, things } from "../../src/lab/Messages.ts"
-import { Run } from "../../src/lab/run/Run.ts"
-import { clientLane, type ElectionName, lanes, parse, type Scenario, stepsIn } from "../../src/lab/Scenario.ts"
-import { Tape } from "../../src/lab/Tape.ts"
+import { type NodeState, things } from "../../src/showcase/lab/Messages.ts"
+import { Run } from "../../src/showcase/lab/run/Run.ts"
+import { clientLane, type ElectionName, lanes, parse, type Scenario, stepsIn } from "../../src/showcase/lab/Scenario.ts"
+import { Tape } from "../../src/showcase/lab/Tape.ts"
 import { chapters } from "./chapters.ts"
 
 export const scenarioOf = (text: string): Scenario => {

@@ -1,10 +1,10 @@
 /** Whatever a guided step or its answer quotes as code must be on the screen at that step. */
 import { assert, test } from "vitest"
-import { cardsAt } from "../../src/lab/Cards.ts"
-import type { Scenario } from "../../src/lab/Scenario.ts"
-import type { Tape } from "../../src/lab/Tape.ts"
-import { Diagram } from "../../src/web/diagram/Diagram.ts"
-import { palettes } from "../../src/web/diagram/Palette.ts"
+import { Diagram } from "../../src/browser/web/diagram/Diagram.ts"
+import { palettes } from "../../src/browser/web/diagram/Palette.ts"
+import { cardsAt } from "../../src/showcase/lab/Cards.ts"
+import type { Scenario } from "../../src/showcase/lab/Scenario.ts"
+import type { Tape } from "../../src/showcase/lab/Tape.ts"
 import { chapters } from "./chapters.ts"
 import { scenarioOf, walked } from "./probes.ts"
 

@@ -1,8 +1,8 @@
 /** A host may rely on its standing only after the election has dealt with the last stall. */
 import { assert, it } from "@effect/vitest"
 import { Effect, Mailbox } from "effect"
-import { takeEach } from "../../src/layers/election/ElectionMailbox.ts"
-import { Hosting } from "../../src/layers/ticking/Hosting.ts"
+import { takeEach } from "../../src/layers/consensus/election/ElectionMailbox.ts"
+import { Hosting } from "../../src/layers/host/ticking/Hosting.ts"
 import type { ElectionService } from "../../src/services/Election.ts"
 
 it.scoped("a host is not sure of its role while the election is still handling a stall", () =>

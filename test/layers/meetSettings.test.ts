@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { onTestFinished } from "vitest"
-import { readSite } from "../../src/client/tab/SiteSettings.ts"
-import * as MeetServer from "../../src/layers/meet/MeetServer.ts"
+import { readSite } from "../../src/browser/client/tab/SiteSettings.ts"
+import * as MeetServer from "../../src/layers/http/meet/MeetServer.ts"
 
 const served = Effect.fnUntraced(function*(contents: string | Buffer) {
   const directory = mkdtempSync(join(tmpdir(), "hostless-settings-"))

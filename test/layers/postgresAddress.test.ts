@@ -1,7 +1,7 @@
 import { ConfigProvider, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
-import { problemOf } from "../../src/layers/postgres/PostgresErrors.ts"
-import { resolve } from "../../src/layers/postgres/PostgresSettings.ts"
+import { problemOf } from "../../src/layers/storage/postgres/PostgresErrors.ts"
+import { resolve } from "../../src/layers/storage/postgres/PostgresSettings.ts"
 
 const resolving = (address: string, env: Readonly<Record<string, string>> = {}) =>
   resolve(address).pipe(

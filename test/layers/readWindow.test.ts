@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { ReadWindow } from "../../src/layers/raft/ReadWindow.ts"
+import { ReadWindow } from "../../src/layers/consensus/raft/ReadWindow.ts"
 
 const make = () => {
   const window = new ReadWindow(100, { waitingMax: 10, timeoutTicks: 1_000, askAgainTicks: 5 })

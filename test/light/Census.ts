@@ -1,8 +1,8 @@
 /** Counts what the tabs of a classroom send, and how often they wake. */
+import { Kind } from "../../src/browser/webrtc/Driver.ts"
 import { decode } from "../../src/core/network/routes/Packets.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
-import { Substitutes } from "../../src/simulation/Substitutes.ts"
-import { Kind } from "../../src/webrtc/Driver.ts"
+import { Substitutes } from "../../src/tools/simulation/Substitutes.ts"
 import { Thread } from "../evenings/World.ts"
 import type { Classroom } from "./Classroom.ts"
 

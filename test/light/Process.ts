@@ -1,11 +1,11 @@
 /** A node without any of a tab's layers, which joins a classroom as `hostless serve` would. */
 import { Effect, Layer } from "effect"
-import * as Link from "../../src/client/tab/Link.ts"
+import * as Link from "../../src/browser/client/tab/Link.ts"
 import { idOfKey } from "../../src/core/network/noise/KeyedId.ts"
 import { keyPairOf } from "../../src/core/network/noise/KeyPair.ts"
 import { tabSettings } from "../../src/core/tab/Settings.ts"
 import * as EngineBully from "../../src/layers/engine/EngineBully.ts"
-import * as WebRtcWorker from "../../src/layers/webrtc/WebRtcWorker.ts"
+import * as WebRtcWorker from "../../src/layers/network/webrtc/WebRtcWorker.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../src/services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"

@@ -1,5 +1,5 @@
 /** One player of a classroom, through all the tabs that this player opens. It uses only the public room. */
-import type { Absence, ClientError, HostOptions, Rollback, TabRoom, TabStatus } from "../../src/client/index.ts"
+import type { Absence, ClientError, HostOptions, Rollback, TabRoom, TabStatus } from "../../src/browser/client/index.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { Browser } from "../evenings/Browser.ts"
 import { type Internet, Tab } from "../evenings/Tab.ts"

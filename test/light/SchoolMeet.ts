@@ -1,8 +1,8 @@
 /** Connects a classroom's tabs, all at one address, to the real rules of `hostless meet` with its default limits. */
+import * as Nostr from "../../src/browser/webrtc/Nostr.ts"
 import { overheadBytes } from "../../src/core/network/routes/FrameRelay.ts"
-import { defaults } from "../../src/layers/meet/MeetServer.ts"
-import * as MeetSessions from "../../src/layers/meet/MeetSessions.ts"
-import * as Nostr from "../../src/webrtc/Nostr.ts"
+import { defaults } from "../../src/layers/http/meet/MeetServer.ts"
+import * as MeetSessions from "../../src/layers/http/meet/MeetSessions.ts"
 import { Thread } from "../evenings/World.ts"
 import { delayMs } from "../layers/webrtc/homes.ts"
 import type { Classroom } from "./Classroom.ts"

@@ -1,6 +1,6 @@
 /** Thirty people behind one address fit the default limits of `hostless meet`. */
 import { assert, it } from "vitest"
-import { defaults } from "../../src/layers/meet/MeetServer.ts"
+import { defaults } from "../../src/layers/http/meet/MeetServer.ts"
 import { inClassroom, ledgerGame } from "./Classroom.ts"
 import { meetAtSchool } from "./SchoolMeet.ts"
 

@@ -8,7 +8,7 @@ const engine =
 /** The imports that lead from outside the engine into it. */
 const importsOfEngine = async (entry: string) => {
   const { metafile } = await build({
-    entryPoints: [`src/worker/${entry}.ts`],
+    entryPoints: [`src/browser/worker/${entry}.ts`],
     bundle: true,
     format: "esm",
     packages: "external",

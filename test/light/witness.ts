@@ -1,8 +1,8 @@
 /** A ledger game whose rules write down every absence, and a record of what its players are shown. */
 import { Schema } from "effect"
 import assert from "node:assert/strict"
+import { repeat } from "../../src/browser/webrtc/Clock.ts"
 import { announce, type AnyGame, define } from "../../src/games/index.ts"
-import { repeat } from "../../src/webrtc/Clock.ts"
 import type { Classroom } from "./Classroom.ts"
 import type { Pupil } from "./Pupil.ts"
 

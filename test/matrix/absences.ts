@@ -1,7 +1,7 @@
 /** Stories in which play is undone, or only seems to be, while its player is away. */
 import { Effect, Stream } from "effect"
 import assert from "node:assert/strict"
-import type { Room, StorageLike } from "../../src/client/index.ts"
+import type { Room, StorageLike } from "../../src/browser/client/index.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { Election } from "../../src/services/Election.ts"
 import { WebStorage } from "../evenings/Browser.ts"

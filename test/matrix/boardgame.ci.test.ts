@@ -1,7 +1,7 @@
 /** boardgame.io's own client, on every engine. */
 import { Client } from "boardgame.io/client"
 import { afterEach, assert, beforeEach, describe, test, vi } from "vitest"
-import { fromBoardgameIO, Hostless } from "../../src/boardgame/index.ts"
+import { fromBoardgameIO, Hostless } from "../../src/browser/boardgame/index.ts"
 import { type AnyGame, race, raid } from "../boardgame/games.ts"
 import type { World } from "../evenings/World.ts"
 import { slow } from "../setup/slow.ts"

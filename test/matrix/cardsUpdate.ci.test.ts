@@ -1,6 +1,6 @@
 /** A published game moves from `define` to `game` while people play it. */
 import { assert, describe, it } from "vitest"
-import type { GameRoom, Room } from "../../src/client/index.ts"
+import type { GameRoom, Room } from "../../src/browser/client/index.ts"
 import type { World } from "../evenings/World.ts"
 import { newCards, oldCards } from "../games/form/cardsUpdate.ts"
 import type { Running } from "./harness/Running.ts"

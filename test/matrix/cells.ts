@@ -1,6 +1,6 @@
 /** For each feature, the story that shows it working. Every story can run in every way. */
 import { assert } from "vitest"
-import type { ClientError, Room } from "../../src/client/index.ts"
+import type { ClientError, Room } from "../../src/browser/client/index.ts"
 import { Replay, verifyReplay } from "../../src/core/index.ts"
 import { refuse, type ServerHooks } from "../../src/server/index.ts"
 import { Journal, Replays } from "../../src/services/index.ts"

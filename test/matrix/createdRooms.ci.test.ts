@@ -1,7 +1,7 @@
 /** What players and strangers see of a room that the backend has created. */
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import type { ClientError } from "../../src/client/index.ts"
+import type { ClientError } from "../../src/browser/client/index.ts"
 import { type AnyGame, closeRoom } from "../../src/games/index.ts"
 import { gameWith } from "./game.ts"
 import { story } from "./ways.ts"

@@ -1,7 +1,7 @@
 /** What pages see while their servers have different rules. */
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { withSource } from "../../src/core/host/faults/Revision.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { World } from "../evenings/World.ts"

@@ -1,7 +1,7 @@
 /** Stories about admission and matchmaking, in which each client is a stranger with a new browser and no default token. */
 import { Layer } from "effect"
-import type { ClientError, Room } from "../../src/client/index.ts"
-import { listIn, type ListOptions } from "../../src/client/listOwnRooms.ts"
+import type { ClientError, Room } from "../../src/browser/client/index.ts"
+import { listIn, type ListOptions } from "../../src/browser/client/listOwnRooms.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import type { ServerHooks } from "../../src/server/index.ts"

@@ -1,8 +1,8 @@
 /** Stories about games without `step`, whose rooms get no events while nothing happens. */
 import { Effect, Schema } from "effect"
 import assert from "node:assert/strict"
-import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
-import type { Room } from "../../src/client/index.ts"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { type AnyGame, define, setDeadline } from "../../src/games/index.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { World } from "../evenings/World.ts"

@@ -11,7 +11,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "prompting a hidden tab",
-    edits: [edit("layers/sessions/ClientTimeouts.ts", "session.answer(prompt)", "void prompt")],
+    edits: [edit("layers/clients/sessions/ClientTimeouts.ts", "session.answer(prompt)", "void prompt")],
     scenario: {
       way: "LAN",
       title: "a match counts down, stays in play with a hidden tab, and gets a bot for a player who has gone"
@@ -20,19 +20,21 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "excusing a resting client",
-    edits: [edit("layers/sessions/ClientTimeouts.ts", "now() + resting.restMs", "now()")],
+    edits: [edit("layers/clients/sessions/ClientTimeouts.ts", "now() + resting.restMs", "now()")],
     scenario: { way: "LAN", title: "a waiting player pings every few seconds, and is missed within four" },
     caughtBy: /^pings/
   },
   {
     lacks: "ending a rest when a match that pauses begins",
-    edits: [edit("layers/sessions/ClientTimeouts.ts", "Math.min(session.restsUntilMs, nowMs)", "session.restsUntilMs")],
+    edits: [
+      edit("layers/clients/sessions/ClientTimeouts.ts", "Math.min(session.restsUntilMs, nowMs)", "session.restsUntilMs")
+    ],
     scenario: { way: "LAN", title: "a match that pauses misses a player at once, although the lobby was quiet" },
     caughtBy: /^absence/
   },
   {
     lacks: "a timeout for an unanswered message during a rest",
-    edits: [edit("client/Connection.ts", "!this.isUnanswered && ", "")],
+    edits: [edit("browser/client/Connection.ts", "!this.isUnanswered && ", "")],
     scenario: {
       way: "servers",
       title: "a resting client keeps its connection, and gives up a silent node as soon as a move is unanswered"
@@ -41,7 +43,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "an event for a follower that is behind",
-    edits: [edit("layers/ticking/Syncing.ts", "idle?.nudge(state)", "void state")],
+    edits: [edit("layers/host/ticking/Syncing.ts", "idle?.nudge(state)", "void state")],
     scenario: { way: "quorum", title: "a last move that no follower has received is sent again" },
     caughtBy: /^repair/
   },

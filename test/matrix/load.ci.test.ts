@@ -1,8 +1,8 @@
 /** The load test, against servers in virtual time. */
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
-import type { Endpoint } from "../../src/client/Transport.ts"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
+import type { Endpoint } from "../../src/browser/client/Transport.ts"
 import { type AnyGame, define, refuse } from "../../src/games/index.ts"
 import { type Plan, run } from "../../src/programs/measure/load/LoadTest.ts"
 import { describe, isSound, type Report } from "../../src/programs/measure/load/Report.ts"

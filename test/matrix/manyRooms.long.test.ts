@@ -2,7 +2,7 @@
 import { Effect, Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import { define } from "../../src/games/index.ts"
-import * as OwnIntroduction from "../../src/layers/links/OwnIntroduction.ts"
+import * as OwnIntroduction from "../../src/layers/network/links/OwnIntroduction.ts"
 import { story } from "./ways.ts"
 
 const idOf = (number: number): string => `0b9f6c1e-7a52-4d38-9c44-${`${number}`.padStart(12, "0")}`

@@ -21,7 +21,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   })),
   {
     lacks: "telling a player of a rollback",
-    edits: [edit("client/RoomNotices.ts", "else this.rollbacks.emit(rollback)", "")],
+    edits: [edit("browser/client/RoomNotices.ts", "else this.rollbacks.emit(rollback)", "")],
     scenario: { way: "LAN", title: "the host is cut off, and the network heals" },
     caughtBy: /^untold:/
   },

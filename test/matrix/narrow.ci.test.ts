@@ -1,6 +1,6 @@
 /** A player on a weak link joins, sees the present, and slows nobody else. */
 import { assert, describe, it } from "vitest"
-import type { Download, Room } from "../../src/client/index.ts"
+import type { Download, Room } from "../../src/browser/client/index.ts"
 import { announce, type AnyGame, define, Schema } from "../../src/games/index.ts"
 import { viewBytesMax } from "../../src/protocol/Limits.ts"
 import { bytesOf, Freshness, type Heavy, heavy } from "../light/heavy.ts"

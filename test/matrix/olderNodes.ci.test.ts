@@ -2,7 +2,7 @@
 import { Effect, Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import { define } from "../../src/games/index.ts"
-import * as OwnIntroduction from "../../src/layers/links/OwnIntroduction.ts"
+import * as OwnIntroduction from "../../src/layers/network/links/OwnIntroduction.ts"
 import { failureOf } from "./guests.ts"
 import { modes } from "./modes.ts"
 import { story } from "./ways.ts"

@@ -1,9 +1,9 @@
 /** Many waiting players fall silent at once, as when their server's network fails for a moment. */
 import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
-import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import { define } from "../../src/games/index.ts"
-import { ClientSession } from "../../src/layers/sessions/ClientSession.ts"
+import { ClientSession } from "../../src/layers/clients/sessions/ClientSession.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
 import { story } from "./ways.ts"
 

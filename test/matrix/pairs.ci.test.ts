@@ -1,6 +1,6 @@
 /** Features that meet in one game, on each of the three engines. */
 import { assert, describe, it } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../evenings/World.ts"
 import { both, cells, draw, listen, ownOf, signIn, sleep, startMatch, until, viewOf, watchReplay } from "./cells.ts"

@@ -1,7 +1,7 @@
 /** A page can take over a seat that still counts as present. That needs no event, so an idle room has no next view to show it. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { type AnyGame, define } from "../../src/games/index.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"

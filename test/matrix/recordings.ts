@@ -1,10 +1,10 @@
 /** Every failure is a file, which fails under the rules that recorded it and passes under the corrected ones. */
 import { assert, it } from "vitest"
-import { getRecording, listRecordings } from "../../src/client/recordings.ts"
+import { getRecording, listRecordings } from "../../src/browser/client/recordings.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import type { Recording } from "../../src/protocol/Recording.ts"
 import { readRecording } from "../../src/protocol/RecordingFile.ts"
-import { testRoom } from "../../src/testkit/index.ts"
+import { testRoom } from "../../src/tools/testkit/index.ts"
 import { buggy, day, deploy, empty, failures, found, statusIs, until } from "./bugs.ts"
 import { type Action, rulesFor } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"
-import type { ClientError, Room } from "../../src/client/index.ts"
+import type { ClientError, Room } from "../../src/browser/client/index.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import type { World } from "../evenings/World.ts"
 import { gameWith } from "./game.ts"

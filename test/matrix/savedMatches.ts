@@ -1,8 +1,8 @@
 /** A browser returns to its matches after its tabs have closed, or after it was killed. */
 import { strict as assert } from "node:assert"
-import type { HostOptions, Room } from "../../src/client/index.ts"
-import { savedIn } from "../../src/client/saved/listSavedMatches.ts"
-import { MatchIndex } from "../../src/client/saved/MatchIndex.ts"
+import type { HostOptions, Room } from "../../src/browser/client/index.ts"
+import { savedIn } from "../../src/browser/client/saved/listSavedMatches.ts"
+import { MatchIndex } from "../../src/browser/client/saved/MatchIndex.ts"
 import { type AnyGame, define } from "../../src/games/index.ts"
 import { scribbling } from "../actions/notebook.ts"
 import { Browser, WebStorage } from "../evenings/Browser.ts"

@@ -25,7 +25,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping a late leave from taking a seat",
-    edits: [edit("client/Farewell.ts", ", isLeaving: true", "")],
+    edits: [edit("browser/client/Farewell.ts", ", isLeaving: true", "")],
     scenario: on("a leave outlasts a disconnect"),
     caughtBy: /^seats/
   },

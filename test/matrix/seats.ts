@@ -1,6 +1,6 @@
 /** Stories about seats whose players change devices, sign in, send a code or pause a match. */
 import { strict as assert } from "node:assert"
-import type { ClientError, Room } from "../../src/client/index.ts"
+import type { ClientError, Room } from "../../src/browser/client/index.ts"
 import { type AnyGame, removePlayer } from "../../src/games/index.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { WebStorage } from "../evenings/Browser.ts"

@@ -2,8 +2,8 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./servers/histories.ts"
 
-const meeting = "layers/group/GroupLeading.ts"
-const state = "layers/group/GroupState.ts"
+const meeting = "layers/consensus/group/GroupLeading.ts"
+const state = "layers/consensus/group/GroupState.ts"
 const noMajority = edit("core/election/group/Listed.ts", "Math.max(0, majority(total) - (total - absent.length))", "0")
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
@@ -33,13 +33,17 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping a stopped server's vote",
-    edits: [edit("layers/group/GroupLeading.ts", "peers.known.get(member)?.isDurable ?? state.isDurable", "false")],
+    edits: [
+      edit("layers/consensus/group/GroupLeading.ts", "peers.known.get(member)?.isDurable ?? state.isDurable", "false")
+    ],
     scenario: { kind: "damage" },
     caughtBy: /^(lost|stuck):/
   },
   {
     lacks: "syncing a move before it is acknowledged",
-    edits: [edit("layers/journal/JournalWriter.ts", "background.written(this.writing)", "background.written([])")],
+    edits: [
+      edit("layers/storage/journal/JournalWriter.ts", "background.written(this.writing)", "background.written([])")
+    ],
     scenario: { kind: "damage" },
     caughtBy: /^lost:/
   },

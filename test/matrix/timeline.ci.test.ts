@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { describe, it } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { template } from "../setup/templates.ts"
 import { devStory, Inspector } from "./timeline/devServer.ts"
 import { committedNotes, counting, noted, notes, shows, stories } from "./timeline/stories.ts"

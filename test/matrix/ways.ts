@@ -1,8 +1,8 @@
 /** Runs a story in one of the modes, in virtual time and behind the public client. */
 import type { AnyGame } from "../../src/games/index.ts"
-import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
-import { Substitutes } from "../../src/simulation/Substitutes.ts"
+import { Substitutes } from "../../src/tools/simulation/Substitutes.ts"
 import { promise, World } from "../evenings/World.ts"
 import { Cuts } from "./harness/Cuts.ts"
 import type { Driver, Release } from "./harness/Driver.ts"

@@ -10,7 +10,7 @@ const mutant = (lacks: string, scenario: Scenario, caughtBy: RegExp, ...edits: M
 })
 
 const [roster, known] = ["core/network/MemberRoster.ts", "core/network/KnownMembers.ts"]
-const [overLinks, sealing] = ["layers/links/MembersLinks.ts", "core/network/udp/Sealing.ts"]
+const [overLinks, sealing] = ["layers/network/links/MembersLinks.ts", "core/network/udp/Sealing.ts"]
 
 const staysOut = "a removed node stays out, also with a fresh key and after the host is killed"
 const healing = "a removal reaches the other side of a partition when it heals"
@@ -53,13 +53,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "admitting members that are briefly away",
     healing,
     /the removed node has links|a member was locked out/,
-    edit("layers/links/MembersLinks.ts", "known.present(nowMs()).map(({ key }) => key)", "[by]")
+    edit("layers/network/links/MembersLinks.ts", "known.present(nowMs()).map(({ key }) => key)", "[by]")
   ),
   mutant(
     "the check of the moderator",
     moderating,
     /a member may lock/,
-    edit("layers/links/MembersLinks.ts", "moderator?.key !== by", "false")
+    edit("layers/network/links/MembersLinks.ts", "moderator?.key !== by", "false")
   ),
   mutant(
     "a successor for a moderator that has gone",
@@ -71,7 +71,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "protecting the founder from its stand-in",
     moderating,
     /the stand-in may remove the founder/,
-    edit("layers/links/MembersLinks.ts", "!known.isOlderThan(member)", "false")
+    edit("layers/network/links/MembersLinks.ts", "!known.isOlderThan(member)", "false")
   ),
   mutant(
     "the token to move a seat",
@@ -83,7 +83,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the token to move a committed seat",
     "a seat of a committed game moves only with its current token",
     /the seat is not at node 1/,
-    edit("layers/committed/Vetting.ts", "readers: \"current\"", "readers: \"0.2.0\"")
+    edit("layers/host/committed/Vetting.ts", "readers: \"current\"", "readers: \"0.2.0\"")
   ),
   mutant(
     "the check of a seat's proof",
@@ -107,7 +107,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the player key at a server",
     welcoming,
     /a client without the key is welcomed/,
-    edit("layers/sessions/ClientGatewayUdp.ts", "screens.invitation !== undefined", "false")
+    edit("layers/clients/sessions/ClientGatewayUdp.ts", "screens.invitation !== undefined", "false")
   ),
   mutant(
     "encryption at a thin client",
@@ -125,7 +125,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "refusing plain datagrams on a sealed connection",
     "replayed, altered and plain datagrams are all rejected",
     /a forged datagram was delivered/,
-    edit("layers/udp/UdpConnection.ts", "sealing.receive(datagram)", "sealing.receive(datagram) ?? datagram")
+    edit("layers/network/udp/UdpConnection.ts", "sealing.receive(datagram)", "sealing.receive(datagram) ?? datagram")
   ),
   mutant(
     "the replay window of a thin client's datagrams",

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { succeedAfterMs } from "../../src/core/network/KnownMembers.ts"
-import { Raftian } from "../../src/games/Raftian.ts"
+import { Raftian } from "../../src/showcase/games/raftian/Raftian.ts"
 import { advance, agreedHost, idOf, lostOf, setbacks, stateOf, statusOf } from "../cluster/cluster.ts"
 import { privateCluster } from "./nodes.ts"
 

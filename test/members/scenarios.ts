@@ -1,7 +1,7 @@
 /** The scenarios of members, seats and thin clients, which run both as tests and against mutants. */
 import { type Effect, Logger, LogLevel, type Scope } from "effect"
 import { AssertionError } from "node:assert"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { removal } from "./removal.ts"
 import { seats } from "./seats.ts"

@@ -1,7 +1,7 @@
 /** Light clients on the fallback routes. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import type { TabStatus } from "../../src/client/index.ts"
+import type { TabStatus } from "../../src/browser/client/index.ts"
 import { checkHistory, hostOf, latest, playing, until } from "../browser/ledger.ts"
 import { timeouts } from "../browser/tabs.ts"
 import { gather, missing, publish } from "./game.ts"

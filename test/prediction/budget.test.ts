@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { Play } from "../../src/client/Play.ts"
+import { Play } from "../../src/browser/client/Play.ts"
 import * as ActionQueue from "../../src/core/client/session/ActionQueue.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/index.ts"

@@ -1,8 +1,8 @@
 /** Inputs count at the tick that they name, and a client that names the wrong ones gains nothing and harms nobody. */
 import { Context, Effect, Layer } from "effect"
 import { assert, describe, it } from "vitest"
-import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
-import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import * as VirtualClients from "../../src/layers/node/virtual/VirtualClients.ts"
+import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
 import { type InputNumber, mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"

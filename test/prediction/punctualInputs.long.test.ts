@@ -1,7 +1,7 @@
 /** The inputs of the public client count at the tick at which its frames showed them, whatever lies on their way. */
 import { assert, it } from "vitest"
-import { connectIn } from "../../src/client/connect.ts"
-import { type Endpoint, type Room, simulateNetwork } from "../../src/client/index.ts"
+import { connectIn } from "../../src/browser/client/connect.ts"
+import { type Endpoint, type Room, simulateNetwork } from "../../src/browser/client/index.ts"
 import { withPools } from "../client/pools.ts"
 import { Browser, WebStorage } from "../evenings/Browser.ts"
 import { internetIn, Tab } from "../evenings/Tab.ts"

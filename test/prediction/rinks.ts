@@ -1,5 +1,5 @@
 /** Players who draw 60 frames a second behind a slow connection, on servers, on runners or between tabs. */
-import { type ConnectOptions, type Frame, type Room, simulateNetwork } from "../../src/client/index.ts"
+import { type ConnectOptions, type Frame, type Room, simulateNetwork } from "../../src/browser/client/index.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import type { World } from "../evenings/World.ts"
 import { withGuests } from "../matrix/guests.ts"

@@ -14,7 +14,7 @@ const mutant = (
   caughtBy: new RegExp(`^private: ${finding}`)
 })
 
-const mesh = "layers/links/LinkMesh.ts"
+const mesh = "layers/network/links/LinkMesh.ts"
 const plainRelays = [
   edit(mesh, "this.options.privacy?.judgeKey(link) ?? null", "link.session && this.options.privacy?.judgeKey(link)"),
   edit(
@@ -35,7 +35,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "a node without the invitation gets no link and no answer",
     "a stranger was linked",
     edit(
-      "layers/links/Privacy.ts",
+      "layers/network/links/Privacy.ts",
       "prologue, psk, randomBytes })",
       "prologue, psk: new Uint8Array(32), randomBytes })"
     )
@@ -50,13 +50,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "keeping players from announcing nodes",
     "a player key opens no link and announces no node",
     "a player announced a node",
-    edit("layers/discovery/SealedCalls.ts", "kind === \"seek\" || kind === \"prove\" ? call : null", "call")
+    edit("layers/network/discovery/SealedCalls.ts", "kind === \"seek\" || kind === \"prove\" ? call : null", "call")
   ),
   mutant(
     "encrypted announcements",
     "nothing can be read on TCP",
     "read in clear",
-    edit("layers/discovery/SealedCalls.ts", "if (invitation === undefined) return [none]", "return [none]")
+    edit("layers/network/discovery/SealedCalls.ts", "if (invitation === undefined) return [none]", "return [none]")
   ),
   mutant(
     "the check of a record's tag",
@@ -85,7 +85,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "only fresh heartbeats from their sender are heard",
     "a forged heartbeat was heard",
     edit(
-      "layers/health/BeatIntake.ts",
+      "layers/network/health/BeatIntake.ts",
       "if (invitation !== undefined) return privateBeatOf",
       "if (invitation !== undefined && opened(datagram) === null) return privateBeatOf"
     )
@@ -94,7 +94,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the check of a heartbeat's sender",
     "only fresh heartbeats from their sender are heard",
     "a forged heartbeat was heard",
-    edit("layers/health/BeatIntake.ts", "beat?.from === proven?.from ? beat : null", "beat")
+    edit("layers/network/health/BeatIntake.ts", "beat?.from === proven?.from ? beat : null", "beat")
   ),
   mutant("encryption through relays", "a relaying node cannot read", "the relay read a message", ...plainRelays),
   mutant("authentication through relays", "a relaying node cannot forge", "the relay forged a message", ...plainRelays),
@@ -102,19 +102,19 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the check of an id against its key",
     "an id that is the hash of a key needs that key",
     "an impostor was linked",
-    edit("layers/links/Privacy.ts", "idOfKey(link.session!.remoteKey) === peerId", "true")
+    edit("layers/network/links/Privacy.ts", "idOfKey(link.session!.remoteKey) === peerId", "true")
   ),
   mutant(
     "remembering the first key of an older id",
     "an older id needs the key that it first had, also after a restart",
     "an impostor was linked",
-    edit("layers/links/Privacy.ts", "refusal === null && !isKeyed(peerId)", "false")
+    edit("layers/network/links/Privacy.ts", "refusal === null && !isKeyed(peerId)", "false")
   ),
   mutant(
     "judging a key before the introduction",
     "a gate closes and refuses links, and says why",
     "a refused node got an introduction",
-    edit("layers/links/Link.ts", "this.owner.judgeKey(this)", "null")
+    edit("layers/network/links/Link.ts", "this.owner.judgeKey(this)", "null")
   ),
   mutant(
     "a guest's wait in bully elections",
@@ -126,6 +126,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "a guest's wait for a Raft group",
     "a guest founds no game, with Raft",
     "a guest founded a game",
-    edit("layers/group/GroupFollowing.ts", "guest === true", "false")
+    edit("layers/consensus/group/GroupFollowing.ts", "guest === true", "false")
   )
 ]

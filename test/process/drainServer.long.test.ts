@@ -1,8 +1,8 @@
 /** `hostless drain` on `serve --storage`, which is a runner and a gateway in one process. */
 import { assert, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
-import { connect } from "../../src/client/connect.ts"
-import { Gather } from "../../src/games/Gather.ts"
+import { connect } from "../../src/browser/client/connect.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
 import { relaxed } from "./machine.ts"
 import { eventually, Lan, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 

@@ -5,7 +5,7 @@
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { Chance } from "../../src/simulation/time/Chance.ts"
+import { Chance } from "../../src/tools/simulation/time/Chance.ts"
 import { testSeed } from "../setup/chance.ts"
 import { allVote, Lan, now, sleep, split, statusesOf, untilAll } from "./nodes.ts"
 

@@ -2,16 +2,16 @@
 import { randomUUID } from "node:crypto"
 import * as Net from "node:net"
 import { shapeHash } from "../../src/core/data/Shape.ts"
-import { Gather } from "../../src/games/Gather.ts"
-import { sealed } from "../../src/layers/health/BeatIntake.ts"
-import { Handshake } from "../../src/layers/links/LinkProtocol.ts"
-import { decodeMessage } from "../../src/layers/links/LinkProtocol.ts"
+import { sealed } from "../../src/layers/network/health/BeatIntake.ts"
+import { Handshake } from "../../src/layers/network/links/LinkProtocol.ts"
+import { decodeMessage } from "../../src/layers/network/links/LinkProtocol.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { bodyBytesMax, encodeBody, encodeFrame, FrameSplitter, strangerBodyBytesMax } from "../../src/protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../../src/protocol/Handshake.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import { encodeMessage } from "../../src/protocol/LinkBody.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
 
 /** xorshift32, so that failures are reproducible. */
 let state = 0x2545f491

@@ -2,7 +2,7 @@
 import { pathToFileURL } from "node:url"
 import { assert, onTestFinished } from "vitest"
 import { WebSocket } from "ws"
-import { type ClientError, connect, type Room } from "../../src/client/index.ts"
+import { type ClientError, connect, type Room } from "../../src/browser/client/index.ts"
 import { type notebook, type Notes, refusalOf } from "../actions/notebook.ts"
 import { checkpoint, type Deployment } from "./deployments.ts"
 import { eventually, sleep } from "./nodes.ts"

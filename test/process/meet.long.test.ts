@@ -7,10 +7,10 @@ import { connect, type Socket } from "node:net"
 import { join } from "node:path"
 import { onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
+import { framesSubscription } from "../../src/browser/webrtc/Driver.ts"
 import { refusals } from "../../src/core/network/MeetRelay.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { readFromServer } from "../../src/protocol/MeetFrames.ts"
-import { framesSubscription } from "../../src/webrtc/Driver.ts"
 import { eventually, Lan, Run, sleep, temporaryDirectory } from "./nodes.ts"
 
 const megabytesMax = 256

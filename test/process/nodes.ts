@@ -9,9 +9,9 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { onTestFinished } from "vitest"
-import { gatherRules } from "../../src/games/gather/Field.ts"
-import { fileName } from "../../src/layers/identity/NodeIdentityKept.ts"
+import { fileName } from "../../src/layers/network/identity/NodeIdentityKept.ts"
 import { Status } from "../../src/protocol/Status.ts"
+import { gatherRules } from "../../src/showcase/games/gather/Field.ts"
 
 export const program = fileURLToPath(new URL("../../bin/hostless.js", import.meta.url))
 

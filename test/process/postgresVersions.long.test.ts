@@ -1,7 +1,7 @@
 /** Runners on each version of PostgreSQL, with the roles and the pooler of a managed database. */
 import { Effect, Layer } from "effect"
 import { assert, describe, test } from "vitest"
-import * as ClusterStoragePostgres from "../../src/layers/postgres/ClusterStoragePostgres.ts"
+import * as ClusterStoragePostgres from "../../src/layers/storage/postgres/ClusterStoragePostgres.ts"
 import { ClusterStorage } from "../../src/services/cluster/ClusterStorage.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"

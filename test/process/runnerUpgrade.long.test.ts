@@ -1,6 +1,6 @@
 /** A deploy with another `State`, on real runners, seen through the public client. */
 import { assert, onTestFailed, test } from "vitest"
-import type { ClientError } from "../../src/client/index.ts"
+import type { ClientError } from "../../src/browser/client/index.ts"
 import { eventually, type RealNode, run, sleep } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 import { project } from "./runnerPools.ts"

@@ -1,7 +1,7 @@
 /** The storage contract and a refused password, on a real PostgreSQL. */
 import { Effect } from "effect"
 import { assert, describe, test } from "vitest"
-import * as ClusterStoragePostgres from "../../src/layers/postgres/ClusterStoragePostgres.ts"
+import * as ClusterStoragePostgres from "../../src/layers/storage/postgres/ClusterStoragePostgres.ts"
 import { storageSuite } from "../sharded/storageSuite.ts"
 import { Lan, run } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"

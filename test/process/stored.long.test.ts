@@ -1,7 +1,7 @@
 /** On every server setup, no acknowledged move and no move whose effect was delivered is ever lost. */
 import { randomBytes } from "node:crypto"
 import { assert, describe, test } from "vitest"
-import type { Room } from "../../src/client/index.ts"
+import type { Room } from "../../src/browser/client/index.ts"
 import { mayMount } from "./broken.ts"
 import { eventually, sleep } from "./nodes.ts"
 import { hasPostgres } from "./postgres.ts"

@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileName } from "../../src/layers/identity/NodeIdentityKept.ts"
+import { fileName } from "../../src/layers/network/identity/NodeIdentityKept.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { previousCommand } from "../compat/previous.ts"

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path"
 import * as vite from "vite"
 import { assert, it } from "vitest"
 import { fingerprintOf } from "../../src/programs/rules/Fingerprint.ts"
-import { writeForNode } from "../../src/vite/Rules.ts"
+import { writeForNode } from "../../src/tools/vite/Rules.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 
 type Files = Readonly<Record<string, string>>

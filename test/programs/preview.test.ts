@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, it } from "vitest"
-import { Gather } from "../../src/games/Gather.ts"
-import * as Html from "../../src/layers/assets/Html.ts"
+import * as Html from "../../src/layers/http/assets/Html.ts"
 import * as Preview from "../../src/programs/make/site/Preview.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 
 const built = (html: string, given: Preview.Given = {}, files: Record<string, string> = {}) => {

@@ -2,9 +2,9 @@
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
-import { Pong } from "../../src/games/Pong.ts"
 import * as RoomSet from "../../src/programs/rules/RoomSet.ts"
 import type { RoomOptions } from "../../src/protocol/Match.ts"
+import { Pong } from "../../src/showcase/games/pong/Pong.ts"
 
 const gameWith = (Options: Schema.Schema.AnyNoContext): AnyGame => ({
   ...Pong,

@@ -10,9 +10,9 @@ import * as Secrets from "../../src/core/room/Secrets.ts"
 import { type AnyGame, define, SecretRandom } from "../../src/games/index.ts"
 import { contentCheck } from "../../src/games/StateProblems.ts"
 import { tokenFor } from "../../src/layers/clients/Tokens.ts"
-import { freshSeeds } from "../../src/layers/ticking/Seeds.ts"
+import { freshSeeds } from "../../src/layers/host/ticking/Seeds.ts"
 import type { RoomId, SeatId } from "../../src/protocol/Ids.ts"
-import * as BotMatch from "../../src/simulation/BotMatch.ts"
+import * as BotMatch from "../../src/tools/simulation/BotMatch.ts"
 import { showdown, type State } from "./showdown.ts"
 
 const game: AnyGame = showdown("tick")

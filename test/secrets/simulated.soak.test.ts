@@ -1,6 +1,6 @@
 /** The simulator's oracles, including the one for private views, accept a card game under random faults. */
 import { assert, it } from "vitest"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { testSeed } from "../setup/chance.ts"
 import { showdown } from "./showdown.ts"
 

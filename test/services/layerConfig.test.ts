@@ -1,7 +1,7 @@
 /** Settings and options from a program's own `ConfigProvider`. */
 import { Config, ConfigProvider, Effect, Exit, Layer } from "effect"
 import { assert, describe, it } from "vitest"
-import * as NodeIdentityFresh from "../../src/layers/identity/NodeIdentityFresh.ts"
+import * as NodeIdentityFresh from "../../src/layers/network/identity/NodeIdentityFresh.ts"
 import { NodeIdentity } from "../../src/services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { layerConfig } from "../../src/services/node/LayerConfig.ts"

@@ -10,7 +10,7 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 
 const sources = {
   /** The storage's thread. */
-  storageThread: "../../src/layers/raft/storageThreadMain.ts",
+  storageThread: "../../src/layers/consensus/raft/storageThreadMain.ts",
   /** A process that writes to a storage. */
   storageChild: "../layers/raft/storageChild.ts",
   /** Preloaded by a process that should crash. */

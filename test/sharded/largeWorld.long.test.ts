@@ -5,7 +5,7 @@ import { define } from "../../src/games/Game.ts"
 import { randomToken } from "../../src/layers/clients/Tokens.ts"
 import { RoomId } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { fleet, raftOf, settle } from "./fleet.ts"
 
 const State = Schema.Struct({

@@ -3,9 +3,9 @@ import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, it } from "vitest"
 import type { CutChange } from "../../src/core/cluster/Cuts.ts"
 import { Routes } from "../../src/layers/cluster/Routes.ts"
-import { between } from "../../src/simulation/sharded/Partition.ts"
-import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { between } from "../../src/tools/simulation/sharded/Partition.ts"
+import * as ShardedSimulation from "../../src/tools/simulation/sharded/ShardedSimulation.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { bot, fleet, raftOf, settle, until } from "./fleet.ts"
 
 it("a player keeps playing while the gateway is cut off from the room's runner, and the cut is reported", () =>

@@ -1,10 +1,10 @@
 /** Runners and gateways of several versions on one virtual database, with their log lines and delivered effects. */
 import { Effect, Logger, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
-import type * as RunnerEngine from "../../src/layers/runner/RunnerEngine.ts"
+import type * as RunnerEngine from "../../src/layers/cluster/runner/RunnerEngine.ts"
 import { EffectHandler, type EffectHandlerService } from "../../src/services/host/EffectHandler.ts"
-import { VirtualDatabase } from "../../src/simulation/sharded/VirtualDatabase.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { VirtualDatabase } from "../../src/tools/simulation/sharded/VirtualDatabase.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { fleet, until } from "./fleet.ts"
 
 const make = Effect.fnUntraced(function*(lines: Array<string>) {

@@ -1,13 +1,13 @@
 /** The life cycle of rooms on runners and gateways, in virtual time. */
 import { Context, Effect, Fiber, Logger, LogLevel, type Scope, Stream } from "effect"
 import { assert, it } from "vitest"
-import { Pong } from "../../src/games/Pong.ts"
 import { RoomId } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { Drain } from "../../src/services/cluster/Drain.ts"
 import { RoomPlacement } from "../../src/services/cluster/RoomPlacement.ts"
-import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { Pong } from "../../src/showcase/games/pong/Pong.ts"
+import * as ShardedSimulation from "../../src/tools/simulation/sharded/ShardedSimulation.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { slow } from "../setup/slow.ts"
 import { bot, fleet, game, raftOf, settle, until } from "./fleet.ts"
 

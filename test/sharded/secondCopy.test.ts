@@ -1,7 +1,7 @@
 import { assert, it } from "vitest"
 import { Membership } from "../../src/core/cluster/Membership.ts"
 import { empty } from "../../src/core/cluster/Registry.ts"
-import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { peerIdOf } from "../../src/layers/node/virtual/VirtualNode.ts"
 import type { Lock, Member } from "../../src/protocol/Registry.ts"
 
 const [self, other] = [1, 2].map((number) =>

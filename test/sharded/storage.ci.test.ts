@@ -1,5 +1,5 @@
 import { describe } from "vitest"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { raftOf } from "./fleet.ts"
 import { storageSuite } from "./storageSuite.ts"
 

@@ -5,7 +5,7 @@ import { RoomId } from "../../src/protocol/Ids.ts"
 import type { ShardMessage } from "../../src/protocol/Shards.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { MessageTap } from "../../src/services/node/Tracing.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { bot, fleet, raftOf, settle, until } from "./fleet.ts"
 
 it("a gateway that is a few ticks behind resumes a dead runner's rooms without a round trip or a snapshot", () => {

@@ -2,7 +2,7 @@
 import { assert, describe, it } from "vitest"
 import { leaseMs, Membership } from "../../src/core/cluster/Membership.ts"
 import { apply, empty } from "../../src/core/cluster/Registry.ts"
-import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { peerIdOf } from "../../src/layers/node/virtual/VirtualNode.ts"
 import type { Applicant } from "../../src/protocol/Registry.ts"
 
 const outageMs = 60_000

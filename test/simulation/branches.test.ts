@@ -1,8 +1,8 @@
 /** The oracle's record of which states descend from which, after two copies of a node have hosted one epoch. */
 import { assert, it } from "vitest"
 import type { RoomState } from "../../src/core/room/Room.ts"
-import { Branches } from "../../src/simulation/oracles/Undone.ts"
-import type { SimulatedNode } from "../../src/simulation/SimulatedNode.ts"
+import { Branches } from "../../src/tools/simulation/oracles/Undone.ts"
+import type { SimulatedNode } from "../../src/tools/simulation/SimulatedNode.ts"
 import { reignOf } from "../core/logs.ts"
 import { stateAfter, ticks } from "./staged.ts"
 

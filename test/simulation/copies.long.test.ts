@@ -1,8 +1,8 @@
 /** A node and a copy of its directory each give one side of a split a majority. Afterwards the cluster must be one again. */
 import { assert, describe, it } from "vitest"
 import { Gather, Raftian } from "../../src/games/index.ts"
-import type { Script } from "../../src/simulation/faults/Script.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import type { Script } from "../../src/tools/simulation/faults/Script.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { A, at, B, C, E } from "./mutants/scenario.ts"
 
 const clone = at(1_500, { kind: "cloned-dir", slot: C, side: [A, B], forMs: 3_000 })

@@ -1,7 +1,7 @@
 /** Each kind of fault can be injected, and a cluster keeps its promises under it. */
 import { assert, it } from "vitest"
-import { type Fault, type FaultKind, faultKinds } from "../../src/simulation/faults/Fault.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import { type Fault, type FaultKind, faultKinds } from "../../src/tools/simulation/faults/Fault.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { tallyOf } from "../cluster/tally.ts"
 import { A, at, B, C } from "./mutants/scenario.ts"
 import { settings } from "./settings.ts"

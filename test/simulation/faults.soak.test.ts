@@ -1,7 +1,7 @@
 /** A cluster keeps its promises under random faults of each kind. */
 import { assert, it } from "vitest"
-import { faultKinds } from "../../src/simulation/faults/Fault.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import { faultKinds } from "../../src/tools/simulation/faults/Fault.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { testSeed } from "../setup/chance.ts"
 import { settings } from "./settings.ts"
 

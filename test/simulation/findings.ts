@@ -2,8 +2,8 @@
  * The bugs that the simulator has found, in the program or in its own oracles, with the settings and seed of each. A
  * seed produces a different run as soon as the program changes, so each bug also names the tests that pin its fix.
  */
-import type { FaultKind } from "../../src/simulation/faults/Fault.ts"
-import type * as Simulation from "../../src/simulation/Simulation.ts"
+import type { FaultKind } from "../../src/tools/simulation/faults/Fault.ts"
+import type * as Simulation from "../../src/tools/simulation/Simulation.ts"
 
 /** The file is relative to test/. In a title that is a template, "…" stands for each substitution. */
 type Test = readonly [file: string, title: string]

@@ -2,7 +2,7 @@ import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { z } from "zod"
 import { game } from "../../src/games/index.ts"
-import { handlerOf } from "../../src/simulation/SimulatedBackend.ts"
+import { handlerOf } from "../../src/tools/simulation/SimulatedBackend.ts"
 
 it.live("the simulated backend answers with values of a foreign schema", () =>
   Effect.gen(function*() {

@@ -4,9 +4,9 @@ import { chainInput } from "../../src/core/room/InputLedger.ts"
 import type { RoomState } from "../../src/core/room/Room.ts"
 import type { BotRecord } from "../../src/layers/clients/BotsPlaying.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
-import { InputOracle } from "../../src/simulation/oracles/Inputs.ts"
-import type { World } from "../../src/simulation/oracles/World.ts"
-import type { SimulatedProcess } from "../../src/simulation/SimulatedProcess.ts"
+import { InputOracle } from "../../src/tools/simulation/oracles/Inputs.ts"
+import type { World } from "../../src/tools/simulation/oracles/World.ts"
+import type { SimulatedProcess } from "../../src/tools/simulation/SimulatedProcess.ts"
 import { knownOf, worldOf } from "./staged.ts"
 
 const client = { name: "P1.1", isUp: true } as SimulatedProcess

@@ -3,8 +3,8 @@ import { assert, it } from "vitest"
 import { compareHeads } from "../../src/core/room/Room.ts"
 import { encodeFrame, lengthBytes } from "../../src/protocol/Frame.ts"
 import { decodeLinkBody } from "../../src/protocol/LinkBody.ts"
-import { Liars } from "../../src/simulation/faults/Lies.ts"
-import { Chance } from "../../src/simulation/time/Chance.ts"
+import { Liars } from "../../src/tools/simulation/faults/Lies.ts"
+import { Chance } from "../../src/tools/simulation/time/Chance.ts"
 import { idOf } from "../cluster/cluster.ts"
 
 it("a liar overstates its log to a new host, but never understates it", () => {

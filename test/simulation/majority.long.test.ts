@@ -1,9 +1,9 @@
 /** Scripted runs that strain the majority protocol, with both of the options that select it. */
 import { assert, describe, it, onTestFinished, vi } from "vitest"
 import { Gather } from "../../src/games/index.ts"
-import type { Script } from "../../src/simulation/faults/Script.ts"
-import { UndoneOracle } from "../../src/simulation/oracles/Undone.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import type { Script } from "../../src/tools/simulation/faults/Script.ts"
+import { UndoneOracle } from "../../src/tools/simulation/oracles/Undone.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { idleTally } from "../cluster/tally.ts"
 import { at, crash } from "./mutants/scenario.ts"
 

@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
 import { Pong } from "../../src/games/index.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { settings } from "./settings.ts"
 
 it("a match is played to its end, and another starts", () => {

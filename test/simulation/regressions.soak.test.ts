@@ -1,8 +1,8 @@
 /** Runs the seeds with which the simulator found bugs. `findings.test.ts` guards their scripted tests. */
 import { assert, describe, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
-import { faultKinds } from "../../src/simulation/faults/Fault.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import { faultKinds } from "../../src/tools/simulation/faults/Fault.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { findings, later, latest } from "./findings.ts"
 
 const servers = { nodes: 3, players: 4, transport: "udp" } as const

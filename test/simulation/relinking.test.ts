@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { at, B, crash, partition } from "./mutants/scenario.ts"
 import { settings } from "./settings.ts"
 

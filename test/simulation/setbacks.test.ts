@@ -1,7 +1,7 @@
 /** The oracle for rollbacks that clients see. */
 import { assert, describe, it } from "vitest"
-import { Setbacks } from "../../src/simulation/oracles/Setbacks.ts"
-import type { SimulatedProcess } from "../../src/simulation/SimulatedProcess.ts"
+import { Setbacks } from "../../src/tools/simulation/oracles/Setbacks.ts"
+import type { SimulatedProcess } from "../../src/tools/simulation/SimulatedProcess.ts"
 
 const screen = { name: "P1.1", isUp: true, process: { isRunning: true } } as unknown as SimulatedProcess
 

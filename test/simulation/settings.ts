@@ -1,5 +1,5 @@
 import { Gather } from "../../src/games/index.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 
 /** Three nodes that play Gather for ten seconds. */
 export const settings = (change: Partial<Simulation.Settings> = {}): Simulation.Settings => ({

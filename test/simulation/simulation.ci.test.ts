@@ -1,9 +1,9 @@
 /** Simulations of whole clusters: determinism, the choice of faults, and the shrinking of findings. */
 import { assert, describe, it } from "vitest"
-import type { FaultKind } from "../../src/simulation/faults/Fault.ts"
-import * as Shrinker from "../../src/simulation/Shrinker.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
-import * as TimeSpaceDiagram from "../../src/simulation/TimeSpaceDiagram.ts"
+import type { FaultKind } from "../../src/tools/simulation/faults/Fault.ts"
+import * as Shrinker from "../../src/tools/simulation/Shrinker.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
+import * as TimeSpaceDiagram from "../../src/tools/simulation/TimeSpaceDiagram.ts"
 import { slow } from "../setup/slow.ts"
 import { soaked } from "../setup/soak.ts"
 import { divergent } from "./divergent.ts"

@@ -1,8 +1,8 @@
 /** Without a quorum, a split may undo play. The mutants show that a later loss is still reported. */
 import { assert, it, onTestFinished, vi } from "vitest"
-import type { Script } from "../../src/simulation/faults/Script.ts"
-import { Splits } from "../../src/simulation/oracles/Splits.ts"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import type { Script } from "../../src/tools/simulation/faults/Script.ts"
+import { Splits } from "../../src/tools/simulation/oracles/Splits.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { tallyOf } from "../cluster/tally.ts"
 import { A, at, B, crash, partition } from "./mutants/scenario.ts"
 import { settings } from "./settings.ts"

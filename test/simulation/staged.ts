@@ -4,9 +4,9 @@ import { Gather } from "../../src/games/index.ts"
 import type { Seq } from "../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
 import type { Standing } from "../../src/services/Election.ts"
-import type { Known } from "../../src/simulation/oracles/Known.ts"
-import type { World } from "../../src/simulation/oracles/World.ts"
-import type { SimulatedNode } from "../../src/simulation/SimulatedNode.ts"
+import type { Known } from "../../src/tools/simulation/oracles/Known.ts"
+import type { World } from "../../src/tools/simulation/oracles/World.ts"
+import type { SimulatedNode } from "../../src/tools/simulation/SimulatedNode.ts"
 import { foldAll, reignOf, room } from "../core/logs.ts"
 
 export const ticks = (count: number): ReadonlyArray<Room.Draft> =>

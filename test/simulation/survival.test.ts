@@ -1,9 +1,9 @@
 /** Each fault excuses only the play that it can reach. */
 import { assert, it } from "vitest"
 import type { RoomState } from "../../src/core/room/Room.ts"
-import { Memory } from "../../src/simulation/oracles/Memory.ts"
-import { SurvivalOracle } from "../../src/simulation/oracles/Survival.ts"
-import { Syncs } from "../../src/simulation/oracles/Syncs.ts"
+import { Memory } from "../../src/tools/simulation/oracles/Memory.ts"
+import { SurvivalOracle } from "../../src/tools/simulation/oracles/Survival.ts"
+import { Syncs } from "../../src/tools/simulation/oracles/Syncs.ts"
 import { reignOf } from "../core/logs.ts"
 import { knownOf, standingIn, stateAfter, ticks, worldOf } from "./staged.ts"
 

@@ -1,6 +1,6 @@
 /** Two versions of a game, for simulated upgrades. */
 import type { AnyGame } from "../../src/games/Game.ts"
-import type { Settings } from "../../src/simulation/Simulation.ts"
+import type { Settings } from "../../src/tools/simulation/Simulation.ts"
 import { tallyAt, tallyOf } from "../cluster/tally.ts"
 
 /** The tally and its third version, whose state counts its migrations. */

@@ -1,6 +1,6 @@
 /** Every kind of cluster is upgraded one machine at a time, while one is paused. */
 import { assert, it } from "vitest"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { tallyAt } from "../cluster/tally.ts"
 import { A, at, pause } from "./mutants/scenario.ts"
 import { settings } from "./settings.ts"

@@ -1,6 +1,6 @@
 /** Every kind of cluster is upgraded in the middle of random faults. */
 import { assert, it } from "vitest"
-import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { testSeed } from "../setup/chance.ts"
 import { settings } from "./settings.ts"
 import { setups } from "./upgraded.ts"

@@ -3,11 +3,11 @@ import { Cause, Clock, Deferred, Effect, Exit, Fiber, Queue, Random, Ref, Schedu
 import crypto from "node:crypto"
 import { assert, describe, it } from "vitest"
 import { organ, Organs } from "../../src/services/node/Organs.ts"
-import { Chance } from "../../src/simulation/time/Chance.ts"
-import { LeakError } from "../../src/simulation/time/Leaks.ts"
-import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
-import { RestlessError, VirtualScheduler } from "../../src/simulation/time/VirtualScheduler.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { Chance } from "../../src/tools/simulation/time/Chance.ts"
+import { LeakError } from "../../src/tools/simulation/time/Leaks.ts"
+import { MachineClock } from "../../src/tools/simulation/time/VirtualClock.ts"
+import { RestlessError, VirtualScheduler } from "../../src/tools/simulation/time/VirtualScheduler.ts"
+import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { rarely } from "../setup/slow.ts"
 
 const [signer, text] = [crypto.generateKeyPairSync("ed25519"), Buffer.from("text")]

@@ -1,7 +1,7 @@
 /** Adds what stories about sleeping rooms need to the matrix's servers, which are numbered here by their rank. */
 import { Clock, type Context, Effect } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
-import type { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import type { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import { type PeerId, RoomId } from "../../src/protocol/Ids.ts"
 import { Election } from "../../src/services/Election.ts"
 import { Replica } from "../../src/services/host/Replica.ts"

@@ -1,6 +1,6 @@
 /** Servers with enough sleeping rooms for a stored index and for batches. */
 import type { RoomState } from "../../src/core/room/Room.ts"
-import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
+import * as SleeperFile from "../../src/layers/host/sleeping/SleeperFile.ts"
 import { NodeStatus } from "../../src/services/node/NodeStatus.ts"
 import { check } from "./check.ts"
 import { damage, fileOf, fill, indexRules } from "./indexRules.ts"

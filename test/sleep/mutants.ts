@@ -9,7 +9,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "storing a room before it leaves the memory",
     edits: [
       edit(
-        "layers/sleeping/Resting.ts",
+        "layers/host/sleeping/Resting.ts",
         "if (latest === undefined || outranks(markOf(game.version, state), latest)) write(state)",
         "if (!writing.has(room)) write(state)"
       )
@@ -20,7 +20,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "discarding an unfinished file",
     edits: [
-      edit("layers/sleeping/Scanning.ts", "found === \"torn\" && (before !== undefined || journaled.has(key))", "false")
+      edit(
+        "layers/host/sleeping/Scanning.ts",
+        "found === \"torn\" && (before !== undefined || journaled.has(key))",
+        "false"
+      )
     ],
     scenario: { name: "a crash during a migration loses nothing" },
     caughtBy: /damaged/
@@ -29,7 +33,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "preferring a room's file to an older journal",
     edits: [
       edit(
-        "layers/sleeping/SleepingRooms.ts",
+        "layers/host/sleeping/SleepingRooms.ts",
         "latest === undefined || outranks(mark, latest)",
         "true"
       )
@@ -39,7 +43,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping a sleeping room's name taken",
-    edits: [edit("layers/sleeping/Waking.ts", "sleeper?.listing == null && stored.gapIn(room) === null", "true")],
+    edits: [edit("layers/host/sleeping/Waking.ts", "sleeper?.listing == null && stored.gapIn(room) === null", "true")],
     scenario: { name: "a failed migration harms no room" },
     caughtBy: /^(refusal|moves)/
   },
@@ -53,13 +57,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "undoing the rooms that sleep",
-    edits: [edit("layers/sleeping/Waking.ts", "wakeUndone(hosting)", "")],
+    edits: [edit("layers/host/sleeping/Waking.ts", "wakeUndone(hosting)", "")],
     scenario: { name: "an undo covers the rooms that sleep through it, and keeps those that were opened later" },
     caughtBy: /^moves/
   },
   {
     lacks: "continuing the numbering after a stored end",
-    edits: [edit("layers/sleeping/Waking.ts", "rooms.conclude(headOf(sleeper))", "void 0")],
+    edits: [edit("layers/host/sleeping/Waking.ts", "rooms.conclude(headOf(sleeper))", "void 0")],
     scenario: { name: "the next room of a name outlives an old copy of the last" },
     caughtBy: /^(log|moves)/
   },
@@ -67,7 +71,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "telling the host of spectators",
     edits: [
       edit(
-        "layers/sleeping/SleepingRooms.ts",
+        "layers/host/sleeping/SleepingRooms.ts",
         "announce(watchers.rooms)",
         "announce([])"
       )
@@ -77,27 +81,27 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "sending a room's file to the followers",
-    edits: [edit("layers/sleeping/Resting.ts", "copying.changed(room)", "void 0")],
+    edits: [edit("layers/host/sleeping/Resting.ts", "copying.changed(room)", "void 0")],
     scenario: { name: "a sleeping room and its deadline survive the host" },
     caughtBy: /^sleep/
   },
   {
     lacks: "comparing sleeping rooms before a sync",
     edits: [
-      edit("layers/sleeping/Copying.ts", "exchange.isAdmitted ||= exchange.isInStep", "exchange.isAdmitted = true")
+      edit("layers/host/sleeping/Copying.ts", "exchange.isAdmitted ||= exchange.isInStep", "exchange.isAdmitted = true")
     ],
     scenario: { name: "a new server votes only once it has every room", mode: "quorum" },
     caughtBy: /^members/
   },
   {
     lacks: "fetching a peer's newer files",
-    edits: [edit("layers/sleeping/Copying.ts", "return own === undefined || outranks(mark, own)", "return false")],
+    edits: [edit("layers/host/sleeping/Copying.ts", "return own === undefined || outranks(mark, own)", "return false")],
     scenario: { name: "a server that was down revives no old state" },
     caughtBy: /^(moves|deadlines)/
   },
   {
     lacks: "sending a new server the files that it lacks",
-    edits: [edit("layers/sleeping/Copying.ts", "for (const room of lacking) exchange.owe(room)", "")],
+    edits: [edit("layers/host/sleeping/Copying.ts", "for (const room of lacking) exchange.owe(room)", "")],
     scenario: { name: "servers with empty disks replace all others" },
     caughtBy: /^files/
   },
@@ -105,7 +109,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "waiting for a peer that is still copying",
     edits: [
       edit(
-        "layers/sleeping/Copying.ts",
+        "layers/host/sleeping/Copying.ts",
         "if (!hosting.running) hosting.sync = { ...hosting.sync, sinceMs: context.nowMs() }",
         ""
       )
@@ -115,19 +119,23 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "remembering the end of a room",
-    edits: [edit("layers/sleeping/SleepingRooms.ts", "const file = stored.end(mark)", "const file = null as never")],
+    edits: [
+      edit("layers/host/sleeping/SleepingRooms.ts", "const file = stored.end(mark)", "const file = null as never")
+    ],
     scenario: { name: "seats and rooms expire in their sleep" },
     caughtBy: /^files/
   },
   {
     lacks: "waiting for known servers before a deadline",
-    edits: [edit("layers/sleeping/Waking.ts", "!known.areAwaited() && ", "")],
+    edits: [edit("layers/host/sleeping/Waking.ts", "!known.areAwaited() && ", "")],
     scenario: { name: "a server that was down and returns first waits for the others" },
     caughtBy: /^deadlines/
   },
   {
     lacks: "letting restored rooms sleep while servers are missing",
-    edits: [edit("layers/sleeping/SleepingRooms.ts", "mayBeStale && wasPlayed(state)", "false && wasPlayed(state)")],
+    edits: [
+      edit("layers/host/sleeping/SleepingRooms.ts", "mayBeStale && wasPlayed(state)", "false && wasPlayed(state)")
+    ],
     scenario: { name: "a server that was down and returns first waits for the others" },
     caughtBy: /^deadlines/
   },
@@ -145,7 +153,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "handing over only to a server that has every room",
-    edits: [edit("layers/ticking/HandingOver.ts", "if (context.sleep?.owes(hosting, to)) return false", "")],
+    edits: [edit("layers/host/ticking/HandingOver.ts", "if (context.sleep?.owes(hosting, to)) return false", "")],
     scenario: { name: "a host hands over only to a server that has every room" },
     caughtBy: /^handover/
   }

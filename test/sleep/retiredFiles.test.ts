@@ -1,8 +1,8 @@
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import { appendSynced } from "../../src/layers/journal/Disk.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
-import * as RetiredFiles from "../../src/layers/sleeping/RetiredFiles.ts"
+import * as RetiredFiles from "../../src/layers/host/sleeping/RetiredFiles.ts"
+import { appendSynced } from "../../src/layers/storage/journal/Disk.ts"
+import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 
 it("retention removes the oldest copies that were set aside, and no room", async () => {
   const disk = new MemoryDisk()

@@ -1,5 +1,5 @@
 /** What players and operators are promised about sleeping rooms. A story fails with `<promise>: <detail>`. */
-import type { ClientError } from "../../src/client/index.ts"
+import type { ClientError } from "../../src/browser/client/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { OwnRooms } from "../../src/services/clients/OwnRooms.ts"
 import { Election } from "../../src/services/Election.ts"

@@ -1,8 +1,8 @@
 import { assert, describe, it } from "vitest"
-import { waitingAfterMs } from "../../src/client/Play.ts"
+import { waitingAfterMs } from "../../src/browser/client/Play.ts"
+import { bannerOf, goodForMs, lossForMs, type Situation } from "../../src/browser/web/page/play/Banner.ts"
+import { isSame } from "../../src/browser/web/page/play/MatchShown.ts"
 import type { HostChanged, Lost } from "../../src/protocol/Session.ts"
-import { bannerOf, goodForMs, lossForMs, type Situation } from "../../src/web/app/play/Banner.ts"
-import { isSame } from "../../src/web/app/play/MatchShown.ts"
 
 const calm: Situation = {
   link: { _tag: "open" },

@@ -1,11 +1,11 @@
 /** `Play` without a browser, against an in-memory game that changes host and loses a partition. */
 import { assert, describe, it } from "vitest"
-import { Play } from "../../src/client/Play.ts"
-import { Gather } from "../../src/games/Gather.ts"
-import type { GatherInput } from "../../src/games/gather/Schemas.ts"
+import { Play } from "../../src/browser/client/Play.ts"
+import { defineScene } from "../../src/browser/web/Scene.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import type { Inputs } from "../../src/protocol/Session.ts"
-import { defineScene } from "../../src/web/Scene.ts"
+import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import type { GatherInput } from "../../src/showcase/games/gather/Schemas.ts"
 import { MemoryGame, peer } from "../layers/screens/memoryGame.ts"
 
 const scene = defineScene<GatherInput, ReturnType<typeof Gather.view>>({

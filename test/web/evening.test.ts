@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import * as Evening from "../../src/web/app/play/Evening.ts"
+import * as Evening from "../../src/browser/web/page/play/Evening.ts"
 
 const ada = { name: "Ada", color: "#e8503a" }
 const bo = { name: "Bo", color: "#3fa35b" }

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
-import { guarded, isFromScene } from "../../src/web/app/scenes/guarded.ts"
-import type { Frame, Stage } from "../../src/web/Scene.ts"
+import { guarded, isFromScene } from "../../src/browser/web/page/scenes/guarded.ts"
+import type { Frame, Stage } from "../../src/browser/web/Scene.ts"
 
 const throwing = (name: string) => (): never => {
   throw new Error(name)

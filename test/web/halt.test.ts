@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
+import * as Halt from "../../src/browser/web/page/play/Halt.ts"
 import type * as NodeLink from "../../src/core/client/session/NodeLink.ts"
-import * as Halt from "../../src/web/app/play/Halt.ts"
 
 const around = (standing: NodeLink.Standing, of: Partial<Halt.NodeContext> = {}): Halt.NodeContext => ({
   link: { standing, wasIn: true, silentSinceMs: 0, hasLeft: false, failures: 3 },

@@ -1,9 +1,9 @@
 import { JSONSchema, Schema } from "effect"
 import { expect, test } from "vitest"
-import { fits, initialOf, type JsonSchema, titleOf, variantsOf } from "../../src/web/inspector/forms/JsonSchema.ts"
-import { warningOf } from "../../src/web/inspector/pages/Warnings.ts"
-import { type Branch, childrenOf, idOf } from "../../src/web/inspector/values/Branches.ts"
-import { preview } from "../../src/web/inspector/values/Text.ts"
+import { fits, initialOf, type JsonSchema, titleOf, variantsOf } from "../../src/tools/inspector/forms/JsonSchema.ts"
+import { warningOf } from "../../src/tools/inspector/pages/Warnings.ts"
+import { type Branch, childrenOf, idOf } from "../../src/tools/inspector/values/Branches.ts"
+import { preview } from "../../src/tools/inspector/values/Text.ts"
 
 test.each([0, 100, 101, 10_001, 10_101, 20_000])(
   "a tree reaches each of %i items once, 100 rows at a time",

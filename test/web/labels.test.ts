@@ -1,5 +1,5 @@
 import { assert, test } from "vitest"
-import { legible } from "../../src/web/app/scenes/labels.ts"
+import { legible } from "../../src/browser/web/page/scenes/labels.ts"
 
 const at = (left: number, top: number) => ({ left, top, right: left + 10, bottom: top + 4 })
 

@@ -1,9 +1,9 @@
 /** The match as the page shows it. */
 import { assert, describe, it } from "vitest"
+import { matchShown } from "../../src/browser/web/page/play/MatchShown.ts"
+import { listed } from "../../src/browser/web/page/words/words.ts"
 import { opened } from "../../src/core/room/Match.ts"
 import type { RoomView } from "../../src/protocol/View.ts"
-import { matchShown } from "../../src/web/app/play/MatchShown.ts"
-import { listed } from "../../src/web/app/words/words.ts"
 
 const viewOf = (match: object): RoomView =>
   ({

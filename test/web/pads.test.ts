@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { type Pad, Pads } from "../../src/web/app/controls/Pads.ts"
+import { type Pad, Pads } from "../../src/browser/web/page/controls/Pads.ts"
 
 const pad = (axes: ReadonlyArray<number>, pressed: ReadonlyArray<number> = [], mapping = "", index = 0): Pad => ({
   index,

@@ -1,10 +1,10 @@
 /** The data behind the scoreboard, the list of nodes and the notice about bots. */
 import { assert, describe, it } from "vitest"
+import { attendanceOf } from "../../src/browser/web/page/play/Attendance.ts"
+import { BotDepartures } from "../../src/browser/web/page/play/BotDepartures.ts"
+import { scoreLines } from "../../src/browser/web/page/play/ScoreLines.ts"
 import type { NodeView } from "../../src/protocol/Session.ts"
 import type { RoomView } from "../../src/protocol/View.ts"
-import { attendanceOf } from "../../src/web/app/play/Attendance.ts"
-import { BotDepartures } from "../../src/web/app/play/BotDepartures.ts"
-import { scoreLines } from "../../src/web/app/play/ScoreLines.ts"
 
 describe("the scoreboard", () => {
   const players = ["Ada", "Bo"].map((name, i) => ({ seat: i + 1, name, color: "#112233", away: false, hosts: false }))

@@ -1,8 +1,8 @@
 /** The fallback scene for games without one. */
 import { JSONSchema, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { choicesOf, type InputSchema, steering, wordOf } from "../../src/web/app/scenes/plain/choices.ts"
-import { fieldIn, including, scoresIn, thingsIn } from "../../src/web/app/scenes/plain/things.ts"
+import { choicesOf, type InputSchema, steering, wordOf } from "../../src/browser/web/page/scenes/plain/choices.ts"
+import { fieldIn, including, scoresIn, thingsIn } from "../../src/browser/web/page/scenes/plain/things.ts"
 
 const choices = <A, I>(schema: Schema.Schema<A, I>) => choicesOf(JSONSchema.make(schema) as InputSchema)
 

@@ -1,7 +1,7 @@
 /** The scheduling of Raftian's animations. */
 import { assert, describe, it } from "vitest"
+import { Timeline } from "../../src/browser/web/page/scenes/raftian/Timeline.ts"
 import type { RaftianHappening } from "../../src/games/index.ts"
-import { Timeline } from "../../src/web/app/scenes/raftian/Timeline.ts"
 import { fell, joined } from "../games/raftianScenes.ts"
 
 const numbersOf = (timeline: Timeline, nowMs: number): ReadonlyArray<number> =>

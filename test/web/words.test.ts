@@ -1,9 +1,9 @@
 /** The translations of the page's text. */
 import { assert, describe, it } from "vitest"
-import { english } from "../../src/web/app/words/English.ts"
-import { german } from "../../src/web/app/words/German.ts"
-import { spanish } from "../../src/web/app/words/Spanish.ts"
-import { listed, wordsOf } from "../../src/web/app/words/words.ts"
+import { english } from "../../src/browser/web/page/words/English.ts"
+import { german } from "../../src/browser/web/page/words/German.ts"
+import { spanish } from "../../src/browser/web/page/words/Spanish.ts"
+import { listed, wordsOf } from "../../src/browser/web/page/words/words.ts"
 
 type Text = string | ((...given: ReadonlyArray<never>) => string) | { readonly [name: string]: Text }
 

@@ -19,11 +19,11 @@ import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import type { Peer } from "../../services/PeerLinks.ts"
-import * as NodeStates from "../election/NodeStates.ts"
-import * as NoHostReason from "../election/NoHostReason.ts"
-import * as StorageWait from "../faults/StorageWait.ts"
-import { select } from "../queues/Select.ts"
-import * as Networks from "../sockets/Networks.ts"
+import * as NodeStates from "../consensus/election/NodeStates.ts"
+import * as NoHostReason from "../consensus/election/NoHostReason.ts"
+import * as StorageWait from "../host/faults/StorageWait.ts"
+import { select } from "../network/queues/Select.ts"
+import * as Networks from "../network/sockets/Networks.ts"
 
 /** Rules that throw end their room, but must not stop the list. */
 const seatsMinOf = ({ match }: AnyGame, { options }: RoomState): Pick<RoomSummary, "seatsMin"> => {

@@ -3,7 +3,7 @@ import { Effect, Stream } from "effect"
 import { isOpen } from "../../core/room/Match.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { GameClient, SeatError } from "../../services/clients/GameClient.ts"
-import { retry } from "../queues/Retry.ts"
+import { retry } from "../network/queues/Retry.ts"
 
 const isLate = (error: unknown): boolean => error instanceof SeatError && error.reason === "started"
 

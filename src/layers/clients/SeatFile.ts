@@ -18,8 +18,8 @@ import { TokenChain } from "../../protocol/SeatTokens.ts"
 import { formatOfJson } from "../../protocol/StoredFormat.ts"
 import { StoredPosition } from "../../protocol/StoredPosition.ts"
 import { periodic, runner } from "../../services/node/Organs.ts"
-import * as OwnDirectory from "../identity/OwnDirectory.ts"
-import * as WholeFile from "../identity/WholeFile.ts"
+import * as OwnDirectory from "../network/identity/OwnDirectory.ts"
+import * as WholeFile from "../network/identity/WholeFile.ts"
 import { tokensInMemory } from "./Tokens.ts"
 
 /** Files older than this are deleted, since no room reserves a seat for so long. */

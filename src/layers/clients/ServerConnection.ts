@@ -2,8 +2,8 @@
 import { Effect, Random, type Scope } from "effect"
 import type { Place } from "../../services/Discovery.ts"
 import { ServerList, ServerListError } from "../../services/network/ServerList.ts"
-import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
-import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
+import * as DatagramsDgram from "../network/udp/DatagramsDgram.ts"
+import * as UdpEndpoint from "../network/udp/UdpEndpoint.ts"
 import * as ServerSession from "./ServerSession.ts"
 import type { SessionDriver } from "./SessionDriver.ts"
 

@@ -8,8 +8,8 @@ import { bodyBytesMax, encodeBody, encodeFrame, FrameSplitter } from "../../prot
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../protocol/ViewBits.ts"
 import type { Place } from "../../services/Discovery.ts"
-import type { UdpConnection } from "../udp/UdpConnection.ts"
-import type { UdpEndpoint } from "../udp/UdpEndpoint.ts"
+import type { UdpConnection } from "../network/udp/UdpConnection.ts"
+import type { UdpEndpoint } from "../network/udp/UdpEndpoint.ts"
 
 /** The key of the newest-wins channel that carries inputs. */
 const inputsKey = 1

@@ -19,8 +19,8 @@ import {
   type ShownView
 } from "../../services/clients/GameClient.ts"
 import type { Place } from "../../services/Discovery.ts"
-import { Subscribers } from "../queues/Subscribers.ts"
-import type { UdpEndpoint } from "../udp/UdpEndpoint.ts"
+import { Subscribers } from "../network/queues/Subscribers.ts"
+import type { UdpEndpoint } from "../network/udp/UdpEndpoint.ts"
 import { PendingActions } from "./PendingActions.ts"
 import type { ServerSession } from "./ServerSession.ts"
 import { randomToken } from "./Tokens.ts"

@@ -25,7 +25,7 @@ import {
 import { RaftStorage } from "../../services/consensus/RaftStorage.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { DiskHealth } from "../../services/storage/DiskHealth.ts"
-import { Calls } from "../links/Calls.ts"
+import { Calls } from "../network/links/Calls.ts"
 import { piecesOf, readRequest } from "./StorageMachine.ts"
 import { type Known, KnownVoters } from "./voters/KnownVoters.ts"
 import * as VoterLife from "./voters/VoterLife.ts"

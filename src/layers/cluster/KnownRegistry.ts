@@ -10,8 +10,8 @@ import { Discovery, type Place } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { whileIdle } from "../../services/node/Activity.ts"
 import { repeatedly } from "../../services/node/Organs.ts"
-import { resolve } from "../discovery/StaticPlaces.ts"
-import * as Producers from "../queues/Producers.ts"
+import { resolve } from "../network/discovery/StaticPlaces.ts"
+import * as Producers from "../network/queues/Producers.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
 const dialEveryMs = 500

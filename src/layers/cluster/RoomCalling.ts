@@ -4,7 +4,7 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { RoomAnswer, type RoomCall } from "../../protocol/RoomCalls.ts"
-import { Calls } from "../links/Calls.ts"
+import { Calls } from "../network/links/Calls.ts"
 
 const readAnswer = bodyReader(RoomAnswer)
 

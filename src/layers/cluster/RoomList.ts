@@ -8,7 +8,7 @@ import { type RoomAnswer, RoomCall } from "../../protocol/RoomCalls.ts"
 import type { RoomList } from "../../protocol/RoomList.ts"
 import { RoomSummary } from "../../protocol/Session.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
-import { Calls } from "../links/Calls.ts"
+import { Calls } from "../network/links/Calls.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
 const readRooms = bodyReader(Schema.Array(RoomSummary).pipe(Schema.maxItems(shardedRoomsMax)))

@@ -7,7 +7,7 @@ import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCall
 import type { RoomPortService } from "../../services/clients/RoomPort.ts"
 import { RoomsError } from "../../services/clients/RoomsError.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
-import { retry } from "../queues/Retry.ts"
+import { retry } from "../network/queues/Retry.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import type { Post } from "./Post.ts"
 import { membersOf, shardOf, versionOf } from "./Ring.ts"

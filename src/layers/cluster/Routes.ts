@@ -11,7 +11,7 @@ import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { organ } from "../../services/node/Organs.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
-import * as LinkWays from "../links/LinkWays.ts"
+import * as LinkWays from "../network/links/LinkWays.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
 const lookEveryMs = 250

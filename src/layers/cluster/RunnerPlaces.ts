@@ -9,8 +9,8 @@ import type { AdvertisedPlace } from "../../protocol/Registry.ts"
 import { DiscoveryError, type Place } from "../../services/Discovery.ts"
 import { paced } from "../../services/node/Activity.ts"
 import { organ } from "../../services/node/Organs.ts"
-import * as StaticPlaces from "../discovery/StaticPlaces.ts"
-import { addressesOf, withPort } from "../sockets/Networks.ts"
+import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
+import { addressesOf, withPort } from "../network/sockets/Networks.ts"
 
 const resolveEveryMs = 500
 const resolveIdleEveryMs = 6_000

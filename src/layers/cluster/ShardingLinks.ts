@@ -19,7 +19,7 @@ import { Deferred, Duration, Effect, Layer, Option, Random, Schema } from "effec
 import type { PeerId } from "../../protocol/Ids.ts"
 import { jsonReader } from "../../protocol/Reading.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
-import { Calls } from "../links/Calls.ts"
+import { Calls } from "../network/links/Calls.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import * as Ring from "./Ring.ts"
 

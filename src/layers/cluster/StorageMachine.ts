@@ -12,7 +12,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { JournalRows, movedEpoch, type Purge, Registry, StorageRequest } from "../../protocol/Registry.ts"
 import { formatOfBody, formats, formatUpTo, refusingNewer, tooNew } from "../../protocol/StoredFormat.ts"
 import type { StateMachineService } from "../../services/consensus/StateMachine.ts"
-import { payloadsOf } from "../raft/StoredPayloads.ts"
+import { payloadsOf } from "../consensus/raft/StoredPayloads.ts"
 
 const pieceBytes = commandBytesMax - 256
 /** Pieces of abandoned requests are evicted once this many pieces are waiting. */

@@ -1,8 +1,8 @@
 /** The parts of an engine that a tab does without: effects and finding rooms. */
 import { Layer } from "effect"
-import * as DeliveryOnHost from "../backend/DeliveryOnHost.ts"
 import * as OwnRoomsLocal from "../clients/OwnRoomsLocal.ts"
 import * as RoomFinders from "../clients/RoomFinders.ts"
+import * as DeliveryOnHost from "../host/backend/DeliveryOnHost.ts"
 import { hidePrivate } from "./PrivateServices.ts"
 
 export const backend = hidePrivate(

@@ -4,8 +4,8 @@
  */
 import { Layer } from "effect"
 import { labelled } from "../../services/node/NodeLabels.ts"
-import * as StorageWait from "../faults/StorageWait.ts"
-import * as RoomPortCommitted from "../port/RoomPortCommitted.ts"
+import * as StorageWait from "../host/faults/StorageWait.ts"
+import * as RoomPortCommitted from "../host/port/RoomPortCommitted.ts"
 import { backend } from "./EngineBackend.ts"
 import { aroundPlaced } from "./EngineParts.ts"
 import * as EngineRaftLog from "./EngineRaftLog.ts"

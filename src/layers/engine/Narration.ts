@@ -8,7 +8,7 @@ import { Replica } from "../../services/host/Replica.ts"
 import { FailureDetector, type HealthChange } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { errand } from "../../services/node/Organs.ts"
-import { inline } from "../queues/Subscribers.ts"
+import { inline } from "../network/queues/Subscribers.ts"
 
 type Words = Omit<Note, "atMs" | "kind">
 type NameOf = (peer: PeerId) => string

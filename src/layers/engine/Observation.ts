@@ -29,10 +29,10 @@ import { FailureDetector, type HealthChange } from "../../services/network/Failu
 import * as Complete from "../../services/node/Complete.ts"
 import * as NodeLabels from "../../services/node/NodeLabels.ts"
 import { errand, organ } from "../../services/node/Organs.ts"
-import * as NoHostReason from "../election/NoHostReason.ts"
-import { select } from "../queues/Select.ts"
-import { inline } from "../queues/Subscribers.ts"
-import * as StateAudit from "../ticking/StateAudit.ts"
+import * as NoHostReason from "../consensus/election/NoHostReason.ts"
+import * as StateAudit from "../host/ticking/StateAudit.ts"
+import { select } from "../network/queues/Select.ts"
+import { inline } from "../network/queues/Subscribers.ts"
 
 type Notice = Stream.Stream.Success<ReplicaService["notices"]>
 

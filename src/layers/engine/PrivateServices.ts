@@ -9,10 +9,10 @@ import type { RoomPort } from "../../services/clients/RoomPort.ts"
 import type { Deployment } from "../../services/host/RuleErrors.ts"
 import type { DiskHealth } from "../../services/storage/DiskHealth.ts"
 import type { Sleeping } from "../../services/storage/Sleeping.ts"
-import type { SleepDisk } from "../sleeping/SleepDisk.ts"
-import type { Decorated } from "../sleeping/SleepingRooms.ts"
-import type { BackendHooks } from "../ticking/BackendHooks.ts"
-import type { SleepHooks } from "../ticking/SleepHooks.ts"
+import type { SleepDisk } from "../host/sleeping/SleepDisk.ts"
+import type { Decorated } from "../host/sleeping/SleepingRooms.ts"
+import type { BackendHooks } from "../host/ticking/BackendHooks.ts"
+import type { SleepHooks } from "../host/ticking/SleepHooks.ts"
 
 type Private =
   | BackendHooks

@@ -7,7 +7,7 @@ import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
-import { Rooms } from "../committed/Rooms.ts"
+import { Rooms } from "../host/committed/Rooms.ts"
 
 const takesInputs = ({ Input: { ast } }: AnyGame): boolean =>
   ast._tag !== "NeverKeyword" && !(ast._tag === "Literal" && ast.literal === null)

@@ -12,8 +12,8 @@ import { type NodeRecord, type Note, traceKeptMs } from "../../protocol/Trace.ts
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { MessageTap, Traces } from "../../services/node/Tracing.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import { Calls } from "../links/Calls.ts"
-import { inline } from "../queues/Subscribers.ts"
+import { Calls } from "../network/links/Calls.ts"
+import { inline } from "../network/queues/Subscribers.ts"
 import * as Narration from "./Narration.ts"
 
 const notesMax = 1_024

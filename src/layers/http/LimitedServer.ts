@@ -6,10 +6,10 @@ import { AddressRateLimiter, type AddressRates } from "../../core/network/admiss
 import { type Source, sourceOf } from "../../core/network/admission/Source.ts"
 import { WaitingRoom } from "../../core/network/admission/WaitingRoom.ts"
 import { usual } from "../../services/clients/AddressLimits.ts"
-import * as Gate from "../sockets/Gate.ts"
-import * as Guarded from "../sockets/Guarded.ts"
-import * as Turns from "../sockets/Turns.ts"
-import * as Warnings from "../sockets/Warnings.ts"
+import * as Gate from "../network/sockets/Gate.ts"
+import * as Guarded from "../network/sockets/Guarded.ts"
+import * as Turns from "../network/sockets/Turns.ts"
+import * as Warnings from "../network/sockets/Warnings.ts"
 import * as Proxies from "./Proxies.ts"
 
 /**

@@ -4,10 +4,10 @@ import { subscribe, unsubscribe } from "node:diagnostics_channel"
 import type { EventEmitter } from "node:events"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Server, Socket } from "node:net"
-import * as Guarded from "../sockets/Guarded.ts"
-import { everywhere, inUrl, ownAddresses } from "../sockets/Networks.ts"
+import * as Guarded from "../network/sockets/Guarded.ts"
+import { everywhere, inUrl, ownAddresses } from "../network/sockets/Networks.ts"
+import { type AllowLists, allowListsOf, outsideOf, refuseUpgrade } from "../network/sockets/RequestChecks.ts"
 import { refuse } from "./LimitedServer.ts"
-import { type AllowLists, allowListsOf, outsideOf, refuseUpgrade } from "./RequestChecks.ts"
 
 export interface MountPoint {
   /** It has no trailing slash. */

@@ -3,7 +3,7 @@ import ipaddr from "ipaddr.js"
 import type { IncomingHttpHeaders } from "node:http"
 import { isIP } from "node:net"
 import { type Source, strangerOf } from "../../core/network/admission/Source.ts"
-import { isLoopback, plain } from "../sockets/Networks.ts"
+import { isLoopback, plain } from "../network/sockets/Networks.ts"
 
 export const hopsMax = 16
 

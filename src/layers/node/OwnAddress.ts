@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { isIP } from "node:net"
 import { Told } from "../../services/node/Told.ts"
-import { everywhere, isLoopback, ownAddresses } from "../sockets/Networks.ts"
+import { everywhere, isLoopback, ownAddresses } from "../network/sockets/Networks.ts"
 
 /** The requested address does not belong to this machine. */
 export class AddressError extends Told<AddressError>()("AddressError", {}) {}

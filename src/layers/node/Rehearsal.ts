@@ -18,8 +18,8 @@ import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { errand } from "../../services/node/Organs.ts"
 import { MessageTap } from "../../services/node/Tracing.ts"
 import { Journal } from "../../services/storage/Journal.ts"
-import * as VirtualLan from "../virtual/VirtualLan.ts"
-import * as VirtualNode from "../virtual/VirtualNode.ts"
+import * as VirtualLan from "./virtual/VirtualLan.ts"
+import * as VirtualNode from "./virtual/VirtualNode.ts"
 
 /** Late enough for the first view to be shown and the first players to join. */
 const startAfter = Duration.millis(500)

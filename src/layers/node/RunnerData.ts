@@ -7,9 +7,9 @@ import { isIP } from "node:net"
 import { join } from "node:path"
 import type { Place } from "../../services/Discovery.ts"
 import { lastPlace, logOf } from "../cluster/voters/RunnerDirectory.ts"
-import * as DirectoryLock from "../identity/DirectoryLock.ts"
-import { expandHome } from "../identity/UserPath.ts"
-import * as Networks from "../sockets/Networks.ts"
+import * as DirectoryLock from "../network/identity/DirectoryLock.ts"
+import { expandHome } from "../network/identity/UserPath.ts"
+import * as Networks from "../network/sockets/Networks.ts"
 import { StartError } from "./StartChecks.ts"
 
 export interface Wanted {

@@ -2,8 +2,8 @@
 import { Context, Effect, Layer } from "effect"
 import type { Drain } from "../../services/cluster/Drain.ts"
 import { type OrganError, Organs } from "../../services/node/Organs.ts"
-import * as OwnRunner from "../gateway/OwnRunner.ts"
-import { everywhere, withPort } from "../sockets/Networks.ts"
+import * as OwnRunner from "../cluster/gateway/OwnRunner.ts"
+import { everywhere, withPort } from "../network/sockets/Networks.ts"
 import * as ClusterNode from "./ClusterNode.ts"
 
 const localAddressOf = ({ address, linkPort }: ClusterNode.RunnerOptions): string =>

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ServerHooks } from "../../server/ServerHooks.ts"
 import { Told } from "../../services/node/Told.ts"
-import { isLoopback } from "../sockets/Networks.ts"
+import { isLoopback } from "../network/sockets/Networks.ts"
 import type * as LanNode from "./LanNode.ts"
 
 /** The program cannot start as requested. `detail` says why, and what to do. */

@@ -2,7 +2,7 @@
 import { Config, Effect, Option } from "effect"
 import { homedir } from "node:os"
 import { join } from "node:path"
-import { expandHome } from "../identity/UserPath.ts"
+import { expandHome } from "../network/identity/UserPath.ts"
 
 /**
  * `homedir` throws for a user who has none, such as a container's arbitrary user id. Such a user gets Debian's name for a

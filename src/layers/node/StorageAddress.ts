@@ -1,6 +1,6 @@
 /** Where runners keep their rooms: a PostgreSQL address, or `raft:` and a list of voters. */
-import * as StaticPlaces from "../discovery/StaticPlaces.ts"
-import { isAddress } from "../postgres/PostgresAddress.ts"
+import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
+import { isAddress } from "../storage/postgres/PostgresAddress.ts"
 
 export type Storage = { readonly url: string } | { readonly voters: ReadonlyArray<string> }
 

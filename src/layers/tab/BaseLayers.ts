@@ -2,7 +2,7 @@
 import { Effect, Layer } from "effect"
 import { errand } from "../../services/node/Organs.ts"
 import { PageThread } from "../../services/tab/PageThread.ts"
-import * as MembersLinks from "../links/MembersLinks.ts"
+import * as MembersLinks from "../network/links/MembersLinks.ts"
 import * as CheckpointLinks from "./CheckpointLinks.ts"
 import * as Company from "./Company.ts"
 import * as Directory from "./Directory.ts"

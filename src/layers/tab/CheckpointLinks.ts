@@ -7,7 +7,7 @@ import { CheckpointMessage, type CheckpointPart } from "../../protocol/Checkpoin
 import type { PeerId } from "../../protocol/Ids.ts"
 import { runner } from "../../services/node/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import { inline } from "../queues/Subscribers.ts"
+import { inline } from "../network/queues/Subscribers.ts"
 import { Company } from "./Company.ts"
 import { Directory } from "./Directory.ts"
 import { StoredCheckpoint } from "./StoredCheckpoint.ts"

@@ -4,10 +4,10 @@ import type { Conversation, MessageOf } from "../../protocol/Conversation.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Offered, Queues } from "../../services/MessageQueues.ts"
 import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
-import type { Incoming } from "../links/LinkProtocol.ts"
-import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
-import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
-import { Subscribers } from "../queues/Subscribers.ts"
+import type { Incoming } from "../network/links/LinkProtocol.ts"
+import { type Inbox, inboxesOf } from "../network/queues/Inbox.ts"
+import { shortcutOf, withShortcut } from "../network/queues/Shortcuts.ts"
+import { Subscribers } from "../network/queues/Subscribers.ts"
 
 const changesMax = 16_384
 

@@ -1,7 +1,7 @@
 /** Implements `TabRole`: loads the engine's code, and runs one engine at a time in a scope of its own. */
 import { Context, Effect, Exit, Layer, Scope } from "effect"
 import { organ, repeatedly } from "../../services/node/Organs.ts"
-import { Subscribers } from "../queues/Subscribers.ts"
+import { Subscribers } from "../network/queues/Subscribers.ts"
 import type { EngineLinks } from "./EngineLinks.ts"
 import type { EngineServices, EngineStart, Phase, TabRole } from "./TabRole.ts"
 

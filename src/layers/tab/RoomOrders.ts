@@ -8,7 +8,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { answerBytesMax, AnswerPiece, OrderCall, pieceBytesMax, type RoomOrder } from "../../protocol/RoomOrders.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { runner } from "../../services/node/Organs.ts"
-import { Calls } from "../links/Calls.ts"
+import { Calls } from "../network/links/Calls.ts"
 import { Tunnels } from "./Tunnels.ts"
 
 export type Result = Effect.Effect<unknown, { readonly detail: string }>

@@ -12,7 +12,7 @@ import {
   type RaftGroupStorageService
 } from "../../services/consensus/RaftGroupStorage.ts"
 import { RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/consensus/RaftStorage.ts"
-import { tipOf } from "../committed/StoredLog.ts"
+import { tipOf } from "../host/committed/StoredLog.ts"
 import { type Change, endOf, numbered, put, removeAll, type Store } from "./Store.ts"
 
 const empty = fresh(initial([]))

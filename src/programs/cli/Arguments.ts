@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs"
 import { tidy } from "../../core/data/text/Typed.ts"
-import { expandHome } from "../../layers/identity/UserPath.ts"
+import { expandHome } from "../../layers/network/identity/UserPath.ts"
 import * as Help from "./Help.ts"
 
 export interface Cleaned {

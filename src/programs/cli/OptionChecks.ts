@@ -2,7 +2,7 @@
 import { HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Config, Effect, Schema } from "effect"
 import { plainSpelling, tidy } from "../../core/data/text/Typed.ts"
-import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
+import * as StaticPlaces from "../../layers/network/discovery/StaticPlaces.ts"
 import { isReadable, Name, Profile } from "../../protocol/Ids.ts"
 import { roomIdOf } from "../../protocol/RoomName.ts"
 

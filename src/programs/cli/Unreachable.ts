@@ -1,6 +1,6 @@
 /** Explains a failed request. Node's `fetch` says only "fetch failed", and keeps the reason in the error's `cause`. */
 import { Effect } from "effect"
-import { printable } from "../../webrtc/ServerUrls.ts"
+import { printable } from "../../browser/webrtc/ServerUrls.ts"
 
 export interface Reason {
   readonly isCertificate: boolean

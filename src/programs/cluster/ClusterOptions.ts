@@ -1,7 +1,7 @@
 /** Options for runners and gateways. */
 import { Options } from "@effect/cli"
 import { Config, Effect } from "effect"
-import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
+import * as StaticPlaces from "../../layers/network/discovery/StaticPlaces.ts"
 import * as StorageAddress from "../../layers/node/StorageAddress.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { StartError } from "../node/NodeProgram.ts"

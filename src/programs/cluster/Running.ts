@@ -1,11 +1,11 @@
 /** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
 import { Console, Effect, Layer } from "effect"
-import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
+import * as StaticPlaces from "../../layers/network/discovery/StaticPlaces.ts"
+import { everywhere, withPort } from "../../layers/network/sockets/Networks.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
 import { warnIfOpen } from "../../layers/node/StartChecks.ts"
-import { everywhere, withPort } from "../../layers/sockets/Networks.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import * as Commentary from "../node/Commentary.ts"

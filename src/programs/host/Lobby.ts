@@ -4,8 +4,8 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option, Stream } from "effect"
-import * as BrokerTransport from "../../layers/broker/BrokerTransport.ts"
-import * as Lobby from "../../layers/broker/Lobby.ts"
+import * as BrokerTransport from "../../layers/network/broker/BrokerTransport.ts"
+import * as Lobby from "../../layers/network/broker/Lobby.ts"
 import type { LobbyMember } from "../../protocol/Lobby.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as Ink from "../cli/Ink.ts"

@@ -6,14 +6,14 @@ import { join } from "node:path"
 import { withRules } from "../../core/host/RulesId.ts"
 import { markOf, outranksIn } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { expandHome } from "../../layers/identity/UserPath.ts"
-import type { Disk, FileInfo } from "../../layers/journal/Disk.ts"
-import * as JournalFiles from "../../layers/journal/JournalFiles.ts"
-import * as Owner from "../../layers/journal/Owner.ts"
-import * as Recovery from "../../layers/journal/Recovery.ts"
+import { scan } from "../../layers/host/sleeping/Scanning.ts"
+import * as SleeperFile from "../../layers/host/sleeping/SleeperFile.ts"
+import { expandHome } from "../../layers/network/identity/UserPath.ts"
 import * as RuleTimeouts from "../../layers/node/RuleTimeouts.ts"
-import { scan } from "../../layers/sleeping/Scanning.ts"
-import * as SleeperFile from "../../layers/sleeping/SleeperFile.ts"
+import type { Disk, FileInfo } from "../../layers/storage/journal/Disk.ts"
+import * as JournalFiles from "../../layers/storage/journal/JournalFiles.ts"
+import * as Owner from "../../layers/storage/journal/Owner.ts"
+import * as Recovery from "../../layers/storage/journal/Recovery.ts"
 import { Told } from "../../services/node/Told.ts"
 import { JournalError } from "../../services/storage/Journal.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
@@ -122,7 +122,7 @@ const ofTicking = Effect.fnUntraced(function*(directory: string, game: AnyGame, 
 }, Effect.scoped)
 
 const ofCommitted = Effect.fnUntraced(function*(directory: string, game: AnyGame, judge: Judge) {
-  const { read } = yield* Effect.promise(() => import("../../layers/committed/StoredRooms.ts"))
+  const { read } = yield* Effect.promise(() => import("../../layers/host/committed/StoredRooms.ts"))
   const { rooms = [], unreadable = [] } = (yield* read(join(directory, "raft"), game)) ?? {}
   return [
     ...rooms.filter(({ ended }) => !ended).map(judge),

@@ -1,10 +1,10 @@
 /** `hostless demo`: interactive demos of a failover, and of the event relay with smoothing. */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect, Option } from "effect"
-import { built } from "../../layers/assets/PageFiles.ts"
-import * as StaticPage from "../../layers/assets/StaticPage.ts"
-import * as EventRelayTcp from "../../layers/eventrelay/EventRelayTcp.ts"
+import { built } from "../../layers/http/assets/PageFiles.ts"
+import * as StaticPage from "../../layers/http/assets/StaticPage.ts"
 import { EventRelay } from "../../services/http/EventRelay.ts"
+import * as EventRelayTcp from "../../showcase/eventrelay/EventRelayTcp.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"

@@ -1,11 +1,11 @@
 /** `hostless doctor`: checks whether this machine can play over the internet, against the servers that the user names. */
 import { Args, Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
+import { checkIce } from "../../browser/webrtc/IceCheck.ts"
+import { checkRelays, invalidRelay, redacted } from "../../browser/webrtc/ServerUrls.ts"
 import { type Check, type Checkup, judge } from "../../core/diagnosis/Checkup.ts"
 import * as OwnAddress from "../../layers/node/OwnAddress.ts"
 import { readable } from "../../protocol/Ids.ts"
-import { checkIce } from "../../webrtc/IceCheck.ts"
-import { checkRelays, invalidRelay, redacted } from "../../webrtc/ServerUrls.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as Ink from "../cli/Ink.ts"
 import * as IceOptions from "../node/IceOptions.ts"

@@ -1,7 +1,7 @@
 /** Marks the promises, timers and sockets that a server file starts, so that their errors can be told from a node's own. */
 import { AsyncLocalStorage } from "node:async_hooks"
 import { setBounded } from "../../core/data/BoundedMap.ts"
-import type { Hook } from "../../layers/backend/HookErrors.ts"
+import type { Hook } from "../../layers/host/backend/HookErrors.ts"
 import { invoke, methodsOver } from "../../server/CallArguments.ts"
 import type { RoomsClient } from "../../server/RoomsClient.ts"
 import type { RoomsContext, ServerHooks } from "../../server/ServerHooks.ts"

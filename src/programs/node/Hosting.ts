@@ -2,9 +2,9 @@
 import { Config, Effect, Layer, Option } from "effect"
 import { createHash } from "node:crypto"
 import { join } from "node:path"
-import * as PageArchiveFiles from "../../layers/assets/PageArchiveFiles.ts"
+import * as PageArchiveFiles from "../../layers/http/assets/PageArchiveFiles.ts"
 import * as Proxies from "../../layers/http/Proxies.ts"
-import { expandHome } from "../../layers/identity/UserPath.ts"
+import { expandHome } from "../../layers/network/identity/UserPath.ts"
 import type * as LanNode from "../../layers/node/LanNode.ts"
 import { stateDirectory } from "../../layers/node/StateDirectory.ts"
 import type { Storage } from "../../layers/node/StorageAddress.ts"
@@ -67,7 +67,7 @@ export const archiveOf = Effect.fnUntraced(
     if (!isProxied(options) && (storage === undefined || options.app === undefined)) return Layer.empty
     const cluster = `${options.game.name}/${options.cluster}`
     if (storage !== undefined && "url" in storage) {
-      const { layer } = yield* Effect.promise(() => import("../../layers/postgres/PageArchivePostgres.ts"))
+      const { layer } = yield* Effect.promise(() => import("../../layers/storage/postgres/PageArchivePostgres.ts"))
       return layer(storage.url, cluster)
     }
     const parent = options.dataDir === undefined ? yield* stateDirectory : expandHome(options.dataDir)

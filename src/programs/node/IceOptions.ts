@@ -1,9 +1,9 @@
 /** The flags that name relays, and STUN and TURN servers. */
 import { type Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
-import type { Servers } from "../../webrtc/Driver.ts"
-import { iceUrl, splitIce } from "../../webrtc/IceCheck.ts"
-import { credentialsUrl, relayUrl, splitRelays } from "../../webrtc/ServerUrls.ts"
+import type { Servers } from "../../browser/webrtc/Driver.ts"
+import { iceUrl, splitIce } from "../../browser/webrtc/IceCheck.ts"
+import { credentialsUrl, relayUrl, splitRelays } from "../../browser/webrtc/ServerUrls.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { StartError } from "./NodeProgram.ts"
 

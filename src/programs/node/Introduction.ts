@@ -1,6 +1,6 @@
 /** The lines that a node prints when it starts: what is running, which address is for whom, and how to stop. */
 import { Option } from "effect"
-import * as Networks from "../../layers/sockets/Networks.ts"
+import * as Networks from "../../layers/network/sockets/Networks.ts"
 import { quoted } from "../play/List.ts"
 import type * as Invitations from "./Invitations.ts"
 import type * as NodeOptions from "./NodeOptions.ts"

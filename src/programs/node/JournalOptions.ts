@@ -2,10 +2,10 @@
 import { Options } from "@effect/cli"
 import { Effect, Layer, Option } from "effect"
 import { join } from "node:path"
-import type { Keep } from "../../layers/journal/Archive.ts"
-import * as DesyncReportsFiles from "../../layers/journal/DesyncReportsFiles.ts"
-import { usualKeep } from "../../layers/journal/JournalOver.ts"
 import { stateDirectory } from "../../layers/node/StateDirectory.ts"
+import type { Keep } from "../../layers/storage/journal/Archive.ts"
+import * as DesyncReportsFiles from "../../layers/storage/journal/DesyncReportsFiles.ts"
+import { usualKeep } from "../../layers/storage/journal/JournalOver.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 
 const bytesOf: Readonly<Record<string, number>> = { kb: 1e3, mb: 1e6, gb: 1e9 }

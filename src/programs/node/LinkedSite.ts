@@ -1,8 +1,8 @@
 /** Reads the settings of the site behind a game's link. */
 import { Effect } from "effect"
 import { constVoid } from "effect/Function"
-import { readSite } from "../../client/tab/SiteSettings.ts"
-import { credentialsUrl, relayUrl, splitRelays } from "../../webrtc/ServerUrls.ts"
+import { readSite } from "../../browser/client/tab/SiteSettings.ts"
+import { credentialsUrl, relayUrl, splitRelays } from "../../browser/webrtc/ServerUrls.ts"
 import { reasonAt } from "../cli/Unreachable.ts"
 
 const explain = (folder: string, { message }: Error): Effect.Effect<string> =>

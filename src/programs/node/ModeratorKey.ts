@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { mkdir } from "node:fs/promises"
-import * as WholeFile from "../../layers/identity/WholeFile.ts"
+import * as WholeFile from "../../layers/network/identity/WholeFile.ts"
 import { stateDirectory } from "../../layers/node/StateDirectory.ts"
 import type { SeatToken, TokenHash } from "../../protocol/Ids.ts"
 

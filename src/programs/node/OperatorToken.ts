@@ -1,7 +1,7 @@
 /** The operator token, which nodes require and commands send: its options, variables and file. */
 import type { Options } from "@effect/cli"
 import { Context, Effect, Either } from "effect"
-import { operatorTokenProblem } from "../../layers/http/RequestChecks.ts"
+import { operatorTokenProblem } from "../../layers/network/sockets/RequestChecks.ts"
 import * as SecretOption from "../cli/SecretOption.ts"
 
 export const optionOf = (kind: "backend" | "operator", description: string): Options.Options<string | undefined> =>

@@ -3,7 +3,7 @@ import { type Command, Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
 import { plainSpelling, tidy } from "../../core/data/text/Typed.ts"
 import * as Proxies from "../../layers/http/Proxies.ts"
-import { outsideOf } from "../../layers/http/RequestChecks.ts"
+import { outsideOf } from "../../layers/network/sockets/RequestChecks.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 
 const problemOf = (option: string, variable: string, what: string, text: string): string =>

@@ -1,12 +1,12 @@
 /** How `play` and `serve` join a game that is played in browser tabs. */
 import type { Command } from "@effect/cli"
 import { Effect } from "effect"
+import type { Servers } from "../../browser/webrtc/Driver.ts"
 import { listenMsAfter, tabSettings } from "../../core/tab/Settings.ts"
 import { warningOf } from "../../core/tab/SiteFile.ts"
 import { games } from "../../games/index.ts"
 import type * as LanNode from "../../layers/node/LanNode.ts"
 import { ClusterConfig, type Timeouts } from "../../services/node/ClusterConfig.ts"
-import type { Servers } from "../../webrtc/Driver.ts"
 import type { Chosen } from "../rules/OwnGame.ts"
 import * as IceOptions from "./IceOptions.ts"
 import type { Joining } from "./Invitations.ts"

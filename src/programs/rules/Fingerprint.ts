@@ -4,7 +4,7 @@ import { existsSync, readdirSync, realpathSync } from "node:fs"
 import { createRequire, isBuiltin } from "node:module"
 import { basename, dirname, join, sep } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
-import { hashesIn, hashOfSource } from "../../vite/SourceHashes.ts"
+import { hashesIn, hashOfSource } from "../../tools/vite/SourceHashes.ts"
 import { hashOf, textOf } from "./Stamp.ts"
 
 const attempt = <A>(run: () => A): A | null => Option.getOrNull(Option.liftThrowable(run)())

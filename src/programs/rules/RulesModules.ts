@@ -5,9 +5,9 @@ import { readFile, realpath, stat } from "node:fs/promises"
 import { basename, dirname, join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import type { AnyGame } from "../../games/Game.ts"
-import * as RulesFiles from "../../layers/assets/RulesFiles.ts"
-import * as ProjectEffect from "../../vite/ProjectEffect.ts"
-import { compiledMark } from "../../vite/Rules.ts"
+import * as RulesFiles from "../../layers/http/assets/RulesFiles.ts"
+import * as ProjectEffect from "../../tools/vite/ProjectEffect.ts"
+import { compiledMark } from "../../tools/vite/Rules.ts"
 
 interface Found {
   readonly text: string

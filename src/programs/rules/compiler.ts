@@ -4,9 +4,9 @@
  */
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import type { Role } from "../../vite/Constants.ts"
-import * as ProjectVite from "../../vite/ProjectVite.ts"
-import { forNode, type NodeModule } from "../../vite/Rules.ts"
+import type { Role } from "../../tools/vite/Constants.ts"
+import * as ProjectVite from "../../tools/vite/ProjectVite.ts"
+import { forNode, type NodeModule } from "../../tools/vite/Rules.ts"
 
 export type Answer = { readonly module: NodeModule } | { readonly code?: string | undefined; readonly message: string }
 

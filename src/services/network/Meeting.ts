@@ -4,9 +4,9 @@
  * They may be lost or reordered, but each is delivered at most once.
  */
 import { Context } from "effect"
+import type { IceStatus, RelayStatus } from "../../browser/webrtc/Driver.ts"
 import type { MeetingBody } from "../../protocol/Meeting.ts"
 import type { FrameQuota } from "../../protocol/Routes.ts"
-import type { IceStatus, RelayStatus } from "../../webrtc/Driver.ts"
 
 export interface MeetingListener {
   /** `isBroadcast` is true if the message was sent to all. */

@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { closeRoom, define, emit, refuse } from "../../../src/games/index.ts"
-import { testRoom } from "../../../src/testkit/index.ts"
+import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { scenarios } from "./scenarios.ts"
 
 for (const [title, scenario] of Object.entries(scenarios)) it(title, scenario)

@@ -5,10 +5,10 @@ import { assert, describe, it } from "vitest"
 import { begin, play } from "../../../bench/computing/Played.ts"
 import { BitWriter, readAll, Unreadable } from "../../../src/core/data/codec/Bits.ts"
 import { type Codec, compile } from "../../../src/core/data/codec/Codec.ts"
-import { GatherView } from "../../../src/games/gather/Schemas.ts"
 import { games } from "../../../src/games/index.ts"
-import { PongView } from "../../../src/games/pong/Schemas.ts"
 import * as Wire from "../../../src/protocol/Wire.ts"
+import { GatherView } from "../../../src/showcase/games/gather/Schemas.ts"
+import { PongView } from "../../../src/showcase/games/pong/Schemas.ts"
 import { FastCheck as fc } from "../../setup/chance.ts"
 
 const out = new BitWriter()

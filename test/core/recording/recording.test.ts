@@ -3,7 +3,7 @@ import { assert, it } from "vitest"
 import { Cursor } from "../../../src/core/host/recording/Cursor.ts"
 import type { Recording } from "../../../src/protocol/Recording.ts"
 import { readRecording, writeRecording } from "../../../src/protocol/RecordingFile.ts"
-import { testRoom } from "../../../src/testkit/index.ts"
+import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { fail, gameWith, Host, type Notes, seated } from "../faults/supervised.ts"
 import { onAction, scenarios, textOf } from "./scenarios.ts"
 

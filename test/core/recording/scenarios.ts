@@ -7,7 +7,7 @@ import { fileOf, savedWith, suspensionOf, whyUnreadable } from "../../../src/cor
 import type { RoomState } from "../../../src/core/room/Room.ts"
 import { bodyBytesMax, encodeBody } from "../../../src/protocol/Frame.ts"
 import type { PackedRecording } from "../../../src/protocol/Recording.ts"
-import { testRoom } from "../../../src/testkit/index.ts"
+import { testRoom } from "../../../src/tools/testkit/index.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { fail, gameWith, Host, type Notes, seated } from "../faults/supervised.ts"
 

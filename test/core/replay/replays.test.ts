@@ -12,7 +12,7 @@ import { FrameWriter, readFrames } from "../../../src/core/storage/journal/Frame
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { games, Gather } from "../../../src/games/index.ts"
 import { type InputNumber, mainRoom, SeatId } from "../../../src/protocol/Ids.ts"
-import { history } from "../../../src/simulation/BotMatch.ts"
+import { history } from "../../../src/tools/simulation/BotMatch.ts"
 import { tallyOf, type TallyState } from "../../cluster/tally.ts"
 import { fc } from "../../setup/chance.ts"
 

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "vitest"
 import { Restored } from "../../../src/core/replication/replica/Restored.ts"
 import type { RoomState } from "../../../src/core/room/Room.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 /** A log of 60 ticks a second that ends at `seq`. Each reign is given as its epoch, host and first seq. */
 const logOf = (seq: number, ...reigns: ReadonlyArray<readonly [number, number, number]>) => {

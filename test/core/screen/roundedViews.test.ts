@@ -4,11 +4,11 @@ import { assert, it } from "vitest"
 import { viewCodec } from "../../../src/core/client/session/ViewCodec.ts"
 import { BitWriter, readEdition } from "../../../src/core/data/codec/Bits.ts"
 import * as Room from "../../../src/core/room/Room.ts"
-import { Gather } from "../../../src/games/Gather.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import type { SharedView } from "../../../src/protocol/View.ts"
 import { fixed } from "../../../src/protocol/Wire.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 import { kinds, rollOf, small } from "../codec/worlds.ts"
 
 const Place = Schema.Number.annotations(fixed({ min: 0, max: 2_100, step: 3 }))

@@ -3,9 +3,9 @@
  */
 import { Connection, type Delivery } from "../../../src/core/network/udp/Connection.ts"
 import { datagramBytesMax, parse } from "../../../src/core/network/udp/Packet.ts"
-import { type Conditions as Cable, wholeCable } from "../../../src/layers/virtual/VirtualPaths.ts"
-import { Chance } from "../../../src/simulation/time/Chance.ts"
-import { Timers } from "../../../src/simulation/time/VirtualClock.ts"
+import { type Conditions as Cable, wholeCable } from "../../../src/layers/node/virtual/VirtualPaths.ts"
+import { Chance } from "../../../src/tools/simulation/time/Chance.ts"
+import { Timers } from "../../../src/tools/simulation/time/VirtualClock.ts"
 
 export interface Conditions extends Cable {
   /** The maximum queueing delay. Datagrams that would wait longer are dropped. */

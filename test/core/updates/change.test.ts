@@ -8,7 +8,7 @@ import * as Room from "../../../src/core/room/Room.ts"
 import { decide, entryOf } from "../../../src/games/Change.ts"
 import { Changes } from "../../../src/games/Changes.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
-import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
+import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { tallyAt, tallyOf } from "../../cluster/tally.ts"
 
 const [v1, v2, v3, faulty] = [tallyOf(), tallyAt(2), tallyAt(3), tallyAt(2, () => ({}))]

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { type TestRoom, testRoom } from "../../../src/testkit/index.ts"
+import { type TestRoom, testRoom } from "../../../src/tools/testkit/index.ts"
 import { newCards, oldCards } from "./cardsUpdate.ts"
 
 const players = ["Ada", "Bo", "Cleo"]

@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { z } from "zod"
 import { game, move, timer } from "../../../src/games/index.ts"
-import { testRoom } from "../../../src/testkit/index.ts"
+import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { Dice, payMs, peekMs, turnMs } from "./dice.ts"
 
 const players = ["Ada", "Bo", "Cleo"]

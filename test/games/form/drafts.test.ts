@@ -3,7 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { z } from "zod"
 import { changed } from "../../../src/games/form/Drafts.ts"
 import { game, move, withoutDraft } from "../../../src/games/index.ts"
-import { testRoom } from "../../../src/testkit/index.ts"
+import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { fc } from "../../setup/chance.ts"
 
 const Bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array)

@@ -21,7 +21,7 @@ const anyMajority = [edit("core/raft/Quorum.ts", "Math.floor(voters / 2) + 1", "
 
 export const mutants: ReadonlyArray<Mutant<Probe>> = [
   probe(1, "announcements", /^probe:/, [
-    edit("layers/discovery/DiscoveryCore.ts", "carrier.broadcast(builderFor(kind, place))", "{}")
+    edit("layers/network/discovery/DiscoveryCore.ts", "carrier.broadcast(builderFor(kind, place))", "{}")
   ]),
   probe(2, "the timeout for OK"),
   probe(2, "the textbook's ELECTION", /not those of the textbook/, [

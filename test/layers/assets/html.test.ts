@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import * as Html from "../../../src/layers/assets/Html.ts"
+import * as Html from "../../../src/layers/http/assets/Html.ts"
 
 it.each([
   "<!doctype html><html><head>[<title>A</title>\n]</head><body></body></html>",

@@ -1,8 +1,8 @@
 /** A broker session notices a dying connection, whatever its callers are waiting for. */
 import { assert, it } from "@effect/vitest"
 import { Effect, Fiber } from "effect"
-import { type BrokerDriver, type DriverEvents, lost } from "../../../src/layers/broker/BrokerDriver.ts"
-import * as BrokerSession from "../../../src/layers/broker/BrokerSession.ts"
+import { type BrokerDriver, type DriverEvents, lost } from "../../../src/layers/network/broker/BrokerDriver.ts"
+import * as BrokerSession from "../../../src/layers/network/broker/BrokerSession.ts"
 
 const turn = Effect.async<void>((resume) => void setImmediate(() => resume(Effect.void)))
 

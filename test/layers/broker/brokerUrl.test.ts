@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Redacted } from "effect"
-import { parse } from "../../../src/layers/broker/BrokerUrl.ts"
+import { parse } from "../../../src/layers/network/broker/BrokerUrl.ts"
 
 describe("a broker's address", () => {
   it("needs a protocol and a host, and has defaults for the rest", () => {

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { HeldTimers } from "../../../src/layers/broker/HeldTimers.ts"
+import { HeldTimers } from "../../../src/layers/network/broker/HeldTimers.ts"
 
 const due = (timers: HeldTimers, ms: number) => Effect.async<void>((done) => timers.after(ms, () => done(Effect.void)))
 

@@ -15,17 +15,17 @@ import {
   Stream
 } from "effect"
 import { createSocket, Socket } from "node:dgram"
-import * as AddressProofs from "../../../src/layers/discovery/AddressProofs.ts"
-import * as DiscoveryStatic from "../../../src/layers/discovery/DiscoveryStatic.ts"
-import * as DiscoveryTable from "../../../src/layers/discovery/DiscoveryTable.ts"
-import * as DiscoveryUdp from "../../../src/layers/discovery/DiscoveryUdp.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import { freshMac } from "../../../src/layers/udp/DatagramsDgram.ts"
+import * as AddressProofs from "../../../src/layers/network/discovery/AddressProofs.ts"
+import * as DiscoveryStatic from "../../../src/layers/network/discovery/DiscoveryStatic.ts"
+import * as DiscoveryTable from "../../../src/layers/network/discovery/DiscoveryTable.ts"
+import * as DiscoveryUdp from "../../../src/layers/network/discovery/DiscoveryUdp.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
+import { freshMac } from "../../../src/layers/network/udp/DatagramsDgram.ts"
 import { type Announcement, announcementBytesMax, protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { Discovery, type DiscoveryError, type DiscoveryService } from "../../../src/services/Discovery.ts"
 import { Application } from "../../../src/services/node/Application.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const place = (n: number) => ({ address: `127.0.2.${n}`, port: 1000 + n })
 

@@ -1,10 +1,10 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
-import * as DiscoveryTable from "../../../src/layers/discovery/DiscoveryTable.ts"
-import * as ServerListCore from "../../../src/layers/discovery/ServerListCore.ts"
-import { freshMac } from "../../../src/layers/udp/DatagramsDgram.ts"
+import * as DiscoveryTable from "../../../src/layers/network/discovery/DiscoveryTable.ts"
+import * as ServerListCore from "../../../src/layers/network/discovery/ServerListCore.ts"
+import { freshMac } from "../../../src/layers/network/udp/DatagramsDgram.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 it.scoped("verified servers take precedence over any number of unverified ones", () =>
   Effect.gen(function*() {

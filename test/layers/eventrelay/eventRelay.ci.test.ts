@@ -3,10 +3,10 @@ import { Effect, Exit, Layer, Logger, LogLevel, ManagedRuntime, Stream } from "e
 import { connect as dial, createServer, type Socket } from "node:net"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { WebSocket } from "ws"
-import * as EventRelayClientTcp from "../../../src/layers/eventrelay/EventRelayClientTcp.ts"
-import * as EventRelayTcp from "../../../src/layers/eventrelay/EventRelayTcp.ts"
 import { EventRelay, type EventRelayStanding } from "../../../src/services/http/EventRelay.ts"
 import { EventRelayClient } from "../../../src/services/http/EventRelayClient.ts"
+import * as EventRelayClientTcp from "../../../src/showcase/eventrelay/EventRelayClientTcp.ts"
+import * as EventRelayTcp from "../../../src/showcase/eventrelay/EventRelayTcp.ts"
 import { slow } from "../../setup/slow.ts"
 
 const host = "127.41.7.1"

@@ -1,7 +1,7 @@
 /** How unconfigured nodes become, and remain, the voters of one Raft log. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { soaked } from "../../setup/soak.ts"
 import * as Groups from "./groups.ts"
 

@@ -1,7 +1,7 @@
 import { assert, it } from "vitest"
-import { GroupMembership } from "../../../src/layers/group/GroupMembership.ts"
-import type { RaftNode } from "../../../src/layers/raft/RaftNode.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { GroupMembership } from "../../../src/layers/consensus/group/GroupMembership.ts"
+import type { RaftNode } from "../../../src/layers/consensus/raft/RaftNode.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 it("a node reports that it is a learner only once it would still know that after a restart", () => {
   const configuration = { voters: [idOf(1)], outgoing: [], learners: [idOf(2)] }

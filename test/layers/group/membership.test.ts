@@ -1,7 +1,7 @@
 /** Which vote requests a node answers before its log shows that it is a member. */
 import { assert, it } from "vitest"
 import { initial } from "../../../src/core/raft/Configuration.ts"
-import { GroupMembership } from "../../../src/layers/group/GroupMembership.ts"
+import { GroupMembership } from "../../../src/layers/consensus/group/GroupMembership.ts"
 
 /** A node that has entered its group in term 4 with an empty log, and is asked for its vote in term 5. */
 const answers = (welcomedAt: number, lastTerm: number) => {

@@ -1,10 +1,10 @@
 import { assert, it } from "@effect/vitest"
 import { Effect, Layer } from "effect"
-import * as BeatIntake from "../../../src/layers/health/BeatIntake.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
+import * as BeatIntake from "../../../src/layers/network/health/BeatIntake.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const node = Layer.merge(NodeIdentityFixed.layer({ peerId: idOf(1) }), ClusterConfig.layer({ cluster: "test" }))
 

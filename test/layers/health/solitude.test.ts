@@ -1,7 +1,7 @@
 import { it } from "@effect/vitest"
 import { Effect, Fiber, TestClock } from "effect"
 import { strict as assert } from "node:assert"
-import { Solitude } from "../../../src/layers/health/Solitude.ts"
+import { Solitude } from "../../../src/layers/network/health/Solitude.ts"
 
 it.effect("tasks rest only after five seconds alone, and wake as soon as a peer links", () =>
   Effect.gen(function*() {

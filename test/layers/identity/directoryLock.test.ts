@@ -6,8 +6,8 @@ import { createServer, Server } from "node:net"
 import { tmpdir } from "node:os"
 import { join, relative } from "node:path"
 import { afterEach, onTestFinished, vi } from "vitest"
-import * as DirectoryLock from "../../../src/layers/identity/DirectoryLock.ts"
-import * as ShortPath from "../../../src/layers/identity/ShortPath.ts"
+import * as DirectoryLock from "../../../src/layers/network/identity/DirectoryLock.ts"
+import * as ShortPath from "../../../src/layers/network/identity/ShortPath.ts"
 
 const removedAtEnd = (path: string): string => {
   onTestFinished(() => Fs.rmSync(path, { recursive: true, force: true }))

@@ -1,6 +1,6 @@
 /** A process that has an identity in a directory: `identityChild.ts DIRECTORY [accept]`. */
 import { Effect } from "effect"
-import * as NodeIdentityKept from "../../../src/layers/identity/NodeIdentityKept.ts"
+import * as NodeIdentityKept from "../../../src/layers/network/identity/NodeIdentityKept.ts"
 import { Epoch } from "../../../src/protocol/Ids.ts"
 import { NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
 

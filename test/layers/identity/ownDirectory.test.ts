@@ -4,7 +4,7 @@ import { Effect } from "effect"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import * as OwnDirectory from "../../../src/layers/identity/OwnDirectory.ts"
+import * as OwnDirectory from "../../../src/layers/network/identity/OwnDirectory.ts"
 
 const another = 65_534
 const isRoot = process.getuid?.() === 0

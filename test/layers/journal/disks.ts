@@ -2,8 +2,8 @@
 import { rulesOf, withRules } from "../../../src/core/host/RulesId.ts"
 import type { Folded } from "../../../src/core/replication/replica/CheckedStates.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
-import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
-import { history } from "../../../src/simulation/BotMatch.ts"
+import { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemory.ts"
+import { history } from "../../../src/tools/simulation/BotMatch.ts"
 
 /** A bot's match whose states name their rules, as those of a host do. */
 export const matchOf = (game: AnyGame, ticks: number, rules = rulesOf(game)): ReadonlyArray<Folded> =>

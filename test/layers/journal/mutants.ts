@@ -17,7 +17,7 @@ export const mutants: ReadonlyArray<Mutant<keyof typeof recordRules>> = [
   },
   {
     lacks: "a state record for a resting room",
-    edits: [edit("layers/journal/JournalWriter.ts", "(leftMs <= 0)", "(false)")],
+    edits: [edit("layers/storage/journal/JournalWriter.ts", "(leftMs <= 0)", "(false)")],
     scenario: "ticks get a record within a second, even if the room rests",
     caughtBy: /^lost:/
   },
@@ -29,7 +29,7 @@ export const mutants: ReadonlyArray<Mutant<keyof typeof recordRules>> = [
   },
   {
     lacks: "refusing an update after an earlier release has crashed",
-    edits: [edit("layers/journal/Legacy.ts", "file.isFinal && (hasQuorum", "(hasQuorum")],
+    edits: [edit("layers/storage/journal/Legacy.ts", "file.isFinal && (hasQuorum", "(hasQuorum")],
     scenario: "other rules refuse the crashed log of an earlier release",
     caughtBy: /^lost:/
   }

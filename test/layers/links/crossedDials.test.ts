@@ -1,16 +1,16 @@
 /** Two nodes dial each other, and the lower node's connection, which has precedence, is stuck. */
 import { assert, it } from "@effect/vitest"
 import { Effect, Layer } from "effect"
-import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import type { Role } from "../../../src/layers/links/LinkProtocol.ts"
-import * as ManagedMesh from "../../../src/layers/links/ManagedMesh.ts"
-import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
+import * as BeatChannelNone from "../../../src/layers/network/health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
+import type { Role } from "../../../src/layers/network/links/LinkProtocol.ts"
+import * as ManagedMesh from "../../../src/layers/network/links/ManagedMesh.ts"
+import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
 import { Application } from "../../../src/services/node/Application.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
+import { idOf, introductionOf, nonce } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const node = (n: number) =>
   BeatChannelNone.layer.pipe(Layer.provideMerge(Layer.mergeAll(

@@ -5,8 +5,8 @@ import {
   DialTargets,
   type Target,
   targetsMax
-} from "../../../src/layers/links/DialTargets.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+} from "../../../src/layers/network/links/DialTargets.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const make = () => {
   let seconds = 0

@@ -1,14 +1,14 @@
 /** Real and virtual nodes for the link test suites. */
 import { Effect, Layer } from "effect"
 import type * as Net from "node:net"
-import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import type { LinkOptions, LinksLayer } from "../../../src/layers/links/LinkPlace.ts"
-import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
-import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
+import * as BeatChannelNone from "../../../src/layers/network/health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
+import type { LinkOptions, LinksLayer } from "../../../src/layers/network/links/LinkPlace.ts"
+import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
+import type { VirtualLan } from "../../../src/layers/node/virtual/VirtualLan.ts"
 import { Application } from "../../../src/services/node/Application.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { idOf, type NodeOptions, RawConnection, type Wiring } from "../../../src/testing/LinkNodes.ts"
+import { idOf, type NodeOptions, RawConnection, type Wiring } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 export type WiringOf = (options: (node: NodeOptions) => LinkOptions) => Wiring
 

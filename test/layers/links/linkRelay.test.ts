@@ -1,8 +1,8 @@
 import { assert, describe, it } from "vitest"
-import { LinkRelay } from "../../../src/layers/links/LinkRelay.ts"
+import { LinkRelay } from "../../../src/layers/network/links/LinkRelay.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { RelayMessage } from "../../../src/protocol/Relay.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const [asks, carries, other, last] = [1, 2, 3, 4].map(idOf) as [PeerId, PeerId, PeerId, PeerId]
 const mebi = 1024 * 1024

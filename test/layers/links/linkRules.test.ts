@@ -5,11 +5,11 @@ import {
   InvalidGauge,
   invalidMax,
   invalidWindowMs
-} from "../../../src/layers/links/LinkProtocol.ts"
-import { isActionable, judge, type Situation } from "../../../src/layers/links/LinkRules.ts"
+} from "../../../src/layers/network/links/LinkProtocol.ts"
+import { isActionable, judge, type Situation } from "../../../src/layers/network/links/LinkRules.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { membersMax } from "../../../src/protocol/Reign.ts"
-import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
+import { idOf, introductionOf, nonce } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const base = {
   existing: null,

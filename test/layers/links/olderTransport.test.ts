@@ -3,10 +3,10 @@ import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "e
 import { assert, it } from "vitest"
 import { Gather } from "../../../src/games/index.ts"
 import { BeatChannelNone, Engine, MessageQueuesBounded, NodeIdentityFixed } from "../../../src/layers/index.ts"
-import { Subscribers } from "../../../src/layers/queues/Subscribers.ts"
+import { Subscribers } from "../../../src/layers/network/queues/Subscribers.ts"
 import { PeerId } from "../../../src/protocol/Ids.ts"
 import * as Services from "../../../src/services/index.ts"
-import { VirtualTime } from "../../../src/simulation/index.ts"
+import { VirtualTime } from "../../../src/tools/simulation/index.ts"
 
 interface Member {
   readonly queues: Services.Queues

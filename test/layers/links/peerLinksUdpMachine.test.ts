@@ -3,14 +3,22 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { spawn } from "node:child_process"
 import { createSocket, type Socket } from "node:dgram"
-import * as PeerLinksUdp from "../../../src/layers/links/PeerLinksUdp.ts"
-import * as DatagramsDgram from "../../../src/layers/udp/DatagramsDgram.ts"
+import * as PeerLinksUdp from "../../../src/layers/network/links/PeerLinksUdp.ts"
+import * as DatagramsDgram from "../../../src/layers/network/udp/DatagramsDgram.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { usualPorts } from "../../../src/protocol/Ports.ts"
-import * as UdpRaw from "../../../src/testing/DatagramPeers.ts"
-import { bytes, probe, rejected } from "../../../src/testing/LinkMessages.ts"
-import { downOf, idOf, introductionOf, linkedTo, receive, shake, World } from "../../../src/testing/LinkNodes.ts"
+import * as UdpRaw from "../../../src/tools/transportkit/DatagramPeers.ts"
+import { bytes, probe, rejected } from "../../../src/tools/transportkit/LinkMessages.ts"
+import {
+  downOf,
+  idOf,
+  introductionOf,
+  linkedTo,
+  receive,
+  shake,
+  World
+} from "../../../src/tools/transportkit/LinkNodes.ts"
 import { stopwatch } from "../../process/machine.ts"
 import { children } from "../../setup/children.ts"
 import { wiringOf } from "./linkNodes.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
-import { pageAt, reached } from "../../../src/layers/links/ProvenPlace.ts"
-import { introductionOf } from "../../../src/testing/LinkNodes.ts"
+import { pageAt, reached } from "../../../src/layers/network/links/ProvenPlace.ts"
+import { introductionOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 import { fc } from "../../setup/chance.ts"
 
 const key = `#key=${"0a".repeat(16)}`

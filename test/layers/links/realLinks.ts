@@ -1,7 +1,7 @@
 /** Tests shared by the real link transports: addresses and handles. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { linkedTo, World } from "../../../src/testing/LinkNodes.ts"
+import { linkedTo, World } from "../../../src/tools/transportkit/LinkNodes.ts"
 import type { WiringOf } from "./linkNodes.ts"
 
 const handles = () => process.getActiveResourcesInfo().filter((name) => /TCP|Pipe|UDP/.test(name)).length

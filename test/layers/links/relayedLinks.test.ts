@@ -1,18 +1,18 @@
 /** When a node opens and advertises relayed links. */
 import { Effect, Layer } from "effect"
 import { assert, it } from "vitest"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import type { Link } from "../../../src/layers/links/Link.ts"
-import { LinkRelay } from "../../../src/layers/links/LinkRelay.ts"
-import * as LinkWays from "../../../src/layers/links/LinkWays.ts"
-import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
+import type { Link } from "../../../src/layers/network/links/Link.ts"
+import { LinkRelay } from "../../../src/layers/network/links/LinkRelay.ts"
+import * as LinkWays from "../../../src/layers/network/links/LinkWays.ts"
+import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import { lengthBytes } from "../../../src/protocol/Frame.ts"
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
 import { type Detector, FailureDetector, type HealthChange } from "../../../src/services/network/FailureDetector.ts"
 import { type Links, PeerLinks } from "../../../src/services/PeerLinks.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
+import { idOf, introductionOf, nonce } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 it("only a hello opens a relayed connection, not a late frame of one that has closed", () => {
   let opened = 0

@@ -1,16 +1,16 @@
 import { assert, it } from "@effect/vitest"
 import { Effect, Layer } from "effect"
-import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import * as ManagedMesh from "../../../src/layers/links/ManagedMesh.ts"
-import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
+import * as BeatChannelNone from "../../../src/layers/network/health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
+import * as ManagedMesh from "../../../src/layers/network/links/ManagedMesh.ts"
+import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
 import { membersMax } from "../../../src/protocol/Reign.ts"
 import { usual } from "../../../src/services/clients/AddressLimits.ts"
 import { Application } from "../../../src/services/node/Application.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
+import { idOf, introductionOf, nonce } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 /** A node at 10.0.0.1, and a way to connect to it from any address as node n. */
 const house = Effect.gen(function*() {

@@ -1,7 +1,7 @@
 /** A node with links over UDP in a process of its own, until it is killed: `udpLinkChild.ts N ADDRESS [HOST:PORT]`. */
 import { Effect } from "effect"
-import * as PeerLinksUdp from "../../../src/layers/links/PeerLinksUdp.ts"
-import { World } from "../../../src/testing/LinkNodes.ts"
+import * as PeerLinksUdp from "../../../src/layers/network/links/PeerLinksUdp.ts"
+import { World } from "../../../src/tools/transportkit/LinkNodes.ts"
 import { wiringOf } from "./linkNodes.ts"
 
 const [n, address, place] = process.argv.slice(2)

@@ -1,8 +1,8 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { ofUnanswered } from "../../../src/core/diagnosis/Advice.ts"
-import * as Unanswered from "../../../src/layers/links/Unanswered.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import * as Unanswered from "../../../src/layers/network/links/Unanswered.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 it("a failed dial is not reported while another link exists, but repeated failures are", () => {
   let seconds = 0

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
 import { headOf } from "../../../src/core/replication/RoomStore.ts"
-import { decodeMessage } from "../../../src/layers/links/LinkProtocol.ts"
+import { decodeMessage } from "../../../src/layers/network/links/LinkProtocol.ts"
 import { encodeBody, FrameError } from "../../../src/protocol/Frame.ts"
 import { stateAfter } from "../../simulation/staged.ts"
 

@@ -1,11 +1,11 @@
 import { Clock, Effect, Layer } from "effect"
 import assert from "node:assert/strict"
 import { test } from "vitest"
-import { Gather } from "../../../src/games/Gather.ts"
 import { rehearse } from "../../../src/layers/node/Rehearsal.ts"
 import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 
 test.each([false, true])(
   "the warm-up replaces its hosts without waiting for a timeout (quorum: %s)",

@@ -1,7 +1,7 @@
 import { it } from "@effect/vitest"
 import { type Clock, Duration, Effect, TestClock } from "effect"
 import { assert } from "vitest"
-import * as DeadlineTimer from "../../../src/layers/queues/DeadlineTimer.ts"
+import * as DeadlineTimer from "../../../src/layers/network/queues/DeadlineTimer.ts"
 
 it.scoped("wakes for a deadline that is earlier than the one it sleeps for", () =>
   Effect.gen(function*() {

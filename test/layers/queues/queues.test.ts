@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Fiber } from "effect"
-import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
+import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import type { DeliveryClass } from "../../../src/protocol/Conversation.ts"
 import { type Envelope, MessageQueues, type Queues } from "../../../src/services/MessageQueues.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const bounds = { messages: 10, messagesPerPeer: 4, bytesPerPeer: 1_000 }
 const small: MessageQueuesBounded.Options = {

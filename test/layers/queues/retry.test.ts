@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises"
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
 import { assert, it } from "vitest"
-import { retry } from "../../../src/layers/queues/Retry.ts"
+import { retry } from "../../../src/layers/network/queues/Retry.ts"
 
 setFlagsFromString("--expose-gc")
 const collectGarbage = runInNewContext("gc") as () => void

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { inline, Subscribers } from "../../../src/layers/queues/Subscribers.ts"
+import { inline, Subscribers } from "../../../src/layers/network/queues/Subscribers.ts"
 
 it.effect("an inline observer is called during publish, until its scope closes", () =>
   Effect.gen(function*() {

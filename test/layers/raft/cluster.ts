@@ -1,14 +1,14 @@
 /** Clusters of nodes with a Raft log each, in one process, on a virtual LAN, in virtual time. */
 import { Context, Effect, Exit, Layer, Random, Scope } from "effect"
-import * as RaftLogLinks from "../../../src/layers/raft/RaftLogLinks.ts"
-import * as RaftStorageMemory from "../../../src/layers/raft/RaftStorageMemory.ts"
-import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
+import * as RaftLogLinks from "../../../src/layers/consensus/raft/RaftLogLinks.ts"
+import * as RaftStorageMemory from "../../../src/layers/consensus/raft/RaftStorageMemory.ts"
+import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { RaftLog, type RaftLogService } from "../../../src/services/consensus/RaftLog.ts"
 import { StateMachine, type StateMachineService } from "../../../src/services/consensus/StateMachine.ts"
-import type { VirtualProcess } from "../../../src/simulation/time/VirtualScheduler.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import type { VirtualProcess } from "../../../src/tools/simulation/time/VirtualScheduler.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 import { linksOn } from "../links/linkNodes.ts"
 
 export { idOf }

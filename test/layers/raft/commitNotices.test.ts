@@ -2,7 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { MessageTap } from "../../../src/services/node/Tracing.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"
 

@@ -1,8 +1,8 @@
 /** A register on a Raft log is linearizable despite crashes, partitions and lost unsynced writes. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Fiber, Random } from "effect"
-import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { defaults } from "../../../src/layers/consensus/raft/RaftLogOptions.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { check, describeVerdict } from "../../linearizability/check.ts"
 import { Recorder } from "../../linearizability/History.ts"
 import { type Input, model, type Output } from "../../linearizability/Register.ts"

@@ -1,9 +1,9 @@
 /** Adding and removing nodes, and transferring leadership. */
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Context, Effect, Fiber, Layer, Logger, LogLevel, Option, Stream } from "effect"
-import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
+import { defaults } from "../../../src/layers/consensus/raft/RaftLogOptions.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { linksOn } from "../links/linkNodes.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"

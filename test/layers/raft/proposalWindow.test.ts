@@ -1,8 +1,8 @@
 /** When a proposer's session expires, none of its commands is applied twice. */
 import { Effect, Either } from "effect"
 import { assert, describe, it } from "vitest"
-import * as Command from "../../../src/layers/raft/Command.ts"
-import { ProposalWindow } from "../../../src/layers/raft/ProposalWindow.ts"
+import * as Command from "../../../src/layers/consensus/raft/Command.ts"
+import { ProposalWindow } from "../../../src/layers/consensus/raft/ProposalWindow.ts"
 import type { RaftLogError } from "../../../src/services/consensus/RaftLog.ts"
 
 const body = (n: number) => Uint8Array.of(n)

@@ -1,7 +1,7 @@
 /** What `RaftLog` promises, on a few nodes in virtual time. */
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Effect, Fiber, Stream } from "effect"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { slow } from "../../setup/slow.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"

@@ -1,9 +1,9 @@
 /** A node's persistent state: its log and snapshots. */
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Effect, Fiber, Logger, LogLevel, Stream } from "effect"
-import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
+import { defaults } from "../../../src/layers/consensus/raft/RaftLogOptions.ts"
 import { RaftStorageError } from "../../../src/services/consensus/RaftStorage.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"
 

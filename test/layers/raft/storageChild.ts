@@ -4,7 +4,7 @@
  */
 import { writeSync } from "node:fs"
 import { Worker } from "node:worker_threads"
-import { type Answer, packed, type Request } from "../../../src/layers/raft/StorageThread.ts"
+import { type Answer, packed, type Request } from "../../../src/layers/consensus/raft/StorageThread.ts"
 import { someHistory } from "./storageModel.ts"
 
 const [thread, directory, groups] = process.argv.slice(2)

@@ -3,7 +3,7 @@ import * as Fs from "node:fs"
 import { join } from "node:path"
 import { assert, it } from "vitest"
 import { initial } from "../../../src/core/raft/Configuration.ts"
-import { StorageDatabase } from "../../../src/layers/raft/StorageDatabase.ts"
+import { StorageDatabase } from "../../../src/layers/consensus/raft/StorageDatabase.ts"
 import { inDirectory } from "./inDirectory.ts"
 
 const secret = "ada@example.com"

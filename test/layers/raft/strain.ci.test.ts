@@ -3,12 +3,12 @@ import { assert, describe, it } from "vitest"
 import { make as makeRandom, source } from "../../../src/core/data/Random.ts"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../src/core/raft/Entry.ts"
-import * as Command from "../../../src/layers/raft/Command.ts"
-import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
-import { RaftNode } from "../../../src/layers/raft/RaftNode.ts"
+import * as Command from "../../../src/layers/consensus/raft/Command.ts"
+import { defaults } from "../../../src/layers/consensus/raft/RaftLogOptions.ts"
+import { RaftNode } from "../../../src/layers/consensus/raft/RaftNode.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { RaftMessage } from "../../../src/protocol/Raft.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const stepMs = 0.5
 const latencyMs = 0.5

@@ -1,8 +1,8 @@
 import { Effect, Exit, Scope } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import * as RoomChanges from "../../../src/core/client/session/RoomChanges.ts"
-import type { ClientSession } from "../../../src/layers/sessions/ClientSession.ts"
-import * as ClusterUpdates from "../../../src/layers/sessions/ClusterUpdates.ts"
+import type { ClientSession } from "../../../src/layers/clients/sessions/ClientSession.ts"
+import * as ClusterUpdates from "../../../src/layers/clients/sessions/ClusterUpdates.ts"
 import type { RoomSummary } from "../../../src/protocol/Session.ts"
 import { readFromNode } from "../../../src/protocol/ViewBits.ts"
 

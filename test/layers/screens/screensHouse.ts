@@ -1,8 +1,7 @@
 /** Clients without a transport, over an in-memory game, in the test's virtual time. */
 import { Context, Effect, Layer, type Scope } from "effect"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
-import { Gather } from "../../../src/games/Gather.ts"
-import * as ScreensServed from "../../../src/layers/sessions/ScreensServed.ts"
+import * as ScreensServed from "../../../src/layers/clients/sessions/ScreensServed.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { type FromNode, readFromNode } from "../../../src/protocol/ViewBits.ts"
@@ -14,6 +13,7 @@ import {
   Screens,
   type ScreenSocket
 } from "../../../src/services/clients/Screens.ts"
+import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
 import { MemoryGame, type MemoryGameOptions } from "./memoryGame.ts"
 import type { Saying } from "./screenClient.ts"
 

@@ -1,7 +1,7 @@
 /** Checks from views that a client's inputs were applied once and in order. */
 import { assert, describe, it } from "vitest"
 import { type Acknowledged, chainInput, type Numbered } from "../../../src/core/room/InputLedger.ts"
-import { SeatAudit } from "../../../src/layers/sessions/SeatAudit.ts"
+import { SeatAudit } from "../../../src/layers/clients/sessions/SeatAudit.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { inputsPerMessageMax } from "../../../src/protocol/Input.ts"
 import type { RoomView } from "../../../src/protocol/View.ts"

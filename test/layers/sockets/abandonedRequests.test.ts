@@ -5,7 +5,7 @@ import { it } from "@effect/vitest"
 import { Deferred, Effect, Stream } from "effect"
 import { once } from "node:events"
 import { type AddressInfo, connect } from "node:net"
-import * as Guarded from "../../../src/layers/sockets/Guarded.ts"
+import * as Guarded from "../../../src/layers/network/sockets/Guarded.ts"
 
 const answers = {
   text: HttpServerResponse.text("late"),

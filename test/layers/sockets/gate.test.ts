@@ -6,7 +6,7 @@ import { strict as assert } from "node:assert"
 import { once } from "node:events"
 import { type AddressInfo, connect, type Server, type Socket } from "node:net"
 import { onTestFinished, test } from "vitest"
-import * as Gate from "../../../src/layers/sockets/Gate.ts"
+import * as Gate from "../../../src/layers/network/sockets/Gate.ts"
 
 const start = async (rates: Gate.GateRates, letIn: (socket: Socket) => void, crowded: (address: string) => void) => {
   const server = Gate.server({}, rates, letIn, crowded)

@@ -4,7 +4,7 @@ import { once } from "node:events"
 import type { AddressInfo } from "node:net"
 import { connect, type Socket } from "node:net"
 import { afterEach, describe, it, vi } from "vitest"
-import * as Guarded from "../../../src/layers/sockets/Guarded.ts"
+import * as Guarded from "../../../src/layers/network/sockets/Guarded.ts"
 
 const closing: Array<() => unknown> = []
 afterEach(async () => {

@@ -1,14 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Layer, Logger, TestClock } from "effect"
 import { vi } from "vitest"
-import * as BeatChannelUdp from "../../../src/layers/health/BeatChannelUdp.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import { InterfaceCache, interfaceCache, type Interfaces } from "../../../src/layers/sockets/Interfaces.ts"
-import * as Networks from "../../../src/layers/sockets/Networks.ts"
+import * as BeatChannelUdp from "../../../src/layers/network/health/BeatChannelUdp.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
+import { InterfaceCache, interfaceCache, type Interfaces } from "../../../src/layers/network/sockets/Interfaces.ts"
+import * as Networks from "../../../src/layers/network/sockets/Networks.ts"
 import type { Beat } from "../../../src/protocol/Beat.ts"
 import { BeatChannel } from "../../../src/services/network/BeatChannel.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 const on = (address: string): Interfaces => ({
   wlan: [{ address, netmask: "255.255.255.0", family: "IPv4", internal: false }]

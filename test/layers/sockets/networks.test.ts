@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { addressTowards, broadcastOf, everywhere, networksOf } from "../../../src/layers/sockets/Networks.ts"
+import { addressTowards, broadcastOf, everywhere, networksOf } from "../../../src/layers/network/sockets/Networks.ts"
 
 const info = (address: string, netmask: string, family: "IPv4" | "IPv6" = "IPv4") => ({
   address,

@@ -6,8 +6,8 @@ import { type AddressInfo, connect } from "node:net"
 import { text } from "node:stream/consumers"
 import { afterEach, it } from "vitest"
 import * as LimitedServer from "../../../src/layers/http/LimitedServer.ts"
-import * as Guarded from "../../../src/layers/sockets/Guarded.ts"
-import * as Turns from "../../../src/layers/sockets/Turns.ts"
+import * as Guarded from "../../../src/layers/network/sockets/Guarded.ts"
+import * as Turns from "../../../src/layers/network/sockets/Turns.ts"
 
 const closing: Array<() => unknown> = []
 afterEach(async () => {

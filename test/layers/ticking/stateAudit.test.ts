@@ -1,7 +1,7 @@
 import { Effect, Logger } from "effect"
 import { assert, it } from "vitest"
 import { define, Schema } from "../../../src/games/index.ts"
-import * as StateAudit from "../../../src/layers/ticking/StateAudit.ts"
+import * as StateAudit from "../../../src/layers/host/ticking/StateAudit.ts"
 import { stateAfter } from "../../simulation/staged.ts"
 
 const game = define({ State: Schema.Array(Schema.Int), initial: () => [] })

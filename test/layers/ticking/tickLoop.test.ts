@@ -2,9 +2,9 @@
 import { it } from "@effect/vitest"
 import { Effect, TestClock } from "effect"
 import { strict as assert } from "node:assert"
-import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
-import { HostLock } from "../../../src/layers/ticking/HostLock.ts"
-import * as TickLoop from "../../../src/layers/ticking/TickLoop.ts"
+import type { HostContext } from "../../../src/layers/host/ticking/HostContext.ts"
+import { HostLock } from "../../../src/layers/host/ticking/HostLock.ts"
+import * as TickLoop from "../../../src/layers/host/ticking/TickLoop.ts"
 
 const followers = { size: 0 }
 

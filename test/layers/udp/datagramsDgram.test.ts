@@ -2,8 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { Worker } from "node:worker_threads"
-import type { Datagrams, DatagramSocket } from "../../../src/layers/udp/Datagrams.ts"
-import * as DatagramsDgram from "../../../src/layers/udp/DatagramsDgram.ts"
+import type { Datagrams, DatagramSocket } from "../../../src/layers/network/udp/Datagrams.ts"
+import * as DatagramsDgram from "../../../src/layers/network/udp/DatagramsDgram.ts"
 import type { Place } from "../../../src/services/Discovery.ts"
 
 const address = "127.0.0.1"

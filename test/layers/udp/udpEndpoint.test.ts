@@ -3,12 +3,12 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import { idleMs } from "../../../src/core/network/udp/Connection.ts"
 import { encode, encodeData, parse } from "../../../src/core/network/udp/Packet.ts"
-import type { ConnectionHandler, UdpConnection } from "../../../src/layers/udp/UdpConnection.ts"
-import * as UdpEndpoint from "../../../src/layers/udp/UdpEndpoint.ts"
-import * as VirtualDatagrams from "../../../src/layers/virtual/VirtualDatagrams.ts"
-import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import type { ConnectionHandler, UdpConnection } from "../../../src/layers/network/udp/UdpConnection.ts"
+import * as UdpEndpoint from "../../../src/layers/network/udp/UdpEndpoint.ts"
+import * as VirtualDatagrams from "../../../src/layers/node/virtual/VirtualDatagrams.ts"
+import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 /** A connection, and every event that its handler received. */
 class Peer implements ConnectionHandler {

@@ -1,7 +1,7 @@
 /** The virtual LAN itself: cables, crashes, and time under a TestClock. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, ExecutionStrategy, Exit, Layer, Scope, Stream, TestClock } from "effect"
-import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
 import type { MessageOf } from "../../../src/protocol/Conversation.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { Epoch, type PeerId, RoomId, Seq } from "../../../src/protocol/Ids.ts"
@@ -9,7 +9,7 @@ import { Discovery } from "../../../src/services/Discovery.ts"
 import { MessageQueues } from "../../../src/services/MessageQueues.ts"
 import { BeatChannel } from "../../../src/services/network/BeatChannel.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 import { linksOn } from "../links/linkNodes.ts"
 
 const join = Effect.fnUntraced(function*(lan: VirtualLan.VirtualLan, n: number, cluster = "test", incarnation = 0) {

@@ -1,13 +1,13 @@
 /** UDP links on a virtual LAN: the effects of cuts and crashes, and determinism. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, ExecutionStrategy, Exit, Layer, Scope, Stream } from "effect"
-import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { MessageQueues } from "../../../src/services/MessageQueues.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import { large, probe } from "../../../src/testing/LinkMessages.ts"
-import { idOf } from "../../../src/testing/LinkNodes.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
+import { large, probe } from "../../../src/tools/transportkit/LinkMessages.ts"
+import { idOf } from "../../../src/tools/transportkit/LinkNodes.ts"
 import { linksOn } from "../links/linkNodes.ts"
 
 const join = Effect.fnUntraced(function*(lan: VirtualLan.VirtualLan, n: number) {

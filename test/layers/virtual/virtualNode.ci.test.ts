@@ -1,12 +1,12 @@
 /** Virtual nodes, which users build their own game tests on. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, TestClock } from "effect"
-import { Gather } from "../../../src/games/Gather.ts"
 import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
-import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
-import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
+import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
+import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
 import { slow } from "../../setup/slow.ts"
 
 const status = Effect.flatMap(NodeStatus, (node) => node.status)

@@ -1,10 +1,10 @@
 /** Homes on an internet in memory: peer connections that take time and can be cut, and a meeting server with frames. */
 import { Effect } from "effect"
+import type { Drivers } from "../../../src/browser/webrtc/Bridge.ts"
+import { channelClosed, Kind, type MeetingEvent, type RtcEvent } from "../../../src/browser/webrtc/Driver.ts"
 import { FrameRelay } from "../../../src/core/network/routes/FrameRelay.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { readToServer } from "../../../src/protocol/MeetFrames.ts"
-import type { Drivers } from "../../../src/webrtc/Bridge.ts"
-import { channelClosed, Kind, type MeetingEvent, type RtcEvent } from "../../../src/webrtc/Driver.ts"
 import { Bottleneck } from "./bottleneck.ts"
 
 /** The one-way delay between any two machines. */

@@ -1,6 +1,6 @@
 /** A Nostr relay in memory and in virtual time, and the default policies of well-known relays. */
 import { Effect } from "effect"
-import * as DriverClock from "../../../src/layers/webrtc/DriverClock.ts"
+import * as DriverClock from "../../../src/layers/network/webrtc/DriverClock.ts"
 
 export interface NostrEvent {
   readonly id: string

@@ -12,23 +12,23 @@ export const mutants: ReadonlyArray<Mutant<string>> = [
   mutant(
     "the encryption of signals",
     "a meeting server sees no names, ids or candidates",
-    edit("layers/webrtc/MeetingCipher.ts", "Envelope.seal(key, padded, randomBytes)", "padded"),
-    edit("layers/webrtc/MeetingCipher.ts", "Envelope.open(key, sealed)", "sealed")
+    edit("layers/network/webrtc/MeetingCipher.ts", "Envelope.seal(key, padded, randomBytes)", "padded"),
+    edit("layers/network/webrtc/MeetingCipher.ts", "Envelope.open(key, sealed)", "sealed")
   ),
   mutant(
     "dropping replayed signals",
     "a meeting server cannot replay, alter or invent a message",
-    edit("layers/webrtc/MeetingOver.ts", "!delivered.accept(message.number)", "false")
+    edit("layers/network/webrtc/MeetingOver.ts", "!delivered.accept(message.number)", "false")
   ),
   mutant(
     "forwarding signals through the mesh",
     "a meeting server is not needed to restore a link, even after a long outage",
-    edit("layers/webrtc/MeetingOver.ts", "forwarded.accept(message.number)", "false")
+    edit("layers/network/webrtc/MeetingOver.ts", "forwarded.accept(message.number)", "false")
   ),
   mutant(
     "the limit on negotiations",
     "negotiations are limited for each endpoint and in total, and expire",
-    edit("layers/webrtc/RtcEndpoint.ts", "if (oldest !== null) this.cancel(oldest)", "")
+    edit("layers/network/webrtc/RtcEndpoint.ts", "if (oldest !== null) this.cancel(oldest)", "")
   ),
   mutant(
     "copying heartbeats to a spare route",
@@ -48,11 +48,11 @@ export const mutants: ReadonlyArray<Mutant<string>> = [
   mutant(
     "checking the relays when a peer is cut off",
     "the side that answered changes its address, without frames",
-    edit("layers/webrtc/RtcEndpoint.ts", "Complete.ofMeeting(this.meeting).check()", "")
+    edit("layers/network/webrtc/RtcEndpoint.ts", "Complete.ofMeeting(this.meeting).check()", "")
   ),
   mutant(
     "authenticating a session's later connections",
     "another invited node cannot add a connection to a session",
-    edit("layers/webrtc/RtcConnections.ts", "this.keys?.verify(number, sdp, proof) !== true", "false")
+    edit("layers/network/webrtc/RtcConnections.ts", "this.keys?.verify(number, sdp, proof) !== true", "false")
   )
 ]

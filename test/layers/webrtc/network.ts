@@ -1,23 +1,6 @@
 /** WebRTC and a meeting server in memory, and the wiring that runs the link suite over any drivers. */
 import { Effect, Layer, Queue, type Scope } from "effect"
-import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
-import * as DiscoveryMeeting from "../../../src/layers/webrtc/DiscoveryMeeting.ts"
-import * as Endpoints from "../../../src/layers/webrtc/Endpoints.ts"
-import * as MeetingOver from "../../../src/layers/webrtc/MeetingOver.ts"
-import * as PeerLinksWebRtc from "../../../src/layers/webrtc/PeerLinksWebRtc.ts"
-import * as RtcEndpoint from "../../../src/layers/webrtc/RtcEndpoint.ts"
-import type { RtcStream } from "../../../src/layers/webrtc/RtcStream.ts"
-import * as Invitation from "../../../src/protocol/Invitation.ts"
-import type { NetworkReport } from "../../../src/protocol/NetworkReport.ts"
-import { MessageQueues } from "../../../src/services/MessageQueues.ts"
-import { Meeting } from "../../../src/services/network/Meeting.ts"
-import { Application } from "../../../src/services/node/Application.ts"
-import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { PeerLinks } from "../../../src/services/PeerLinks.ts"
-import { idOf, RawConnection, type Wiring } from "../../../src/testing/LinkNodes.ts"
-import type { Drivers } from "../../../src/webrtc/Bridge.ts"
+import type { Drivers } from "../../../src/browser/webrtc/Bridge.ts"
 import type {
   MeetingDriver,
   MeetingEvent,
@@ -25,7 +8,24 @@ import type {
   RtcCommand,
   RtcDriver,
   RtcEvent
-} from "../../../src/webrtc/Driver.ts"
+} from "../../../src/browser/webrtc/Driver.ts"
+import * as BeatChannelNone from "../../../src/layers/network/health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
+import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
+import * as DiscoveryMeeting from "../../../src/layers/network/webrtc/DiscoveryMeeting.ts"
+import * as Endpoints from "../../../src/layers/network/webrtc/Endpoints.ts"
+import * as MeetingOver from "../../../src/layers/network/webrtc/MeetingOver.ts"
+import * as PeerLinksWebRtc from "../../../src/layers/network/webrtc/PeerLinksWebRtc.ts"
+import * as RtcEndpoint from "../../../src/layers/network/webrtc/RtcEndpoint.ts"
+import type { RtcStream } from "../../../src/layers/network/webrtc/RtcStream.ts"
+import * as Invitation from "../../../src/protocol/Invitation.ts"
+import type { NetworkReport } from "../../../src/protocol/NetworkReport.ts"
+import { MessageQueues } from "../../../src/services/MessageQueues.ts"
+import { Meeting } from "../../../src/services/network/Meeting.ts"
+import { Application } from "../../../src/services/node/Application.ts"
+import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
+import { PeerLinks } from "../../../src/services/PeerLinks.ts"
+import { idOf, RawConnection, type Wiring } from "../../../src/tools/transportkit/LinkNodes.ts"
 
 export const invitation = Invitation.create((length) => new Uint8Array(length).fill(7))
 

@@ -2,10 +2,10 @@
 import { Effect, type Scope } from "effect"
 import type { YieldWrap } from "effect/Utils"
 import { assert, it } from "vitest"
+import type { Purpose, RelayStatus } from "../../../src/browser/webrtc/Driver.ts"
+import * as Nostr from "../../../src/browser/webrtc/Nostr.ts"
 import { meetingCause } from "../../../src/core/diagnosis/Diagnose.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import type { Purpose, RelayStatus } from "../../../src/webrtc/Driver.ts"
-import * as Nostr from "../../../src/webrtc/Nostr.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { mockRelay, nostrRsRelay, type Policy, strfry } from "./mockRelay.ts"
 
 const test = (

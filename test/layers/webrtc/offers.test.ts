@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { type ConnectionOwner, negotiateMs, RtcConnection } from "../../../src/layers/webrtc/RtcConnection.ts"
+import { type ConnectionOwner, negotiateMs, RtcConnection } from "../../../src/layers/network/webrtc/RtcConnection.ts"
 import { World } from "../../evenings/World.ts"
 
 /** The seconds at which a connection that never opens sends its offer. */

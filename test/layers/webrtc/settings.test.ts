@@ -1,9 +1,9 @@
 /** The checks of relays' URLs, of ICE servers, and of what servers say about themselves. */
 import { assert, expect, it } from "vitest"
+import { readJson } from "../../../src/browser/webrtc/Http.ts"
+import { checkIce } from "../../../src/browser/webrtc/IceCheck.ts"
+import { checkRelays } from "../../../src/browser/webrtc/ServerUrls.ts"
 import { exceededIn } from "../../../src/core/diagnosis/RelayLimits.ts"
-import { readJson } from "../../../src/webrtc/Http.ts"
-import { checkIce } from "../../../src/webrtc/IceCheck.ts"
-import { checkRelays } from "../../../src/webrtc/ServerUrls.ts"
 
 it.each([
   ["stun:a.example:3478?transport=udp", ["stun:a.example:3478"]],

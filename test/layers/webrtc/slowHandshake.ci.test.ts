@@ -1,9 +1,9 @@
 /** What two nodes without a STUN server do and report while their handshake is slow, in virtual time. */
 import { Effect, HashMap, Logger, Option } from "effect"
 import { assert, it } from "vitest"
-import * as DriverClock from "../../../src/layers/webrtc/DriverClock.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import type { MeetingDriver, RtcDriver } from "../../../src/webrtc/Driver.ts"
+import type { MeetingDriver, RtcDriver } from "../../../src/browser/webrtc/Driver.ts"
+import * as DriverClock from "../../../src/layers/network/webrtc/DriverClock.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { inMemory, node, withoutStun } from "./network.ts"
 
 interface Handshake {

@@ -1,7 +1,7 @@
 /** The stream over two data channels: pieces, credit and hints. */
 import { assert, it } from "@effect/vitest"
-import { messageBytesMax, RtcStream, windowBytes } from "../../../src/layers/webrtc/RtcStream.ts"
-import { Kind } from "../../../src/webrtc/Driver.ts"
+import { Kind } from "../../../src/browser/webrtc/Driver.ts"
+import { messageBytesMax, RtcStream, windowBytes } from "../../../src/layers/network/webrtc/RtcStream.ts"
 
 const side = () => {
   const sent = { message: [] as Array<Uint8Array>, hint: [] as Array<Uint8Array> }

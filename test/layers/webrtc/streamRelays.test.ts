@@ -2,9 +2,9 @@
 import { createHmac } from "node:crypto"
 import { crc32 } from "node:zlib"
 import { assert, describe, it } from "vitest"
-import { withholding } from "../../../src/layers/webrtc/PublicCandidates.ts"
-import { repairTieBreaker } from "../../../src/layers/webrtc/Stun.ts"
-import type { RtcDriver, RtcEvent } from "../../../src/webrtc/Driver.ts"
+import type { RtcDriver, RtcEvent } from "../../../src/browser/webrtc/Driver.ts"
+import { withholding } from "../../../src/layers/network/webrtc/PublicCandidates.ts"
+import { repairTieBreaker } from "../../../src/layers/network/webrtc/Stun.ts"
 import { fc } from "../../setup/chance.ts"
 
 /** Appends an attribute of this size, whose value may depend on what comes before it. */

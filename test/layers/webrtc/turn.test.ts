@@ -4,12 +4,12 @@ import { Effect } from "effect"
 import { createSocket } from "node:dgram"
 import { once } from "node:events"
 import { type AddressInfo, createServer } from "node:net"
-import * as NodeIceServers from "../../../src/layers/webrtc/NodeIceServers.ts"
-import { splitter } from "../../../src/layers/webrtc/TurnTunnel.ts"
-import type { IceServer, MeetingEvent, RtcCommand, RtcDriver, RtcEvent } from "../../../src/webrtc/Driver.ts"
-import * as IceServers from "../../../src/webrtc/IceServers.ts"
-import * as RelayOnly from "../../../src/webrtc/RelayOnly.ts"
-import { parse } from "../../../src/webrtc/TurnCredentials.ts"
+import type { IceServer, MeetingEvent, RtcCommand, RtcDriver, RtcEvent } from "../../../src/browser/webrtc/Driver.ts"
+import * as IceServers from "../../../src/browser/webrtc/IceServers.ts"
+import * as RelayOnly from "../../../src/browser/webrtc/RelayOnly.ts"
+import { parse } from "../../../src/browser/webrtc/TurnCredentials.ts"
+import * as NodeIceServers from "../../../src/layers/network/webrtc/NodeIceServers.ts"
+import { splitter } from "../../../src/layers/network/webrtc/TurnTunnel.ts"
 
 afterEach(() => {
   vi.useRealTimers()

@@ -1,7 +1,7 @@
 import { createSocket, type RemoteInfo } from "node:dgram"
 import { on, once } from "node:events"
 import { assert, it, onTestFinished } from "vitest"
-import { TurnGate } from "../../../src/layers/webrtc/TurnGate.ts"
+import { TurnGate } from "../../../src/layers/network/webrtc/TurnGate.ts"
 
 const bound = async (address: string) => {
   const socket = createSocket("udp4")

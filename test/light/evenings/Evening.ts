@@ -1,6 +1,6 @@
 /** A random evening of a large party: tabs join, hide, freeze, close, crash and return while everybody plays. */
 import { define } from "../../../src/games/Game.ts"
-import type { Chance } from "../../../src/simulation/time/Chance.ts"
+import type { Chance } from "../../../src/tools/simulation/time/Chance.ts"
 import { type Classroom, inClassroom, ledgerGame } from "../Classroom.ts"
 import { Audit, type Player } from "./Audit.ts"
 

@@ -31,7 +31,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the notice after a takeover",
-    edits: [edit("client/RoomNotices.ts", "output._tag === \"set-back\"", "false")],
+    edits: [edit("browser/client/RoomNotices.ts", "output._tag === \"set-back\"", "false")],
     scenario,
     caughtBy: /^told:/
   },

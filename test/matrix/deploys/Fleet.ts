@@ -1,5 +1,5 @@
 /** The nodes of a history, with the edition that each has installed, and the faults that strike them. */
-import type { Chance } from "../../../src/simulation/time/Chance.ts"
+import type { Chance } from "../../../src/tools/simulation/time/Chance.ts"
 import { isGateway } from "../harness/Driver.ts"
 import type { Stage } from "../ways.ts"
 import { type Edition, firstEdition, gameOf } from "./game.ts"

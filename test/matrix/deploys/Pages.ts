@@ -1,5 +1,5 @@
 /** The players' pages, which behave like an app's: they wait during an update, and reload when they are outdated. */
-import type { ClientError, Room } from "../../../src/client/index.ts"
+import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import { roomName } from "../harness/Running.ts"
 import type { Stage } from "../ways.ts"
 import { type Edition, firstEdition, gameOf } from "./game.ts"

@@ -1,5 +1,5 @@
 /** Seeded histories that mix deploys with kills, cuts and a sleeping room, while the players keep moving. */
-import { Chance } from "../../../src/simulation/time/Chance.ts"
+import { Chance } from "../../../src/tools/simulation/time/Chance.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { modes, type Way } from "../modes.ts"
 import { audited, type Options, type Story } from "../ways.ts"

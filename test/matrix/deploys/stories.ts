@@ -1,7 +1,7 @@
 /** Scripted stories for the bugs that seeded histories have found. Each has a mutant that brings its bug back. */
 import { Schema } from "effect"
 import assert from "node:assert/strict"
-import type { Room } from "../../../src/client/index.ts"
+import type { Room } from "../../../src/browser/client/index.ts"
 import * as ActionQueue from "../../../src/core/client/session/ActionQueue.ts"
 import type { Seq } from "../../../src/protocol/Ids.ts"
 import { emptyRoomMs } from "../../../src/protocol/Limits.ts"

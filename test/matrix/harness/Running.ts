@@ -1,8 +1,8 @@
 /** A running game: everything that a story can do to its nodes, its network and its players' pages. */
 import type { Context } from "effect"
-import type { ClientError, Room } from "../../../src/client/index.ts"
+import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
-import type { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import type { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemory.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"

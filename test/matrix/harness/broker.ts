@@ -1,9 +1,9 @@
 /** A broker in memory and in virtual time. The drivers for NATS and RabbitMQ have their own tests, in test/broker. */
 import { Effect, Layer } from "effect"
-import * as DiscoveryBroker from "../../../src/layers/broker/DiscoveryBroker.ts"
-import * as PeerLinksBroker from "../../../src/layers/broker/PeerLinksBroker.ts"
-import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
-import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
+import * as DiscoveryBroker from "../../../src/layers/network/broker/DiscoveryBroker.ts"
+import * as PeerLinksBroker from "../../../src/layers/network/broker/PeerLinksBroker.ts"
+import * as BeatChannelNone from "../../../src/layers/network/health/BeatChannelNone.ts"
+import type { VirtualLan } from "../../../src/layers/node/virtual/VirtualLan.ts"
 import { Broker, type SubjectTaker } from "../../../src/services/network/Broker.ts"
 import type { Thread, World } from "../../evenings/World.ts"
 import type { Cuts } from "./Cuts.ts"

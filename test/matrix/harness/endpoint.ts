@@ -1,5 +1,5 @@
 /** A client's WebSocket to one node. Like TCP, it stalls during a cut and is reset when the process ends. */
-import type { Endpoint } from "../../../src/client/index.ts"
+import type { Endpoint } from "../../../src/browser/client/index.ts"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import type { Screens } from "../../../src/services/clients/Screens.ts"
 import type { Thread, World } from "../../evenings/World.ts"

@@ -1,5 +1,5 @@
 /** Browser tabs. Each player's tab is a node with that player's name. */
-import type { Room, TabStatus } from "../../../src/client/index.ts"
+import type { Room, TabStatus } from "../../../src/browser/client/index.ts"
 import { Browser } from "../../evenings/Browser.ts"
 import { internetIn, Tab } from "../../evenings/Tab.ts"
 import type { World } from "../../evenings/World.ts"

@@ -1,6 +1,6 @@
 /** A backup is taken from one installation and restored into another, to which the players return with their browsers. */
 import { assert, it } from "vitest"
-import type { Room } from "../../../src/client/index.ts"
+import type { Room } from "../../../src/browser/client/index.ts"
 import type { Running } from "../harness/Running.ts"
 import type { Rules, State } from "../ledger/game.ts"
 import type { Way } from "../modes.ts"

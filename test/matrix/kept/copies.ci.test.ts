@@ -1,7 +1,7 @@
 /** Somebody puts a copy of a data directory back, so the server repeats an epoch with other play. */
 import { assert, it } from "vitest"
-import { SimulatedDisk } from "../../../src/simulation/SimulatedDisk.ts"
-import { Substitutes } from "../../../src/simulation/Substitutes.ts"
+import { SimulatedDisk } from "../../../src/tools/simulation/SimulatedDisk.ts"
+import { Substitutes } from "../../../src/tools/simulation/Substitutes.ts"
 import { copyOf } from "../../layers/journal/disks.ts"
 import { story } from "../ways.ts"
 import { asServers, gameOf, movesIn, play } from "./stage.ts"

@@ -1,6 +1,6 @@
 /** What the stories about rollbacks, forgotten migrations and backups share. */
 import { Layer } from "effect"
-import type { ClientError, Room } from "../../../src/client/index.ts"
+import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import { Deployment } from "../../../src/services/host/RuleErrors.ts"
 import * as DiskHealth from "../../../src/services/storage/DiskHealth.ts"
 import type { Release } from "../harness/Driver.ts"

@@ -1,6 +1,6 @@
 /** Players who see only what is near. Every view and every frame of theirs is checked. */
 import assert from "node:assert/strict"
-import { type Room, simulateNetwork } from "../../../src/client/index.ts"
+import { type Room, simulateNetwork } from "../../../src/browser/client/index.ts"
 import type { World } from "../../evenings/World.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import type { Running } from "../harness/Running.ts"

@@ -1,6 +1,6 @@
 /** A seeded run in which players search, cancel and vanish through two gateways. */
 import { assert } from "vitest"
-import type { ClientError, Room } from "../../../src/client/index.ts"
+import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import { reservedForMs } from "../../../src/core/room/QuickMatch.ts"
 import { story } from "../ways.ts"
 import { hooks, lobbies } from "./stories.ts"

@@ -1,6 +1,6 @@
 /** Stories about players who wait for a quick match. */
 import assert from "node:assert/strict"
-import type { Room } from "../../../src/client/index.ts"
+import type { Room } from "../../../src/browser/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
 import { market, shop } from "../../backend/shop.ts"
 import type { World } from "../../evenings/World.ts"

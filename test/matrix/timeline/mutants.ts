@@ -41,7 +41,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   mutant(
     "stopping a rerun at a refusal",
     rerun,
-    "layers/inspection/Rerunning.ts",
+    "layers/http/inspection/Rerunning.ts",
     "refusalAt(timeline, seq) !== undefined",
     "false"
   )

@@ -1,7 +1,7 @@
 /** Stories about the inspector's controls, with a small game whose state lists all that its rules have heard. */
 import { Schema } from "effect"
 import assert from "node:assert/strict"
-import type { Room } from "../../../src/client/index.ts"
+import type { Room } from "../../../src/browser/client/index.ts"
 import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/games/index.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { devStory } from "./devServer.ts"

@@ -6,7 +6,7 @@ const idleness = "core/cluster/Idleness.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "excusing the silence of idle peers",
-    edits: [edit("layers/health/FailureDetectorBeats.ts", `state.isPatient = idle === "patient"`, "")],
+    edits: [edit("layers/network/health/FailureDetectorBeats.ts", `state.isPatient = idle === "patient"`, "")],
     scenario: "an idle cluster sends few messages, and stays undisturbed",
     caughtBy: /^undisturbed:/
   },
@@ -22,13 +22,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "stopping a patient follower's election timer",
-    edits: [edit("layers/raft/RaftLogLinks.ts", "isExcused() ? Effect.void", "false ? Effect.void")],
+    edits: [edit("layers/consensus/raft/RaftLogLinks.ts", "isExcused() ? Effect.void", "false ? Effect.void")],
     scenario: "a follower stays patient while its leader is slow, even if it is not slow itself",
     caughtBy: /^undisturbed:/
   },
   {
     lacks: "waking when the storage hangs",
-    edits: [edit("layers/runner/Storing.ts", "nowMs() - askedMs > slowAfterMs", "false")],
+    edits: [edit("layers/cluster/runner/Storing.ts", "nowMs() - askedMs > slowAfterMs", "false")],
     scenario: "runners that have become idle keep their leases when the database hangs",
     caughtBy: /^lease:/
   },

@@ -1,6 +1,6 @@
 /** The mutants of a runner cluster. Each is caught by the oracles of `ShardedSimulation` in a scripted scenario. */
-import { between, type Partition } from "../../../src/simulation/sharded/Partition.ts"
-import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
+import { between, type Partition } from "../../../src/tools/simulation/sharded/Partition.ts"
+import type { Script, ScriptedFault } from "../../../src/tools/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import { mutants as ofVersions, type Scenario } from "./versions.ts"
 
@@ -65,7 +65,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the standby's fence",
     edits: [
       edit(
-        "layers/runner/Standby.ts",
+        "layers/cluster/runner/Standby.ts",
         "return lock != null && lock.epoch === epoch && this.locks.peerOf(lock.owner) === from",
         "return true"
       )
@@ -107,7 +107,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "showing only states that are in the journal (`ack`)",
-    edits: [edit("layers/runner/Replication.ts", "!this.context.waitsForJournal", "true")],
+    edits: [edit("layers/cluster/runner/Replication.ts", "!this.context.waitsForJournal", "true")],
     scenario: script(1, [{ kind: "no-storage", side: [A], atMs: 2_000, forMs: 4_000 }, kill(A, 2_600, 100)], {
       journalSync: "ack",
       rooms: 2
@@ -116,14 +116,14 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "resuming from the standby's copy",
-    edits: [edit("layers/runner/Shards.ts", `cause === "start" ? []`, "true ? []")],
+    edits: [edit("layers/cluster/runner/Shards.ts", `cause === "start" ? []`, "true ? []")],
     scenario: script(2, [kill(A, readyMs)]),
     caughtBy: /^nothing lost:/
   },
   {
     lacks: "a gateway resubscribing to a room that has moved",
     edits: [edit(
-      "layers/gateway/AttachedRooms.ts",
+      "layers/cluster/gateway/AttachedRooms.ts",
       "this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || isSilent",
       "false"
     )],

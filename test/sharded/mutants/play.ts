@@ -1,5 +1,5 @@
 /** Runs a scenario in the simulated runner cluster. */
-import * as ShardedSimulation from "../../../src/simulation/sharded/ShardedSimulation.ts"
+import * as ShardedSimulation from "../../../src/tools/simulation/sharded/ShardedSimulation.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { backendStories } from "../backend.ts"
 import { histories } from "../histories.ts"

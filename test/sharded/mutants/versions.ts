@@ -1,5 +1,5 @@
 /** The mutants of upgrades and sleeping rooms on runners. */
-import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
+import type { Script, ScriptedFault } from "../../../src/tools/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { backendStories } from "../backend.ts"
 import type { histories } from "../histories.ts"
@@ -115,7 +115,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "scrubbing after a snapshot that hides a backend's deletion",
     "every voter scrubs its disk, even one that learns of the deletion from a snapshot",
-    edit("layers/raft/RaftNode.ts", "|| write.snapshot.index > this.lastSnapshot", "")
+    edit("layers/consensus/raft/RaftNode.ts", "|| write.snapshot.index > this.lastSnapshot", "")
   ),
   inStory(
     "treating a backend's new room as a claim",
@@ -124,7 +124,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   ),
   {
     lacks: "waiting for the standby before a seal is stored",
-    edits: [edit("layers/runner/HostedRoom.ts", "shard.isReplicated(state.room)", "true")],
+    edits: [edit("layers/cluster/runner/HostedRoom.ts", "shard.isReplicated(state.room)", "true")],
     // The standby never hears of the seal, and takes over a room that version 2 has opened.
     scenario: script(3, [
       deploy(2, 500),
@@ -138,7 +138,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the mark of a room that has moved",
     edits: [
-      edit("layers/runner/RoomJournal.ts", "rows.at(-1)?.epoch === movedEpoch", "false"),
+      edit("layers/cluster/runner/RoomJournal.ts", "rows.at(-1)?.epoch === movedEpoch", "false"),
       edit("core/cluster/Store.ts", "this.keep(key, markOf(", "void (markOf(")
     ],
     // The rows that a room leaves behind then count as a second room of its name.
@@ -153,7 +153,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "waking a room for its deadline",
-    edits: [edit("layers/runner/Alarms.ts", "yield* wakeDue(group)", "void 0")],
+    edits: [edit("layers/cluster/runner/Alarms.ts", "yield* wakeDue(group)", "void 0")],
     scenario: script(1, [{ kind: "no-storage", side: [0], atMs: 25_000, forMs: 10 }]),
     caughtBy: /^deadlines fire:/
   },

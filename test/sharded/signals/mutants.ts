@@ -2,8 +2,8 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./play.ts"
 
-const storing = "layers/runner/Storing.ts"
-const view = "layers/gateway/GatewayView.ts"
+const storing = "layers/cluster/runner/Storing.ts"
+const view = "layers/cluster/gateway/GatewayView.ts"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -32,13 +32,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a runner's readiness depending on its storage",
-    edits: [edit("layers/runner/RunnerEngine.ts", "notReady: trouble !== null", "notReady: false")],
+    edits: [edit("layers/cluster/runner/RunnerEngine.ts", "notReady: trouble !== null", "notReady: false")],
     scenario: "failing writes of an idle runner",
     caughtBy: /^shown: the runner's readiness/
   },
   {
     lacks: "a gateway's readiness depending on its runners",
-    edits: [edit("layers/gateway/GatewayEngine.ts", "problems.includes(null)", "true")],
+    edits: [edit("layers/cluster/gateway/GatewayEngine.ts", "problems.includes(null)", "true")],
     scenario: "failing writes of an idle runner",
     caughtBy: /^shown: the gateway's readiness/
   },
@@ -50,16 +50,16 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "sparing the rooms that play on",
-    edits: [edit("layers/gateway/AttachedRooms.ts", "last.atMs < sinceMs", "true")],
+    edits: [edit("layers/cluster/gateway/AttachedRooms.ts", "last.atMs < sinceMs", "true")],
     scenario: "a room that cannot open",
     caughtBy: /^clear: a running room/
   },
   {
     lacks: "the outage allowance of a runner that is only a standby",
     edits: [
-      edit("layers/runner/Standby.ts", "if (rooms.length > 0) this.context", "if (false) this.context"),
+      edit("layers/cluster/runner/Standby.ts", "if (rooms.length > 0) this.context", "if (false) this.context"),
       edit(
-        "layers/runner/Standby.ts",
+        "layers/cluster/runner/Standby.ts",
         "this.context.membership.isUsed = true\n        if (this.copies",
         "if (this.copies"
       )
@@ -75,7 +75,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "holding back actions whose writes keep being rejected",
-    edits: [edit("layers/runner/HostedRoom.ts", "this.isRejected || ", "")],
+    edits: [edit("layers/cluster/runner/HostedRoom.ts", "this.isRejected || ", "")],
     scenario: "a working storage that rejects a room's rows",
     caughtBy: /^shown: a waiting move/
   },

@@ -1,7 +1,7 @@
 /** Five empty runners list each other and start at once, while their network is cut at random. */
 import { Effect, Logger, LogLevel, Random } from "effect"
 import { assert, test } from "vitest"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { freshSeeds } from "../../setup/soak.ts"
 import { eventually, machines, voting } from "./machines.ts"
 

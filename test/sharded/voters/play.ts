@@ -1,6 +1,6 @@
 /** Runs a scenario of the voters, and returns its finding or null. */
 import { Effect, Logger, LogLevel, type Scope } from "effect"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { scenarios } from "./scenarios.ts"
 import { situations } from "./situations.ts"

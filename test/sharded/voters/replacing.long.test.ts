@@ -1,7 +1,7 @@
 import { assert, test } from "vitest"
-import { between } from "../../../src/simulation/sharded/Partition.ts"
-import type { Script } from "../../../src/simulation/sharded/Script.ts"
-import * as ShardedSimulation from "../../../src/simulation/sharded/ShardedSimulation.ts"
+import { between } from "../../../src/tools/simulation/sharded/Partition.ts"
+import type { Script } from "../../../src/tools/simulation/sharded/Script.ts"
+import * as ShardedSimulation from "../../../src/tools/simulation/sharded/ShardedSimulation.ts"
 import { play, type Scenario } from "./play.ts"
 import { scenarios } from "./scenarios.ts"
 

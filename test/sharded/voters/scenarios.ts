@@ -2,8 +2,8 @@
 import { Effect, type Scope } from "effect"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../src/core/raft/Entry.ts"
-import { Disk } from "../../../src/layers/raft/RaftStorageMemory.ts"
-import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
+import { Disk } from "../../../src/layers/consensus/raft/RaftStorageMemory.ts"
+import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { check, eventually, machines, voting } from "./machines.ts"
 import { twins } from "./twins.ts"
 

@@ -4,7 +4,7 @@ import * as Leading from "../../../src/core/cluster/voters/Leading.ts"
 import { isBecomingVoter } from "../../../src/core/cluster/voters/Overview.ts"
 import { entryOf } from "../../../src/core/cluster/voters/Roster.ts"
 import { initial } from "../../../src/core/raft/Configuration.ts"
-import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
+import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { GroupId } from "../../../src/protocol/Ids.ts"
 import type { LogReport, Presence, Runner } from "../../../src/protocol/Voters.ts"
 

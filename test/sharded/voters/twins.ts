@@ -1,10 +1,10 @@
 /** Runners with random ids that share a database, and find another member at their own address. */
 import { Context, Effect, Layer, Option } from "effect"
-import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
+import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { ClusterStorage } from "../../../src/services/cluster/ClusterStorage.ts"
 import { Organs } from "../../../src/services/node/Organs.ts"
-import { VirtualDatabase } from "../../../src/simulation/sharded/VirtualDatabase.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { VirtualDatabase } from "../../../src/tools/simulation/sharded/VirtualDatabase.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { bot, fleet, game, settle } from "../fleet.ts"
 import { check } from "./machines.ts"
 

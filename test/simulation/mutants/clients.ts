@@ -63,7 +63,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "loss notices",
     edits: [
       edit(
-        "layers/ticking/UndonePlay.ts",
+        "layers/host/ticking/UndonePlay.ts",
         "notices.unsafeOffer({ _tag: \"lost\", room, lost })",
         ""
       )
@@ -112,7 +112,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "restarting the audit of inputs in another lineage",
     edits: [
       edit(
-        "layers/sessions/SeatAudit.ts",
+        "layers/clients/sessions/SeatAudit.ts",
         "!(continues(before, view) && this.wasHere && isHere)",
         "!(continues(before, before) && this.wasHere && isHere)"
       )

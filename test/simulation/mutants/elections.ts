@@ -69,7 +69,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "storing an accepted epoch before acting on it",
     edits: [
       edit(
-        "layers/election/BullyDriver.ts",
+        "layers/consensus/election/BullyDriver.ts",
         "Effect.orDie(identity.accept(reign))",
         "Effect.fork(identity.accept(reign))"
       )

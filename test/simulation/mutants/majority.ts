@@ -57,7 +57,7 @@ export const majority: ReadonlyArray<Mutant<Rule>> = [
   },
   {
     lacks: "waiting for the stored members after a restart without a Raft log",
-    edits: [edit("layers/group/GroupFollowing.ts", "stake !== undefined", "false")],
+    edits: [edit("layers/consensus/group/GroupFollowing.ts", "stake !== undefined", "false")],
     scenario: { rule: "restart" },
     caughtBy: /^majority: .*alone/
   }

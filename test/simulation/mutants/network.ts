@@ -7,7 +7,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the checksum and validation of heartbeats",
     edits: [
       edit(
-        "layers/health/BeatIntake.ts",
+        "layers/network/health/BeatIntake.ts",
         "if (length < 0 || viewOf(datagram).getUint32(length) !== crc32c(datagram, length)) return null",
         "if (length < 0 || crc32c(datagram, 0) === length) return null"
       ),
@@ -82,7 +82,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "relaying links through other nodes",
     edits: [
       edit(
-        "layers/links/LinkRelay.ts",
+        "layers/network/links/LinkRelay.ts",
         "if (at < 1 || way[at - 1] !== through) return",
         "if (at < way.length - 1 || way[at - 1] !== through) return"
       )
@@ -93,7 +93,11 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "dialling the new address of a peer that has moved",
     edits: [
-      edit("layers/links/DialTargets.ts", "=> `${expected} ${address} ${port}`", "=> `${expected ?? address} ${port}`")
+      edit(
+        "layers/network/links/DialTargets.ts",
+        "=> `${expected} ${address} ${port}`",
+        "=> `${expected ?? address} ${port}`"
+      )
     ],
     scenario: {
       nodes: 2,
@@ -106,7 +110,11 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "replacing a link whose local address is gone",
     edits: [
-      edit("layers/links/LinkMesh.ts", "!isOwn(ends.here)) this.makeStale", "ends.here === \"\") this.makeStale")
+      edit(
+        "layers/network/links/LinkMesh.ts",
+        "!isOwn(ends.here)) this.makeStale",
+        "ends.here === \"\") this.makeStale"
+      )
     ],
     // The link moves to a second network, which then disappears.
     scenario: {

@@ -2,7 +2,7 @@
  * Mutants on wide-area paths. Oracles allow more time there, so each one whose deadline grows must still catch a mutant
  * that it catches on a LAN.
  */
-import type { Paths } from "../../../src/simulation/Paths.ts"
+import type { Paths } from "../../../src/tools/simulation/Paths.ts"
 import type { Mutant } from "../../mutation/Mutant.ts"
 import { clients } from "./clients.ts"
 import { elections } from "./elections.ts"

@@ -1,6 +1,6 @@
 /** Runs a scenario in the cluster simulator. */
 import { games } from "../../../src/games/index.ts"
-import * as Simulation from "../../../src/simulation/Simulation.ts"
+import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
 import { scribbling } from "../../actions/notebook.ts"
 import { market } from "../../backend/shop.ts"
 import { idleTally } from "../../cluster/tally.ts"

@@ -1,7 +1,7 @@
 /** A short notation for scripted scenarios of the cluster simulator. */
-import type { Fault } from "../../../src/simulation/faults/Fault.ts"
-import type { Script, ScriptedFault } from "../../../src/simulation/faults/Script.ts"
-import type { Settings } from "../../../src/simulation/Simulation.ts"
+import type { Fault } from "../../../src/tools/simulation/faults/Fault.ts"
+import type { Script, ScriptedFault } from "../../../src/tools/simulation/faults/Script.ts"
+import type { Settings } from "../../../src/tools/simulation/Simulation.ts"
 
 type Options = Pick<Settings, "nodes" | "players" | "transport" | "mode" | "election" | "quorum" | "preempt" | "room">
 

@@ -1,5 +1,5 @@
 /** Mutants of the rules for stored matches, undone play and copied data directories. */
-import type { Fault } from "../../../src/simulation/faults/Fault.ts"
+import type { Fault } from "../../../src/tools/simulation/faults/Fault.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import { A, at, B, C, crash, hangDisk, partition, type Scenario } from "./scenario.ts"
 
@@ -24,7 +24,7 @@ const storedMeetsLarger: Scenario = {
 export const stored: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "a stored match replacing one that has only just begun",
-    edits: [edit("layers/ticking/Syncing.ts", "displaces(stored, own, justBegunSeq(game.tickRate))", "false")],
+    edits: [edit("layers/host/ticking/Syncing.ts", "displaces(stored, own, justBegunSeq(game.tickRate))", "false")],
     scenario: {
       nodes: 2,
       disks: "ack",
@@ -62,7 +62,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "noticing that stored play is undone",
-    edits: [edit("layers/ticking/ReplicaJournal.ts", "replaced !== null", "false")],
+    edits: [edit("layers/host/ticking/ReplicaJournal.ts", "replaced !== null", "false")],
     scenario: staleNodePlaysAlone,
     caughtBy: /^reported:/
   },
@@ -74,13 +74,15 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "logging undone play",
-    edits: [edit("layers/ticking/UndonePlay.ts", "run(Effect.annotateLogs(line,", "void (Effect.annotateLogs(line,")],
+    edits: [
+      edit("layers/host/ticking/UndonePlay.ts", "run(Effect.annotateLogs(line,", "void (Effect.annotateLogs(line,")
+    ],
     scenario: { durationMs: 3_400, faults: [at(800, partition([C], 800))] },
     caughtBy: /^reported: .*without a log/
   },
   {
     lacks: "a nonce that tells apart two copies that host the same epoch",
-    edits: [edit("layers/ticking/ChangingRules.ts", "nonce: freshNonce()", "nonce: 0")],
+    edits: [edit("layers/host/ticking/ChangingRules.ts", "nonce: freshNonce()", "nonce: 0")],
     scenario: {
       game: "idleTally",
       quorum: true,
@@ -92,19 +94,19 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "dialling an address that announces the node's own id",
-    edits: [edit("layers/links/LinkDialer.ts", "target.found === peerId", "true")],
+    edits: [edit("layers/network/links/LinkDialer.ts", "target.found === peerId", "true")],
     scenario: { nodes: 1, durationMs: 5_000, faults: [at(600, copy(A, false))] },
     caughtBy: /^twins: .*both still run/
   },
   {
     lacks: "stopping only the twin that started later",
-    edits: [edit("layers/links/TwinCheck.ts", "if (!Twins.stops(me, other)) return twinOf(me)", "")],
+    edits: [edit("layers/network/links/TwinCheck.ts", "if (!Twins.stops(me, other)) return twinOf(me)", "")],
     scenario: { nodes: 1, durationMs: 2_000, faults: [at(600, copy(A, false))] },
     caughtBy: /^twins: .*started later/
   },
   {
     lacks: "a peer telling a twin to stop",
-    edits: [edit("layers/links/LinkMesh.ts", "if (isTwin)", "if (false)")],
+    edits: [edit("layers/network/links/LinkMesh.ts", "if (isTwin)", "if (false)")],
     scenario: { nodes: 2, durationMs: 5_000, faults: [at(600, copy(A, true))] },
     caughtBy: /^twins: .*both still run/
   },
@@ -116,21 +118,21 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
         "nowMs - known.sinceMs < answerWithinMs + allowanceMs ? \"pending\" : \"silent\"",
         "\"silent\""
       ),
-      edit("layers/links/Link.ts", "this.owner.answered(this, message.number)", "undefined")
+      edit("layers/network/links/Link.ts", "this.owner.answered(this, message.number)", "undefined")
     ],
     scenario: { nodes: 2, durationMs: 6_000, faults: [at(4_500, copy(A, true))] },
     caughtBy: /^twins: .*in place of/
   },
   {
     lacks: "proof that the linked process still runs before a restart counts as a twin",
-    edits: [edit("layers/links/TwinCheck.ts", "if (finding._tag !== \"overlap\") {", "if (false) {")],
+    edits: [edit("layers/network/links/TwinCheck.ts", "if (finding._tag !== \"overlap\") {", "if (false) {")],
     // B does not hear that A's first process has died.
     scenario: { nodes: 2, durationMs: 2_500, faults: [at(800, partition([A], 40)), at(810, crash(A, 40))] },
     caughtBy: /^alive: .*same id/
   },
   {
     lacks: "dropping the election's backlog after a disk has hung",
-    edits: [edit("layers/election/BullyDriver.ts", "isBehind = hasChanged &&", "isBehind = false &&")],
+    edits: [edit("layers/consensus/election/BullyDriver.ts", "isBehind = hasChanged &&", "isBehind = false &&")],
     // B's disk hangs as it takes over from A. Meanwhile A restarts, and hosts.
     scenario: {
       nodes: 2,

@@ -6,7 +6,7 @@ import type { Introduction } from "../../../protocol/Handshake.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { Founding, LogReport, Presence, Runner, VoterChange, VotersStatus } from "../../../protocol/Voters.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import { Affiliation, type AffiliationService } from "../../links/Affiliation.ts"
+import { Affiliation, type AffiliationService } from "../../network/links/Affiliation.ts"
 
 const conflictPrefix = "two separately founded clusters"
 /** A refused node dials again sooner than this many checks, even in an idle cluster. */

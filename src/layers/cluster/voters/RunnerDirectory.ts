@@ -9,9 +9,9 @@ import { IpAddress, Port } from "../../../protocol/Discovery.ts"
 import { formats } from "../../../protocol/StoredFormat.ts"
 import { RaftStorage } from "../../../services/consensus/RaftStorage.ts"
 import type { Place } from "../../../services/Discovery.ts"
-import { expandHome } from "../../identity/UserPath.ts"
-import * as WholeFile from "../../identity/WholeFile.ts"
-import * as RaftStorageSqlite from "../../raft/RaftStorageSqlite.ts"
+import * as RaftStorageSqlite from "../../consensus/raft/RaftStorageSqlite.ts"
+import { expandHome } from "../../network/identity/UserPath.ts"
+import * as WholeFile from "../../network/identity/WholeFile.ts"
 
 const fileName = "runner.json"
 const fileBytesMax = 4_096

@@ -8,8 +8,8 @@ import { basename, dirname } from "node:path"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { formats } from "../../../protocol/StoredFormat.ts"
 import { Runner } from "../../../protocol/Voters.ts"
-import * as WholeFile from "../../identity/WholeFile.ts"
-import { queued } from "../../queues/HandleEach.ts"
+import * as WholeFile from "../../network/identity/WholeFile.ts"
+import { queued } from "../../network/queues/HandleEach.ts"
 import { KnownVoters } from "./KnownVoters.ts"
 
 const fileBytesMax = 65_536

@@ -7,7 +7,7 @@ import { createHash, randomBytes } from "node:crypto"
 import { type FileHandle, open, rename, rm } from "node:fs/promises"
 import { dirname } from "node:path"
 import { encodingOf } from "../../../core/data/text/TextFile.ts"
-import { syncDirectory } from "../../../layers/identity/WholeFile.ts"
+import { syncDirectory } from "../../../layers/network/identity/WholeFile.ts"
 import { Count, Name } from "../../../protocol/Ids.ts"
 import { formatOfJson, tooNew } from "../../../protocol/StoredFormat.ts"
 

@@ -1,12 +1,12 @@
 /** Tries the STUN and TURN servers, and the URL that hands out credentials. */
 import { Effect, Option } from "effect"
+import type { IceServer, RtcCommand, RtcDriver, RtcEvent, Servers } from "../../../browser/webrtc/Driver.ts"
+import type { Checked } from "../../../browser/webrtc/IceCheck.ts"
+import { answerMs, iceServersOf, probe, turnServersOf } from "../../../browser/webrtc/Probe.ts"
+import * as RelayOnly from "../../../browser/webrtc/RelayOnly.ts"
 import type { NetworkResult } from "../../../core/diagnosis/Checkup.ts"
-import * as NodeProbe from "../../../layers/webrtc/NodeProbe.ts"
-import * as NodeRtc from "../../../layers/webrtc/NodeRtc.ts"
-import type { IceServer, RtcCommand, RtcDriver, RtcEvent, Servers } from "../../../webrtc/Driver.ts"
-import type { Checked } from "../../../webrtc/IceCheck.ts"
-import { answerMs, iceServersOf, probe, turnServersOf } from "../../../webrtc/Probe.ts"
-import * as RelayOnly from "../../../webrtc/RelayOnly.ts"
+import * as NodeProbe from "../../../layers/network/webrtc/NodeProbe.ts"
+import * as NodeRtc from "../../../layers/network/webrtc/NodeRtc.ts"
 import * as Unreachable from "../../cli/Unreachable.ts"
 
 /** Opening a connection through TURN takes about ten round trips. */

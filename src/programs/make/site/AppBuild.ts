@@ -7,9 +7,9 @@ import { createRequire } from "node:module"
 import { join, resolve } from "node:path"
 import type * as Vite from "vite"
 import type { AnyGame } from "../../../games/Game.ts"
-import * as HashedOutput from "../../../vite/HashedOutput.ts"
-import * as ProjectEffect from "../../../vite/ProjectEffect.ts"
-import { browsers } from "../../../vite/Rules.ts"
+import * as HashedOutput from "../../../tools/vite/HashedOutput.ts"
+import * as ProjectEffect from "../../../tools/vite/ProjectEffect.ts"
+import { browsers } from "../../../tools/vite/Rules.ts"
 import { withLoopGuards } from "./LoopGuards.ts"
 
 /** The paths of the entries in the site, and the `code` of the rules' modules without that of packages. */

@@ -3,7 +3,7 @@ import * as Fs from "node:fs"
 import { extname, join } from "node:path"
 import { decodeText } from "../../../core/data/text/TextFile.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import * as Html from "../../../layers/assets/Html.ts"
+import * as Html from "../../../layers/http/assets/Html.ts"
 import { readPage } from "./PageText.ts"
 
 /** The options of `hostless build`. */

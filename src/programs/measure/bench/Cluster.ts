@@ -1,7 +1,7 @@
 /** `hostless bench cluster`: the cost of rooms on runners and gateways, and what happens to them when runners fail. */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option, Struct } from "effect"
-import { Gather } from "../../../games/Gather.ts"
+import { Gather } from "../../../showcase/games/gather/Gather.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Figures from "../../cli/Figures.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"

@@ -5,7 +5,7 @@
 import { Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import { writeFileSync } from "node:fs"
-import { pongRules } from "../../../games/pong/Board.ts"
+import { pongRules } from "../../../showcase/games/pong/Board.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Figures from "../../cli/Figures.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"

@@ -1,8 +1,8 @@
 /**
  * Reads a host change from node statuses: whether every node has completed it, and whether anything was rolled back.
  */
-import { gatherRules } from "../../../games/gather/Field.ts"
 import type { Status } from "../../../protocol/Status.ts"
+import { gatherRules } from "../../../showcase/games/gather/Field.ts"
 
 /** The statuses once every survivor is playing in a newer epoch, or null. */
 export const takenOver = (all: ReadonlyArray<Status | null>, epoch: number): ReadonlyArray<Status> | null => {

@@ -5,7 +5,7 @@
 import { Command, Options } from "@effect/cli"
 import { Console, Duration, Effect } from "effect"
 import { mkdirSync, writeFileSync } from "node:fs"
-import { fileName } from "../../../layers/identity/NodeIdentityKept.ts"
+import { fileName } from "../../../layers/network/identity/NodeIdentityKept.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Figures from "../../cli/Figures.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"

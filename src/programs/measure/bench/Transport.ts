@@ -1,7 +1,7 @@
 /** The transport of a benchmark's nodes: direct links, or a broker that is already running. */
 import { Options } from "@effect/cli"
 import type { Option } from "effect"
-import { parse } from "../../../layers/broker/BrokerUrl.ts"
+import { parse } from "../../../layers/network/broker/BrokerUrl.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"
 
 export const option: Options.Options<Option.Option<string>> = OptionChecks.parsedOption(

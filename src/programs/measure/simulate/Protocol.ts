@@ -1,8 +1,8 @@
 /** Messages between the `simulate` command and its workers, one JSON line each. */
-import type { FaultKind } from "../../../simulation/faults/Fault.ts"
-import type { MoveCount } from "../../../simulation/moves/Survey.ts"
-import type * as Simulation from "../../../simulation/Simulation.ts"
-import type { Violation } from "../../../simulation/Violation.ts"
+import type { FaultKind } from "../../../tools/simulation/faults/Fault.ts"
+import type { MoveCount } from "../../../tools/simulation/moves/Survey.ts"
+import type * as Simulation from "../../../tools/simulation/Simulation.ts"
+import type { Violation } from "../../../tools/simulation/Violation.ts"
 
 /** The settings shared by all runs of a command. A worker receives them once. */
 export interface Setup extends Omit<Simulation.Settings, "seed" | "game" | "upgrade"> {

@@ -1,6 +1,6 @@
 /** Formats the results of a simulation for the terminal. */
 import { readable } from "../../../protocol/Ids.ts"
-import { promises } from "../../../simulation/Violation.ts"
+import { promises } from "../../../tools/simulation/Violation.ts"
 import { counted } from "../../cli/Figures.ts"
 import type { Ink } from "../../cli/Ink.ts"
 import * as Table from "../../cli/Table.ts"

@@ -3,7 +3,7 @@
  * touched. Everything is removed when the scope closes.
  */
 import { Effect, Exit, Random, type Scope } from "effect"
-import { everywhere } from "../../../../layers/sockets/Networks.ts"
+import { everywhere } from "../../../../layers/network/sockets/Networks.ts"
 import * as ChildNode from "../../../cli/ChildNode.ts"
 import { BenchError, type NodePlacement, type Read } from "../NodeProcess.ts"
 import * as Faults from "./Faults.ts"

@@ -1,0 +1,611 @@
+/** The `Room` that `connect` returns: a client with listeners and promises, which changes node without leaving the page. */
+import type { Download } from "../../core/client/session/PieceReader.ts"
+import { playedOf, positionOf, type PositionStore } from "../../core/client/session/Positions.ts"
+import { PositionWriter } from "../../core/client/session/PositionWriter.ts"
+import type { ReceivedView } from "../../core/client/session/Views.ts"
+import { moveProblem } from "../../core/room/context/RuleNames.ts"
+import { optionRulesOf } from "../../core/room/Rules.ts"
+import type { OwnSeat } from "../../core/tab/Joining.ts"
+import type { ContextGame } from "../../games/form/Form.ts"
+import { movesOf } from "../../games/form/Moves.ts"
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import { isShowing } from "../../protocol/RoomName.ts"
+import type { BotLevel, Welcome } from "../../protocol/Session.ts"
+import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
+import type { RoomView } from "../../protocol/View.ts"
+import { Client, type ClientEvents } from "./Client.ts"
+import { ClientError, refusalError } from "./ClientError.ts"
+import { type ContextState, Countdowns } from "./Context.ts"
+import { Events } from "./Events.ts"
+import { farewellOf } from "./Farewell.ts"
+import { Finder } from "./Finder.ts"
+import { Listeners } from "./Listeners.ts"
+import type { Opening, Options } from "./Opening.ts"
+import { OptimisticViews } from "./OptimisticViews.ts"
+import { Orders } from "./Orders.ts"
+import { type Motion, waitingAfterMs } from "./Play.ts"
+import { replaced } from "./QuickSearch.ts"
+import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
+import { withRoom } from "./RoomLink.ts"
+import { gameLinkOf, mismatchOf, NodeAvoidance, otherGame, seekerOf } from "./RoomNode.ts"
+import { RoomNotices } from "./RoomNotices.ts"
+import type { SavedSeat } from "./RoomSession.ts"
+import { contextOf, stateOf } from "./RoomState.ts"
+import { MatchKeeper } from "./saved/MatchKeeper.ts"
+import { invalid, Seating } from "./Seating.ts"
+import { SeatQueue } from "./SeatQueue.ts"
+import { defaultName } from "./Seats.ts"
+import type { NodeInTab, Restart } from "./tab/NodeInTab.ts"
+import type { TabStatus } from "./tab/TabStatus.ts"
+import type { Endpoint, NodeRequest } from "./Transport.ts"
+
+const nextFrame = (draw: () => void): unknown => globalThis.requestAnimationFrame?.(draw) ?? setTimeout(draw, 16)
+
+/**
+ * Calls listeners on each animation frame, for as long as there are any and the room is open. Returns the function that
+ * adds a listener.
+ */
+const frameLoop = (room: Pick<Room, "frame"> & { readonly isClosed: boolean }): Room["onFrame"] => {
+  const frames = new Listeners<Frame<unknown>>()
+  let isDrawing = false
+  const draw = (): void => {
+    isDrawing = !room.isClosed && !frames.isEmpty
+    if (!isDrawing) return
+    nextFrame(draw)
+    frames.emit(room.frame())
+  }
+  return (listener) => {
+    if (!isDrawing) nextFrame(draw)
+    isDrawing = true
+    return frames.add(listener)
+  }
+}
+
+/**
+ * Tells a tab's node which seat is its own player's, and whether that player has played. The node may not hold the
+ * room.
+ */
+class SeatReporter {
+  private own: OwnSeat | null = null
+  private hasInput = false
+
+  constructor(private readonly node: Pick<NodeInTab, "claim" | "willPlay">) {}
+
+  seated(own: OwnSeat): void {
+    this.hasInput = false
+    this.own = own
+    this.node.claim(own)
+  }
+
+  viewed({ acks, room, seats }: RoomView, seat: number | null): void {
+    const { node, own } = this
+    if (own?.room !== room || own.seat !== seat) return
+    // The moderator may have renamed the player.
+    const name = seats[seat]?.profile.name ?? own.name
+    if (name !== own.name) {
+      this.own = { ...own, name }
+      node.claim(this.own)
+    }
+    if (!this.hasInput && (acks[seat]?.[0] ?? 0) > 0) {
+      this.hasInput = true
+      node.willPlay()
+    }
+  }
+}
+
+export interface Setup
+  extends Motion<unknown>, Pick<Options, "game" | "relocate" | "token">, Pick<JoinOptions, "room">
+{
+  readonly spectate?: boolean | "if-full" | undefined
+  readonly keepSeat?: boolean | undefined
+  readonly roomList?: boolean | "lobby" | undefined
+  readonly onProgress?: ((download: Download) => void) | undefined
+}
+
+export class ConnectedRoom implements Room {
+  readonly seating: Seating
+  readonly client: Client
+  readonly finder: Finder
+  readonly notices: RoomNotices
+  readonly queue: SeatQueue
+  readonly keeper: MatchKeeper | null
+  private readonly events: Events
+  private readonly avoidance: NodeAvoidance
+  private readonly position: PositionWriter
+  private readonly optimism: OptimisticViews | undefined
+  readonly updates = new Listeners<void>()
+  readonly moves: ReturnType<typeof movesOf<Promise<void>>>
+  private readonly countdowns: Countdowns
+  state: RoomState & Partial<ContextState<ContextGame>> | null = null
+  private shown: ReceivedView | null = null
+  /** Why reconnecting has failed so far, or why the room was closed. */
+  error: ClientError | null = null
+  isClosed = false
+  /** Settles the pending `connect`, `join` or `watch`. */
+  private arrival: ((error: ClientError | null) => void) | null = null
+  private isRequested = false
+  /** Set if a failed migration has unseated the player, who asks for the seat again when the room continues. */
+  private isSeatOwed = false
+  private framedAtMs: number | null = null
+  private readonly changes = new Listeners<void>()
+  private readonly errors = new Listeners<ClientError>()
+
+  private readonly reporter: SeatReporter | null
+  private readonly unwatchTab: ReadonlyArray<() => void>
+
+  constructor(private readonly setup: Setup, private readonly opening: Opening) {
+    const { clock, seats, tab } = opening
+    const { game } = setup
+    const tokens = () => seats.tokensOf(this.client.session.room!)
+    this.client = new Client(
+      {
+        link: () => this.refresh(),
+        progress: () => this.progressed(),
+        seek: seekerOf(this, opening.nodes, setup.relocate),
+        output: this.handle,
+        error: this.report,
+        resumed: () => {
+          this.enter()
+          this.finder.ask()
+        },
+        refused: (error) => this.end(error)
+      },
+      { read: () => tokens().read(), write: (chain) => tokens().write(chain) },
+      clock,
+      setup.token,
+      (name) => name === game?.name ? game.version : undefined,
+      { roomList: setup.roomList }
+    )
+    if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
+    this.seating = new Seating(this.client, game, seats, setup.room === undefined, setup.keepSeat)
+    this.finder = new Finder(
+      this.client,
+      this.seating,
+      (choose) => this.go(choose),
+      this.report,
+      optionRulesOf(game)?.defaults
+    )
+    this.notices = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
+    this.position = new PositionWriter({
+      ...clock,
+      skipsEmptyTicks: tab !== null,
+      session: () => this.client.session,
+      unreportedTicks: () => this.notices.unreportedTicks,
+      // While a tab's node restarts, its storage may already be that of another match.
+      store: () =>
+        this.isClosed || tab?.node.status.stage === "starting"
+          ? null
+          : this.positionIn(this.client.session.room)
+    })
+    this.queue = new SeatQueue(this.client, tab?.node, game)
+    this.reporter = tab && new SeatReporter(tab.node)
+    this.keeper = opening.index && new MatchKeeper(this, opening, opening.index)
+    this.avoidance = new NodeAvoidance(this.client, opening.nodes, setup.relocate !== undefined)
+    this.events = new Events(this.client)
+    this.moves = movesOf(game?.context, (action) =>
+      this.send(action).catch((error: ClientError) => {
+        throw error.reason === "invalid"
+          ? new ClientError("invalid", moveProblem(game?.context, action, error.message))
+          : error
+      }))
+    this.countdowns = new Countdowns(game, () => clock.nowMs())
+    this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
+    this.unwatchTab = tab === null
+      ? []
+      : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
+  }
+
+  get game() {
+    return this.setup.game
+  }
+  get id() {
+    return this.state!.id
+  }
+  get view() {
+    return this.state!.view
+  }
+  get privateView() {
+    return this.state!.privateView
+  }
+  get seat() {
+    return this.state!.seat
+  }
+  get players() {
+    return this.state!.players
+  }
+  get match() {
+    return this.state!.match
+  }
+  get rooms() {
+    return this.state!.rooms
+  }
+  get hasMoreRooms() {
+    return this.state!.hasMoreRooms === true
+  }
+  get connection() {
+    return this.state!.connection
+  }
+  get moderation() {
+    return this.state!.moderation
+  }
+  get link() {
+    return this.state!.link
+  }
+  get lobby() {
+    return this.state!.lobby
+  }
+  get result() {
+    return this.state!.result
+  }
+  get options() {
+    return this.state!.options
+  }
+
+  start(endpoint: Endpoint): void {
+    const { nodes, tab } = this.opening
+    // A light client's Worker replaces a silent replica, and the page must not give up before it does.
+    this.client.connection.slackMs = 2 * (nodes.answerMs + (tab?.node.settings.timeouts.suspectAfterMs ?? 0))
+    this.client.start(endpoint)
+  }
+
+  readonly subscribe = (listener: (state: RoomState) => void): () => void => {
+    // A built-in function, such as a promise's `resolve`, declares a parameter without wanting the values.
+    if (listener.length === 0 || String(listener).includes("[native code]")) {
+      return this.changes.add(listener as () => void)
+    }
+    if (this.state !== null) listener(this.state)
+    return this.changes.add(() => listener(this.state!))
+  }
+  readonly onHostChange = (listener: (change: HostChange) => void): () => void => this.notices.hostChanges.add(listener)
+  readonly onRollback = (listener: (rollback: Rollback) => void): () => void => this.notices.onRollback(listener)
+  readonly onError = (listener: (error: ClientError) => void): () => void => this.errors.add(listener)
+
+  readonly onEvent: Room["onEvent"] = (listener, options) => {
+    const { game } = this.setup
+    if (game !== undefined && game.Event === undefined) console.warn("hostless: this game defines no Event.")
+    return this.events.listen(listener, options)
+  }
+
+  readonly onView = (listener: (view: unknown) => void): () => void => {
+    let { privateView, view } = this
+    listener(view)
+    return this.subscribe(() => {
+      if (view === this.view && privateView === this.privateView) return
+      ;({ privateView, view } = this)
+      listener(view)
+    })
+  }
+
+  readonly onFrame: Room["onFrame"] = frameLoop(this)
+
+  readonly frame = (): Frame<unknown> => {
+    const { client, players, privateView, seat, view } = this
+    const nowMs = client.clock.nowMs()
+    const passedMs = Math.min(250, nowMs - (this.framedAtMs ?? nowMs))
+    this.framedAtMs = nowMs
+    client.play.flush(nowMs)
+    const drawn = client.play.draw(nowMs) ?? { view, points: this.setup.track?.(view) ?? {} }
+    this.events.framed()
+    // A view that is neither extrapolated nor predicted shows the pending actions, as the room's does.
+    const own = drawn.view === this.shown?.view.game && { view }
+    const waiting = client.silentMs(nowMs) > waitingAfterMs
+    return { privateView, ...drawn, ...own, players, seat, waiting, nowMs, passedMs }
+  }
+
+  readonly timeLeft = (timer: string, key: unknown = null): number | null => this.countdowns.timeLeft(timer, key)
+
+  readonly setInput = (input: unknown): void => this.client.setInput(input)
+
+  readonly send = async (action: unknown): Promise<void> => {
+    this.checkOpen()
+    const { client, opening: { tab }, setup: { game } } = this
+    if (game !== undefined && game.Action === undefined) {
+      throw new ClientError("invalid", "This game defines no Action.")
+    }
+    if (this.seating.superseded !== null && game !== undefined && game.onSpectatorAction === undefined) {
+      throw new ClientError("refused", "Your seat is now being played on another device or in another tab.")
+    }
+    tab?.node.willPlay()
+    const sent = client.send(action)
+    if (this.optimism !== undefined) this.refresh()
+    await (this.optimism === undefined ? sent : sent.finally(() => this.refresh()))
+    this.position.write()
+  }
+
+  readonly setReady = (isReady = true): void => {
+    if (!this.takeTurns(isReady)) this.client.setReady(isReady)
+    this.refresh()
+  }
+
+  readonly addBot = (level: BotLevel = "medium"): void => {
+    const { game } = this.setup
+    if (game !== undefined && game.bot === undefined) invalid("This game defines no bot.")
+    if (!["easy", "medium", "hard"].includes(level)) invalid(`A bot's level is easy, medium or hard, not ${level}.`)
+    this.client.addBot(level, this.opening.tab !== null)
+  }
+
+  readonly request = async (path: string, init?: NodeRequest): Promise<Response> => {
+    const request = this.client.connection.endpoint?.request
+    if (request === undefined) throw new ClientError("invalid", "This transport cannot send requests to the node.")
+    return request(path, init)
+  }
+
+  private readonly orders = new Orders(this)
+  readonly lock = this.orders.lock
+  readonly remove = this.orders.remove
+  readonly restart = this.orders.restart
+  readonly recover = this.orders.recover
+
+  readonly offerCode: Room["offerCode"] = (listener) => {
+    const { tab } = this.opening
+    if (tab !== null) return tab.offerCode(listener, () => this.link)
+    const code = codeOfRoom(this.id) ?? invalid("Only an unlisted room has a code. Connect with unlisted: true.")
+    listener({ code, end: null, guests: [] })
+    return () => {}
+  }
+
+  readonly join = async (options: JoinOptions = {}): Promise<void> => {
+    this.checkOpen()
+    const claiming = this.keeper?.claim(options, "play")
+    if (claiming) await claiming
+    await this.finder.enter(options, "play", false).catch((error: ClientError) => {
+      if (error.isOutdated) this.end(error)
+      throw error
+    })
+  }
+  readonly playHere = (): Promise<void> => this.go(() => this.seating.reclaim())
+  readonly watch = (room?: string): Promise<void> =>
+    this.go(() => {
+      this.seating.choose({ room }, "watch")
+      this.finder.quick.stop()
+    })
+  readonly resume = (seat: SavedSeat): Promise<void> =>
+    this.go(() => {
+      if (seat.seen !== undefined) this.opening.positions.handOver(seat.room, positionOf(seat.seen))
+      this.seating.adopt(seat)
+    })
+
+  readonly leave = (): void => {
+    if (this.isClosed) return
+    // A spectator may have opened the room, and gets that quota back.
+    if (this.seating.wanted.token === null) this.client.connection.send({ _tag: "leave" })
+    const farewell = farewellOf(this.client, this.opening, this.setup.token)
+    this.seating.leave()
+    farewell?.()
+    this.opening.seats.created = null
+    this.keeper?.left()
+    this.close()
+  }
+
+  readonly close = (): void => this.end(null)
+
+  /** Closes the room for good, because of `error` if there is one. */
+  end(error: ClientError | null): void {
+    if (this.isClosed) return
+    this.position.write()
+    this.isClosed = true
+    this.error = error
+    for (const stop of this.unwatchTab) stop()
+    this.keeper?.close(error)
+    this.queue.leave()
+    this.avoidance.reset()
+    // A page that is about to reload shows a notice only briefly, so the next one has to repeat it.
+    const wasOwed = this.notices.isOwed
+    this.client.close()
+    this.notices.reportRollbacks()
+    // The updated page finds out whether the play so far has survived the update.
+    if (error?.isOutdated && this.opening.tab === null && this.shown !== null && !wasOwed) {
+      this.opening.positions.handOver(this.shown.view.room, positionOf(this.client.session.played ?? this.shown.view))
+    }
+    this.refresh()
+    const failure = error ?? new ClientError("cancelled", "The room was closed.")
+    const wasFinding = this.finder.cancel(failure)
+    if (this.arrival !== null) this.arrival(failure)
+    else if (error !== null && !wasFinding) this.report(error)
+  }
+
+  checkOpen(): void {
+    if (this.isClosed) throw new ClientError("cancelled", "This room is closed. Call connect() again.")
+  }
+
+  /** Resolves once the chosen room and seat are shown. */
+  async go(choose: () => void): Promise<void> {
+    this.checkOpen()
+    this.position.write()
+    choose()
+    this.finder.cancel(replaced())
+    this.queue.leave()
+    this.opening.tab?.enter?.(this.seating.wanted.room)
+    const arrived = this.arrive()
+    this.enter()
+    this.refresh()
+    await arrived
+  }
+
+  /** Waits between two attempts to enter. Like them, it rejects if the room is closed or refused. */
+  async pause(ms: number): Promise<void> {
+    this.checkOpen()
+    await this.arrive().finally(this.opening.clock.after(ms, () => this.arrival?.(null)))
+  }
+
+  private enter(): void {
+    const { link, session } = this.client
+    this.isSeatOwed = false
+    this.isRequested = this.seating.isChosen && session.isWelcome && link.standing._tag === "open"
+    if (!this.isRequested) return
+    const { room } = this.seating.wanted
+    const stored = room === session.room ? null : this.positionIn(room)?.read() ?? null
+    if (room !== session.room) this.notices.isContinued = stored !== null && stored.untilMs === undefined
+    this.seating.request(playedOf(stored, this.opening.clock.dateMs()))
+  }
+
+  private positionIn(room: RoomId | null): PositionStore | null {
+    return room === null || isShowing(room) ? null : this.opening.positions.of(room, this.client.session.node!.cluster)
+  }
+
+  private arrive(): Promise<void> {
+    this.arrival?.(replaced())
+    return new Promise((resolve, reject) => {
+      this.arrival = (error) => {
+        this.arrival = null
+        if (error === null) resolve()
+        else reject(error)
+      }
+    })
+  }
+
+  private readonly report = (error: ClientError): void =>
+    this.errors.isEmpty ? console.error(error) : this.errors.emit(error)
+
+  private readonly handle: ClientEvents["output"] = (output) => {
+    if (this.isClosed) return output._tag === "set-back" ? this.notices.handle(output) : undefined
+    if (output._tag === "action-settled") return this.position.handle(output)
+    if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
+    if (output._tag === "welcomed") this.welcomed(output.node)
+    else if (output._tag === "refused") this.refused(refusalError(output.reason, output.detail))
+    else if (output._tag === "behind") this.behind(output.detail)
+    else if (output._tag === "seated") this.seated(output.seat)
+    else if (output._tag === "passed" && output.message._tag === "cluster") {
+      if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
+      if (this.opening.tab === null) this.avoidance.check()
+    } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
+    else if (output._tag === "passed" && output.message._tag === "room-placed") {
+      this.client.play.placed(output.message.isPaused)
+    } else if (output._tag === "viewed") {
+      this.notices.showing(this.opening.tab?.node.place.match ?? "")
+      const { seat, shown } = this.client.play
+      if (shown !== null) this.reporter?.viewed(shown.view, seat)
+      this.takeTurns(this.client.isReady)
+      if (this.isSeatOwed) this.enter()
+    }
+    this.refresh()
+    this.seating.checkOptions()
+    this.notices.handle(output)
+    this.position.handle(output)
+    this.events.update(this.seating.isNew)
+  }
+
+  private progressed(): void {
+    const download = this.client.connection.pieces.download(this.opening.clock.nowMs())
+    if (download === undefined) return
+    if (this.arrival !== null) {
+      this.opening.tab?.showProgress?.(download)
+      this.setup.onProgress?.(download)
+    }
+    this.refresh()
+  }
+
+  private seated(seat: SeatId): void {
+    const { profile: { name }, room, token } = this.seating.wanted
+    if (token !== null) this.reporter?.seated({ room, seat, token, name })
+    this.seating.seated(seat)
+    this.opening.tab?.showRemoval?.(false)
+    this.finder.quick.wait()
+    this.queue.leave()
+    if (name !== defaultName) this.opening.tab?.node.introduce({ name })
+  }
+
+  /** Takes a seat that has become free, or gives one up for a player who waits. Returns whether it has done either. */
+  private takeTurns(isReady: boolean): boolean {
+    const { queue, seating } = this
+    if (this.setup.spectate !== "if-full") return false
+    const role = queue.isSeatFree ? "play" : queue.isTurnOver(isReady) ? "watch" : null
+    if (role === null) return false
+    if (role === "play") queue.request()
+    else queue.enter(true)
+    seating.choose({}, role)
+    this.client.setReady(false)
+    this.enter()
+    return true
+  }
+
+  private readonly restarted = (restart: Restart): void => {
+    if (restart !== "moved") {
+      this.notices.switched(restart === "abandoned" && this.shown !== null ? this.shown.view.clock : null)
+      this.client.reset()
+      this.seating.restore()
+      this.isRequested = false
+    }
+    this.refresh()
+  }
+
+  private readonly tabChanged = ({ failure, mustReload, stage }: TabStatus): void => {
+    if (mustReload) return this.end(refusalError("outdated", "The game was updated. Reload the page to continue."))
+    if (stage === "refused") return this.end(new ClientError("removed", failure!))
+    // A node that is about to restart must confirm nothing more.
+    if (stage === "starting") this.client.connection.hangUp()
+    this.refresh()
+  }
+
+  private welcomed(node: typeof Welcome.Type): void {
+    const { game } = this.setup
+    const mismatch = mismatchOf(node, game)
+    if (mismatch !== null) return this.end(mismatch)
+    this.error = null
+    this.avoidance.reset()
+    if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
+      this.client.use({ ...this.setup, game }, node.tickRate)
+    }
+    if (!this.isRequested) this.enter()
+    this.finder.ask()
+  }
+
+  /** A deploy has not reached this node yet. Another node, or another attempt through a load balancer, may do. */
+  private behind(detail: string): void {
+    const { connection } = this.client
+    this.error = new ClientError("version", detail)
+    this.opening.nodes.demote(connection.endpoint!)
+    connection.hangUp()
+  }
+
+  private refused(error: ClientError): void {
+    const { reason } = error
+    // The tokens stay in the storage, for a reload or for `keepSeat`.
+    if (reason === "version" || (reason === "auth" && this.client.session.node?.accounts)) return this.end(error)
+    this.keeper?.refused(error)
+    // The built-in page, which has no game, explains a removal itself.
+    if (reason === "removed" && this.game !== undefined) this.opening.tab?.showRemoval?.(true)
+    // The seat is still in the stored room, and a repaired migration brings it back.
+    this.isSeatOwed = reason === "migration" && this.arrival === null && this.seating.wanted.token !== null
+    if (reason !== "migration") this.seating.refused(reason === "token")
+    if ((reason === "no-room" || reason === "expired") && isUnlisted(this.seating.wanted.room)) this.seating.forget()
+    if (this.arrival === null && this.finder.quick.recover(error)) return
+    const waitsForSeat = this.setup.spectate === "if-full" && !this.finder.quick.isRunning
+    if (waitsForSeat && (reason === "full" || reason === "started")) return this.queue.enter(false)
+    this.queue.leave()
+    // A listener may look at `connection.isSuperseded`.
+    if (this.arrival === null && reason === "token") this.refresh()
+    if (this.arrival === null) this.report(error)
+    else if (reason !== "token" || this.seating.retry === undefined) this.arrival(error)
+  }
+
+  private refresh(): void {
+    const { client, error, isClosed, opening: { tab }, state: before } = this
+    this.shown = client.play.shown ?? this.shown
+    if (this.shown !== null) {
+      const circumstances = {
+        error,
+        isClosed,
+        isSuperseded: this.seating.superseded !== null,
+        link: withRoom(gameLinkOf(client, this.opening), this.shown.view.room),
+        tab: tab?.node
+      }
+      this.countdowns.see(this.shown, client.session.fault?.kind === "suspended")
+      const confirmed = stateOf(before, client, this.shown, circumstances)
+      const predicted = this.optimism?.views(
+        this.shown,
+        client.session.actions,
+        confirmed.seat,
+        client.play.idles
+      )
+      const state = { ...confirmed, ...predicted, ...contextOf(before, this.shown, this.game) }
+      this.state = state
+      if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
+      if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {
+        this.changes.emit()
+      }
+    }
+    if (!this.isClosed) this.keeper?.update()
+    this.updates.emit()
+  }
+}

@@ -1,0 +1,70 @@
+/** What a room has in addition if its game comes from `game()`: named moves, and the public part of the rules' context. */
+import type { ReceivedView } from "../../core/client/session/Views.ts"
+import { isTimer } from "../../core/room/context/TimerKeys.ts"
+import type { ContextGame, MatchEnd, MoveCalls } from "../../games/form/Form.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { ClientError } from "./ClientError.ts"
+import type { ActionOf, Room, RoomState } from "./Room.ts"
+
+export interface ContextState<G extends ContextGame> {
+  /** The state of the game's `lobby`, or null if it has none. */
+  readonly lobby: G["~types"]["lobby"]
+  /** Null unless the match is over. */
+  readonly result: MatchEnd | null
+  /** The options of the current or next match. */
+  readonly options: G["~types"]["options"]
+}
+
+export interface ContextRoom<G extends ContextGame> extends ContextState<G> {
+  /**
+   * Each function makes a move, which is applied exactly once and in order. It resolves when `view` shows its effect, and rejects
+   * with a `ClientError`, whose reason is `refused` if the rules refused it.
+   */
+  readonly moves: MoveCalls<ActionOf<G>, Promise<void>>
+  /**
+   * The milliseconds until this timer is due, or null if it is not running. It counts down between views.
+   * @throws ClientError unless the game's `shownTimers` has the name.
+   */
+  timeLeft(timer: G["~types"]["timer"], key?: string | number | null): number | null
+  subscribe(listener: (state: RoomState<G> & ContextState<G>) => void): () => void
+}
+
+/** The additions to a room, if the game has any. */
+type ContextOf<G extends AnyGame> = G extends ContextGame ? ContextRoom<G> : unknown
+
+/** A connection to a room of this game. Use it as the type of a prop or a parameter. */
+export type GameRoom<G extends AnyGame = AnyGame> = ContextOf<G> & Room<G>
+
+/** Counts the shown timers down from the last view. An idle room sends none for a long time. */
+export class Countdowns {
+  private last: { readonly view: ReceivedView["view"]; readonly atMs: number } | null = null
+  /** No time passes in a suspended room. */
+  private stoppedAtMs: number | null = null
+
+  constructor(private readonly game: AnyGame | undefined, private readonly nowMs: () => number) {}
+
+  see({ view }: ReceivedView, isSuspended: boolean): void {
+    const { stoppedAtMs } = this
+    this.stoppedAtMs = isSuspended ? stoppedAtMs ?? this.nowMs() : null
+    const stoppedMs = stoppedAtMs === null || isSuspended ? 0 : this.nowMs() - stoppedAtMs
+    const last = this.last && { ...this.last, atMs: Math.min(this.nowMs(), this.last.atMs + stoppedMs) }
+    this.last = {
+      view,
+      atMs: last?.view.clock === view.clock && last.view.room === view.room ? last.atMs : this.nowMs()
+    }
+  }
+
+  timeLeft(name: string, key: unknown): number | null {
+    const { game, last } = this
+    if (game?.context?.shownTimers.includes(name) !== true) {
+      throw new ClientError("invalid", `The game's shownTimers do not include ${JSON.stringify(name)}.`)
+    }
+    const timer = last?.view.context?.timers.find((one) => isTimer(one, name, key))
+    if (last === null || timer === undefined) return null
+    const { clock, match } = last.view
+    const fromTick = match?.stage === "countdown" ? match.until ?? clock : clock
+    const isRunning = match === null || match.stage === "playing"
+    const passedMs = isRunning ? Math.max(0, (this.stoppedAtMs ?? this.nowMs()) - last.atMs) : 0
+    return Math.max(0, Math.round((timer.dueTick - fromTick) * 1_000 / game.tickRate - passedMs))
+  }
+}

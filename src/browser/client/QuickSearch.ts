@@ -1,0 +1,153 @@
+/** A client's side of quick match, from the first request until the player's match begins (see `core/host/WaitingRooms`). */
+import { isOpen } from "../../core/room/Match.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import type { ScreenMessage } from "../../protocol/Session.ts"
+import { avoidedMax, isQuickRoom } from "../../protocol/Unlisted.ts"
+import type { Client } from "./Client.ts"
+import { ClientError } from "./ClientError.ts"
+import type { JoinOptions } from "./Room.ts"
+import type { Seating } from "./Seating.ts"
+
+type Wanted = Extract<ScreenMessage, { readonly _tag: "find" }>["wanted"]
+
+export const replaced = (): ClientError =>
+  new ClientError("cancelled", "A later join() or watch() has replaced this one.")
+
+/** Whether another room may do after this refusal. */
+export const isPassing = ({ reason }: ClientError): boolean =>
+  /^(?:full|started|locked|removed|no-room|expired)$/.test(reason)
+
+interface Requests {
+  readonly find: (wanted: Wanted) => Promise<RoomId>
+  /** Sends a request that nobody awaits, and returns its id. Null if it would replace one of the app's. */
+  readonly send: (wanted: Wanted) => number | null
+  readonly go: (choose: () => void) => Promise<void>
+  readonly report: (error: ClientError) => void
+}
+
+const keyOf = (options: RoomOptions): string => JSON.stringify(options, Object.keys(options).sort())
+
+export class QuickSearch {
+  /** The seat in which the player waits, and the request that the node answers when that should change. */
+  private waiting: { readonly id: number | null; readonly room: RoomId } | null = null
+  /** The rooms that have removed this player. */
+  private avoided: ReadonlyArray<RoomId> = []
+  private options: RoomOptions = {}
+  /** Identifies the search that is under way. */
+  private running: object | null = null
+
+  constructor(
+    private readonly client: Client,
+    private readonly seating: Seating,
+    private readonly requests: Requests
+  ) {}
+
+  get isRunning(): boolean {
+    return this.running !== null
+  }
+
+  /** `options` include the defaults. With `resumes`, a search for the same options continues in its seat. */
+  start(given: JoinOptions, options: RoomOptions, resumes: boolean): Promise<void> {
+    const { seats, wanted: { room, token } } = this.seating
+    const isHeld = token !== null && isQuickRoom(room)
+    // Earlier releases did not store the options.
+    const isSame = (seats.searched ?? keyOf(options)) === keyOf(options)
+    this.options = options
+    return this.search(
+      given,
+      resumes && isHeld && isSame ? room : null,
+      resumes || token === null ? null : room,
+      () => {
+        seats.searched = keyOf(options)
+      }
+    )
+  }
+
+  /** The app has asked for another room. */
+  stop(): void {
+    this.waiting = this.running = null
+  }
+
+  /** If the player has a seat in a room of a quick match, asks the node to report a better one. */
+  wait(): void {
+    const { isWelcome, room, seat } = this.client.session
+    if (this.isRunning || !isWelcome || seat === null || room === null || !isQuickRoom(room)) return
+    this.learnOptions()
+    this.waiting = { room, id: this.requests.send({ _tag: "existing", room, waits: { avoided: this.avoided } }) }
+  }
+
+  answered(id: number, result: unknown): void {
+    const { client: { play: { shown }, session: { actions, room, seat } }, waiting } = this
+    if (id !== waiting?.id) return
+    this.waiting = null
+    if (room !== waiting.room || result === room || seat === null) return
+    // A match needs this client's vote, so none can begin behind a view that shows the lobby.
+    const isStarting = shown?.view.match != null && !isOpen(shown.view.match)
+    if (isStarting || !this.seating.hasArrived || actions.flight !== null) return this.wait()
+    if (typeof result === "string") this.move(result as RoomId)
+    else if (result instanceof ClientError && isPassing(result)) this.move(null)
+  }
+
+  /** The player has lost the seat. Returns whether the search continues, so that the app need not know. */
+  recover(error: ClientError): boolean {
+    if (this.isRunning) return isPassing(error)
+    const { room } = this.seating.wanted
+    const wasWaiting = this.waiting?.room === room
+    this.waiting = null
+    if (error.reason === "removed") this.avoid(room)
+    if (!wasWaiting || !isPassing(error) || error.reason === "removed") return false
+    this.move(null)
+    return true
+  }
+
+  /** The lobby may have changed the options, or the player may have come by a link. */
+  private learnOptions(): void {
+    const { cluster, session } = this.client
+    this.options = cluster?.rooms.find(({ room }) => room === session.room)?.options ?? this.options
+  }
+
+  private avoid(room: RoomId): void {
+    this.avoided = [...this.avoided, room].slice(-avoidedMax)
+  }
+
+  private move(to: RoomId | null): void {
+    const { client, client: { isReady }, seating: { wanted: { room } } } = this
+    this.learnOptions()
+    void this.search(null, to, room).then(
+      () => isReady && client.setReady(true),
+      (error: ClientError) => error.reason !== "cancelled" && this.requests.report(error)
+    ).then(() => this.wait())
+  }
+
+  /** Tries `first`, if there is one, and then the rooms that the node chooses. `given` is null unless the app has asked. */
+  private async search(
+    given: JoinOptions | null,
+    first: RoomId | null,
+    except: RoomId | null,
+    onChoice?: () => void
+  ): Promise<void> {
+    const { find, go } = this.requests
+    const running = {}
+    this.running = running
+    const token = this.seating.newToken()
+    try {
+      for (let known = first;; known = null) {
+        const room = known ?? await find({ _tag: "quick", options: this.options, token, except })
+        onChoice?.()
+        const choose = (): void => {
+          this.seating.choose({ ...given, room, options: undefined }, "play", token)
+          if (given === null) this.seating.retry = { isSearch: true }
+        }
+        const error = await go(choose).then(() => null, (refusal: ClientError) => refusal)
+        if (error === null) return
+        if (!isPassing(error)) throw error
+        if (this.running !== running) throw replaced()
+        if (error.reason === "removed") this.avoid(room)
+        except = room
+      }
+    } finally {
+      if (this.running === running) this.running = null
+    }
+  }
+}

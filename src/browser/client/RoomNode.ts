@@ -1,0 +1,96 @@
+/** A room's node: whether it fits the app, its link, when to leave it, and how to find another. */
+import * as NodeLink from "../../core/client/session/NodeLink.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { protocolVersion } from "../../protocol/Discovery.ts"
+import type { Welcome } from "../../protocol/Session.ts"
+import { sleep } from "../webrtc/Clock.ts"
+import type { Client, ClientEvents } from "./Client.ts"
+import { ClientError, refusalError } from "./ClientError.ts"
+import { backoffMs } from "./Connection.ts"
+import type { Nodes } from "./Nodes.ts"
+import type { Opening, Options } from "./Opening.ts"
+
+/** If the previous node lacked them too, perhaps all do. A node that gets them welcomes its clients again at once. */
+const stayMs = 1_000
+
+/** Leaves a node that lacks the rules in force, or alone cannot store moves, once it has named the other nodes. */
+export class NodeAvoidance {
+  private hasMoved = false
+  private cancel: (() => void) | null = null
+
+  /** A client that `relocates` can only go to the pages that its node names. */
+  constructor(private readonly client: Client, private readonly nodes: Nodes, private readonly relocates: boolean) {}
+
+  /** Call it for each welcome, and when the client closes. */
+  reset(): void {
+    this.cancel?.()
+    this.cancel = null
+    this.hasMoved &&= !this.client.session.isWelcome
+  }
+
+  /** Call it for each report on the cluster. */
+  check(): void {
+    const { clock, cluster, connection, session } = this.client
+    const { endpoint, hangUp } = connection
+    const lacksRules = session.node?.deploy?.lacksRules === true
+    const isStuck = cluster?.isRelieved === true && cluster.servers === "unavailable"
+    if (!lacksRules && !isStuck) return this.reset()
+    if (this.relocates && cluster!.elsewhere.length === 0) return
+    this.cancel ??= clock.after(this.hasMoved || isStuck ? stayMs : 0, () => {
+      this.hasMoved = true
+      this.nodes.demote(endpoint!)
+      if (connection.hangUp === hangUp) connection.moveOn(this.relocates)
+    })
+  }
+}
+
+export const otherGame = (theirs: string, ours: string): ClientError =>
+  new ClientError("game", `The node runs the game "${theirs}", but this app plays "${ours}". Check the URL.`)
+
+export const mismatchOf = (node: typeof Welcome.Type, game: AnyGame | undefined): ClientError | null => {
+  if (game !== undefined && node.game !== game.name) return otherGame(node.game, game.name)
+  return node.version === protocolVersion ? null : refusalError(
+    node.version > protocolVersion ? "outdated" : "version",
+    `The node runs protocol version ${node.version}, but this app has version ${protocolVersion}. `
+      + "Reload the page, or update the node."
+  )
+}
+
+const doors: Readonly<Record<string, NodeLink.Door>> = { key: "key", busy: "full", origin: "open" }
+
+interface Seeker {
+  readonly client: Client
+  readonly isClosed: boolean
+  error: ClientError | null
+}
+
+/** Returns the function that looks for the room's next node. With `relocate`, it moves the page there instead. */
+export const seekerOf =
+  (room: Seeker, nodes: Opening["nodes"], relocate: Options["relocate"]): ClientEvents["seek"] => async (link) => {
+    const { clock, cluster, connection } = room.client
+    if (relocate !== undefined) {
+      if (!NodeLink.seeks(link)) return null
+      for (const other of cluster?.elsewhere ?? []) {
+        if (!await relocate(other)) continue
+        connection.put({ _tag: "refuge", name: other.name })
+        // The page is navigating. If that fails, reconnecting continues after this pause.
+        return sleep(clock, backoffMs.max).then(() => null)
+      }
+    }
+    if (room.error?.reason === "version") await sleep(clock, backoffMs.first * 2)
+    const found = await nodes.find().catch((error: unknown) =>
+      new ClientError("unreachable", `Cannot look up the nodes: ${error}`)
+    )
+    if (room.isClosed) return null
+    const failure = found instanceof ClientError ? found : null
+    room.error = failure ?? room.error
+    connection.slackMs = 2 * nodes.answerMs
+    connection.put({ _tag: "alone", door: failure === null ? "open" : doors[failure.reason] ?? null })
+    return found instanceof ClientError ? null : found
+  }
+
+/** A node's shared page comes first, because the URL that it prints for its owner works only on its own machine. */
+export const gameLinkOf = ({ cluster, connection, session }: Client, { link, tab }: Opening): string => {
+  const shared = cluster?.elsewhere.findLast(({ name }) => name === session.node?.name)?.page
+  return tab?.node.link ?? link ?? shared ?? connection.endpoint?.link ?? ""
+}

@@ -1,0 +1,168 @@
+/** Derives the public values of a room from a client. */
+import type { ReceivedView } from "../../core/client/session/Views.ts"
+import { isSame } from "../../core/data/Same.ts"
+import { majority } from "../../core/raft/Quorum.ts"
+import { optionRulesOf } from "../../core/room/Rules.ts"
+import { seenFrom } from "../../core/tab/Viewpoint.ts"
+import type { ContextGame } from "../../games/form/Form.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { Client } from "./Client.ts"
+import type { ClientError } from "./ClientError.ts"
+import type { ContextState } from "./Context.ts"
+import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
+import type { NodeInTab } from "./tab/NodeInTab.ts"
+
+/** Keeps the identity of small, plain values that have not changed. */
+const stable = <A>(before: A | undefined, now: A): A => isSame(before, now) ? before! : now
+
+const sourcesOf = new WeakMap<object, ReadonlyArray<unknown>>()
+
+/** The same for a long list, which is not computed again for each view while its sources stay the same. */
+const derived = <A extends object>(before: A | undefined, sources: ReadonlyArray<unknown>, compute: () => A): A => {
+  if (before !== undefined && sourcesOf.get(before)?.every((one, at) => one === sources[at])) return before
+  const now = stable(before, compute())
+  sourcesOf.set(now, sources)
+  return now
+}
+
+const roomsOf = ({ cluster }: Client): RoomState["rooms"] =>
+  (cluster?.rooms ?? []).map(({ options, players, room: id, seatsMax, stage }) => ({
+    id,
+    players,
+    seatsMax,
+    stage,
+    options
+  }))
+
+const playersOf = ({ view: { match, seats } }: ReceivedView, own: number | null): ReadonlyArray<Player> =>
+  Object.entries(seats).map(([key, { away, profile: { bot = false, color, name } }]) => {
+    const seat = Number(key)
+    return {
+      seat,
+      name,
+      color,
+      away,
+      bot,
+      ready: match?.ready.some((one) => one === seat) ?? false,
+      self: seat === own
+    }
+  })
+
+const matchOf = (
+  { view: { clock, match, options, room } }: ReceivedView,
+  { cluster, isReady, session }: Client
+): Match | null => {
+  if (match === null) return null
+  const { awaited, players, round, stage, until } = match
+  const secondsLeft = until === null ? null : Math.max(0, Math.ceil((until - clock) / session.node!.tickRate))
+  const chosen = options ?? cluster?.rooms.find((one) => one.room === room)?.options ?? undefined
+  return { stage, round, players, awaited, secondsLeft, ready: isReady, options: chosen }
+}
+
+/** What the room knows beyond its client. `tab` is set if the node runs in this tab. */
+export interface Circumstances {
+  readonly error: ClientError | null
+  readonly isClosed: boolean
+  readonly isSuperseded: boolean
+  readonly link: string
+  readonly tab: Pick<NodeInTab, "party" | "status"> | undefined
+}
+
+const statusOf = (
+  { cluster, link, session, signIn }: Client,
+  { error, isClosed, tab }: Circumstances
+): ConnectionState["status"] => {
+  if (isClosed) return error?.isOutdated ? "outdated" : "closed"
+  if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
+  if (signIn.failures > 0) return "reconnecting"
+  if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"
+  if (session.fault?.kind === "suspended" || session.isBarred) return "suspended"
+  return cluster?.host == null ? "waiting" : "connected"
+}
+
+const faultMessages = {
+  suspended: "The game is paused because of an error. It continues from here once that is fixed.",
+  view: "The game cannot be shown at the moment, because of an error."
+}
+
+const connectionOf = (client: Client, epoch: number, circumstances: Circumstances): ConnectionState => {
+  const { cluster, pingMs, session: { fault, node, seat } } = client
+  const { host, isStorageFailing, missing, servers, trouble, voters = 0 } = cluster ?? {}
+  const own = circumstances.tab?.party.people.find(({ isSelf }) => isSelf)
+  const status = statusOf(client, circumstances)
+  const { pieces } = client.connection
+  const nowMs = client.clock.nowMs()
+  const download = pieces.download(nowMs)
+  return {
+    status,
+    ...pieces.isWeak(nowMs) && { isWeak: true },
+    ...download && { download },
+    ...status === "unavailable" && isStorageFailing && { waitsFor: "storage" },
+    ...fault && !circumstances.isClosed &&
+      {
+        fault: { kind: fault.kind, message: faultMessages[fault.kind], canRestart: fault.canRestart && seat !== null }
+      },
+    ...circumstances.isSuperseded && !circumstances.isClosed && { isSuperseded: true },
+    node: node?.name ?? null,
+    // Apps compare `node` with `host` to find out whether their own tab hosts.
+    ...own && node && own.id !== node.peerId && { node: own.node, servedBy: node.name },
+    host: host?.name ?? null,
+    ...circumstances.tab &&
+      { hostPlayer: circumstances.tab.party.people.find(({ id }) => id === host?.peerId)?.name ?? null },
+    epoch,
+    pingMs: pingMs === null ? null : Math.round(pingMs + (host?.rttMs ?? 0)),
+    majority: missing === undefined ? null : { missing, needed: majority(voters), of: voters },
+    isSaved: circumstances.tab?.status.isSaved ??
+      (!isStorageFailing && trouble !== "stopped" && (servers !== undefined || node?.saves === true)),
+    error: circumstances.error
+  }
+}
+
+/** `shown` is the latest view. It may be of the previous room, until the next one's first view arrives. */
+export const stateOf = (
+  before: RoomState | null,
+  client: Client,
+  shown: ReceivedView,
+  circumstances: Circumstances
+): RoomState => {
+  const { cluster, play } = client
+  // A seat is announced before the first view that contains it.
+  const seat = play.seat !== null && shown === play.shown && play.seat in shown.view.seats ? play.seat : null
+  // A node takes orders only from its owner, whose URL is on loopback.
+  const mayDecide = circumstances.tab !== undefined ||
+    /^https?:\/\/(?:localhost|127\.|\[::1)/.test(client.connection.endpoint?.link ?? "")
+  return {
+    id: shown.view.room,
+    view: shown.view.game,
+    privateView: seat === null ? null : shown.own?.privateView ?? null,
+    seat,
+    players: derived(before?.players, [shown.view.seats, shown.view.match?.ready, seat], () => playersOf(shown, seat)),
+    match: stable(before?.match, matchOf(shown, client)),
+    rooms: derived(before?.rooms, [cluster?.rooms], () => roomsOf(client)),
+    hasMoreRooms: cluster?.hasMoreRooms === true,
+    connection: stable(before?.connection, connectionOf(client, shown.epoch, circumstances)),
+    moderation: stable(before?.moderation, {
+      isModerator: mayDecide &&
+        seenFrom(circumstances.tab?.party, cluster)?.rooms.some(({ isOurs, room }) =>
+            isOurs === true && room === shown.view.room
+          ) === true,
+      isLocked: shown.view.moderation?.isLocked === true
+    }),
+    link: circumstances.link
+  }
+}
+
+type Context = ContextState<ContextGame> & { readonly timers: unknown }
+
+/** Nothing unless the game comes from `game()`. The timers are there so that their changes reach the room's listeners. */
+export const contextOf = (
+  before: Partial<Context> | null,
+  { view: { context, options } }: ReceivedView,
+  game: AnyGame | undefined
+): Context | undefined =>
+  context && {
+    lobby: stable(before?.lobby, context.lobby),
+    result: stable(before?.result, context.result),
+    options: stable(before?.options, { ...optionRulesOf(game)?.defaults, ...options }),
+    timers: stable(before?.timers, context.timers)
+  }

@@ -1,0 +1,142 @@
+/**
+ * The one place where a client stores its seats. Each room has its own entries, so a page can play in several:
+ * - `seat:ROOM`, the player's profile and first token, and `tokens:ROOM`, the tokens that have replaced that one.
+ * - `seat`, a copy for the room that a client enters if it names none.
+ * - `created`, the unlisted room that this tab has opened.
+ * - `searched`, the options of this tab's latest quick match.
+ * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume. Seats on a server were listed
+ *   there up to 0.4.0, and are now in the `MatchIndex`.
+ */
+import { Schema } from "effect"
+import * as KeptSeats from "../../core/client/session/KeptSeats.ts"
+import type { TokenStore } from "../../core/client/session/TokenChain.ts"
+import { playerColors } from "../../core/room/PlayerColors.ts"
+import { mainRoom, Profile, RoomId, SeatToken } from "../../protocol/Ids.ts"
+import { TokenChain } from "../../protocol/SeatTokens.ts"
+import { guard } from "../../protocol/Validation.ts"
+import { KeptSeat, type MatchIndex } from "./saved/MatchIndex.ts"
+import type { TabStore } from "./TabStore.ts"
+
+export const defaultName = "Player"
+
+const Wanted = Schema.Struct({
+  room: RoomId,
+  profile: Profile,
+  /** Null while spectating. */
+  token: Schema.NullOr(SeatToken),
+  /** The token of a refused request. It is used again, so that a removed player stays removed. */
+  refused: Schema.optional(SeatToken),
+  /** Whether the client that stored this named no room when it connected. */
+  isDefault: Schema.optional(Schema.Boolean),
+  /** Identifies that client, because a page may have several in one room. */
+  by: Schema.optional(Schema.String)
+})
+export type Wanted = typeof Wanted.Type
+
+const isWanted = guard(Wanted)
+const isChain = guard(TokenChain)
+const isKept = guard(Schema.Array(KeptSeat))
+
+/** Up to 0.3.0, one entry held the tokens of whichever room was used. */
+const tokensName = (room: RoomId): string => room === mainRoom ? "tokens" : `tokens:${room}`
+
+export class Seats {
+  /** The seat of the room that is entered by default. */
+  readonly last: Wanted
+
+  constructor(
+    private readonly store: TabStore,
+    private readonly lasting: TabStore | null,
+    private readonly index: MatchIndex | null = null
+  ) {
+    const last = store.readJson("seat", isWanted) ?? this.ofOldPage()
+    this.last = last
+    if (last.token === null || store.read(`seat:${last.room}`) !== null) return
+    store.write(`seat:${last.room}`, JSON.stringify(last))
+    store.write(tokensName(last.room), store.read("tokens") ?? "null")
+  }
+
+  /** The built-in page of 0.3.0 stored each field under its own name. */
+  private ofOldPage(): Wanted {
+    const [room, token, profile] = ["room", "token", "profile"].map((name) => this.store.read(name))
+    const [color, ...name] = (profile ?? this.lasting?.read("profile") ?? "").split(" ")
+    const old = { room, token, profile: { name: name.join(" "), color } }
+    return isWanted(old)
+      ? old
+      : { room: mainRoom, profile: { name: defaultName, color: playerColors[0]! }, token: null }
+  }
+
+  of(room: RoomId): Wanted | null {
+    return this.store.readJson(`seat:${room}`, isWanted)
+  }
+
+  write(wanted: Wanted): void {
+    const text = JSON.stringify(wanted)
+    this.store.write(`seat:${wanted.room}`, text)
+    // A second client in a named room must not draw the first one there after a reload.
+    if (wanted.isDefault || !this.store.readJson("seat", isWanted)?.isDefault) this.store.write("seat", text)
+  }
+
+  get created(): RoomId | null {
+    return this.store.read("created") as RoomId || null
+  }
+
+  set created(room: RoomId | null) {
+    this.store.write("created", room ?? "")
+  }
+
+  get searched(): string | null {
+    return this.store.read("searched")
+  }
+
+  set searched(options: string) {
+    this.store.write("searched", options)
+  }
+
+  tokensOf(room: RoomId): TokenStore {
+    return {
+      read: () => this.store.readJson(tokensName(room), isChain),
+      write: (tokens) => {
+        this.store.write(tokensName(room), JSON.stringify(tokens))
+        const kept = this.kept.find(({ token }) => token === tokens.token)
+        // A tab that has lost its seat to another still retries, and must not overwrite that tab's tokens.
+        const isCurrent = tokens.unconfirmed === 0 || KeptSeats.covers(tokens, kept?.tokens)
+        if (kept !== undefined && isCurrent) this.keep({ ...kept, tokens })
+      }
+    }
+  }
+
+  /** Another tab of this browser may have replaced the seat's tokens since this one used them. */
+  catchUp({ room, token }: Wanted): void {
+    const own = this.tokensOf(room)
+    const newest = this.index?.withToken(token)?.seat?.tokens
+    if (!KeptSeats.covers(own.read(), newest)) own.write(newest!)
+  }
+
+  /** The seats that this browser's tabs have used, including closed tabs. */
+  get kept(): ReadonlyArray<KeptSeats.KeptSeat> {
+    const indexed = this.index?.all.flatMap(({ seat }) => seat ?? []) ?? []
+    return [...indexed, ...this.listed.filter(({ token }) => indexed.every((one) => one.token !== token))]
+  }
+
+  keep(seat: KeptSeats.KeptSeat): void {
+    const record = this.index?.withToken(seat.token)
+    if (record !== undefined) this.index!.write({ ...record, seat })
+    else this.lasting?.write("seats", JSON.stringify(KeptSeats.including(this.listed, seat)))
+  }
+
+  drop(token: SeatToken): void {
+    const record = this.index?.withToken(token)
+    if (record !== undefined) this.index!.remove(record.id)
+    this.unlist(token)
+  }
+
+  /** Removes a seat from `seats` only. */
+  unlist(token: SeatToken): void {
+    this.lasting?.write("seats", JSON.stringify(KeptSeats.without(this.listed, token)))
+  }
+
+  private get listed(): ReadonlyArray<KeptSeats.KeptSeat> {
+    return this.lasting?.readJson("seats", isKept) ?? []
+  }
+}

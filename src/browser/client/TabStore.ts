@@ -1,0 +1,64 @@
+/** What a tab remembers across reloads. It falls back on memory if storage is missing, disabled or full. */
+import type { SeatToken } from "../../protocol/Ids.ts"
+
+/** The part of the Web Storage API that the client uses. */
+export type StorageLike = Pick<Storage, "getItem" | "setItem">
+
+export class TabStore {
+  private readonly written = new Map<string, string>()
+
+  /** `storage` defaults to `sessionStorage`, so that each tab is a player of its own. */
+  constructor(private readonly prefix: string, private readonly storage?: StorageLike) {}
+
+  read(name: string): string | null {
+    try {
+      return this.written.get(name) ?? this.backing?.getItem(`${this.prefix}:${name}`) ?? null
+    } catch {
+      return null
+    }
+  }
+
+  write(name: string, value: string): void {
+    this.written.set(name, value)
+    try {
+      const { backing } = this
+      if (backing === undefined) return
+      backing.setItem(`${this.prefix}:${name}`, value)
+      // Another client of this page may change it.
+      this.written.delete(name)
+    } catch {
+      // The value lasts until the page is closed.
+    }
+  }
+
+  /** Only for a browser's own storages. */
+  remove(name: string): void {
+    this.written.delete(name)
+    try {
+      ;(this.backing as Storage).removeItem(`${this.prefix}:${name}`)
+    } catch {
+      // A storage that is disabled holds nothing.
+    }
+  }
+
+  /** Returns null if the value is missing or invalid. */
+  readJson<A>(name: string, is: (value: unknown) => value is A): A | null {
+    try {
+      const value: unknown = JSON.parse(this.read(name) ?? "null")
+      return is(value) ? value : null
+    } catch {
+      return null
+    }
+  }
+
+  private get backing(): StorageLike | undefined {
+    // Node's own sessionStorage is shared by all the clients in a process.
+    return this.storage ?? globalThis.window?.sessionStorage
+  }
+}
+
+/** 128 random bits. (`randomUUID` is only available over HTTPS.) */
+export const randomToken = (): SeatToken =>
+  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join(
+    ""
+  ) as SeatToken

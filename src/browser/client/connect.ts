@@ -1,0 +1,300 @@
+/** Connects an app to a room. */
+import type { Download } from "../../core/client/session/PieceReader.ts"
+import type { ContextGame } from "../../games/form/Form.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { prepare } from "../../games/Prepare.ts"
+import { Alarm, type Clock, systemClock } from "../webrtc/Clock.ts"
+import { ClientError } from "./ClientError.ts"
+import { ConnectedRoom } from "./ConnectedRoom.ts"
+import type { GameRoom } from "./Context.ts"
+import * as Opening from "./Opening.ts"
+import type { Motion } from "./Play.ts"
+import type { JoinOptions, PrivateViewOf, Room, ViewOf } from "./Room.ts"
+import { notSaved } from "./saved/MatchIndex.ts"
+import type { Token } from "./SignIn.ts"
+import { withFaultNotice } from "./tab/SiteFolder.ts"
+import type { StorageLike } from "./TabStore.ts"
+import type { Transport } from "./Transport.ts"
+import type { WebOptions } from "./WebTransport.ts"
+
+/** The options of `connect`. Only `game` is required. */
+export interface ConnectOptions<G extends AnyGame = AnyGame>
+  extends JoinOptions, WebOptions, Motion<ViewOf<G>, NonNullable<PrivateViewOf<G>>>
+{
+  /** The game's definition, the same one that the nodes run. */
+  readonly game: G
+  /**
+   * With false, the client spectates until `room.join()` is called. A reload still resumes its seat.
+   * @default true
+   */
+  readonly autoJoin?: boolean | undefined
+  /**
+   * With true, the client takes no seat. With `if-full`, it spectates while the room is full or a match is under way,
+   * and takes a seat as soon as one is free. Between tabs, such clients also take turns after each match.
+   * @default false
+   */
+  readonly spectate?: boolean | "if-full" | undefined
+  /**
+   * With false, `room.rooms` has only this client's room, which saves traffic on a busy server. With `lobby`, that is so only
+   * while the player has a seat in a drop-in game or in a match that is under way.
+   * @default true
+   */
+  readonly roomList?: boolean | "lobby" | undefined
+  /** Continues the match with this `id` from `listSavedMatches`. It overrides the other ways to choose a room. */
+  readonly resume?: string | undefined
+  /**
+   * Where the seat's token is kept across reloads. Clients that share a storage share a seat. With a storage of your own,
+   * the browser does not remember a seat on a server for other tabs.
+   * @default sessionStorage, or memory outside a browser
+   */
+  readonly storage?: StorageLike | undefined
+  /** Keeps the seat apart from those of clients with another key, and for the whole browser instead of one tab. @internal */
+  readonly seatKey?: string | undefined
+  /**
+   * How long to wait for a node to answer and send the room's first view, in milliseconds. A view that is still arriving gets
+   * more time, and a tab's own node has no limit.
+   * @default 15000, or 120000 in a page that `reloadForUpdate` has just reloaded
+   */
+  readonly timeoutMs?: number | undefined
+  /**
+   * What the server file's `onAuth` receives. A function is called for each connection and each room, and again before
+   * the token expires. Between tabs, and without `onAuth`, it is not used.
+   */
+  readonly token?: Token | undefined
+  /**
+   * If this tab has a seat as a guest, that seat passes to the account of `token`, and the rules' `onSignIn` is called.
+   * @default true with `resume`, and otherwise false
+   */
+  readonly keepSeat?: boolean | undefined
+  /**
+   * For a `code` between tabs: called with three emoji and their names in the browser's language. Show them, because the
+   * other player admits this one only if both see the same. A server never calls it.
+   */
+  readonly onCheck?: ((check: string, words?: string) => void) | undefined
+  /**
+   * Called if the servers are in the middle of an update, so that the app can tell the player. With it, `connect` waits for
+   * as long as the update takes, whatever `timeoutMs` says. If the room cannot be migrated, it is called with that error, and
+   * `connect` waits for corrected rules.
+   */
+  readonly onUpdating?: ((failure?: ClientError) => void) | undefined
+  /** Called repeatedly while a room's first view is taking long to arrive, so that the app can show a progress bar. */
+  readonly onProgress?: ((download: Download) => void) | undefined
+  /** Cancels the connection attempt, or closes the room. */
+  readonly signal?: AbortSignal | undefined
+  /** Replaces WebSockets, along with `url` and `key`. */
+  readonly transport?: Transport | undefined
+}
+
+/** In JavaScript, nothing else would report a misspelt option. */
+const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
+  aheadMsMax: true,
+  autoJoin: true,
+  budgetMs: true,
+  code: true,
+  color: true,
+  create: true,
+  game: true,
+  keepSeat: true,
+  key: true,
+  name: true,
+  onCheck: true,
+  onProgress: true,
+  onUpdating: true,
+  options: true,
+  playerOptions: true,
+  predicts: true,
+  quickMatch: true,
+  resume: true,
+  room: true,
+  roomList: true,
+  seatKey: true,
+  signal: true,
+  snapBeyond: true,
+  spectate: true,
+  storage: true,
+  timeoutMs: true,
+  token: true,
+  track: true,
+  trackPrivate: true,
+  transport: true,
+  unlisted: true,
+  url: true,
+  WebSocket: true
+}
+
+/** This only warns, because an app may pass an object that also holds settings of its own. */
+const warnOfUnknown = (options: ConnectOptions): void => {
+  for (const name of Object.keys(options)) {
+    if (!Object.hasOwn(optionNames, name)) {
+      console.warn(`hostless: connect() has no option "${name}", so it is ignored.`)
+    }
+  }
+}
+
+/**
+ * Connects to a room and takes a seat. Resolves once the first view has arrived, or rejects with a `ClientError`. From
+ * then on the room reconnects by itself, to another node if necessary. In a page that `hostless build` has written, it
+ * first offers to start a game or joins the one in the link, with a node in this tab.
+ * @example
+ * ```ts
+ * import { connect } from "hostless/client"
+ * import { Gather } from "hostless/games"
+ *
+ * const room = await connect({ game: Gather, name: "Ada" })
+ * room.onView((view) => console.log(view))
+ * ```
+ */
+export const connect: {
+  <G extends ContextGame>(options: ConnectOptions<G>): Promise<GameRoom<G>>
+  <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>>
+} = async (options: ConnectOptions): Promise<never> => {
+  if (typeof options.game?.view !== "function") {
+    throw new ClientError("invalid", "connect() needs the game from game() or define().")
+  }
+  warnOfUnknown(options)
+  // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
+  if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return await connectInFrame(options) as never
+  await prepare(options.game)
+  let arrived!: () => void
+  const tab = await Opening.tabOfSite(options, new Promise((resolve) => arrived = resolve))
+  return withFaultNotice(await connectIn(options, tab, systemClock).finally(arrived)) as never
+}
+
+/** The global `hostlessFrame`, which exists only in the inspector's frames. */
+export type FrameHook = (options: ConnectOptions, connect: (options: ConnectOptions) => Promise<Room>) => Promise<Room>
+
+export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>> => {
+  await prepare(options.game)
+  const hook: FrameHook = Reflect.get(globalThis, "hostlessFrame")
+  return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as Room<G>
+}
+
+const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
+  if (cluster === null) return "A proxy may be blocking WebSockets."
+  if (cluster.updating) return `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
+  if (cluster.isStorageFailing) return "Its storage is failing."
+  return cluster.host === null ? "Its cluster has no host." : "Play is paused, and the server's log says why."
+}
+
+/** The timeout is extended for as long as a view's pieces follow each other within this time. */
+const pieceWithinMs = 5_000
+const migrationRetryMs = 2_000
+
+/** Repeats `enter` for as long as the room cannot be migrated, and reports the first failure. */
+const untilMigrated = async <A>(
+  room: ConnectedRoom,
+  enter: () => Promise<A>,
+  onFailure: (failure: ClientError) => void
+): Promise<A> => {
+  for (let isFirst = true;; isFirst = false) {
+    try {
+      if (!isFirst) await room.pause(migrationRetryMs)
+      return await enter()
+    } catch (error) {
+      if (!(error instanceof ClientError) || error.reason !== "migration") throw error
+      if (isFirst) onFailure(error)
+    }
+  }
+}
+
+const checkAborted = (signal: AbortSignal | undefined): void => {
+  if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
+}
+
+/** Finds a node and runs `begin` within the timeout. If that fails, the room is closed. */
+export const reach = async <A>(
+  options: ConnectOptions,
+  tab: Opening.Tab | null,
+  clock: Clock,
+  begin: (room: ConnectedRoom, opening: Opening.Opening) => Promise<A>,
+  awaited = "view"
+): Promise<A> => {
+  const { signal, timeoutMs = Opening.usualTimeoutMs() } = options
+  const endMs = clock.nowMs() + timeoutMs
+  const opening = await Opening.open(options, tab, clock)
+  const found = await opening.nodes.find(timeoutMs)
+  checkAborted(signal)
+  if (found instanceof ClientError) throw found
+
+  const room = new ConnectedRoom(options, opening)
+  signal?.addEventListener("abort", room.close)
+  const late = (): string => `${found.address} answers, but sent no ${awaited} within ${timeoutMs} ms. ${whyLate(room)}`
+  let arrivingAtMs = -Infinity
+  const alarm = new Alarm(clock, () => {
+    const { client: { cluster }, error } = room
+    if (clock.nowMs() < arrivingAtMs + pieceWithinMs) alarm.set(arrivingAtMs + pieceWithinMs)
+    else room.end(error?.reason === "version" && !cluster?.updating ? error : new ClientError("unreachable", late()))
+  })
+  if (tab === null) alarm.set(endMs)
+  // A tab's own node is always there, and reports by itself why it has no host.
+  const cancel = tab === null
+    ? () => alarm.set(Infinity)
+    : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
+  const onUpdating = tab === null ? options.onUpdating : undefined
+  const wait = (...failure: [ClientError?]): void => {
+    unwatch()
+    cancel()
+    onUpdating!(...failure)
+  }
+  let receivedBytes = 0
+  const unwatch = room.updates.add(() => {
+    const now = room.client.connection.pieces.download(clock.nowMs())?.receivedBytes ?? 0
+    // A download that keeps starting again gets no further.
+    if (now > receivedBytes) arrivingAtMs = clock.nowMs()
+    receivedBytes = Math.max(receivedBytes, now)
+    if (onUpdating && room.client.cluster?.updating) wait()
+  })
+  const enter = (): Promise<A> => begin(room, opening)
+  try {
+    room.start(found)
+    const result = await (onUpdating ? untilMigrated(room, enter, wait) : enter())
+    tab?.node.viewed()
+    return result
+  } catch (error) {
+    room.close()
+    if (error instanceof ClientError && error.reason === "cancelled") checkAborted(signal)
+    throw error
+  } finally {
+    unwatch()
+    cancel()
+  }
+}
+
+/** Connects with this clock, and through the tab's own node if there is one. */
+export const connectIn = async <G extends AnyGame>(
+  options: ConnectOptions<G>,
+  tab: Opening.Tab | null,
+  clock: Clock
+): Promise<Room<G>> => {
+  if (![undefined, true, false, "lobby"].includes(options.roomList)) {
+    throw new ClientError("invalid", "roomList must be true, false or \"lobby\".")
+  }
+  const { autoJoin = true, resume, spectate } = options
+  if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
+    throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")
+  }
+  // A second claim would find the seat locked by the first.
+  let claiming: Promise<void> | null | undefined
+  return reach(options as ConnectOptions, tab, clock, async (room, opening) => {
+    // The start screen asks for a name if the app has not.
+    const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
+    // A game between tabs is unlisted as a whole, and its code has been used by now.
+    const asked = tab === null ? options : { ...options, code: undefined, unlisted: false }
+    const invited = asked.code !== undefined || asked.unlisted || asked.quickMatch ? null : opening.invitedRoom
+    const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
+    const role = spectate === true ? "watch" : autoJoin ? "play" : "resume"
+    if (resume === undefined) {
+      claiming ??= room.keeper?.claim(choice, role)
+      if (claiming) await claiming
+      await room.finder.enter(choice, role, true)
+    } else if (tab !== null) await room.finder.enter({ ...choice, room: undefined }, role, true)
+    else if (room.keeper === null) throw notSaved()
+    else {
+      const others = { ...options, code: undefined, quickMatch: false, unlisted: false }
+      await room.keeper.resume(resume, (saved) => room.finder.enter({ ...others, ...saved }, "play", true))
+    }
+    opening.useLink()
+    room.notices.handedOver()
+    return room as Room as Room<G>
+  })
+}

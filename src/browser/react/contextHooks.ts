@@ -1,0 +1,70 @@
+/** The hooks for games from `game()`. */
+// oxlint-disable no-restricted-globals -- A component follows the page's own clock.
+import * as React from "react"
+import type { ContextGame, MatchEnd, MoveCalls } from "../../games/form/Form.ts"
+import { movesOf } from "../../games/form/Moves.ts"
+import type { ClientError } from "../client/ClientError.ts"
+import type { ContextRoom } from "../client/Context.ts"
+import type { ActionOf, Room } from "../client/Room.ts"
+import { useAction } from "./hooks.ts"
+
+type Joined<G extends ContextGame> = Room<G> & NoInfer<ContextRoom<G>>
+
+/** The result of `useMoves`. */
+export interface MovesResult<G extends ContextGame> {
+  /** Each function resolves to whether its move was applied. It never rejects. */
+  readonly moves: MoveCalls<ActionOf<G>, Promise<boolean>>
+  /** Whether a move from this hook awaits its result. */
+  readonly pending: boolean
+  /** Why the last move failed. It is cleared by the next move. */
+  readonly error: ClientError | null
+}
+
+/** Makes moves, and tracks their results for display. */
+export const useMoves = <G extends ContextGame>(room: Joined<G>): MovesResult<G> => {
+  const { error, pending, send } = useAction<G>(room)
+  const moves = React.useMemo(() => movesOf(room.game?.context, send), [room, send])
+  return { moves: moves as MovesResult<G>["moves"], pending, error }
+}
+
+const useRead = <A>(subscribe: (listener: () => void) => () => void, read: () => A): A =>
+  React.useSyncExternalStore(subscribe, read, read)
+
+/** The state of the game's lobby. */
+export const useLobby = <G extends ContextGame>(room: Joined<G>): G["~types"]["lobby"] =>
+  useRead(room.subscribe, () => room.lobby)
+
+/** The options of the current or next match. */
+export const useOptions = <G extends ContextGame>(room: Joined<G>): G["~types"]["options"] =>
+  useRead(room.subscribe, () => room.options)
+
+/** How the match has ended, or null unless it is over. */
+export const useResult = <G extends ContextGame>(room: Joined<G>): MatchEnd | null =>
+  useRead(room.subscribe, () => room.result)
+
+/** The seconds left on one of the game's `shownTimers`, rounded up, or null if it is not running. */
+export const useSecondsLeft = <G extends ContextGame>(
+  room: Joined<G>,
+  timer: G["~types"]["timer"],
+  key?: string | number | null
+): number | null => {
+  const read = React.useCallback((): number | null => room.timeLeft(timer, key), [key, room, timer])
+  const secondsOf = (ms: number | null): number | null => ms === null ? null : Math.ceil(ms / 1_000)
+  const [seconds, setSeconds] = React.useState(() => secondsOf(read()))
+  React.useEffect(() => {
+    let waiting: ReturnType<typeof setTimeout> | undefined
+    const update = (): void => {
+      clearTimeout(waiting)
+      const ms = read()
+      setSeconds(secondsOf(ms))
+      if (ms !== null && ms > 0) waiting = setTimeout(update, Math.max(20, ms % 1_000 || 1_000))
+    }
+    update()
+    const unsubscribe = room.subscribe(update)
+    return () => {
+      unsubscribe()
+      clearTimeout(waiting)
+    }
+  }, [read, room])
+  return seconds
+}

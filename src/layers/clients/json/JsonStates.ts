@@ -1,0 +1,135 @@
+/** Turns a room's values into a JSON client's `state` and `patch` messages. States may be skipped, but no event is. */
+import type { ConnectedRoom } from "../../../browser/client/ConnectedRoom.ts"
+import { Countdowns } from "../../../browser/client/Context.ts"
+import { hear, type Heard } from "../../../core/client/session/Hearing.ts"
+import type { ReceivedView } from "../../../core/client/session/Views.ts"
+import { jsonPatch } from "../../../core/data/JsonPatch.ts"
+import { optionRulesOf } from "../../../core/room/Rules.ts"
+import type { AnyGame } from "../../../games/Game.ts"
+import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
+import { type JsonMessage, type State, Ticket } from "../../../protocol/JsonSession.ts"
+import { codeOfRoom } from "../../../protocol/Unlisted.ts"
+import { guard } from "../../../protocol/Validation.ts"
+
+/** More events than this are sent even to a busy client. */
+const eventsWaitingMax = 256
+
+const isTicket = guard(Ticket)
+
+/** Null if no server has written this text. */
+export const readTicket = (text: string): Ticket | null => {
+  try {
+    const value = decodeBody(Buffer.from(text, "base64url"))
+    return isTicket(value) ? value : null
+  } catch {
+    return null
+  }
+}
+
+export class JsonStates {
+  /** How far the client has had the room's events, counting those that wait here. */
+  heard: Heard | null = null
+  private events: Array<{ readonly event: unknown; readonly tick: number }> = []
+  private hasMissedEvents = false
+  /** The view in which the player last had its seat, and the room's values at that time. */
+  private latest: { readonly shown: ReceivedView; readonly values: NonNullable<ConnectedRoom["state"]> } | null = null
+  private sent: State | null = null
+  private sentTicket = ""
+  private readonly countdowns: Countdowns
+
+  constructor(
+    private readonly room: ConnectedRoom,
+    private readonly game: AnyGame,
+    private readonly usesPatches: boolean
+  ) {
+    // Timers count from the view, so that a state changes only with it.
+    this.countdowns = new Countdowns(game, () => 0)
+  }
+
+  get isUrgent(): boolean {
+    return this.events.length > eventsWaitingMax
+  }
+
+  /** Call it whenever the room may have changed. Nothing counts until a view shows the player's seat. */
+  look(): void {
+    const { client: { play: { shown } }, seating, state: values } = this.room
+    if (shown === null || values === null || (seating.wanted.token !== null && values.seat === null)) return
+    this.latest = { shown, values }
+    const { events, heard, isGap } = hear(this.heard, shown, { seat: values.seat as never, isNewSeat: seating.isNew })
+    this.heard = heard
+    this.hasMissedEvents ||= isGap
+    for (const { event, tick } of events) this.events.push({ event, tick })
+  }
+
+  /** The message that brings the client up to date, or null if it is. */
+  take(): JsonMessage | null {
+    if (this.latest === null) return null
+    const { events, hasMissedEvents, sent } = this
+    const state = this.stateOf(this.latest)
+    const ticket = this.ticketOf(this.latest.shown)
+    const news = {
+      ...ticket !== this.sentTicket && { ticket },
+      ...events.length > 0 && { events },
+      ...hasMissedEvents && { eventsMissed: true as const }
+    }
+    const patch = sent && jsonPatch(sent, state)
+    if (patch?.length === 0 && Object.keys(news).length === 0) return null
+    this.sent = state
+    this.sentTicket = ticket
+    this.events = []
+    this.hasMissedEvents = false
+    return patch !== null && this.usesPatches ? { type: "patch", patch, ...news } : { type: "state", state, ...news }
+  }
+
+  private stateOf({ shown, values }: NonNullable<JsonStates["latest"]>): State {
+    const { clock, context, options, room, seq } = shown.view
+    const { connection: { fault, status }, match, players, privateView, seat, view } = values
+    this.countdowns.see(shown, false)
+    return {
+      room,
+      code: codeOfRoom(room),
+      seat,
+      seq,
+      tick: clock,
+      status: status === "connected" || status === "unavailable" || status === "suspended" ? status : "waiting",
+      fault: fault?.message ?? null,
+      view: view ?? null,
+      privateView,
+      players: players.map(({ self: _, ...player }) => player),
+      match: match && {
+        stage: match.stage,
+        round: match.round,
+        players: match.players,
+        awaited: match.awaited,
+        secondsLeft: match.secondsLeft
+      },
+      options: {
+        ...optionRulesOf(this.game)?.defaults,
+        ...options ?? values.rooms.find(({ id }) => id === room)?.options
+      },
+      lobby: context?.lobby ?? null,
+      result: context?.result ?? null,
+      timers: context?.timers.map(({ key, name }) => ({ name, key, msLeft: this.countdowns.timeLeft(name, key)! })) ??
+        []
+    }
+  }
+
+  private ticketOf({ epoch, view: { lineage, match, room } }: ReceivedView): string {
+    const { isReady, session: { cluster, losses, reigns, seat, viewedIn } } = this.room.client
+    const grant = seat?.retry?.grant
+    const ticket: Ticket = {
+      room,
+      epoch,
+      position: {
+        lineage,
+        ...reigns && { reigns },
+        ...cluster?.foundedMs !== undefined && { foundedMs: cluster.foundedMs },
+        ...viewedIn !== undefined && { clusterId: viewedIn },
+        ...losses.owed && { unreportedTicks: losses.owed.ticks }
+      },
+      ...grant && { grant },
+      ...isReady && match && { readyAfter: match.round }
+    }
+    return Buffer.from(encodeBody(ticket, "msgpack")).toString("base64url")
+  }
+}

@@ -1,0 +1,102 @@
+/** This node's allowances. It charges connections and guessed codes, and logs every kind of refusal. */
+import { Effect, Record } from "effect"
+import { loggable } from "../../../core/data/text/Thrown.ts"
+import { Allowance, type Holder, limitsOf, type Resource } from "../../../core/network/admission/Allowances.ts"
+import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
+import { Quota } from "../../../core/network/admission/Quota.ts"
+import type { Source } from "../../../core/network/admission/Source.ts"
+import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
+import { Accounts } from "../../../services/clients/Accounts.ts"
+import { AddressLimits, type PerAddress, usual } from "../../../services/clients/AddressLimits.ts"
+import { Capacity } from "../../../services/clients/Capacity.ts"
+import { runner } from "../../../services/node/Organs.ts"
+
+/** The minimum capacity for clients on this machine, however low the limit for remote ones. */
+const ownLeast = 2_048
+/** Wrong codes. The burst lets all clients reconnect at once, since a right code is refunded. */
+const guesses = { perSecond: 0.2, atOnce: 20, accountsPerAddress: 4 }
+
+const configured = Effect.gen(function*() {
+  const given = yield* AddressLimits
+  const capacity = yield* Capacity
+  const hasAccounts = (yield* Accounts) !== null
+  const explicit: Partial<PerAddress> = given === usual ? {} : given.explicit ?? given
+  return { capacity, explicit, hasAccounts, limits: limitsOf({ usual, explicit, capacity, hasAccounts }) }
+})
+
+/** The idle connections of one address. All of its clients may connect at once, and each is idle until its request is read. */
+export const idleMax: Effect.Effect<number> = Effect.map(
+  configured,
+  ({ explicit, limits }) => explicit.idle ?? Math.max(usual.idle, limits.screens.address)
+)
+
+export const make = Effect.fnUntraced(function*(now: () => number) {
+  const { capacity, hasAccounts, limits } = yield* configured
+  const run = yield* runner("quota warnings")
+  const allowances = Record.map(limits, (limit) => new Allowance(limit))
+  const places = new Quota({
+    each: limits.screens.address,
+    strangers: capacity.screens,
+    here: Math.max(capacity.screens, ownLeast)
+  })
+  const bucketsOf = (factor: number) => new SourceBuckets(factor * guesses.perSecond, factor * guesses.atOnce)
+  const byAccount = bucketsOf(1)
+  const byAddress = bucketsOf(hasAccounts ? guesses.accountsPerAddress : 1)
+
+  const limiter = new LogLimiter()
+  const report = (quota: Resource | "codes", per: "account" | "address" | "node", { account, name }: Holder): void => {
+    const admitted = limiter.admit(`${quota} ${per} ${per === "node" ? "" : name}`, now())
+    const option = per === "node" && (quota === "screens" || quota === "seats" ? "--max-screens" : "--max-rooms")
+    const fields = {
+      quota,
+      per,
+      address: name,
+      ...(account !== undefined && { account: loggable(account) }),
+      ...(option && { option })
+    }
+    if (admitted !== null) run(Effect.annotateLogs(Effect.logWarning("quota reached"), { ...fields, ...admitted }))
+  }
+
+  /** Whether the holder may take one more. A refusal is logged. */
+  const allows = (resource: Resource, holder: Holder, isNodeFull = false): boolean => {
+    const per = isNodeFull ? "node" : allowances[resource].refusal(holder)
+    if (per !== null) report(resource, per, holder)
+    return per === null
+  }
+
+  return {
+    allowances,
+    allows,
+    report,
+    isFull: (source: Source): boolean => {
+      const refusal = places.refusal(source)
+      if (refusal !== null) report("screens", refusal === "each" ? "address" : "node", source)
+      return refusal !== null
+    },
+    /** Returns the connection's own holder, to which everything that it takes is charged. */
+    connect: (source: Source): Holder => {
+      places.take(source)
+      return { ...source }
+    },
+    /** Names the connection's account. Returns false if that has too many connections. */
+    identify: (holder: Holder, account: string): boolean => {
+      if (holder.account !== undefined) return true
+      if (!allows("screens", { ...holder, account })) return false
+      holder.account = account
+      allowances.screens.add(holder, 1)
+      return true
+    },
+    disconnect: (holder: Holder): void => {
+      places.giveBack(holder)
+      if (holder.account !== undefined) allowances.screens.add(holder, -1)
+    },
+    /** Pays for guessing a room's code, or returns false. A negative cost refunds it. */
+    guess: (holder: Holder, cost: number): boolean => {
+      const ofAccount = (units: number) => holder.account === undefined || byAccount.take(holder.account, units, now())
+      const per = !ofAccount(cost) ? "account" : byAddress.take(holder.name, cost, now()) ? null : "address"
+      if (per === "address") ofAccount(-cost)
+      if (per !== null) report("codes", per, holder)
+      return per === null
+    }
+  }
+})

@@ -1,0 +1,145 @@
+/** Checks clients' tokens with `Accounts`, and takes their access away when a token expires. */
+import { Data, Effect } from "effect"
+import { loggable } from "../../../core/data/text/Thrown.ts"
+import { lacksData, renewInMs, verified } from "../../../core/host/SignIn.ts"
+import type { Holder } from "../../../core/network/admission/Allowances.ts"
+import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
+import type { ScreenMessage } from "../../../protocol/Session.ts"
+import { groundsIn, withGrounds } from "../../../server/Grounds.ts"
+import { type AccountsService, AuthError } from "../../../services/clients/Accounts.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { paced } from "../../../services/node/Activity.ts"
+import { organ } from "../../../services/node/Organs.ts"
+import * as HookErrors from "../../host/backend/HookErrors.ts"
+import { type ClientSession, encode } from "./ClientSession.ts"
+import type { GateContext } from "./Gate.ts"
+
+type SignIn = Extract<ScreenMessage, { readonly _tag: "sign-in" }>
+
+const answerWithinMs = 10_000
+const signsInWithinMs = 30_000
+/** Closing at once could discard the refusal on its way to the client. */
+const closeAfterMs = 500
+const expiryCheckEveryMs = 500
+const reasonLengthMax = 256
+
+const failed = (detail: string): AuthError => new AuthError({ reason: "failed", detail })
+const refused = (detail: string): AuthError => new AuthError({ reason: "refused", detail })
+const expired = "Your sign-in has expired."
+
+/** A failure whose cause the client may read. */
+class Obstacle extends Data.TaggedError("Obstacle")<{ readonly detail: string }> {}
+
+const tooManyConnections = "Your account has reached its limit of connections. Close another tab, and try again."
+const wrongResult = "The server's onAuth has returned an invalid result. Its log has the details."
+
+export const make = Effect.fnUntraced(
+  function*({ authenticate }: AccountsService, { admit, expel, quotas }: GateContext) {
+    const [{ AccountData }, clock] = yield* Effect.all([CurrentGame, Effect.clock])
+    const now = (): number => clock.unsafeCurrentTimeMillis()
+    const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
+    const limiter = new LogLimiter()
+    /** When a client's access expires or, if it has none, when its connection is closed. */
+    const deadlines = new Map<ClientSession, number>()
+    const turnedAway = new WeakSet<ClientSession>()
+
+    const logRefusal = (why: string, { token }: SignIn): Effect.Effect<void> => {
+      const admitted = limiter.admit(why, now())
+      return admitted === null
+        ? Effect.void
+        : Effect.annotateLogs(Effect.logWarning("sign-in refused"), {
+          reason: loggable(why, [token ?? ""]),
+          ...admitted
+        })
+    }
+
+    const signOut = (session: ClientSession): void => {
+      if (session.access !== null) deadlines.set(session, now() + signsInWithinMs)
+      session.access = null
+      expel(session)
+    }
+
+    const check = ({ room, token }: SignIn) =>
+      Effect.suspend(() => authenticate({ token, room })).pipe(
+        Effect.map((result) => verified(result, token, AccountData)),
+        HookErrors.contained(failed),
+        Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") })
+      )
+
+    const grant = Effect.fnUntraced(function*(session: ClientSession, message: SignIn) {
+      const found = yield* check(message)
+      if (typeof found === "string") {
+        yield* report("onAuth", found, [message.token ?? ""])
+        return yield* new Obstacle({ detail: found === lacksData ? found : wrongResult })
+      }
+      const { account, expiresAtMs, name } = found
+      const holder: Holder = session.source
+      if (!deadlines.has(session)) return
+      const leftMs = (expiresAtMs ?? Infinity) - now()
+      if (leftMs <= 0) {
+        const why = `by this server's clock, expiresAt was ${Math.round(-leftMs / 1_000)} s ago`
+        return yield* withGrounds(refused(expired), { why, isTemporary: true })
+      }
+      if (account.id !== (holder.account ?? account.id)) {
+        return yield* refused("The new token is for another account. Connect again to change accounts.")
+      }
+      if (!quotas.identify(holder, account.id)) return yield* new Obstacle({ detail: tooManyConnections })
+      // The client's `join` follows. Until then, it must not watch a room that this token was not checked for.
+      if (session.room !== null && session.room !== message.room) expel(session)
+      session.access = { account, name, room: message.room }
+      deadlines.set(session, expiresAtMs ?? Infinity)
+      session.send(encode({ _tag: "signed-in", renewInMs: expiresAtMs === null ? null : renewInMs(leftMs) }))
+      admit(session)
+    })
+
+    /** The client may try again, and its earlier token for this room stays in force. */
+    const defer = (session: ClientSession, { room }: SignIn, detail: string): void => {
+      if (session.access?.room !== room) signOut(session)
+      session.send(encode({ _tag: "signed-out", reason: "failed", detail }))
+    }
+
+    const deny = (session: ClientSession, message: SignIn, error: AuthError | Obstacle): Effect.Effect<void> => {
+      if (!deadlines.has(session)) return Effect.void
+      if (error._tag === "Obstacle") return Effect.sync(() => defer(session, message, error.detail))
+      const { isTemporary, why } = groundsIn(error) ?? {}
+      const { reason } = error
+      const detail = error.detail.slice(0, reasonLengthMax)
+      if (reason === "failed") {
+        defer(session, message, "The server could not check your sign-in. Try again.")
+        return report("onAuth", error.detail, [message.token ?? ""])
+      }
+      if (isTemporary && session.access !== null) defer(session, message, detail)
+      else {
+        signOut(session)
+        turnedAway.add(session)
+        deadlines.set(session, now() + closeAfterMs)
+        session.send(encode({ _tag: "signed-out", reason, detail, ...(isTemporary && { isTemporary }) }))
+      }
+      return why === undefined ? Effect.void : logRefusal(why, message)
+    }
+
+    const expire = (): void => {
+      const nowMs = now()
+      for (const [session, atMs] of deadlines) {
+        if (atMs > nowMs) continue
+        if (session.access === null) {
+          deadlines.delete(session)
+          session.end("invalid")
+        } else {
+          signOut(session)
+          session.send(encode({ _tag: "signed-out", reason: "expired", detail: expired }))
+        }
+      }
+    }
+    yield* organ("token expiry", paced(expiryCheckEveryMs, expiryCheckEveryMs, Effect.sync(expire)))
+
+    return {
+      arrived: (session: ClientSession): void => void deadlines.set(session, now() + signsInWithinMs),
+      signIn: (session: ClientSession, message: SignIn): Effect.Effect<void> =>
+        turnedAway.has(session)
+          ? Effect.void
+          : Effect.catchAll(grant(session, message), (error) => deny(session, message, error)),
+      gone: (session: ClientSession): void => void deadlines.delete(session)
+    }
+  }
+)

@@ -1,0 +1,40 @@
+/** Waits until a runner may tell a backend about a room's state. Everything fails with `away` if it loses the room. */
+import { Effect } from "effect"
+import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
+import { away } from "../RoomEntity.ts"
+import type { HostedRoom } from "./HostedRoom.ts"
+import type { Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+import { succeeded } from "./Transfers.ts"
+
+type Confirmed = Effect.Effect<void, PlacementError>
+
+const until = (shards: Shards, room: HostedRoom, holds: () => boolean): Confirmed =>
+  Effect.async((resume) => {
+    const look = (): void => {
+      if (!holds() && shards.rooms.get(room.state.room) === room) return
+      shards.observers.delete(look)
+      resume(holds() ? Effect.void : Effect.fail(away))
+    }
+    shards.flush()
+    shards.observers.add(look)
+    look()
+    return Effect.sync(() => shards.observers.delete(look))
+  })
+
+/** Until the standby holds the present state. */
+export const shown = (shards: Shards, room: HostedRoom): Confirmed => {
+  const { seq } = room.state
+  return until(shards, room, () => (room.audience.shown?.seq ?? 0) >= seq)
+}
+
+/** Until the storage has it too. It needs both, because a standby that takes over replaces the stored state with its own. */
+export const stored = (shards: Shards, room: HostedRoom): Confirmed => {
+  const { seq } = room.state
+  room.storeNow()
+  return Effect.zipRight(shown(shards, room), until(shards, room, () => room.journal.kept >= seq))
+}
+
+/** An answer without a new event passes no fence, so a deposed owner would give it from an outdated state. */
+export const stillOwned = (shards: Shards, storing: Storing, { shard }: HostedRoom): Confirmed =>
+  Effect.flatMap(succeeded(storing.read), () => shards.owned.get(shard.shard) === shard ? Effect.void : away)

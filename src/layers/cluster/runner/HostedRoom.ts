@@ -1,0 +1,251 @@
+/** A room on its owner, for one epoch. Drives the sequencer and appends its events to the shard. Synchronous. */
+import { Audience } from "../../../core/cluster/Audience.ts"
+import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
+import { RecordStream } from "../../../core/cluster/RecordStream.ts"
+import type { Plan } from "../../../core/host/backend/Plan.ts"
+import { isExpiring } from "../../../core/host/Expiry.ts"
+import type { Supervisor } from "../../../core/host/faults/Supervisor.ts"
+import type { Proposal, Verdict } from "../../../core/host/faults/Trial.ts"
+import { LiveRoom } from "../../../core/host/LiveRoom.ts"
+import type { Missing } from "../../../core/host/sequencer/Absences.ts"
+import type { InputCounters } from "../../../core/host/sequencer/Inputs.ts"
+import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../../core/host/sequencer/Lifecycle.ts"
+import { faultRefusal } from "../../../core/host/sequencer/Requests.ts"
+import { Sequencer } from "../../../core/host/sequencer/Sequencer.ts"
+import * as Sleep from "../../../core/host/sequencer/Sleep.ts"
+import type { TickSchedule } from "../../../core/host/sequencer/TickSchedule.ts"
+import { hasMove } from "../../../core/room/Durability.ts"
+import { pendingIn } from "../../../core/room/Outbox.ts"
+import * as Room from "../../../core/room/Room.ts"
+import type { AnyGame } from "../../../games/Game.ts"
+import type { Head } from "../../../protocol/Event.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import type { InputMessage, SeatRefusal } from "../../../protocol/Input.ts"
+import type { ReignRef } from "../../../protocol/Reign.ts"
+import type { RoomChange } from "../../../protocol/RoomChange.ts"
+import type { ClusterSettings } from "../../../services/node/ClusterConfig.ts"
+import { RoomJournal } from "./RoomJournal.ts"
+
+/** Dependencies shared by all rooms of a runner. */
+export interface RoomContext {
+  readonly game: AnyGame
+  readonly config: ClusterSettings
+  readonly nowMs: () => number
+  /** Milliseconds since 1970. */
+  readonly wallMs: () => number
+  readonly isThere: (gateway: PeerId) => boolean
+  /** @internal */
+  readonly membership?: { readonly isAwaited: (nowMs: number) => boolean }
+  /** When the last gateway went away. @internal */
+  readonly outage?: { atMs: number }
+  readonly supervisor: Supervisor
+  readonly counters: InputCounters & { inputsApplied: number }
+  /** @internal */
+  readonly actionWrites?: {
+    readonly add: (room: HostedRoom) => void
+    readonly isNeeded: (shard: OwnedShard) => boolean
+  }
+}
+
+export class HostedRoom extends LiveRoom {
+  readonly audience = new Audience()
+  readonly journal: RoomJournal
+  readonly records = new RecordStream<PeerId>()
+  /** When the journal writer last took a row. */
+  writtenAtMs = -Infinity
+  /** When the room last had a player or spectator, or infinity while it has one. */
+  usedAtMs: number
+  /** The last event after which effects were waiting, or 0. */
+  pendingAtSeq = 0
+  /** Set while a newer version checks whether it can migrate the present state. */
+  isPaused = false
+  /** The event at which the room was restored from the journal after it had lost its owner and standby. */
+  restoredAtSeq: number | undefined
+  /** Set while the room is expiring, once its stored state has been copied (see `ExpiredRows`). */
+  isCopied = false
+  /** Set once a copy of the shard has left the room out. Its events then wait for the journal. */
+  isOmitted = false
+  /** The moves up to this event were stored before this runner began to host the room. */
+  private storedUpTo = 0
+  /** The steps with a move that may not be stored yet, oldest first, each by its last event. */
+  private readonly moves: Array<number>
+  /** The last event that a backend has waited for. */
+  private urgentUpTo = 0
+  /** Since when every write of this room has failed. */
+  private failingSinceMs = Infinity
+  /** Set while the storage works but rejects this room's rows. Unlike an outage, that may never end, so actions wait. */
+  private isRejected = false
+  private readonly sequencer: Sequencer
+  private readonly hostedAtMs: number
+
+  constructor(
+    private readonly context: RoomContext,
+    readonly shard: OwnedShard,
+    readonly reign: ReignRef,
+    state: Room.RoomState,
+    lastMove: number = state.seq,
+    private readonly schedule?: TickSchedule
+  ) {
+    super(state)
+    this.moves = [lastMove]
+    const { config, counters, game, nowMs } = context
+    this.journal = new RoomJournal(game, shard.shard, reign.epoch)
+    this.sequencer = new Sequencer(game, config, context.wallMs, context.supervisor, counters, null, schedule)
+    this.usedAtMs = this.hostedAtMs = nowMs()
+  }
+
+  /**
+   * Whether the journal lacks something that may be stored. A seal or an end may not be until the standby holds it: the standby
+   * would otherwise continue a room whose name another group has taken.
+   */
+  get needsWrite(): boolean {
+    const { journal, shard, state } = this
+    if (this.needsCopy) return false
+    return journal.lacks(state) && (this.phase.takesEvents || shard.isReplicated(state.room))
+  }
+
+  /** Whether clients must not see this state of the room yet, because it follows a move that is not stored. */
+  awaitsJournal({ seq }: Room.RoomState): boolean {
+    const { moves } = this
+    while (moves.length > 0 && moves[0]! <= Math.max(this.journal.kept, this.storedUpTo)) moves.shift()
+    return moves.length > 0 && moves[0]! <= seq &&
+      (this.isRejected || this.context.actionWrites?.isNeeded(this.shard) === true)
+  }
+
+  get isWriteUrgent(): boolean {
+    return this.journal.kept < this.urgentUpTo || this.awaitsJournal(this.state)
+  }
+
+  /** Has the present state written without waiting for the periodic write. Unlike an action, it holds up no client. */
+  storeNow(): void {
+    this.urgentUpTo = this.state.seq
+    this.context.actionWrites?.add(this)
+  }
+
+  /** Decides on a backend's change. The caller orders the events. */
+  plan(change: RoomChange): Plan {
+    return this.sequencer.change(this.state, change)
+  }
+
+  /** Call after each write. `probedAtMs` is when the storage last passed its probe before that write. */
+  noteWrite(isKept: boolean, probedAtMs: number): void {
+    this.isRejected = !isKept && probedAtMs > this.failingSinceMs
+    this.failingSinceMs = isKept ? Infinity : Math.min(this.failingSinceMs, this.context.nowMs())
+  }
+
+  /** A gateway's log ends at `head`. Its moves were stored before it got them, which spares most takeovers a write. */
+  wasShown(head: Pick<Head, "reign" | "seed" | "seq">): void {
+    if (head.seed !== this.state.seed || !Room.contains(this.state, head)) return
+    this.storedUpTo = Math.max(this.storedUpTo, head.seq)
+  }
+
+  get needsCopy(): boolean {
+    return !this.isCopied && isExpiring(this.context.game, this.state)
+  }
+
+  /** Whether the room has stopped ticking, to be unloaded. Call it on every tick. */
+  rests(nowMs: number): boolean {
+    const { audience, context: { game, wallMs }, state } = this
+    if (!this.phase.takesEvents) return true
+    if (this.context.supervisor.retries.due(state) !== null) return false
+    const sleeps = game.lifetime !== undefined
+    const hasEffects = pendingIn(state).length > 0
+    const isUsed = audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))
+    this.usedAtMs = isUsed ? Infinity : Math.min(this.usedAtMs, nowMs)
+    if (hasEffects || nowMs - this.usedAtMs < (sleeps ? Sleep.restMs : emptyRoomMs)) {
+      return false
+    }
+    return sleeps
+      ? Sleep.maySleep(game, state, wallMs())
+      : Sleep.isIdle(game, state, wallMs())
+  }
+
+  /** Call after a tick. It takes an idle room off the schedule, unless the runner's periodic tasks still have work for it. */
+  rest(): void {
+    const { audience, journal, state } = this
+    if (this.sequencer.idle === null || audience.shown !== state || journal.lacks(state)) return
+    if (!this.needsCopy && pendingIn(state).length === 0) this.sequencer.rest(state)
+  }
+
+  /** A gateway no longer watches the room. */
+  unwatch(gateway: PeerId): void {
+    if (this.audience.watchers.delete(gateway)) this.schedule?.wake(this.id)
+  }
+
+  /** Asks for the journal to end with a snapshot. Returns whether it does. */
+  closeJournal(): boolean {
+    this.schedule?.wake(this.id)
+    return this.journal.close(this.state)
+  }
+
+  /** The event that tells a room from the journal how much time has passed. */
+  catchUp(): ReadonlyArray<Room.Draft> {
+    return this.sequencer.catchUp(this.state)
+  }
+
+  /** Tries the events, and appends them as one step of the shard. */
+  order(drafts: ReadonlyArray<Room.Draft>): Verdict {
+    const verdict = this.context.supervisor.judge([this.proposalOf(drafts)])[0]!
+    this.append(verdict, this.context.nowMs())
+    return verdict
+  }
+
+  append({ events, proposal, state }: Verdict, nowMs: number): void {
+    // A step without events announces a new room.
+    if (events.length === 0 && proposal.drafts.length > 0 && this.shard.rooms.has(proposal.room)) return
+    const before = this.state
+    this.schedule?.wake(this.id)
+    this.state = state!
+    this.isCopied &&= isExpiring(this.context.game, this.state)
+    for (const event of events) {
+      if (event._tag === "tick") this.context.counters.inputsApplied += event.inputs.length
+      this.journal.push(before, event, this.state)
+    }
+    if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
+    // Moves that nobody waits for need no entries of their own.
+    if (!this.awaitsJournal(before)) this.moves.splice(0, this.moves.length - 1)
+    if (hasMove(before, events, this.state)) this.moves.push(this.state.seq)
+    this.shard.push(events, this.state, nowMs)
+    if (this.awaitsJournal(this.state)) this.context.actionWrites?.add(this)
+  }
+
+  /** The room's next tick, which the caller has to try and to `append`. */
+  tick(nowMs: number): Proposal | null {
+    const { sequencer } = this
+    if (this.isPaused) return null
+    sequencer.absences.watch([this], this.missingOf, nowMs)
+    const drafts = sequencer.tick(this, nowMs, this.keepsSeats(nowMs))
+    return drafts.length > 0 ? this.proposalOf(drafts) : null
+  }
+
+  /** Handles a client request forwarded by a gateway. */
+  handleRequest(from: PeerId, message: InputMessage): { readonly reason: SeatRefusal } | void {
+    if (message._tag === "open-room" || message._tag === "seat-refused") return
+    if (message._tag === "inputs") return this.sequencer.offer(this, from, message)
+    if (this.isPaused) return
+    const decision = this.sequencer.request(this, from, message)
+    if (typeof decision === "string") return { reason: decision }
+    if (decision.length > 0 && this.order(decision).isSeatRefused) return faultRefusal
+  }
+
+  /**
+   * The loss of the last gateway counts as a restart, and so does an upgrade. The log gives the time since an upgrade,
+   * except in a committed game.
+   */
+  private keepsSeats(nowMs: number): boolean {
+    const { context: { config, game }, restoredAtSeq, state: { migrated, seq } } = this
+    // Absent players may be waiting at the successor's gateway.
+    if (this.context.membership?.isAwaited(nowMs)) return true
+    if (keepsAllSeats(game, config, nowMs - (this.context.outage?.atMs ?? -Infinity))) return true
+    const events = seq - Math.max(restoredAtSeq ?? -Infinity, migrated?.seq ?? -Infinity)
+    return keepsAllSeats(game, config, Math.max(nowMs - this.hostedAtMs, events * 1_000 / game.tickRate))
+  }
+
+  private proposalOf(drafts: ReadonlyArray<Room.Draft>): Proposal {
+    return { room: this.state.room, state: this.state, drafts, reign: this.reign }
+  }
+
+  /** A gateway is missing while it is unreachable or is not watching the room. Either may be brief. */
+  private readonly missingOf = (gateway: PeerId): Missing | null =>
+    this.audience.watchers.has(gateway) && this.context.isThere(gateway) ? null : "suspect"
+}

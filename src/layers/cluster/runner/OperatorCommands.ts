@@ -1,0 +1,104 @@
+/** A runner's answers to the steps of an operator's commands. A restored room is stored without being hosted. */
+import { Effect } from "effect"
+import { withRules } from "../../../core/host/RulesId.ts"
+import { describeDiscarded, isUnused } from "../../../core/replication/updates/Namesakes.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import { restoring, resultOf } from "../../../games/Restore.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
+import type { Operation, Outcome, Restored } from "../../../protocol/Operation.ts"
+import { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
+import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
+import type { ArchiveError } from "../../../services/storage/RoomArchive.ts"
+import { stopHere } from "../../host/faults/Stopping.ts"
+import { shardOf, versionOf } from "../Ring.ts"
+import { away } from "../RoomEntity.ts"
+import type { ArchiveRows } from "./ArchiveRows.ts"
+import { isLive } from "./Namesakes.ts"
+import { lastRecord, reservedName } from "./RoomJournal.ts"
+import * as RulesChange from "./RulesChange.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+import { answered, type Transfers } from "./Transfers.ts"
+
+type Answered<A> = Effect.fn.Return<A, PlacementError | ArchiveError>
+
+/** See `UndoneRows`. Some collations sort other names into the range. */
+const discardedRows = { prefix: reservedName("un-"), after: reservedName("um"), before: reservedName("uo") }
+const rowsPerPage = 50
+
+export const make = Effect.fnUntraced(function*(
+  context: RunnerContext,
+  shards: Shards,
+  storing: Storing,
+  { archive, transfers }: { readonly archive: ArchiveRows; readonly transfers: Transfers }
+) {
+  const { game, group, rules } = context
+  const { rooms: storage } = yield* ClusterStorage
+
+  /** Hold the room's lock. */
+  const restore = Effect.fnUntraced(function*(saved: RoomState): Answered<Restored> {
+    const { room, seed } = saved
+    const shard = shards.owned.get(shardOf(group, room))
+    const hosted = shards.rooms.get(room)
+    if (shard === undefined || shards.unstored.has(room) || hosted?.state.ended) return yield* away
+    if (hosted !== undefined) {
+      if (hosted.state.seed === seed) return "present"
+      if (!isUnused(hosted.state)) return "taken"
+      if (shards.mayOrder(shard, context.nowMs(), room)) shards.order(hosted, [{ _tag: "ended" }])
+      shards.flush()
+      return yield* away
+    }
+    const all = yield* transfers.search(room)
+    const same = all.filter(({ state }) => state?.seed === seed)
+    if (same.length > 0) return same.some(isLive) ? "present" : "ended"
+    const own = all.find((one) => one.group === group)
+    if (all.some((one) => isLive(one) && (one !== own || one.state === null || !isUnused(one.state)))) return "taken"
+    const lastSeq = Math.max(0, ...all.map(({ last }) => last.seq))
+    const change = restoring(game, saved, lastSeq, { rules, atMs: Math.round(context.wallMs()) })
+    if (change._tag !== "aside") {
+      yield* transfers.put(shard, own, RulesChange.entryOf(context, change, shards.reignOf(shard), "start"))
+    }
+    return resultOf(change)
+  })
+
+  const historyIn = Effect.fnUntraced(function*(from: string, name: RoomId): Answered<RoomState | null> {
+    const state = lastRecord(yield* answered(storing.journal(from, name)))
+    return typeof state === "string" ? null : withRules(state, versionOf(from))
+  })
+
+  const discarded = Effect.fnUntraced(function*(after: RoomId | null): Answered<Outcome> {
+    const { before, prefix } = discardedRows
+    const groups = yield* archive.allGroups
+    const page = yield* archive.search({ groups, after: after ?? discardedRows.after, before, limit: rowsPerPage })
+    const histories = []
+    for (const { group: from, room: name } of page.found.filter(({ room }) => room.startsWith(prefix))) {
+      const state = yield* historyIn(from, name)
+      if (state !== null && !isUnused(state)) histories.push(describeDiscarded(name.slice(prefix.length), state))
+    }
+    return { _tag: "discarded", histories, next: page.next }
+  })
+
+  const history = Effect.fnUntraced(function*(key: string): Answered<Outcome> {
+    for (const from of /^\w{28}$/.test(key) ? yield* archive.allGroups : []) {
+      const state = yield* historyIn(from, discardedRows.prefix + key as RoomId)
+      if (state !== null) return { _tag: "history", state }
+    }
+    return { _tag: "history", state: null }
+  })
+
+  return Effect.fnUntraced(function*(operation: Operation): Answered<Outcome> {
+    switch (operation._tag) {
+      case "stop":
+        return { _tag: "stop", isStopped: yield* stopHere(context.supervisor, operation) }
+      case "space":
+        return { _tag: "space", rooms: null, bytes: storage?.bytesMax ?? null }
+      case "restore":
+        return { _tag: "restore", result: yield* shards.roomLocks.hold(operation.state.room, restore(operation.state)) }
+      case "discarded":
+        return yield* discarded(operation.after)
+      case "history":
+        return yield* history(operation.key)
+    }
+  })
+})

@@ -1,0 +1,102 @@
+/** A runner's periodic tasks: ticking rooms, writing the journal and checking states. */
+import { Duration, Effect } from "effect"
+import type { RoomState } from "../../../core/room/Room.ts"
+import type { JournalRow } from "../../../protocol/Registry.ts"
+import { idleMs } from "../../../services/node/Activity.ts"
+import * as NodeLabels from "../../../services/node/NodeLabels.ts"
+import { Pace } from "../../host/ticking/Pace.ts"
+import * as StateAudit from "../../host/ticking/StateAudit.ts"
+import { ticksBehindMax } from "../../host/ticking/TickLoop.ts"
+import { select } from "../../network/queues/Select.ts"
+import type { HostedRoom } from "./HostedRoom.ts"
+import type { OutboxIndex } from "./OutboxIndex.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+
+/** Size at which a journal write is cut off; the remaining rooms wait for the next. */
+const writeBytesMax = 256 * 1024
+
+/**
+ * One ticker drives all rooms. It sleeps after every tick, even when late, so that incoming messages get processed.
+ * Ticks are aligned to the wall clock, so that a peer of several runners wakes once for all of them; correctness does
+ * not depend on this.
+ */
+export const ticking = Effect.fnUntraced(
+  function*({ game, nowMs, post }: RunnerContext, shards: Shards, afterwards: () => void) {
+    const periodMs = 1_000 / game.tickRate
+    const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
+    const clock = yield* Effect.clock
+    const lastDueMs = (): number => nowMs() - clock.unsafeCurrentTimeMillis() % periodMs
+    for (let dueMs = lastDueMs();; dueMs += periodMs) {
+      for (let rest = post.activity.rest(0, idleMs); rest !== null; rest = post.activity.rest(0, idleMs)) {
+        pace.paused()
+        yield* rest
+        dueMs = lastDueMs() + periodMs
+      }
+      yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
+      if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs += Math.floor((nowMs() - dueMs) / periodMs) * periodMs
+      pace.ticked(nowMs())
+      shards.tickAll()
+      shards.flush()
+      afterwards()
+    }
+  }
+)
+
+/**
+ * Writes the pending events of these rooms, and returns whether it has left some for another write. Must
+ * not run concurrently with itself.
+ */
+export const journaling = (
+  { group, nowMs }: RunnerContext,
+  shards: Shards,
+  { append, mayAppend, probedAtMs }: Storing,
+  index: OutboxIndex | null,
+  rooms: ReadonlyArray<HostedRoom>
+): Effect.Effect<boolean> =>
+  Effect.suspend(() => {
+    const taken = new Map<HostedRoom, JournalRow>()
+    let bytes = 0
+    if (!mayAppend()) return Effect.succeed(false)
+    const atMs = nowMs()
+    const probedMs = probedAtMs()
+    for (const room of rooms) {
+      if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
+      const row = room.journal.take(room.state)
+      taken.set(room, row)
+      room.writtenAtMs = atMs
+      bytes += row.bytes.length
+      if (bytes > writeBytesMax) break
+    }
+    const lists = index?.rows()
+    const rows = [...taken.values(), ...lists?.rows ?? []]
+    return rows.length === 0 ? Effect.succeed(false) : Effect.map(append(group, rows), (isKept) => {
+      if (isKept === true) lists?.stored()
+      for (const [room, row] of taken) {
+        room.journal.written(row, isKept === true)
+        room.noteWrite(isKept === true, probedMs)
+        if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
+      }
+      shards.flush()
+      return isKept === true && bytes > writeBytesMax
+    })
+  })
+
+/** Checks some of the rooms' states for mistakes in the rules. */
+export const auditing = ({ game }: RunnerContext, shards: Shards): Effect.Effect<void> =>
+  Effect.flatMap(selectShown(shards, (state) => state), StateAudit.make(game, true))
+
+export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
+  [...rooms.values()].flatMap(({ audience }) => audience.shown ?? [])
+
+/** Like `select`, for the states that clients may see. */
+export const selectShown = <A>(
+  shards: Shards,
+  pick: (state: RoomState) => A | undefined
+): Effect.Effect<ReadonlyArray<A>> =>
+  select({
+    rooms: Effect.sync(() => shownOf(shards)),
+    now: (room) => shards.rooms.get(room)?.audience.shown ?? null,
+    track: () => shards.shownRooms.track()
+  }, pick)

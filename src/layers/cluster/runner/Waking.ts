@@ -1,0 +1,166 @@
+/** Brings a room into memory on its owner: from this group's journal, from another version, or newly opened. */
+import { Effect } from "effect"
+import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
+import { isRetiring } from "../../../core/cluster/Registry.ts"
+import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
+import { type Demand, hasSlot, shardedLimit } from "../../../core/host/sequencer/Lifecycle.ts"
+import { opening, type Seeds } from "../../../core/host/sequencer/Opening.ts"
+import { headOf } from "../../../core/replication/RoomStore.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import { keepsTime } from "../../../core/room/RoomTime.ts"
+import { optionRulesOf } from "../../../core/room/Rules.ts"
+import type { Head } from "../../../protocol/Event.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
+import type { RoomOptions } from "../../../protocol/Match.ts"
+import type { ReignRef } from "../../../protocol/Reign.ts"
+import { isBackendRoom } from "../../../protocol/Unlisted.ts"
+import { Capacity } from "../../../services/clients/Capacity.ts"
+import { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
+import { freshSeeds } from "../../host/ticking/Seeds.ts"
+import { KnownRegistry } from "../KnownRegistry.ts"
+import { shardOf } from "../Ring.ts"
+import { away, deleted, failedOpening } from "../RoomEntity.ts"
+import type { ExpiredRows } from "./ExpiredRows.ts"
+import type { HostedRoom } from "./HostedRoom.ts"
+import { type Fetch, outdated } from "./MigrationReceiver.ts"
+import type { Namesake } from "./Namesakes.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+import { isTombstone } from "./Tombstones.ts"
+import { answered, type Transfers } from "./Transfers.ts"
+
+const refusals = {
+  "no-room": "The room does not exist, or the game does not accept these options.",
+  "too-many-rooms": "This room's runner is full. Start another runner or raise --max-rooms.",
+  "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
+}
+const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
+const heldBack = new PlacementError({
+  reason: "too-many-rooms",
+  detail: "A runner holds at most 1,024 rooms while a process of hostless 0.5.0 is linked. Finish the upgrade."
+})
+const storageFull = new PlacementError({
+  reason: "too-many-rooms",
+  detail: "The Raft storage is full of sleeping rooms. Close some, or use PostgreSQL."
+})
+
+export interface Place {
+  readonly room: RoomId
+  readonly reign: ReignRef
+  /** The end of the previous room of that name. */
+  readonly end: End | null
+}
+
+/** Makes the first state of a room that a backend opens. */
+export type Opener = (place: Place, seeds: Seeds) => Effect.Effect<RoomState, PlacementError>
+
+/**
+ * Opens a new room if there is none, unless `options` is undefined. Null means the game's defaults. To `close` a room
+ * that cannot be loaded, it opens an empty one in its place.
+ */
+export type Wake = (
+  room: RoomId,
+  options?: RoomOptions | Opener | null,
+  purpose?: Demand | "close"
+) => Effect.Effect<HostedRoom, PlacementError>
+
+interface Parts {
+  readonly expired: ExpiredRows
+  readonly fetch: Fetch
+  readonly transfers: Transfers
+}
+
+type End = Pick<Head, "seed" | "seq" | "why">
+
+const opened = (
+  { game, supervisor }: RunnerContext,
+  { end, reign, room }: Place,
+  seeds: Seeds,
+  given: RoomOptions | Opener | null
+): Effect.Effect<RoomState, PlacementError> => {
+  if (typeof given === "function") return given({ end, reign, room }, seeds)
+  const optionRules = optionRulesOf(game)
+  const options = optionRules && Boundary.options(game, given ?? optionRules.defaults)
+  if (options === null) return refuse("no-room")
+  const drafts = [opening(room, seeds, options, null, end ?? undefined)]
+  const { isUndecided, state } = supervisor.judge([{ room, state: null, end, drafts, reign }])[0]!
+  return state !== null ? Effect.succeed(state) : isUndecided ? away : failedOpening
+}
+
+export const make = Effect.fnUntraced(
+  function*(context: RunnerContext, shards: Shards, storing: Storing, { expired, fetch, transfers }: Parts) {
+    const { game, group, measure, nowMs } = context
+    const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
+    const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
+    /** The new rooms that have a slot, and are waiting for the storage. */
+    const claiming = new Set<RoomId>()
+
+    /** Ask again after every wait. */
+    const admit = (shard: OwnedShard, room: RoomId, demand: Demand): Effect.Effect<void, PlacementError> => {
+      if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return away
+      const hasOlderPeers = context.supervisor.olderPeers.size > 0
+      const openRooms = shards.rooms.size + claiming.size
+      const limit = shardedLimit(capacity.rooms, hasOlderPeers)
+      if (claiming.has(room) || hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, limit)) {
+        return Effect.void
+      }
+      return hasOlderPeers && openRooms < capacity.rooms ? heldBack : refuse("too-many-rooms")
+    }
+
+    const load = Effect.fnUntraced(
+      function*(room: RoomId, options?: RoomOptions | Opener | null, purpose: Demand | "close" = "client") {
+        const shard = shards.owned.get(shardOf(group, room))
+        const hosted = shards.rooms.get(room)
+        // An ended room is unloaded as soon as its last event is in the journal.
+        if (hosted?.state.sealed !== undefined) return yield* outdated
+        if (hosted !== undefined) return hosted.state.ended ? yield* away : hosted
+        if (shard === undefined || shards.unstored.has(room)) return yield* away
+        const admitted = Effect.suspend(() => admit(shard, room, purpose === "close" ? "due" : purpose))
+        const resume = (state: RoomState, cause?: "migrated" | "woken") =>
+          Effect.map(admitted, () => shards.resume(shard, state, cause))
+
+        /** The room is stored before it is hosted, and then has to be the only one of its name. */
+        const open = Effect.fnUntraced(function*(replaced: Namesake | undefined, end: End | null) {
+          yield* isRetiring(known.now, group) ? refuse("version") : admitted
+          claiming.add(room)
+          const place = { room, end, reign: shards.reignOf(shard) }
+          const state = yield* opened(context, place, yield* freshSeeds(game), options ?? null)
+          yield* transfers.put(shard, replaced, state)
+          const winner = yield* fetch(shard, room)
+          if (winner._tag !== "ready") return yield* away
+          if (winner.state.seed !== state.seed || winner.state.seq !== state.seq) return yield* resume(winner.state)
+          yield* admitted
+          measure("placements", 1, "opened")
+          return shards.host(shard, state, [], 0)
+        }, Effect.ensuring(Effect.sync(() => claiming.delete(room))))
+
+        yield* admitted
+        const found = yield* fetch(shard, room)
+        if (found._tag === "blocked") {
+          return yield* purpose === "close" ? open(found.room, { seq: found.room.last.seq }) : found.error
+        }
+        if (found._tag === "ready") {
+          const followsExpiry = found.state.predecessor?.why === "expired"
+          const recovered = followsExpiry ? yield* expired.recover(shard, room, found.state) : null
+          return yield* resume(recovered ?? found.state, found.cause)
+        }
+        const { end, own } = found
+        const mayHaveExpired = keepsTime(game) || (end?.why ?? end?.predecessor?.why) === "expired"
+        const recovered = mayHaveExpired ? yield* expired.recover(shard, room, end, own) : null
+        if (recovered !== null) return yield* resume(recovered)
+        const mayOpen = typeof options === "function" || (options !== undefined && !isBackendRoom(room))
+        if (!mayOpen) return yield* isTombstone(end) ? deleted : refuse("no-room")
+        const isFull = keepsTime(game) && (yield* answered(storing.rooms("journal", (all) => all.isFull)))
+        return yield* isFull ? storageFull : open(own, end && headOf(end))
+      }
+    )
+
+    const wake: Wake = (room, options, purpose) =>
+      Effect.tap(
+        shards.roomLocks.hold(room, Effect.provide(load(room, options, purpose), services)),
+        () => shards.flush()
+      )
+    return wake
+  }
+)

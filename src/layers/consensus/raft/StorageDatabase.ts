@@ -1,0 +1,308 @@
+/**
+ * Raft storage in a directory: one SQLite database, its write-ahead log and a mark file. Synchronous;
+ * `storageThreadMain.ts` runs it on a worker thread. The caller must hold the directory lock.
+ *
+ * In WAL mode a commit takes one sync; with a rollback journal it would take three or four.
+ */
+import sqlite, { type Database, type Statement } from "node-sqlite3-wasm"
+import * as Fs from "node:fs"
+import { initial } from "../../../core/raft/Configuration.ts"
+import type { Entry, HardState, Snapshot, Stored } from "../../../core/raft/Entry.ts"
+import type { StoredWrite } from "../../../services/consensus/RaftStorage.ts"
+import { applicationId, create, type Files, filesIn, formatVersion, openToWrite, unlock } from "./StorageFiles.ts"
+import * as StorageMark from "./StorageMark.ts"
+import { damaged, messageOf, Refusal, refused, tooNew, Unwritten } from "./StorageRefusal.ts"
+import { columnsOf, entryOf, type Row, snapshotOf, sumOf, sumOfSnapshot, textOf } from "./StorageRows.ts"
+import { columns, empty, type State, stateOf, sumOfState, valuesOf } from "./StorageState.ts"
+
+interface Read {
+  readonly state: State
+  readonly snapshot: Snapshot
+  readonly entries: ReadonlyArray<Entry>
+  readonly rest: Pick<Stored, "tip">
+}
+
+/** For a node that has never stored a snapshot. */
+const noSnapshot: Snapshot = { index: 0, term: 0, configuration: initial([]), data: new Uint8Array(0) }
+
+/** SQLite errors that indicate a disk problem rather than a damaged file. */
+const ofTheDisk = /disk i\/o error|database or disk is full|readonly|could not open|unable to open|out of memory/i
+
+/**
+ * Reads and verifies a whole storage without modifying it. Any damage causes a refusal.
+ *
+ * Returns null if there is no storage yet. Throws a `Refusal`.
+ */
+const readStorage = ({ database, mark: markFile }: Files): Read | null => {
+  try {
+    const mark = StorageMark.read(markFile)
+    if (mark === "damaged") throw damaged(markFile, "checksum mismatch")
+    if (!Fs.existsSync(database)) {
+      if (mark === null || mark.writes === 0) return null
+      throw damaged(database, "the file is missing")
+    }
+    if (mark === null) throw damaged(markFile, "the file is missing")
+    unlock(database)
+    if (Fs.statSync(database).size === 0) throw damaged(database, "the file is empty")
+    const db = new sqlite.Database(database, { readOnly: true })
+    const whole = readAll(db, database, mark)
+    // A refused database stays open until the thread exits, because closing it would make SQLite delete an unreadable
+    // write-ahead log.
+    db.close()
+    return whole
+  } catch (cause) {
+    if (cause instanceof Refusal) throw cause
+    const message = messageOf(cause)
+    throw (cause as NodeJS.ErrnoException).code !== undefined || ofTheDisk.test(message)
+      ? refused(database, cause)
+      : damaged(database, message)
+  }
+}
+
+const readAll = (db: Database, file: string, mark: StorageMark.Mark): Read => {
+  const pragma = (name: string) => Object.values((db.get(`pragma ${name}`) ?? {}) as Row)[0]
+  // Without this, reading the write-ahead log needs shared memory, which the driver does not support.
+  pragma("locking_mode = exclusive")
+  if (pragma("application_id") !== applicationId) throw damaged(file, "not a hostless database")
+  const version = pragma("user_version")
+  if (typeof version !== "number" || version < 1) throw damaged(file, "no format version")
+  if (version > formatVersion) throw tooNew(file, version)
+  const verdict = pragma("integrity_check(1)")
+  if (verdict !== "ok") throw damaged(file, String(verdict))
+
+  const states = db.all("select * from state") as Array<Row>
+  const state = states.length === 1 ? stateOf(states[0]!) : null
+  if (state === null) throw damaged(file, "checksum mismatch in the state row")
+  const isBehind = state.writes < mark.writes || (state.writes === mark.writes && sumOfState(state) !== mark.sum)
+  if (isBehind) throw damaged(file, `truncated: ${mark.writes} commits were synced, but ${state.writes} remain`)
+  return { state, snapshot: readSnapshot(db, file, state), entries: readEntries(db, file, state), rest: readTip(db) }
+}
+
+/** A damaged tip is left out, because it can be computed again from the log. */
+const readTip = (db: Database): Pick<Stored, "tip"> => {
+  if (db.get("select 1 from sqlite_master where name = 'tip'") === null) return {}
+  const { data, sum } = (db.get("select * from tip") ?? {}) as Row
+  return data instanceof Uint8Array && sum === sumOf([], data) ? { tip: data } : {}
+}
+
+const readSnapshot = (db: Database, file: string, state: State): Snapshot => {
+  const rows = db.all("select * from snapshot") as Array<Row>
+  if (rows.length === 0 && state.snapshotSum === 0 && state.snapshotIndex === 0) return noSnapshot
+  const snapshot = rows.length === 1 ? snapshotOf(rows[0]!) : null
+  const fits = snapshot !== null && rows[0]!["sum"] === state.snapshotSum &&
+    snapshot.index === state.snapshotIndex && snapshot.term === state.snapshotTerm
+  if (!fits) throw damaged(file, "checksum mismatch in the snapshot")
+  return snapshot
+}
+
+const readEntries = (db: Database, file: string, state: State): ReadonlyArray<Entry> => {
+  const entries: Array<Entry> = []
+  let sum = state.baseSum
+  const statement = db.prepare("select * from entries order by id")
+  try {
+    for (const row of statement.iterate() as IterableIterator<Row>) {
+      const entry = entryOf(row, sum)
+      const index = state.snapshotIndex + entries.length + 1
+      if (entry === null || entry.index !== index || entry.term > state.term) {
+        throw damaged(file, `entry ${index} is invalid`)
+      }
+      sum = row["sum"] as number
+      entries.push(entry)
+    }
+  } finally {
+    statement.finalize()
+  }
+  const last = state.snapshotIndex + entries.length
+  if (last !== state.lastIndex || sum !== state.lastSum) throw damaged(file, `the entries end unexpectedly at ${last}`)
+  return entries
+}
+
+const insertEntry = "insert into entries values (?, ?, ?, ?, ?)"
+const updateState = `update state set ${columns.map((name) => `${name} = ?`).join(", ")} where id = 1`
+const replaceSnapshot = "insert or replace into snapshot values (1, ?, ?, ?, ?, ?)"
+/** Created by the first commit. Releases before 0.4.0 ignore the table. */
+const createTip = "create table if not exists tip (id integer primary key, data blob, sum integer)"
+/** The table exists from the commit that asks for a scrub until that is done, so a crash cannot skip it. */
+const requestScrub = "create table if not exists scrub (id integer primary key)"
+const findScrub = "select 1 from sqlite_master where name = 'scrub'"
+
+/** A bug in the caller: a write that is inconsistent with earlier ones. */
+export class Misuse extends Error {}
+
+const hardStateOf = ({ commitIndex, term, vote }: State): HardState => ({ term, vote, commit: commitIndex })
+
+export class StorageDatabase {
+  private stored: Stored | null
+  private readonly files: Files
+  private readonly db: Database
+  private readonly mark: StorageMark.Marker
+  private insertEntry: Statement
+  private updateState: Statement
+  private state: State
+  private hasTipTable = false
+  private owesScrub = false
+
+  /** Throws a `Refusal`. Damaged files are left untouched. */
+  constructor(directory: string) {
+    this.files = filesIn(directory)
+    const read = readStorage(this.files)
+    this.state = read?.state ?? empty
+    this.stored = read === null || read.state.writes === 0
+      ? null
+      : { hardState: hardStateOf(read.state), snapshot: read.snapshot, entries: read.entries, ...read.rest }
+    try {
+      if (read === null) create(this.files)
+      this.db = openToWrite(this.files.database)
+      this.mark = StorageMark.open(this.files.mark)
+      // A commit that a crash left unsynced has been read too, and opening for writing has now synced it.
+      this.setMark()
+      if (this.db.all(findScrub).length > 0) this.scrub()
+      this.insertEntry = this.db.prepare(insertEntry)
+      this.updateState = this.db.prepare(updateState)
+    } catch (cause) {
+      throw refused(this.files.database, cause)
+    }
+  }
+
+  /**
+   * The contents at the time of opening, or null if nothing was ever written. Returns them only once, to free the
+   * memory.
+   */
+  load(): Stored | null {
+    const { stored } = this
+    this.stored = null
+    return stored
+  }
+
+  /**
+   * Stores the writes in one synced commit. After an `Unwritten`, nothing has changed and the call may be repeated. After any
+   * other error, only `close` may be called.
+   */
+  write(writes: ReadonlyArray<StoredWrite>): void {
+    const { hasTipTable, state: before } = this
+    let isCommitted = false
+    try {
+      this.db.exec("begin immediate")
+      for (const write of writes) this.apply(write)
+      if (this.state === before) return this.db.exec("rollback")
+      this.addTipTable()
+      this.state = { ...this.state, writes: this.state.writes + 1 }
+      this.updateState.run(valuesOf(this.state))
+      this.owesScrub ||= writes.some((write) => write.scrubs)
+      if (this.owesScrub) this.db.exec(requestScrub)
+      this.db.exec("commit")
+      isCommitted = true
+      this.setMark()
+      if (this.owesScrub) this.scrub()
+    } catch (cause) {
+      if (cause instanceof Misuse || cause instanceof Refusal) throw cause
+      const refusal = refused(this.files.database, cause)
+      if (!/disk I\/O error|disk is full/.test(messageOf(cause))) throw refusal
+      // A scrub that has failed is repeated after the next commit.
+      if (isCommitted) return
+      if (this.db.inTransaction) this.db.exec("rollback")
+      this.state = before
+      this.hasTipTable = hasTipTable
+      this.prepareAgain()
+      throw new Unwritten(refusal, `${this.files.database} cannot be written, because its disk is full or failing`)
+    }
+  }
+
+  close(): void {
+    this.insertEntry.finalize()
+    this.updateState.finalize()
+    this.db.close()
+    this.mark.close()
+  }
+
+  /** Deleted rows stay in free pages and in the write-ahead log. This rebuilds the database and empties that log. */
+  private scrub(): void {
+    this.db.exec("pragma temp_store = memory; vacuum; drop table scrub")
+    this.db.all("pragma wal_checkpoint(truncate)")
+    this.owesScrub = false
+  }
+
+  /** A statement that has failed keeps reporting its error. */
+  private prepareAgain(): void {
+    for (const statement of [this.insertEntry, this.updateState]) {
+      try {
+        statement.finalize()
+      } catch {
+        // It is finalized nonetheless.
+      }
+    }
+    this.insertEntry = this.db.prepare(insertEntry)
+    this.updateState = this.db.prepare(updateState)
+  }
+
+  private setMark(): void {
+    this.mark.set({ writes: this.state.writes, sum: sumOfState(this.state) })
+  }
+
+  private apply({ entries, hardState, keepTo, snapshot, tip }: StoredWrite): void {
+    if (hardState !== null) this.remember(hardState)
+    if (snapshot !== null) this.compact(snapshot)
+    if (keepTo < this.state.lastIndex) this.cut(Math.max(keepTo, this.state.snapshotIndex))
+    for (const entry of entries) this.append(entry)
+    if (tip !== undefined) this.keepTip(tip)
+  }
+
+  private addTipTable(): void {
+    if (!this.hasTipTable) this.db.exec(createTip)
+    this.hasTipTable = true
+  }
+
+  private keepTip(tip: Uint8Array): void {
+    this.addTipTable()
+    this.db.run("insert or replace into tip values (1, ?, ?)", [tip, sumOf([], tip)])
+    // A new state object makes `write` commit.
+    this.state = { ...this.state }
+  }
+
+  private remember({ commit, term, vote }: HardState): void {
+    const before = this.state.term
+    if (term < before || (vote !== null && term === 0)) throw new Misuse(`term ${term} after term ${before}`)
+    this.state = { ...this.state, term, vote, commitIndex: commit }
+  }
+
+  /** Replaces all entries up to the snapshot's index. */
+  private compact(snapshot: Snapshot): void {
+    const { baseSum, lastIndex, lastSum, snapshotIndex } = this.state
+    const { data, index, term } = snapshot
+    if (index < snapshotIndex) throw new Misuse(`snapshot ${index} after snapshot ${snapshotIndex}`)
+    const sum = sumOfSnapshot(snapshot)
+    const base = index === snapshotIndex ? baseSum : index <= lastIndex ? this.sumAt(index) : sum
+    this.db.run(replaceSnapshot, [index, term, textOf(snapshot.configuration), data, sum])
+    this.db.run("delete from entries where id <= ?", [index])
+    this.state = {
+      ...this.state,
+      snapshotIndex: index,
+      snapshotTerm: term,
+      snapshotSum: sum,
+      baseSum: base,
+      lastIndex: Math.max(index, lastIndex),
+      lastSum: index < lastIndex ? lastSum : base
+    }
+  }
+
+  /** Drops the entries after `index`. */
+  private cut(index: number): void {
+    const { baseSum, snapshotIndex } = this.state
+    const lastSum = index === snapshotIndex ? baseSum : this.sumAt(index)
+    this.db.run("delete from entries where id > ?", [index])
+    this.state = { ...this.state, lastIndex: index, lastSum }
+  }
+
+  private append(entry: Entry): void {
+    const { lastIndex, lastSum, term } = this.state
+    if (entry.term > term) throw new Misuse(`entry ${entry.index} has a term that has not been stored`)
+    if (entry.index !== lastIndex + 1) throw new Misuse(`entry ${entry.index} after entry ${lastIndex}`)
+    const { data, kind, sum } = columnsOf(entry, lastSum)
+    this.insertEntry.run([entry.index, entry.term, kind, data, sum])
+    this.state = { ...this.state, lastIndex: entry.index, lastSum: sum }
+  }
+
+  private sumAt(index: number): number {
+    return (this.db.get("select sum from entries where id = ?", [index]) as Row)["sum"] as number
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * The rooms of a committed game, as the state machine of this node's Raft log. A node that joins another group starts
+ * with no rooms and applies that group's log.
+ */
+import { Context, Effect, Layer } from "effect"
+import { rulesOf } from "../../../core/host/RulesId.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
+import type { ReignRef } from "../../../protocol/Reign.ts"
+import type { RulesId } from "../../../protocol/RulesId.ts"
+import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import type { EarlierRooms, Origin } from "./EarlierRooms.ts"
+import { RoomsMachine, type RoomsWatcher } from "./RoomsMachine.ts"
+
+export interface RoomsService {
+  /** This node's own rules. @internal */
+  readonly rules: RulesId
+  /** The storage sets it before the node enters a log. @internal */
+  origin: Origin
+  /** Creates the state machine for a log that this node is joining. Its rooms become the current ones. */
+  readonly machine: () => StateMachineService
+  /** Set while the log holds a match of an earlier release whose rooms this node does not know. @internal */
+  readonly awaiting: () => EarlierRooms | null
+  /** The rooms that this node's rules may run. */
+  readonly present: () => ReadonlyMap<RoomId, RoomState>
+  /** Null before this node has a log. @internal */
+  readonly log: () => RoomsMachine | null
+  /** The newest committed `Reign`. */
+  readonly reign: () => ReignRef | null
+  /** Registers a watcher for the lifetime of the layer. @internal */
+  readonly watch: (watcher: Partial<RoomsWatcher>) => void
+}
+
+export class Rooms extends Context.Tag("hostless/committed/Rooms")<Rooms, RoomsService>() {}
+
+const none: ReadonlyMap<RoomId, RoomState> = new Map()
+
+const ignore = (): void => {}
+
+/** What a watcher does with the changes that it does not name. */
+const ignoring: Required<RoomsWatcher> = {
+  answered: ignore,
+  applied: ignore,
+  begun: ignore,
+  ended: ignore,
+  folded: ignore,
+  hidden: ignore,
+  judged: ignore,
+  logged: ignore,
+  reigned: ignore,
+  restored: ignore,
+  ruled: ignore,
+  skipped: ignore,
+  wanted: ignore
+}
+
+export const layer = Layer.effect(
+  Rooms,
+  Effect.map(CurrentGame, (game): RoomsService => {
+    const rules = rulesOf(game)
+    const watchers: Array<Required<RoomsWatcher>> = []
+    let current: RoomsMachine | null = null
+    const service: RoomsService = {
+      rules,
+      origin: { rules },
+      machine: () => {
+        const machine: RoomsMachine = new RoomsMachine(game, rules, service.origin, (what) => {
+          if (current === machine) watchers.forEach(what)
+        })
+        current = machine
+        for (const watcher of watchers) watcher.begun()
+        return machine
+      },
+      awaiting: () => current?.earlier?.isKnown === false ? current.earlier : null,
+      present: () => current?.present ?? none,
+      log: () => current,
+      reign: () => current?.all.reign ?? null,
+      watch: (watcher) => void watchers.push({ ...ignoring, ...watcher })
+    }
+    return service
+  })
+)

@@ -1,0 +1,153 @@
+/** A node's answers to the steps of an operator's commands. */
+import { Effect } from "effect"
+import { withRules } from "../../../core/host/RulesId.ts"
+import { describeDiscarded, isUnused } from "../../../core/replication/updates/Namesakes.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import { digest } from "../../../core/room/SeatTokens.ts"
+import { Restoring } from "../../../core/storage/journal/Restoring.ts"
+import { sleepersMax } from "../../../core/storage/sleep/SleeperIndex.ts"
+import type { AnyGame } from "../../../games/Game.ts"
+import { restoring, resultOf } from "../../../games/Restore.ts"
+import type { Operation, Outcome, OutcomeOf, Restored, Stop } from "../../../protocol/Operation.ts"
+import { type Failed, failed } from "../../../protocol/PortMessage.ts"
+import { type Disk, numbered } from "../../storage/journal/Disk.ts"
+import { storageOf } from "../../storage/journal/Storage.ts"
+import { readLog } from "../../storage/journal/StoredLog.ts"
+import { stopHere } from "../faults/Stopping.ts"
+import { namesIn } from "../sleeping/Directory.ts"
+import * as SleeperFile from "../sleeping/SleeperFile.ts"
+import type { Hosting } from "../ticking/Hosting.ts"
+import type { DeletionExchange } from "./DeletionExchange.ts"
+import { diskFailure, isReady, type Parts, unreadable, until, untilSafe } from "./Parts.ts"
+
+const discardedInLogs = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
+  const files = numbered((yield* namesIn(disk)).map((name) => ({ name, bytes: 0, atMs: 0 })))
+  const logs = yield* Effect.forEach(files.filter(({ kind }) => kind === "replaced"), (file) => readLog(disk, file))
+  return logs.flatMap((log) => new Restoring(game, [log]).log.held.rooms)
+})
+
+const discardedInSleep = Effect.fnUntraced(function*(disk: Disk) {
+  const names = (yield* namesIn(disk)).filter((name) => name.endsWith(".room.undone"))
+  const files = yield* Effect.forEach(names, (name) => Effect.map(disk.read(name), SleeperFile.decode))
+  return files.flatMap((file) =>
+    typeof file === "string" || file.state === null ? [] : withRules(file.state, file.sleeper.version)
+  )
+})
+
+/**
+ * Finds the histories on this node's disk that have lost to another one: in replaced logs, and in copies of sleeping
+ * rooms. The result is indexed by key. A replaced log also holds rooms that have continued.
+ */
+const findDiscarded = ({ context, deletions, stored }: Parts): Effect.Effect<ReadonlyMap<string, RoomState>, Failed> =>
+  Effect.gen(function*() {
+    const { game, journal, store } = context
+    const disk = storageOf(journal)?.disk
+    const continues = ({ room, seed }: RoomState): boolean =>
+      store.head(room)?.seed === seed || store.get(room)?.state.seed === seed || stored?.index.get(room)?.seed === seed
+    const states = [
+      ...disk === undefined ? [] : (yield* discardedInLogs(game, disk)).filter((state) => !continues(state)),
+      ...stored === null ? [] : yield* discardedInSleep(stored.rest)
+    ].filter((state) => !state.ended && !isUnused(state) && !deletions.set.has(state))
+    return new Map(states.map((state) => [digest(`${state.room} ${state.seed} ${state.seq}`).slice(0, 12), state]))
+  }).pipe(Effect.mapError(diskFailure))
+
+const restoreWithinMs = 6_000
+
+const spaceOf = ({ context: { game, roomsMax }, stored }: Parts): OutcomeOf<"space"> => (
+  { _tag: "space", rooms: game.lifetime === undefined || stored === null ? roomsMax : sleepersMax, bytes: null }
+)
+
+/** Call it with the lock held. Returns false if it has to be called again. */
+const attemptRestore = Effect.fnUntraced(
+  function*(parts: Parts, hosting: Hosting, saved: RoomState): Effect.fn.Return<Restored | false> {
+    const { context, deletions, ordering, stored, syncing } = parts
+    const { game, rules, store } = context
+    const { room, seed } = saved
+    if (!(yield* isReady(parts, hosting))) return false
+    const state = store.get(room)?.state
+    const sleeper = stored?.index.get(room)
+    const head = store.head(room)
+    if (state?.ended === true) return false
+    const live = state ?? (sleeper?.ended === true ? undefined : sleeper)
+    if (live?.seed === seed) return "present"
+    if (deletions.set.has(saved) || sleeper?.seed === seed || (head?.ended && head.seed === seed)) return "ended"
+    if (state !== undefined && isUnused(state)) {
+      return yield* Effect.as(ordering.order(hosting, room, [{ _tag: "ended" }]), false as const)
+    }
+    if (live !== undefined || unreadable(parts, room) !== null) return "taken"
+    // Rooms that can sleep free their slots within seconds.
+    if (!context.hasSlot("due")) return false
+    const lastSeq = Math.max(head?.seq ?? 0, sleeper?.seq ?? 0)
+    const change = restoring(game, saved, lastSeq, { rules, atMs: Math.round(context.wallMs()) })
+    if (change._tag === "aside") return resultOf(change)
+    // Like after an update, players need time to find their seats.
+    context.deploying.deploy.changedAtMs = context.nowMs()
+    yield* syncing.enter(hosting, change)
+    return store.get(room)?.state.seed === seed && resultOf(change)
+  }
+)
+
+/** The host's side of `hostless restore`. It logs a room's backup as one entry, like a change of rules. */
+const restore = Effect.fnUntraced(
+  function*(parts: Parts, hosting: Hosting, saved: RoomState): Effect.fn.Return<OutcomeOf<"restore">, Failed> {
+    const { alone, context } = parts
+    const { room } = saved
+    const late = failed("unavailable", `The host has no space in its memory for room "${room}", or cannot store it.`)
+    const result = yield* until(
+      parts,
+      hosting,
+      alone(Effect.uninterruptible(attemptRestore(parts, hosting, saved))),
+      late,
+      restoreWithinMs
+    )
+    const state = context.store.get(room)?.state
+    if (state?.seed === saved.seed) {
+      const isStored = Effect.sync(() => context.journal.keptUpTo(room) >= state.seq)
+      yield* context.isOpaque(room) ? until(parts, hosting, isStored, late) : untilSafe(parts, hosting, state)
+    }
+    return { _tag: "restore", result }
+  }
+)
+
+type Answered = Effect.Effect<Outcome, Failed>
+type Local = Extract<Operation, { readonly _tag: "discarded" | "history" }>
+
+/** Whether the node that is asked answers from its own disk. */
+export const isLocal = (operation: Operation): operation is Local =>
+  operation._tag === "discarded" || operation._tag === "history"
+
+export const locally = (parts: Parts, operation: Local): Answered =>
+  Effect.map(findDiscarded(parts), (all): Outcome =>
+    operation._tag === "history"
+      ? { _tag: "history", state: all.get(operation.key) ?? null }
+      : { _tag: "discarded", histories: Array.from(all, ([key, state]) => describeDiscarded(key, state)), next: null })
+
+/** The peers stop too, or the next host would play on. */
+const stopAll = (
+  { calls, context }: Parts,
+  deletionExchange: DeletionExchange,
+  hosting: Hosting,
+  stop: Stop
+): Answered => {
+  const theirs = deletionExchange.peers(hosting).map((peer) =>
+    calls.call(peer, hosting.reign, { _tag: "own-stop", stop })
+  )
+  return Effect.map(
+    Effect.all([stopHere(context.supervisor, stop), ...theirs], { concurrency: "unbounded" }),
+    (all): Outcome => ({ _tag: "stop", isStopped: !all.includes(false) })
+  )
+}
+
+export const asHost = (
+  parts: Parts,
+  deletionExchange: DeletionExchange,
+  hosting: Hosting,
+  operation: Operation
+): Answered =>
+  isLocal(operation)
+    ? locally(parts, operation)
+    : operation._tag === "space"
+    ? Effect.succeed(spaceOf(parts))
+    : operation._tag === "restore"
+    ? restore(parts, hosting, operation.state)
+    : stopAll(parts, deletionExchange, hosting, operation)

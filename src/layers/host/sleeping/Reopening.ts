@@ -1,0 +1,39 @@
+/** Decides whether the running game can continue a sleeping room. */
+import { withRules } from "../../../core/host/RulesId.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import { wear, wornMax } from "../../../core/room/Wear.ts"
+import type { Change } from "../../../games/Change.ts"
+import type { AnyGame } from "../../../games/Game.ts"
+import { load } from "../../../games/Load.ts"
+
+/** Why a sleeping room stays closed. `detail` names the room. Players get it only up to its first colon. */
+export interface Barred {
+  readonly reason: "migration" | "no-room"
+  readonly detail: string
+}
+
+export interface Reopened {
+  readonly state: RoomState
+  /** Set if other rules have saved the room. */
+  readonly change: Change | null
+}
+
+export interface Rules {
+  readonly game: AnyGame
+  readonly changeOf: (state: RoomState) => Change | null
+}
+
+const barred = (detail: string): Barred => ({ reason: "migration", detail })
+
+/** `version` is the one that saved the state. */
+export const reopened = ({ changeOf, game }: Rules, version: number, given: RoomState): Reopened | Barred => {
+  const state = withRules(given, version)
+  const saved = `Room "${given.room}" was saved by version ${version} of ${game.name}`
+  if (wear(state) > wornMax) return barred(`${saved}, but its counters are out of range.`)
+  const change = changeOf(state)
+  if (change !== null) return change._tag === "stranded" ? barred(change.problem) : { state, change }
+  const loaded = load(game, state)
+  return loaded._tag !== "blocked"
+    ? { state, change }
+    : barred(`${saved}, whose State has changed without a new version: ${loaded.reason}.`)
+}

@@ -1,0 +1,241 @@
+/**
+ * `Replica` for ticking games: applies what the host replicates, answers a new host's sync requests, and reports each
+ * host change. `core/replication/replica` decides what is applied and what is shown.
+ */
+import { Context, Deferred, Effect, Layer, Option, PubSub, Stream, Struct } from "effect"
+import { logsCodec } from "../../../core/data/codec/Logs.ts"
+import { mayRun, rulesOf } from "../../../core/host/RulesId.ts"
+import { hasPlayers } from "../../../core/host/sequencer/Lifecycle.ts"
+import { isLossless } from "../../../core/replication/replica/Continuity.ts"
+import { Folding } from "../../../core/replication/replica/Folding.ts"
+import { Interregna } from "../../../core/replication/replica/Interregna.ts"
+import type { ReignChange } from "../../../core/replication/replica/ReignHistory.ts"
+import { weigh } from "../../../core/replication/replica/Weighing.ts"
+import { type HeldRooms, invariants, trackerOf } from "../../../core/replication/RoomStore.ts"
+import type { Cut } from "../../../protocol/Event.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import { equals, ref, type Reign } from "../../../protocol/Reign.ts"
+import { guard } from "../../../protocol/Validation.ts"
+import { Election } from "../../../services/Election.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { Replica, type ReplicaService } from "../../../services/host/Replica.ts"
+import { RoomOrdering, type RoomOrderingService } from "../../../services/host/RoomOrdering.ts"
+import { MessageQueues } from "../../../services/MessageQueues.ts"
+import { FailureDetector } from "../../../services/network/FailureDetector.ts"
+import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
+import * as Complete from "../../../services/node/Complete.ts"
+import { Inspector } from "../../../services/node/Inspector.ts"
+import { Invariants } from "../../../services/node/Invariants.ts"
+import * as Monotonic from "../../../services/node/Monotonic.ts"
+import { PeerLinks } from "../../../services/PeerLinks.ts"
+import { handleEach, queued } from "../../network/queues/HandleEach.ts"
+import * as Supervision from "../faults/Supervision.ts"
+import * as Deploying from "./Deploying.ts"
+import * as Desyncs from "./Desyncs.ts"
+import { DevHooks } from "./DevHooks.ts"
+import * as Following from "./Following.ts"
+import { idleUntil } from "./LastHeard.ts"
+import * as ReplicaJournal from "./ReplicaJournal.ts"
+import * as RoomEnds from "./RoomEnds.ts"
+import { ShownRooms } from "./ShownRooms.ts"
+import { SleepHooks } from "./SleepHooks.ts"
+import * as SyncAnswers from "./SyncAnswers.ts"
+import * as UndonePlay from "./UndonePlay.ts"
+
+const rememberedMax = 8
+/** A node that failed this long before the last tick may still have been the only other one to hold a tick. */
+const recentMs = 100
+
+/**
+ * Checks a notice's claim that nothing was lost, which `Interregna` bases on one room of one node.
+ *
+ * `losses` counts the losses that this node has reported.
+ */
+const makeLossCheck = Effect.fnUntraced(function*(losses: () => number) {
+  const election = yield* Election
+  const clock = yield* Effect.clock
+  const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
+  const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const nowMs = (): number => Monotonic.nowMs(clock)
+  let reigns: ReadonlyArray<{ readonly reign: Reign; readonly losses: number }> = []
+  let failures: ReadonlyArray<{ readonly peerId: PeerId; readonly atMs: number }> = []
+
+  yield* election.watch(({ reign, role }) =>
+    Effect.sync(() => {
+      if (reign === null || role === "electing" || equals(reign, reigns.at(-1)?.reign ?? null)) return
+      reigns = [...reigns, { reign, losses: losses() }].slice(-rememberedMax)
+    })
+  )
+  yield* detector?.watch((change) =>
+    Effect.sync(() => {
+      if (change._tag !== "down" && change._tag !== "suspected") return
+      failures = [...failures, { peerId: change.peerId, atMs: nowMs() }].slice(-rememberedMax)
+    })
+  ) ?? Effect.void
+
+  return (change: ReignChange): ReignChange => {
+    const at = reigns.findLastIndex(({ reign }) => equals(reign, change.from))
+    const from = reigns[at]?.reign ?? null
+    const to = reigns.at(-1)?.reign
+    const sinceMs = nowMs() - (change.interregnumMs ?? 0) - recentMs
+    const hasOtherFailure = failures.some(({ atMs, peerId }) => atMs >= sinceMs && peerId !== from?.host)
+    const nothingLost = change.nothingLost && to !== undefined && reigns[at + 1]?.losses === losses()
+      && isLossless({ cause: change.cause, from, to, hasQuorum: quorum, hasOtherFailure })
+    return { ...change, nothingLost }
+  }
+})
+
+const noticesMax = 64
+/** The notice of a host change is delayed so that the reign's first tick goes out before it. */
+const noticeDelayMs = 5
+
+/** Callers waiting until all events up to given cuts have been applied. */
+class Reached {
+  private waiting: Array<{ readonly cuts: ReadonlyArray<Cut>; readonly done: Deferred.Deferred<void> }> = []
+
+  /** Call after applying events. */
+  look(rooms: HeldRooms): void {
+    if (this.waiting.length === 0) return
+    this.waiting = this.waiting.filter(({ cuts, done }) => {
+      const open = cuts.some((cut) => (rooms.get(cut.room)?.state.seq ?? 0) < cut.seq)
+      if (!open) Deferred.unsafeDone(done, Effect.void)
+      return open
+    })
+  }
+
+  wait(rooms: HeldRooms, cuts: ReadonlyArray<Cut>): Effect.Effect<void> {
+    return Effect.flatMap(Deferred.make<void>(), (done) => {
+      this.waiting.push({ cuts, done })
+      this.look(rooms)
+      return Deferred.await(done)
+    })
+  }
+}
+
+export const layer = Layer.scopedContext(
+  Effect.gen(function*() {
+    const game = yield* CurrentGame
+    const election = yield* Complete.Election
+    const links = yield* PeerLinks
+    const queues = yield* MessageQueues
+    const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
+    const nowMs = yield* Monotonic.reader
+    let framesFenced = 0
+
+    const notify = yield* queued("host change notices", noticesMax)
+    const interregna = new Interregna((change) =>
+      notify(
+        Effect.delay(
+          Effect.suspend(() => notices.offer({ _tag: "host-changed", change: checked(change) })),
+          noticeDelayMs
+        )
+      ), yield* idleUntil(nowMs))
+    const { check } = yield* Invariants
+    const reached = new Reached()
+    const folded: Following.Dependencies["restored"] = (state, reign) => {
+      const mayRest = state.stranded !== undefined || (game.lifetime !== undefined && !hasPlayers(state))
+      interregna.folded(state.room, reign, state.clock, nowMs(), mayRest)
+      reached.look(rooms)
+      check("replica", invariants, rooms)
+    }
+    const undone = yield* UndonePlay.make(notices)
+    const dev = yield* DevHooks
+    const inspector = yield* Inspector
+    const { applier } = (yield* Supervision.ofNode).supervisor
+    const folding: Folding = new Folding(
+      game,
+      guard(game.Input),
+      {
+        folded: (state, reign, event) => {
+          dev?.applied(state, event)
+          stored.folded(state, event)
+          folded(state, reign)
+        },
+        shown: (state) => {
+          stored.shown(state.room)
+          shownRooms.publish(state)
+        },
+        lost: (room, lost, shown) => {
+          interregna.parted(room)
+          undone.shown(shown, lost, rooms.get(room)!.state.seed)
+        },
+        ended: yield* RoomEnds.make(notices)
+      },
+      applier,
+      (state) => mayRun(rules, state)
+    )
+    const { rooms } = folding
+    const rules = rulesOf(game)
+    const deploying = yield* Deploying.make(rooms)
+    const lossesTold = (): number => folding.counters.lossesTold + undone.counters.storedLosses
+    const checked = yield* makeLossCheck(lossesTold)
+    const shownRooms = new ShownRooms((room) => rooms.get(room)?.shown)
+    const stored = yield* ReplicaJournal.make(folding, undone, deploying.deploy)
+    const desyncs = yield* Desyncs.make(rooms)
+    const fenced = () => void framesFenced++
+    const follow = Following.make({
+      game,
+      election,
+      links,
+      folding,
+      stored,
+      desyncs,
+      deploying,
+      restored: folded,
+      fenced: (message, sent) => {
+        fenced()
+        inspector?.fenced(message, sent)
+      }
+    })
+    const codec = logsCodec(game.Input).hash
+    const sleeps = (yield* SleepHooks) !== null
+    const answers = SyncAnswers.make({ rooms, election, links, stored, fenced, codec, sleeps })
+    yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
+    yield* handleEach(
+      "sync requests",
+      queues.take("sync"),
+      ({ from, message }) => answers.onSync(from, message)
+    )
+    yield* election.watch(({ cause, reign }) =>
+      Effect.suspend(() => {
+        if (reign === null) return Effect.void
+        interregna.reigned(ref(reign), cause)
+        return answers.accepted(reign)
+      })
+    )
+    yield* election.weigh(() => ({
+      ...weigh(rooms.ids().map((room) => rooms.get(room)!.state)),
+      ...stored.precedence(),
+      heldEpoch: () => Math.max(0, ...rooms.heads().map(({ reign }) => reign.epoch))
+    }))
+
+    const replica: ReplicaService = {
+      rooms: Effect.sync(() => rooms.ids().flatMap((room) => folding.runnable(room) ?? [])),
+      state: (room) => Effect.sync(() => folding.runnable(room)),
+      now: (room) => folding.runnable(room),
+      update: deploying.status,
+      track: () => trackerOf(rooms),
+      shown: (room) => shownRooms.stream(room),
+      follow: (room, listener) => shownRooms.follow(room, listener),
+      notices: Stream.fromPubSub(notices),
+      trouble: () => desyncs.trouble() ?? stored.trouble(),
+      reigns: Effect.sync(() => interregna.statuses),
+      counters: Effect.sync(() => ({ framesFenced, ...folding.counters, lossesTold: lossesTold() }))
+    }
+    const ordering: RoomOrderingService = {
+      store: rooms,
+      deploying,
+      append: (room, drafts, reign, states) => folding.append(room, drafts, reign, states),
+      folded: (room, event, reign) => {
+        const { state } = rooms.get(room)!
+        stored.folded(state, event)
+        folded(state, reign)
+      },
+      ...Struct.pick(stored, "adopt", "blocking", "conclude", "forgot", "restart", "show"),
+      evict: (room) => folding.evict(room),
+      lastTickAt: () => interregna.lastTickAt,
+      reached: (cuts) => reached.wait(rooms, cuts)
+    }
+    return Context.make(Replica, replica).pipe(Context.add(RoomOrdering, ordering))
+  })
+)

@@ -1,0 +1,100 @@
+/** The host's tick loop. It ticks on schedule, and only while this node can assume that it is the host. */
+import { Duration, Effect } from "effect"
+import type { ElectionService } from "../../../services/Election.ts"
+import type { MediumService } from "../../../services/network/Medium.ts"
+import type { StallsService } from "../../../services/network/Stalls.ts"
+import * as NodeLabels from "../../../services/node/NodeLabels.ts"
+import type { Doze } from "./Doze.ts"
+import type { HostContext } from "./HostContext.ts"
+import type { Hosting } from "./Hosting.ts"
+import type { HostLock } from "./HostLock.ts"
+import type { Ordering } from "./Ordering.ts"
+import { Pace } from "./Pace.ts"
+
+/** A host that falls further behind than this many ticks skips them. */
+export const ticksBehindMax = 8
+/** A host that has worked for a whole period without sleeping pauses for this long, to receive inputs. */
+const restMs = 1
+/** Node's timers count whole milliseconds, and can fire this much too early. That is not worth another wake-up. */
+const earlyMs = 1.5
+/** After a stall, requests are dropped until this loop has seen it. In a slow game that must not take until the next tick. */
+const sleepMaxMs = 100
+
+/** Never ends. `running` is open while there may be rooms to tick. */
+export const make = (
+  context: HostContext,
+  { doze, election, lock, medium, ordering, running, stalls, takeHeld }: {
+    readonly doze: Doze
+    readonly election: ElectionService
+    readonly lock: HostLock
+    readonly medium: MediumService
+    readonly ordering: Ordering
+    readonly running: Effect.Latch
+    readonly stalls: StallsService
+    /** Handles the requests that came while the host was not sure of its role. */
+    readonly takeHeld: () => Effect.Effect<void> | null
+  }
+): Effect.Effect<never> =>
+  Effect.gen(function*() {
+    const { detector, nowMs, periodMs } = context
+    const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
+    const clock = yield* Effect.clock
+    /** The reign may have ended while the tick waited for the lock. */
+    const locked = (hosting: Hosting, step: () => Effect.Effect<unknown>): Effect.Effect<unknown> =>
+      lock.run(Effect.suspend(() => context.hosting === hosting && hosting.running ? step() : Effect.void))
+    let restedAtMs = nowMs()
+    let hasSlept = false
+    while (true) {
+      const hosting = context.hosting
+      if (hosting === null || !hosting.running) {
+        pace.paused()
+        yield* running.close
+        yield* running.await
+        restedAtMs = nowMs()
+        continue
+      }
+      const wait = Math.max(hosting.nextTickAt - nowMs(), nowMs() - restedAtMs > periodMs ? restMs : 0)
+      if (wait > (hasSlept ? earlyMs : 0.5)) {
+        yield* clock.sleep(Duration.millis(Math.min(wait, sleepMaxMs)))
+        restedAtMs = nowMs()
+        hasSlept = wait <= sleepMaxMs
+        if (hasSlept || (yield* stalls.lastEnd) <= hosting.knownStall) continue
+      }
+      // Do not order events while the transport is down.
+      if (medium.away() !== null) yield* medium.there
+      // After a stall, let the election check with the peers first. It may stop this host.
+      const stallEnd = yield* stalls.lastEnd
+      if (stallEnd > hosting.knownStall) {
+        hosting.knownStall = stallEnd
+        yield* Effect.yieldNow()
+        // An election that cannot say when it has looked gets a moment to do so.
+        if (election.hasNoticed === undefined) yield* Effect.sleep(Duration.millis(1))
+        hosting.nextTickAt = Math.max(hosting.nextTickAt, nowMs())
+        continue
+      }
+      const health = yield* detector.health
+      if (context.hosting !== hosting || !hosting.running || !hosting.isSure(election, stallEnd)) {
+        yield* Effect.sleep(Duration.millis(1))
+        continue
+      }
+      const held = takeHeld()
+      if (held !== null) {
+        yield* locked(hosting, () => held)
+        continue
+      }
+      hasSlept = false
+      pace.ticked(nowMs())
+      // Only sending can make a tick wait.
+      const isSynchronous = lock.isFree && hosting.followers.size === 0
+      yield* isSynchronous ? ordering.tick(hosting, health) : locked(hosting, () => ordering.tick(hosting, health))
+      if (ordering.lacksMainRoom()) yield* locked(hosting, () => ordering.reopenMainRoom(hosting))
+      hosting.nextTickAt += periodMs
+      if (nowMs() - hosting.nextTickAt > ticksBehindMax * periodMs) hosting.nextTickAt = nowMs()
+      if (hosting.nextTickAt - nowMs() <= restMs) yield* Effect.yieldNow()
+      const dozing = doze.begin(hosting)
+      if (dozing === null) continue
+      pace.paused()
+      yield* dozing
+      restedAtMs = nowMs()
+    }
+  })

@@ -1,0 +1,223 @@
+/** The web gateway: serves the browser client, status and metrics over HTTP, and one WebSocket per client. */
+import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
+import * as HttpRouter from "@effect/platform/HttpRouter"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
+import { Cause, Effect, Layer, Option, Stream } from "effect"
+import type { IncomingMessage } from "node:http"
+import type { Duplex } from "node:stream"
+import { type WebSocket, WebSocketServer } from "ws"
+import type { Source } from "../../../core/network/admission/Source.ts"
+import { strangerBodyBytesMax } from "../../../protocol/Frame.ts"
+import type { HostChanged } from "../../../protocol/Session.ts"
+import { GameClient, type Notice } from "../../../services/clients/GameClient.ts"
+import { Rejections } from "../../../services/clients/Rejections.ts"
+import { type ScreenEnd, Screens } from "../../../services/clients/Screens.ts"
+import { Election } from "../../../services/Election.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { JoinCommand } from "../../../services/http/JoinCommand.ts"
+import { PageArchive } from "../../../services/http/PageArchive.ts"
+import { PageServer, type PageSocket } from "../../../services/http/PageServer.ts"
+import { WebGateway } from "../../../services/http/WebGateway.ts"
+import { ClusterMembers } from "../../../services/network/ClusterMembers.ts"
+import * as Complete from "../../../services/node/Complete.ts"
+import { errand, runner } from "../../../services/node/Organs.ts"
+import type { JsonNode, JsonPlayer } from "../../clients/json/JsonPlayer.ts"
+import type { JsonSocket } from "../../clients/json/JsonWire.ts"
+import { atOnce } from "../../clients/sessions/ClientSession.ts"
+import { PageStore } from "../../clients/sessions/PageStore.ts"
+import * as Guarded from "../../network/sockets/Guarded.ts"
+import { isForwarded, refuseUpgrade, urlOf } from "../../network/sockets/RequestChecks.ts"
+import * as Turns from "../../network/sockets/Turns.ts"
+import * as DriverClock from "../../network/webrtc/DriverClock.ts"
+import * as OwnBuild from "../assets/OwnBuild.ts"
+import * as WebSocketWriter from "../WebSocketWriter.ts"
+import * as PageAccess from "./PageAccess.ts"
+import { decidedHere, fresh } from "./PageOperations.ts"
+import * as PageOperations from "./PageOperations.ts"
+import * as PageReplays from "./PageReplays.ts"
+import * as PageRoutes from "./PageRoutes.ts"
+
+/**
+ * `GET /api/page`: how others can join, whether the page can resume after a restart, and the host change that it missed
+ * while it was moving here. Callers without the key learn only whether the page is shared.
+ */
+const infoRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
+  const client = yield* Effect.serviceOption(GameClient)
+  const notices: Stream.Stream<Notice> = Option.isSome(client) ? client.value.notices : Stream.empty
+  const command = (yield* JoinCommand) ?? undefined
+  const resumes = (yield* PageStore) !== null
+  let lastChange: HostChanged | undefined
+  yield* errand(
+    "the page's record of host changes",
+    Stream.runForEach(notices, (notice) => Effect.sync(() => lastChange = "_tag" in notice ? notice : lastChange))
+  )
+  const info = Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
+    const { sharedPages: pages } = socket
+    const details = PageAccess.mayPlay(socket, request) ? { pages, command, lastChange, resumes } : { pages: [] }
+    return HttpServerResponse.unsafeJson({ shared: pages.length > 0, ...details }, fresh)
+  })
+  return HttpRouter.get(HttpRouter.empty, "/api/page", info)
+})
+
+const noModerator = "Runners and gateways have no moderator. To keep a machine out, give the others a new invitation."
+
+/** The query's `member`. */
+const queriedMember = Effect.map(
+  HttpServerRequest.HttpServerRequest,
+  (request) => urlOf(request).searchParams.get("member") ?? ""
+)
+
+/** The HTTP endpoints that list the members of a private cluster, lock it and remove members. */
+const memberRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
+  const members = Effect.orElseFail(yield* Effect.serviceOption(ClusterMembers), () => ({ detail: noModerator }))
+  const list = Effect.flatMap(members, ({ list }) => list)
+  const decided = decidedHere(socket)
+  return HttpRouter.empty.pipe(
+    HttpRouter.get("/api/members", decided(Effect.map(list, (body) => HttpServerResponse.unsafeJson(body, fresh)))),
+    HttpRouter.post("/api/members/lock", decided(Effect.flatMap(members, ({ lock }) => lock))),
+    HttpRouter.post("/api/members/unlock", decided(Effect.flatMap(members, ({ unlock }) => unlock))),
+    HttpRouter.post(
+      "/api/members/remove",
+      decided(Effect.flatMap(members, ({ remove }) => Effect.flatMap(queriedMember, remove)))
+    )
+  )
+})
+
+/** WebSocket close codes (RFC 6455, 7.4.1). */
+const closeCodes = { over: 1000, leaving: 1001, silent: 1001, invalid: 1008, moving: 1012, slow: 1013 } as const
+const closesWithinMs = 2_000
+
+const notBinary = JSON.stringify({
+  type: "error",
+  field: null,
+  message: "This session is binary. For JSON in text frames, connect to /session?json=1."
+})
+
+/** Serves an open WebSocket in one of the two encodings. */
+type Serve = (ws: WebSocket, visitor: Source, shared: Omit<JsonSocket, "end" | "ping" | "write">) => void
+
+const make = Effect.gen(function*() {
+  const socket = yield* PageServer
+  const screens = yield* Screens
+  const rejections = yield* Rejections
+
+  const sockets = new WebSocketServer({
+    noServer: true,
+    maxPayload: strangerBodyBytesMax,
+    perMessageDeflate: false,
+    clientTracking: false
+  })
+
+  // Without these two, the page is served without moderation, replays, generated controls and the JSON session.
+  const client = Option.getOrNull(yield* Effect.serviceOption(GameClient))
+  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
+  const clock = yield* DriverClock.make
+  const run = yield* runner("JSON sessions")
+  const failed = (thrown: unknown): void => void run(Effect.logError("a JSON session failed", Cause.die(thrown)))
+
+  const accept = (request: IncomingMessage, duplex: Duplex, head: Buffer, serve: Serve): void => {
+    const visitor = socket.visitor(request.socket.remoteAddress ?? "", request.headers)
+    if (screens.isFull(visitor)) {
+      return refuseUpgrade(duplex, "503 Refused", "too many clients on this node or from your address")
+    }
+    sockets.handleUpgrade(request, duplex, head, (ws) => {
+      Guarded.upgraded(duplex)
+      Turns.promote(duplex)
+      serve(ws, visitor, {
+        isNearby: visitor.isHere && !socket.isProxied && !isForwarded(request.headers),
+        isOpen: () => ws.readyState === 1,
+        hasUnread: () => Turns.hasUnread(duplex),
+        bufferedBytes: () => duplex.writableLength
+      })
+    })
+  }
+
+  const serveBinary = (duplex: Duplex): Serve => (ws, visitor, shared) => {
+    const session = screens.attach({
+      ...shared,
+      ...WebSocketWriter.make(ws, duplex),
+      sendNewest: null,
+      ask: () => ws.ping(),
+      end: (why) => {
+        if (!atOnce.has(why)) ws.close(closeCodes[why], why)
+        ws.terminate()
+      }
+    }, visitor)
+    ws.on("message", (data, isBinary) => {
+      if (!isBinary && shared.isOpen()) ws.send(notBinary)
+      session.receive(isBinary ? data as Buffer : null)
+    })
+    duplex.on("drain", session.drained)
+    ws.on("pong", session.heard)
+    // Oversized or malformed frames: `ws` closes the connection by itself.
+    ws.on("error", session.broke)
+    ws.on("close", session.gone)
+  }
+
+  const serveJson = (Player: typeof JsonPlayer, node: JsonNode, version: string): Serve => (ws, visitor, shared) => {
+    const end: JsonSocket["end"] = (why) => {
+      if (!shared.isOpen()) return
+      if (!atOnce.has(why as ScreenEnd)) ws.close(closeCodes[why], why)
+      // A reset would discard the last messages if the client is still sending.
+      if (why === "over" || why === "moving") clock.after(closesWithinMs, () => ws.terminate())
+      else ws.terminate()
+    }
+    const write: JsonSocket["write"] = (bytes, fin) => ws.send(bytes, { binary: false, fin })
+    const ping: JsonSocket["ping"] = (number) => ws.ping(Uint8Array.of(number))
+    const player = new Player(node, { ...shared, write, ping, end }, visitor, version)
+    ws.on("message", (data, isBinary) => player.received(isBinary ? null : data as Buffer))
+    ws.on("pong", (data) => player.ponged(data.length === 1 ? data[0]! : 0))
+    ws.on("error", () => player.broke())
+    ws.on("close", () => player.gone())
+  }
+
+  const upgrade = (request: IncomingMessage, duplex: Duplex, head: Buffer): void => {
+    const version = request.url?.includes("?") ? urlOf(request).searchParams.get("json") : null
+    if (version === null) return accept(request, duplex, head, serveBinary(duplex))
+    if (game === null) return refuseUpgrade(duplex, "404 Refused", "this node has no JSON session")
+    // Most nodes never need it.
+    import("../../clients/json/JsonPlayer.ts").then(({ JsonPlayer }) =>
+      accept(request, duplex, head, serveJson(JsonPlayer, { screens, game, clock, failed }, version))
+    ).catch((thrown: unknown) => {
+      failed(thrown)
+      duplex.destroy()
+    })
+  }
+
+  const archive = yield* PageArchive
+  const build = socket.app ?? socket.webRoot
+  if (archive !== null && build !== null) yield* OwnBuild.publish(archive, build)
+
+  const routes = PageRoutes.make(
+    socket,
+    Option.getOrElse(yield* Effect.serviceOption(Election), () => ({ recover: Effect.succeed(false) })),
+    screens,
+    { moderate: client?.moderate ?? Complete.noModeration },
+    game,
+    HttpRouter.concatAll(
+      yield* infoRoutes(socket),
+      game === null ? HttpRouter.empty : yield* Effect.provideService(PageReplays.make(socket), CurrentGame, game),
+      yield* memberRoutes(socket),
+      yield* PageOperations.make(socket)
+    ),
+    archive
+  )
+  const request = yield* NodeHttpServer.makeHandler(routes)
+  yield* socket.attach({ request, upgrade })
+
+  return WebGateway.of({
+    page: socket.page,
+    get sharedPage() {
+      return socket.sharedPages[0] ?? null
+    },
+    get sharedPages() {
+      return socket.sharedPages
+    },
+    screens: screens.count,
+    rejected: rejections.count
+  })
+})
+
+/** Provides `WebGateway` on the port of a `PageServer` (see `PageServerHttp`). */
+export const layer = Layer.scoped(WebGateway, make)

@@ -1,0 +1,149 @@
+/**
+ * The server's side of `hostless backup` and `hostless restore`, which serves `protocol/BackupCalls` beside the backend
+ * API. Each call handles one page, so its memory is bounded.
+ */
+import { Array as Arr, Effect, Option } from "effect"
+import { rulesOf, withRules } from "../../../core/host/RulesId.ts"
+import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import type { AnyGame } from "../../../games/Game.ts"
+import { migratesFrom } from "../../../games/Migrate.ts"
+import { restoring } from "../../../games/Restore.ts"
+import { type Answers, type CallName, type RequestOf, requests } from "../../../protocol/BackupCalls.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
+import { idOfRoom } from "../../../protocol/Unlisted.ts"
+import { type FoundRoom, type PortPage, RoomPort } from "../../../services/clients/RoomPort.ts"
+import { RoomsError } from "../../../services/clients/RoomsError.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { audited } from "./Audit.ts"
+import type { OtherCalls } from "./BackendRoutes.ts"
+import { recover } from "./Changes.ts"
+import type { Backend, Call } from "./Queries.ts"
+import { invalid, validateBy } from "./Requests.ts"
+import * as RetryingPort from "./RetryingPort.ts"
+import * as RoomFile from "./RoomFile.ts"
+
+const roomsPerPage = 256
+/** A page ends early at this size. */
+const pageBytes = 2 * 2 ** 20
+const readsAtOnce = 8
+const writesAtOnce = 32
+/** What the embedded storage adds to each room, and what a new epoch does. */
+const overheadBytes = 256
+
+/** Returns the reason if the room exists, but cannot be read. */
+const read = ({ port }: Backend, room: RoomId): Call<FoundRoom | string | null> =>
+  Effect.catchIf(port.read(room), ({ reason }) => reason === "unreadable", ({ detail }) => Effect.succeed(detail))
+
+const backup = (backend: Backend, { after }: RequestOf<"backup">): Call<Answers["backup"]> =>
+  Effect.gen(function*() {
+    const { game, port } = backend
+    const page = yield* port.list({ after, limit: roomsPerPage })
+    const rooms: Array<string> = []
+    const unreadable: Array<{ id: string; detail: string }> = []
+    const result = { game: game.name, version: game.version, rooms, unreadable }
+    let bytes = 0
+    for (const names of Arr.chunksOf(page.rooms.map(({ room }) => room), readsAtOnce)) {
+      const found = yield* Effect.forEach(names, (room) => read(backend, room), { concurrency: "unbounded" })
+      for (const [at, one] of found.entries()) {
+        if (typeof one === "string") unreadable.push({ id: idOfRoom(names[at]!), detail: one })
+        else if (one !== null) bytes += rooms[rooms.push(RoomFile.lineOf(game, one)) - 1]!.length
+      }
+      if (bytes >= pageBytes) return { ...result, next: names.at(-1)! }
+    }
+    return { ...result, next: page.next }
+  }).pipe(audited("backup", null))
+
+const statesIn = (game: AnyGame, lines: ReadonlyArray<string>): Call<ReadonlyArray<RoomState>> =>
+  Effect.forEach(lines, (line) => {
+    const saved = RoomFile.savedIn(game, line)
+    return typeof saved === "string" ? invalid("room", saved) : Effect.succeed(withRules(saved.state, saved.version))
+  })
+
+const firstUsed = Effect.fnUntraced(function*(backend: Backend) {
+  let after: RoomId | null = null
+  do {
+    const page: PortPage = yield* backend.port.list({ after, limit: roomsPerPage })
+    for (const { room } of page.rooms) {
+      const found = yield* read(backend, room)
+      if (found !== null && (typeof found === "string" || !isUnused(found.state))) return room
+    }
+    after = page.next
+  } while (after !== null)
+  return null
+})
+
+const megabytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MB`
+
+const gameProblem = (game: AnyGame, { game: name, version }: RequestOf<"check-restore">): string | null =>
+  name !== game.name
+    ? `The backup holds rooms of ${name}, but this server runs ${game.name}.`
+    : version === game.version || migratesFrom(game, version)
+    ? null
+    : `The backup is of version ${version} of ${name}, but this server runs version ${game.version}` +
+      (version < game.version ? " and has no migration for it." : ".")
+
+/** Single rooms may be closed, as they were in the source. If all of them would be, these are the wrong rules. */
+const rulesProblem = (game: AnyGame, sample: ReadonlyArray<RoomState>): string | null => {
+  const options = { rules: rulesOf(game), atMs: 0 }
+  const changes = sample.filter((state) => state.stranded === undefined && !isUnused(state))
+    .filter(({ rules }) => rules!.version <= game.version).map((state) => restoring(game, state, 0, options))
+  const [first] = changes
+  return first?._tag === "stranded" && changes.every(({ _tag }) => _tag === "stranded")
+    ? `This server's rules cannot continue the backup's rooms. ${first.problem}`
+    : null
+}
+
+const checkRestore = (backend: Backend, request: RequestOf<"check-restore">): Call<object> =>
+  Effect.gen(function*() {
+    const { game, port } = backend
+    const refuse = (reason: RoomsError["reason"], detail: string) => new RoomsError({ reason, detail })
+    const problem = gameProblem(game, request) ?? rulesProblem(game, yield* statesIn(game, request.sample))
+    if (problem !== null) return yield* refuse("invalid", problem)
+    const space = yield* port.operate({ _tag: "space" })
+    const bytes = request.bytes + request.rooms * overheadBytes
+    if (request.rooms > (space.rooms ?? Infinity)) {
+      const limit = `The backup has ${request.rooms} rooms, but these servers can hold ${space.rooms}.`
+      return yield* refuse("limit", `${limit} Raise --max-rooms, or use --storage with PostgreSQL.`)
+    }
+    if (bytes > (space.bytes ?? Infinity)) {
+      const limit = `The backup needs ${megabytes(bytes)}, but the embedded storage holds ${megabytes(space.bytes!)}.`
+      return yield* refuse("limit", `${limit} Use --storage with PostgreSQL.`)
+    }
+    const used = request.continues ? null : yield* firstUsed(backend)
+    return used === null ? {} : yield* refuse(
+      "conflict",
+      `These servers already have rooms, such as "${idOfRoom(used)}". Restore into an empty installation. ` +
+        "To finish a restore that was interrupted, add --continue."
+    )
+  })
+
+const restore = ({ game, port }: Backend, { rooms }: RequestOf<"restore">): Call<Answers["restore"]> =>
+  Effect.gen(function*() {
+    const one = (state: RoomState) =>
+      Effect.map(port.operate({ _tag: "restore", state }), ({ result }) => ({ id: idOfRoom(state.room), result }))
+    return { rooms: yield* Effect.forEach(yield* statesIn(game, rooms), one, { concurrency: writesAtOnce }) }
+  }).pipe(audited("restore", null, { rooms: rooms.length }))
+
+const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestOf<Name>) => Call<Answers[Name]> } = {
+  backup,
+  "stop": ({ port }, request) => port.operate({ _tag: "stop", ...request }),
+  "check-restore": checkRestore,
+  restore,
+  "discarded": ({ port }, { after }) => port.operate({ _tag: "discarded", after }),
+  "recover": (backend, { id, key }) => recover(backend, key, id)
+}
+
+export const make: Effect.Effect<OtherCalls> = Effect.gen(function*() {
+  const game = yield* Effect.serviceOption(CurrentGame)
+  const port = yield* Effect.serviceOption(RoomPort)
+  if (Option.isNone(game) || Option.isNone(port)) return {}
+  const backend: Backend = {
+    game: game.value,
+    port: RetryingPort.make(port.value, Effect.never),
+    randomUuid: () => crypto.randomUUID()
+  }
+  const routeOf = (name: CallName): OtherCalls[string] => (request) =>
+    Effect.flatMap(validateBy(requests[name], request), (): Call<unknown> => calls[name](backend, request as never))
+  return Object.fromEntries(Object.keys(calls).map((name) => [`POST /api/backend/${name}`, routeOf(name as CallName)]))
+})

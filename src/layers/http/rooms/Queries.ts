@@ -1,0 +1,123 @@
+/** The calls that change nothing. Their results are copies, so a caller in the process cannot change a room through them. */
+import { Effect, Struct } from "effect"
+import { describe } from "../../../core/data/text/Thrown.ts"
+import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
+import { listingOf } from "../../../core/host/sequencer/Sleep.ts"
+import { ownState } from "../../../core/room/context/OwnState.ts"
+import { pendingIn } from "../../../core/room/Outbox.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import * as Secrets from "../../../core/room/Secrets.ts"
+import type { AnyGame } from "../../../games/Game.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
+import { statusOf } from "../../../protocol/Listing.ts"
+import { idOfRoom } from "../../../protocol/Unlisted.ts"
+import type { Player, PlayerView, RoomDetails, RoomInfo, RoomPage } from "../../../services/clients/BackendCalls.ts"
+import type { FoundRoom, PortEntry, PortPage, PortQuery, RoomPortService } from "../../../services/clients/RoomPort.ts"
+import { RoomsError } from "../../../services/clients/RoomsError.ts"
+import { audited } from "./Audit.ts"
+import { type RequestOf, roomOf } from "./Requests.ts"
+import * as RoomFile from "./RoomFile.ts"
+
+/** What every call works with. */
+export interface Backend {
+  readonly game: AnyGame
+  readonly port: RoomPortService
+  readonly randomUuid: () => string
+}
+
+export type Call<A> = Effect.Effect<A, RoomsError>
+
+const perQueryMax = 1_000
+
+/** Collects the port's pages, which may be short, until there are `limit` rooms. */
+export const collect = Effect.fnUntraced(
+  function*(port: RoomPortService, query: PortQuery): Effect.fn.Return<PortPage, RoomsError> {
+    const rooms: Array<PortEntry> = []
+    let after = query.after
+    do {
+      const page = yield* port.list({ ...query, after, limit: Math.min(perQueryMax, query.limit - rooms.length) })
+      rooms.push(...page.rooms)
+      after = page.next
+    } while (after !== null && rooms.length < query.limit)
+    return { rooms, next: after }
+  }
+)
+
+const infoOf = ({ isAwake, listing, room }: PortEntry): RoomInfo => ({
+  id: idOfRoom(room),
+  room,
+  status: statusOf(listing, isAwake),
+  stage: listing.stage,
+  deadlineAtMs: listing.deadlineAtMs,
+  players: listing.players.map(({ id, ...player }) => ({ ...player, account: id }))
+})
+
+export const list = ({ port }: Backend, { account, after, limit = 100, status }: RequestOf<"list">): Call<RoomPage> =>
+  Effect.gen(function*() {
+    const { next, rooms } = yield* collect(port, {
+      after: after === undefined ? null : yield* roomOf(after, "after"),
+      limit,
+      ...(account !== undefined && { account }),
+      ...(status !== undefined && { status })
+    })
+    return structuredClone({ rooms: rooms.map(infoOf), next })
+  })
+
+export const stored = (port: RoomPortService, room: RoomId): Call<FoundRoom> =>
+  Effect.filterOrFail(
+    port.read(room),
+    (found) => found !== null,
+    () => new RoomsError({ reason: "not-found", field: "id", detail: `There is no room "${idOfRoom(room)}".` })
+  )
+
+/** The room as this server's rules would wake it. */
+export const current = ({ game, port }: Backend, room: RoomId): Call<PortEntry & { readonly state: RoomState }> =>
+  Effect.flatMap(stored(port, room), ({ isAwake, state: saved, version }) => {
+    const state = RoomFile.inVersionOf(game, version, saved)
+    return typeof state === "string"
+      ? new RoomsError({ reason: version > game.version ? "unavailable" : "unreadable", detail: state })
+      : Effect.succeed({ room, state, isAwake, listing: listingOf(game, state) })
+  })
+
+const viewOf = (game: AnyGame, state: RoomState, player: Player): Call<PlayerView> => {
+  const id = idOfRoom(state.room)
+  const seat = state.seats.find((one) => one.seat === player || one.account?.id === player)?.seat
+  if (seat === undefined) {
+    return new RoomsError({ reason: "not-found", field: "player", detail: `That player has no seat in room "${id}".` })
+  }
+  const views = attempt(() =>
+    structuredClone({ view: Secrets.sharedView(game, state.game), privateView: Secrets.privateView(game, state, seat) })
+  )
+  return views instanceof Failed
+    ? new RoomsError({ reason: "failed", detail: `The game's view has failed: ${describe(views.thrown)}` })
+    : Effect.succeed({ id, seq: state.seq, seat, ...views })
+}
+
+const winnerOf = (game: AnyGame, { backend, game: state, match }: RoomState): number | null => {
+  const finished = backend?.finished
+  if (finished !== undefined && (match === null || match.round === finished.round)) return finished.winner
+  const winner = attempt(() => game.outcome(state).winner)
+  return winner instanceof Failed ? null : winner
+}
+
+export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<RoomDetails | PlayerView> =>
+  Effect.gen(function*() {
+    const { state, ...entry } = yield* current(backend, yield* roomOf(id))
+    if (player !== undefined) return yield* viewOf(backend.game, state, player)
+    return structuredClone({
+      ...infoOf(entry),
+      seq: state.seq,
+      options: state.options,
+      state: ownState(state.game),
+      winner: statusOf(entry.listing, entry.isAwake) === "over" ? winnerOf(backend.game, state) : null,
+      effects: pendingIn(state).map(({ _tag, round: _round, seq: _seq, ...pending }) => pending),
+      suspended: state.suspended === undefined ? null : Struct.pick(state.suspended, "rule", "atMs")
+    })
+  })
+
+/** The state is not migrated, so that a room whose migration fails can be examined elsewhere. */
+export const exportRoom = ({ game, port }: Backend, { id }: RequestOf<"export">): Call<string> =>
+  Effect.flatMap(
+    roomOf(id),
+    (room) => stored(port, room).pipe(Effect.map((found) => RoomFile.write(game, found)), audited("export", room))
+  )

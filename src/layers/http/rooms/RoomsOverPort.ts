@@ -1,0 +1,65 @@
+/** Provides `Rooms` over the `RoomPort` of any engine. */
+import { Deferred, Effect, Encoding, Layer, Option, type Scope } from "effect"
+import { type CallName, methodsOver, requestOf } from "../../../server/CallArguments.ts"
+import { RoomPort } from "../../../services/clients/RoomPort.ts"
+import { Rooms, type RoomsService } from "../../../services/clients/Rooms.ts"
+import { RoomsError } from "../../../services/clients/RoomsError.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { SecureRandom } from "../../../services/network/SecureRandom.ts"
+import { clientOf, HookRooms } from "../../host/backend/HookRooms.ts"
+import { create, deleteRoom, end, importRoom, remove, resume, send } from "./Changes.ts"
+import { erase } from "./Erasing.ts"
+import { type Backend, type Call, exportRoom, list, read } from "./Queries.ts"
+import { recording, recordings } from "./Recordings.ts"
+import { type RequestOf, validate } from "./Requests.ts"
+import * as RetryingPort from "./RetryingPort.ts"
+
+const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestOf<Name>) => Call<unknown> } = {
+  create,
+  list,
+  read,
+  send,
+  remove,
+  end,
+  delete: deleteRoom,
+  resume,
+  export: exportRoom,
+  import: importRoom,
+  recordings,
+  recording,
+  erase
+}
+
+/** A UUID of version 4. */
+const uuidOf = (random: Uint8Array): string =>
+  Encoding.encodeHex(random).replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-")
+
+const serviceOf = Effect.fnUntraced(function*(stopped: Effect.Effect<void>) {
+  const game = yield* CurrentGame
+  const port = yield* Effect.serviceOption(RoomPort)
+  const randomBytes = yield* SecureRandom
+  if (Option.isNone(port)) {
+    const detail = "This kind of node takes no calls from a backend."
+    return methodsOver<RoomsService>(() => Effect.fail(new RoomsError({ reason: "unsupported", detail })))
+  }
+  const backend = { game, port: RetryingPort.make(port.value, stopped), randomUuid: () => uuidOf(randomBytes(16)) }
+  return methodsOver<RoomsService>((name, args) =>
+    Effect.suspend(() => {
+      const request = requestOf(name, args)
+      return Effect.flatMap(validate(name, request), () => calls[name](backend, request as never))
+    })
+  )
+})
+
+export const make: Effect.Effect<RoomsService, never, CurrentGame> = serviceOf(Effect.never)
+
+const start: Effect.Effect<RoomsService, never, CurrentGame | Scope.Scope> = Effect.gen(function*() {
+  const stopped = yield* Effect.acquireRelease(Effect.makeLatch(), ({ open }) => open)
+  const rooms = yield* serviceOf(stopped.await)
+  const hooks = yield* HookRooms
+  if (hooks !== null) yield* Deferred.succeed(hooks, yield* clientOf(rooms, "hook"))
+  return rooms
+})
+
+/** It also hands the service to the hooks of `ServerFile.layer`. */
+export const layer: Layer.Layer<Rooms, never, CurrentGame> = Layer.fresh(Layer.scoped(Rooms, start))

@@ -1,0 +1,54 @@
+/** The part of a node's introduction that is the same on all its links. */
+import { Effect, Option } from "effect"
+import { rulesOf } from "../../../core/host/RulesId.ts"
+import { processOf } from "../../../core/network/Twins.ts"
+import { protocolVersion } from "../../../protocol/Discovery.ts"
+import type { Introduction } from "../../../protocol/Handshake.ts"
+import { eventFormat } from "../../../protocol/Suspension.ts"
+import { Accounts } from "../../../services/clients/Accounts.ts"
+import { ClientPort } from "../../../services/clients/ClientPort.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { SharedPage } from "../../../services/http/SharedPage.ts"
+import { BeatChannel } from "../../../services/network/BeatChannel.ts"
+import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
+import { Application } from "../../../services/node/Application.ts"
+import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
+
+export type OwnIntroduction = Omit<Introduction, "nonce" | "address">
+
+/** `nonce` returns a unique 128-bit value in hex. */
+export const make = Effect.fnUntraced(function*(nonce: () => string) {
+  const identity = yield* NodeIdentity
+  const config = yield* ClusterConfig
+  const application = yield* Application
+  const clock = yield* Effect.clock
+  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
+  // Runners and gateways of all versions link as version 0.
+  const rules = game?.version === application.version ? rulesOf(game) : null
+  const me: OwnIntroduction = {
+    version: protocolVersion,
+    cluster: config.cluster,
+    game: application.name,
+    gameVersion: application.version,
+    ...(rules && rules.oldest < rules.version && { migratesFrom: rules.oldest }),
+    ...(rules && { rules }),
+    ...(config.undoVersion !== undefined && { undoes: config.undoVersion }),
+    gameShape: application.shape ?? 0,
+    eventFormat,
+    // A quorum runs on Raft.
+    election: config.quorum ? "raft" : config.election,
+    quorum: config.quorum,
+    // Runners serve no clients and gateways never link with each other, so neither has to agree with its peers.
+    ...(application.version > 0 && (yield* Accounts) !== null && { accounts: true }),
+    peerId: identity.peerId,
+    incarnation: identity.incarnation,
+    process: identity.incarnation > 0 ? processOf(clock.unsafeCurrentTimeMillis(), nonce()) : nonce(),
+    name: identity.name,
+    beatPort: (yield* BeatChannel).port,
+    clientPort: yield* ClientPort,
+    page: yield* SharedPage,
+    preempts: config.preempt,
+    auth: "none"
+  }
+  return me
+})

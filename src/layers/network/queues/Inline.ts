@@ -1,0 +1,34 @@
+/** Handles a conversation's messages in the socket's callback, where waking a fiber would cost more than the work. */
+import { Effect, type Scope } from "effect"
+import type { Conversation } from "../../../protocol/Conversation.ts"
+import { type Envelope, MessageQueues } from "../../../services/MessageQueues.ts"
+import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { inboxesOf } from "./Inbox.ts"
+
+/**
+ * Becomes the conversation's consumer until the scope closes. `handle` gets all messages that arrived together, and the
+ * node stops if it throws. The links must be built on `LinkMesh`, and the conversation must not be one of hints.
+ */
+export const handleInline = <C extends Conversation>(
+  name: string,
+  conversation: C,
+  handle: (all: ReadonlyArray<Envelope<C>>) => void
+): Effect.Effect<void, never, MessageQueues | Scope.Scope> =>
+  Effect.flatMap(MessageQueues, (queues) => {
+    const inboxes = inboxesOf(queues)
+    if (inboxes === undefined) return organ(name, repeatedly(Effect.map(queues.take(conversation), handle)))
+    const inbox = inboxes[conversation]
+    const listen = Effect.async<never>((resume) => {
+      inbox.listener = (all) => {
+        try {
+          handle(all as ReadonlyArray<Envelope<C>>)
+        } catch (thrown) {
+          inbox.listener = null
+          resume(Effect.die(thrown))
+        }
+      }
+      inbox.deliver()
+      return Effect.sync(() => inbox.listener = null)
+    })
+    return organ(name, Effect.zipRight(inbox.divert, listen))
+  })

@@ -1,0 +1,36 @@
+/**
+ * `Effect.timeout` starts a timer in a second fiber and interrupts it again, which costs more than a typical request.
+ * Requests with the same limit expire in order, so one timer serves them all.
+ */
+import { Effect, Exit, Fiber, FiberId } from "effect"
+import * as Monotonic from "../../../services/node/Monotonic.ts"
+import { organ, repeatedly, runner } from "../../../services/node/Organs.ts"
+
+/** Returns a function that interrupts a request after `withinMs`, and then fails with `late`. */
+export const make = Effect.fnUntraced(function*<Late>(name: string, withinMs: number, late: Late) {
+  const run = yield* runner(name)
+  const nowMs = yield* Monotonic.reader
+  const deadlines = new Map<Fiber.RuntimeFiber<unknown, unknown>, number>()
+  const expire = Effect.suspend(() => {
+    for (const [fiber, atMs] of deadlines) {
+      if (atMs > nowMs()) return Effect.sleep(Math.max(1, atMs - nowMs()))
+      deadlines.delete(fiber)
+      fiber.unsafeInterruptAsFork(FiberId.none)
+    }
+    return Effect.sleep(withinMs)
+  })
+  yield* organ(name, repeatedly(expire))
+
+  return <A, E>(request: Effect.Effect<A, E>): Effect.Effect<A, E | Late> =>
+    Effect.suspend(() => {
+      const fiber = run(Effect.exit(Effect.interruptible(request)))
+      deadlines.set(fiber, nowMs() + withinMs)
+      return Effect.flatMap(
+        Effect.onInterrupt(fiber.await, () => Fiber.interrupt(fiber)),
+        (exit): Effect.Effect<A, E | Late> => {
+          const result = Exit.flatten(exit)
+          return deadlines.delete(fiber) || Exit.isSuccess(result) ? result : Effect.fail(late)
+        }
+      )
+    })
+})

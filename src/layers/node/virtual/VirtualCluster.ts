@@ -1,0 +1,50 @@
+/**
+ * Runners and gateways on a virtual LAN, for tests and simulations. They run the real code, except for sockets and
+ * pages.
+ */
+import { Layer } from "effect"
+import type { AnyGame } from "../../../games/Game.ts"
+import type { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
+import { ClusterConfig, type ClusterSettings } from "../../../services/node/ClusterConfig.ts"
+import * as GatewayEngine from "../../cluster/gateway/GatewayEngine.ts"
+import type { Routes } from "../../cluster/Routes.ts"
+import * as RunnerEngine from "../../cluster/runner/RunnerEngine.ts"
+import * as SharedLayers from "../../cluster/SharedLayers.ts"
+import type { KnownVoters } from "../../cluster/voters/KnownVoters.ts"
+import * as BeatChannelNone from "../../network/health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../../network/identity/NodeIdentityFixed.ts"
+import type { Affiliation } from "../../network/links/Affiliation.ts"
+import type { VirtualLan } from "./VirtualLan.ts"
+
+export interface Options extends NodeIdentityFixed.Options {
+  readonly game: AnyGame
+  readonly settings?: Partial<ClusterSettings> | undefined
+}
+
+const baseLayerOf = (lan: VirtualLan, options: Options) =>
+  SharedLayers.above.pipe(
+    Layer.provideMerge(lan.links),
+    Layer.provide([lan.discovery, BeatChannelNone.layer]),
+    Layer.provideMerge(
+      Layer.mergeAll(
+        SharedLayers.below(options.game),
+        NodeIdentityFixed.layer(options),
+        ClusterConfig.layer(options.settings)
+      )
+    )
+  )
+
+/** A cluster storage layer, which may use the runner's links. */
+export type Storage = Layer.Layer<
+  ClusterStorage,
+  unknown,
+  Exclude<Layer.Layer.Success<ReturnType<typeof baseLayerOf>>, Affiliation | KnownVoters | Routes>
+>
+
+export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>
+  SharedLayers.apart(
+    RunnerEngine.layer(options).pipe(Layer.provideMerge(storage), Layer.provideMerge(baseLayerOf(lan, options)))
+  )
+
+export const gatewayLayer = (lan: VirtualLan, options: Options) =>
+  SharedLayers.apart(Layer.provideMerge(GatewayEngine.layer, baseLayerOf(lan, options)))

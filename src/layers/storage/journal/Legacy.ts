@@ -1,0 +1,105 @@
+/**
+ * Reads what releases 0.2.0 to 0.4.0 have left. Their logs have no state records. An update set the old version's log aside,
+ * with lists of its rooms beside it:
+ * - `migrated`: the rooms that need no migration any more.
+ * - `dropped`: those of them whose match does not continue.
+ * - `waiting`: the rooms that a changed schema of the log's own version has rejected.
+ */
+import { Effect } from "effect"
+import { withRules } from "../../../core/host/RulesId.ts"
+import { withUndoPoint } from "../../../core/replication/updates/UndoPoints.ts"
+import type { RecordedGame } from "../../../core/room/Recorded.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import { EventBatch } from "../../../core/storage/journal/EventBatch.ts"
+import { matchesIn } from "../../../core/storage/journal/LogReader.ts"
+import { misfitOf } from "../../../core/storage/journal/Records.ts"
+import type { WriteAhead } from "../../../core/storage/journal/WriteAhead.ts"
+import { JournalError } from "../../../services/storage/Journal.ts"
+import { type Disk, type FileInfo, idOf, numbered } from "./Disk.ts"
+import { readLog, type StoredLog } from "./StoredLog.ts"
+
+/** The full stop tells a whole line from a torn one. */
+const listOf = (disk: Disk, number: number, kind: "migrated" | "dropped" | "waiting") =>
+  Effect.map(disk.read(`${number}.${kind}`), (bytes): ReadonlySet<string> => {
+    const lines = new TextDecoder().decode(bytes).split("\n")
+    return new Set(lines.filter((line) => line.endsWith(" .")).map((line) => line.slice(0, -2)))
+  })
+
+/** The rooms of a log whose matches a later version has continued. */
+export const continued = (disk: Disk, number: number) =>
+  Effect.zipWith(
+    listOf(disk, number, "migrated"),
+    listOf(disk, number, "dropped"),
+    (decided, dropped): ReadonlySet<string> => new Set([...decided].filter((room) => !dropped.has(room)))
+  )
+
+/** Tells whether a room still waits in a log that was set aside before the `newer` ones were written. */
+export const waitingIn = Effect.fnUntraced(
+  function*(disk: Disk, game: RecordedGame, file: StoredLog, newer: ReadonlyArray<StoredLog>) {
+    if (!file.isLegacy || newer.length === 0) return () => true
+    const { version } = file.header!
+    const decided = yield* listOf(disk, file.number, "migrated")
+    const waiting = yield* listOf(disk, file.number, "waiting")
+    const isSuperseded = (waiting.size > 0 || version !== game.version)
+      && newer.some(({ header }) => header?.version === version)
+    return (room: string) => !decided.has(room) && (!isSuperseded || waiting.has(room))
+  }
+)
+
+/** The lists whose logs are gone. */
+export const orphansIn = (all: ReadonlyArray<FileInfo>): ReadonlyArray<FileInfo> => {
+  const numbers = new Set(numbered(all).map(({ number }) => number))
+  return all.filter(({ name }) => /^\d{1,15}\.(migrated|dropped|waiting)$/.test(name) && !numbers.has(parseInt(name)))
+}
+
+/** Whether the node had peers at its last clean stop under 0.4.0. A tab did not list them here. */
+export const hadPeers = (disk: Disk): Effect.Effect<boolean, JournalError> =>
+  Effect.map(disk.read("peers"), (bytes) => bytes.length > "[]".length)
+
+/**
+ * Fails if other rules cannot safely continue the node's last log. Peers of an earlier release do not link with them, so
+ * only a majority can rule out that those peers play on.
+ */
+export const checkUpdate = Effect.fnUntraced(
+  function*(disk: Disk, game: RecordedGame, file: StoredLog | undefined, hasQuorum: boolean) {
+    const misfit = file?.isLegacy ? misfitOf(game, file.header!) : null
+    if (file === undefined || misfit === null) return
+    if (file.isFinal && (hasQuorum || !(yield* hadPeers(disk)))) return
+    return yield* new JournalError({
+      reason: "format",
+      detail:
+        `${file.name} in ${disk.place} ${misfit}. An earlier release of hostless wrote it, and ${
+          file.isFinal ? "other nodes may have played on" : "did not stop cleanly"
+        }. Run the old game once with this release of hostless on every node, and update the game afterwards. `
+        + "Nothing has been changed."
+    })
+  }
+)
+
+/** An old header does not say which versions are related. So an earlier version sets this log aside, and returns to its own. */
+export const wasMigrated = (file: StoredLog): boolean =>
+  file.isLegacy && matchesIn(file).some(({ migrated }) => migrated !== undefined)
+
+const lacksUndoPoint = ({ migrated, undo }: RoomState): boolean => migrated !== undefined && undo === undefined
+
+/** `olds` are this node's last states of the match in each version. */
+const undoable = (state: RoomState, olds: ReadonlyArray<RoomState>): RoomState => {
+  const { migrated } = state
+  const old = olds.findLast(({ rules, seq }) => rules!.version === migrated?.from && seq <= migrated.seq)
+  if (old === undefined) return state
+  return withUndoPoint(state, undoable(old, olds.filter((other) => other !== old)), migrated!.from)
+}
+
+/** Gives the rooms that 0.4.0 has migrated their undo points. Every start does, because a host's snapshot may lack them. */
+export const addUndoPoints = Effect.fnUntraced(function*(disk: Disk, log: WriteAhead, ownerTag: string) {
+  const rooms = log.held.rooms.filter(lacksUndoPoint)
+  if (rooms.length === 0) return
+  const olds: Array<RoomState> = []
+  for (const info of numbered(yield* disk.list).filter(({ id }) => id === ownerTag)) {
+    const file = yield* readLog(disk, info)
+    if (file.isLegacy && file.isFinal) olds.push(...matchesIn(file).map((old) => withRules(old, file.header!.version)))
+  }
+  for (const state of rooms) {
+    log.restore(new EventBatch(undoable(state, olds.filter((old) => idOf(old) === idOf(state))), true))
+  }
+})

@@ -1,0 +1,145 @@
+/** The page layout: the tutorial chapter, the cluster, and a sidebar with the nodes' states, the controls and the event list. */
+import { type CSSProperties, type JSX, memo, type MouseEvent, useRef, useSyncExternalStore } from "react"
+import { Story } from "../../../browser/web/diagram/Story.tsx"
+import type { Entry } from "../../../protocol/Trace.ts"
+import type { Chapter } from "../Links.ts"
+import { chapters } from "./Address.ts"
+import * as Address from "./Address.ts"
+import { Button } from "./controls.tsx"
+import { Files } from "./Files.tsx"
+import type { Guide } from "./Guide.ts"
+import { tickMs, type WithPlayer } from "./Player.ts"
+import { FaultPanel, ScenarioForm } from "./Sidebar.tsx"
+import { Stage } from "./Stage.tsx"
+import { States } from "./States.tsx"
+
+/** The text of the current step, and the buttons that move through a chapter. */
+const GuideCard = ({ guide }: { readonly guide: Guide }): JSX.Element => {
+  const card = useRef<HTMLElement>(null)
+  const { chapter, current, player, step } = guide
+  const { length } = chapter!.steps
+  const following = chapters[chapters.indexOf(chapter!) + 1]
+  const go = (to: number) => () => {
+    guide.go(to)
+    // In a single column, this brings the states and the diagram below the card into view.
+    if (getComputedStyle(card.current!.parentElement!).display === "contents") card.current!.scrollIntoView()
+  }
+  if (step === null || current === undefined) {
+    return (
+      <section ref={card} className="guide">
+        <Button className="strong" onPress={go(0)}>Start the chapter</Button>
+        <p className="quiet">The lab shows the moment from your link.</p>
+      </section>
+    )
+  }
+  return (
+    <section ref={card} className="guide" aria-label="Guided steps">
+      <nav className="row">
+        <Button shortcut="PageUp" isDisabled={step === 0} onPress={go(step - 1)}>Back</Button>
+        <span className="quiet" title={`Step ${step + 1} of ${length}`}>{step + 1}/{length}</span>
+        <label>
+          <input
+            type="checkbox"
+            checked={player.hasControls}
+            onChange={({ target }) => player.set({ hasControls: target.checked })}
+          />All controls
+        </label>
+        <Button
+          className="strong"
+          shortcut="PageDown"
+          hint={step + 1 < length ? "" : `Go on to ${following!.title}.`}
+          onPress={step + 1 < length ? go(step + 1) : () => location.hash = `chapter=${following!.name}`}
+        >
+          {step + 1 < length ? "Next" : "Finish"}
+        </Button>
+      </nav>
+      <div aria-live="polite">
+        <h2>{current.title}</h2>
+        <div key={step} className="prose" dangerouslySetInnerHTML={{ __html: current.html }} />
+      </div>
+    </section>
+  )
+}
+
+const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: Chapter }): JSX.Element => {
+  const next = Address.chapters[Address.chapters.indexOf(chapter) + 1]
+  const run = ({ target }: MouseEvent) => {
+    const { scenario } = (target as HTMLElement).dataset
+    if (scenario && player.open(decodeURIComponent(scenario))) {
+      document.querySelector(".stage")!.scrollIntoView({ block: "nearest" })
+    }
+  }
+  return (
+    <article className="prose" onClick={run}>
+      <div dangerouslySetInnerHTML={{ __html: chapter.html }} />
+      {next && <a className="next" href={`#chapter=${next.name}`}>Next: {next.title}</a>}
+    </article>
+  )
+})
+
+export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
+  const { player } = guide
+  useSyncExternalStore(player.subscribe, () => player.version)
+  const { chapter } = guide
+  const { outlook, tape: { recording } } = player
+  const hasControls = player.hasControls || guide.current?.scenario !== player.text || player.isFile
+  const headlines = recording.story.filter(({ atMs, kind, role }) =>
+    atMs <= outlook.nowMs && (role === "host" || kind === "fault" || kind === "broken")
+  )
+  const reveal = (entry: Entry | undefined) => {
+    player.pick(entry)
+    if (entry) player.travel(Math.min(outlook.nowMs, (entry.endMs ?? entry.atMs) + tickMs / 4))
+  }
+  return (
+    <>
+      <header className="top row">
+        <h1>
+          hostless <span>lab</span>
+        </h1>
+        <select
+          aria-label="Chapter"
+          value={chapter?.name ?? ""}
+          onChange={({ target }) => location.hash = `chapter=${target.value}`}
+        >
+          <option value="">Free play</option>
+          {Address.chapters.map(({ name, title }) => <option key={name} value={name}>{title}</option>)}
+        </select>
+        {!chapter && (
+          <p className="quiet">
+            Real hostless nodes, running in your browser. <a href="#chapter=README">Start the tutorial</a>
+          </p>
+        )}
+        <Files guide={guide} />
+      </header>
+      <main
+        className={hasControls ? undefined : "guided"}
+        style={{ "--lanes": recording.lanesAt(outlook.nowMs).length } as CSSProperties}
+      >
+        {chapter && (
+          <div key={chapter.name} className="reading" tabIndex={0}>
+            <header className="prose" dangerouslySetInnerHTML={{ __html: chapter.heading }} />
+            {chapter.steps.length > 0 && <GuideCard guide={guide} />}
+            <ChapterText chapter={chapter} player={player} />
+          </div>
+        )}
+        <Stage player={player} hasControls={hasControls} />
+        <div className="beside">
+          {player.isFile && <Button onPress={() => Address.follow(guide)}>Back to the simulation</Button>}
+          {hasControls && !player.isFile && <FaultPanel player={player} />}
+          {!player.isFile && <States player={player} />}
+          <Story recording={recording} outlook={outlook} onPick={reveal} />
+          {hasControls && !player.isFile && <ScenarioForm player={player} />}
+        </div>
+        <p className="notice" role="alert">
+          {player.notice && (
+            <>
+              {player.notice}
+              <Button onPress={() => player.set({ notice: "" })}>Close</Button>
+            </>
+          )}
+        </p>
+        <p className="only-heard" role="status">{headlines.slice(-2).map(({ detail }) => detail).join(" ")}</p>
+      </main>
+    </>
+  )
+}

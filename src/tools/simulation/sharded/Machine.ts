@@ -1,0 +1,74 @@
+/** A machine in a simulated runner cluster. Its process can be started, paused, killed and restarted. */
+import { Context, Effect, type Scope } from "effect"
+import type { Disk } from "../../../layers/consensus/raft/RaftStorageMemory.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import type { NodeStatus } from "../../../services/node/NodeStatus.ts"
+import { Organs } from "../../../services/node/Organs.ts"
+import { type ProcessOptions, SimulatedProcess } from "../SimulatedProcess.ts"
+import type { VirtualProcess } from "../time/VirtualScheduler.ts"
+
+/** Builds the machine's services in the scope of its process. */
+export type Program = (machine: Machine) => Effect.Effect<Context.Context<NodeStatus>, unknown, Scope.Scope>
+
+class Process extends SimulatedProcess {
+  services: Context.Context<NodeStatus> | null = null
+
+  constructor(options: ProcessOptions, private readonly build: ReturnType<Program>) {
+    super(options)
+  }
+
+  protected main() {
+    return Effect.flatMap(this.build, (services) => {
+      this.services = services
+      this.runs()
+      return Effect.raceFirst(this.asksToLeave, Context.get(services, Organs).failure)
+    })
+  }
+}
+
+export class Machine {
+  peerId: PeerId
+  starts = 0
+  /** The version of the game that its next process runs. */
+  version = 1
+  /** Set while a fault controls the process, to keep other faults away. */
+  hasFault = false
+  process!: Process
+
+  constructor(
+    readonly options: Omit<ProcessOptions, "process">,
+    public disk: Disk,
+    private readonly program: Program,
+    private readonly spawn: () => VirtualProcess
+  ) {
+    this.peerId = options.peerId
+  }
+
+  /** Whether its disk holds a part of the cluster's log. */
+  get hasEntries(): boolean {
+    const { stored } = this.disk
+    return stored !== null && (stored.snapshot.index > 0 || stored.entries.length > 0)
+  }
+
+  start(): void {
+    this.starts++
+    this.process = new Process({ ...this.options, peerId: this.peerId, process: this.spawn() }, this.program(this))
+    this.process.start()
+  }
+
+  kill(): void {
+    const { chance } = this.options
+    this.process.crash(chance.happens(0.2))
+    this.disk.crash(chance.below(this.disk.waiting + 1))
+  }
+
+  stop(): void {
+    this.process.process.pause()
+    this.options.lan.network.pause(this.peerId)
+  }
+
+  resume(): void {
+    this.process.process.resume()
+    this.options.lan.network.resume(this.peerId)
+  }
+}

@@ -1,0 +1,397 @@
+/** The test room of a game from `game()`. Its rules need a whole room, so it applies the events that a host would log. */
+import * as Random from "../../core/data/Random.ts"
+import { forTest } from "../../core/data/SecretRandom.ts"
+import { summaryOf } from "../../core/host/backend/Summaries.ts"
+import { sendable } from "../../core/room/Actions.ts"
+import { eventOf } from "../../core/room/Announcing.ts"
+import * as CommandKeys from "../../core/room/CommandKeys.ts"
+import { commandsOf, normalised } from "../../core/room/Commands.ts"
+import { ownState, withOwnState } from "../../core/room/context/OwnState.ts"
+import { playerOptionsProblem } from "../../core/room/context/PlayerOptions.ts"
+import { contextView, timersIn } from "../../core/room/context/RoomFacts.ts"
+import { isTimer } from "../../core/room/context/TimerKeys.ts"
+import * as Match from "../../core/room/Match.ts"
+import { pendingIn } from "../../core/room/Outbox.ts"
+import { areCounted } from "../../core/room/Pauses.ts"
+import { phaseOf } from "../../core/room/Phase.ts"
+import { playerColors } from "../../core/room/PlayerColors.ts"
+import * as Room from "../../core/room/Room.ts"
+import { type Answer, optionRulesOf } from "../../core/room/Rules.ts"
+import * as Seats from "../../core/room/Seats.ts"
+import { digest } from "../../core/room/SeatTokens.ts"
+import { hasJoined, hasSecrets } from "../../core/room/Secrets.ts"
+import { movesOf } from "../../games/form/Moves.ts"
+import type { AnyGame, Outcome } from "../../games/Game.ts"
+import { type Rule, wrapRules } from "../../games/Mutations.ts"
+import type { AppliedInput, EventOf, SeatRecord } from "../../protocol/Event.ts"
+import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
+import type { RoomOptions, Stage } from "../../protocol/Match.ts"
+import type { Envelope } from "../../protocol/RuleEnvelope.ts"
+import { checkSleep, matching, sleptMsMin, StateGuard, valid } from "./Checks.ts"
+import { replayed } from "./Recorded.ts"
+import { migratedRoom } from "./Saved.ts"
+import type { TestRoomOptions } from "./Types.ts"
+
+const node = PeerId.make("00000000-0000-4000-8000-000000000000")
+const reign = { epoch: Epoch.make(1), host: node }
+const salt = "0".repeat(32)
+const sender = "0".repeat(64) as TokenHash
+
+type Account = { readonly id: string; readonly data?: unknown }
+
+export class ContextRoom {
+  events: ReadonlyArray<unknown> = []
+  private room: Room.RoomState
+  /** Sees the events that the rules announce. A room keeps only the recent ones. */
+  private readonly rules: AnyGame
+  private readonly guard: StateGuard
+  private readonly announced: Array<
+    { readonly event: unknown; readonly to: number | undefined; readonly seq: number }
+  > = []
+  private readonly seatedAt = new Map<number, number>()
+  private readonly memories = new Map<number, unknown>()
+  private readonly inputs: Array<readonly [seat: SeatId, input: unknown]> = []
+  private readonly random: () => number
+  private seq = 1
+
+  constructor(private readonly game: AnyGame, given: TestRoomOptions) {
+    const { lobby = [], options, playerOptions = [], players = [], recording, saved, seed = 1, start = true } = given
+    this.random = Random.source(seed)
+    this.guard = new StateGuard(game)
+    this.rules = wrapRules(game, this.listening)
+    if (recording !== undefined) {
+      const room = replayed(game, recording)
+      this.room = { ...room, outbox: room.outbox ?? { salt, count: 0, pending: [], leavers: [] } }
+      this.startClock()
+      return
+    }
+    const opened = this.opened(seed, options)
+    this.room = this.guard.after(
+      "setup",
+      undefined,
+      () => Room.apply(this.rules, null, opened, reign) as Room.RoomState
+    )
+    if (saved !== undefined) {
+      this.room = migratedRoom(
+        game,
+        saved,
+        this.room,
+        players.map((name, at) => this.seated(at + 1, name, undefined, playerOptions[at]))
+      )
+    }
+    this.startClock()
+    if (saved !== undefined) return
+    players.forEach((name, at) => this.join(name, undefined, playerOptions[at]))
+    for (const [seat, action] of lobby) {
+      const reason = this.send(seat, action)
+      if (reason !== null) throw new Error(`The lobby has refused a move of seat ${seat}: ${reason}`)
+    }
+    if (start && game.match !== undefined) this.start()
+  }
+
+  get state(): unknown {
+    return ownState(this.room.game)
+  }
+
+  set state(state: unknown) {
+    const game = normalised(withOwnState(this.room.game, state))
+    this.room = { ...this.room, game: this.guard.checked("The state", matching("The state", game, this.game.State)) }
+  }
+
+  get view(): unknown {
+    return matching("The view", this.game.view(this.room.game), this.game.View)
+  }
+
+  get outcome(): Outcome {
+    return this.game.outcome(this.room.game)
+  }
+
+  get result(): unknown {
+    return contextView(this.game, this.room).result
+  }
+
+  get lobby(): unknown {
+    return (this.room.game as Envelope).lobby
+  }
+
+  get options(): RoomOptions {
+    return { ...optionRulesOf(this.game)?.defaults, ...this.room.options }
+  }
+
+  get stage(): Stage {
+    return this.room.match?.stage ?? (this.outcome.over ? "over" : "playing")
+  }
+
+  get effects(): ReadonlyArray<unknown> {
+    return pendingIn(this.room).flatMap((one) => one._tag === "effect" ? [one.effect] : [])
+  }
+
+  get seats(): ReadonlyArray<number> {
+    return this.room.seats.map(({ seat }) => seat)
+  }
+
+  get isLocked(): boolean {
+    return this.room.moderation?.isLocked === true
+  }
+
+  get isClosed(): boolean {
+    return !phaseOf(this.room).isOpen
+  }
+
+  get deadlineInMs(): number | null {
+    const [first] = timersIn(this.room)
+    return first === undefined ? null : this.timeLeft(first.name, first.key)
+  }
+
+  timeLeft(name: string, key: unknown = null): number | null {
+    const timer = timersIn(this.room).find((one) => isTimer(one, name, key))
+    return timer === undefined ? null : Math.max(0, Math.round(timer.atMs - this.room.time!.elapsedMs))
+  }
+
+  eventsFor(seat: number): ReadonlyArray<unknown> {
+    const since = this.seatedAt.get(seat) ?? 0
+    return this.announced.filter(({ seq, to = seat }) => to === seat && seq >= since).map(({ event }) => event)
+  }
+
+  privateView(seat: number): unknown {
+    const { PrivateView, privateView } = this.game
+    if (privateView === undefined) throw new TypeError("This game defines no privateView.")
+    if (!hasJoined(this.room, this.taken(seat).seat)) return null
+    return matching("The private view", privateView(this.room.game, seat), PrivateView)
+  }
+
+  summary(seat: number): unknown {
+    if (this.game.Summary === undefined) throw new TypeError("This game defines no Summary.")
+    return summaryOf(this.game, this.room.game, this.taken(seat).seat)
+  }
+
+  join(name: string, account?: Account, options?: RoomOptions): number {
+    const { match, nextSeat, seats } = this.room
+    if (this.isClosed) throw new RangeError("The room is closed.")
+    if (this.isLocked) throw new RangeError("The room is locked.")
+    if (seats.length >= Seats.limit(this.game, this.room.options)) {
+      throw new RangeError(`All ${seats.length} seats are taken.`)
+    }
+    if (match !== null && !Match.isOpen(match) && this.game.match?.lateJoin !== true) {
+      throw new RangeError("The match has started, and the game has no lateJoin.")
+    }
+    this.seatedAt.set(nextSeat, this.room.seq + 1)
+    this.apply("join", this.seated(nextSeat, name, account, options))
+    return nextSeat
+  }
+
+  leave(seat: number): void {
+    this.apply("leave", { _tag: "left", seat: this.taken(seat).seat })
+  }
+
+  away(seat: number): void {
+    this.apply("away", { _tag: "away", seat: this.taken(seat).seat })
+  }
+
+  back(seat: number): void {
+    this.apply("back", { _tag: "back", seat: this.taken(seat).seat, node })
+    this.skipCountdown()
+  }
+
+  ready(seat: number): void {
+    this.apply("setup", { _tag: "acted", seat: this.taken(seat).seat, act: "ready", ballot: 0 })
+    this.skipCountdown()
+  }
+
+  start(): void {
+    if (this.room.match === null) throw new TypeError("This game has no lobby, so it has started already.")
+    for (const { awaySince, seat } of this.room.seats) {
+      if (awaySince === null && Match.isOpen(this.room.match)) this.ready(seat)
+    }
+    const { min } = this.game.match!.players(this.options)
+    if (this.room.match.stage !== "playing" && this.room.seats.filter((one) => one.awaySince === null).length < min) {
+      throw new RangeError(
+        `A match needs ${min} players. Pass their names as players, or stay in the lobby with start: false.`
+      )
+    }
+  }
+
+  moves(from: number | string): Readonly<Record<string, (arg?: unknown) => string | null>> {
+    return movesOf(this.game.context, (action) => this.send(from, action))
+  }
+
+  send(from: number | string, given: unknown): string | null {
+    const checked = this.game.Action === undefined ? "This game has no moves." : sendable(given, this.game)
+    if (typeof checked === "string") throw new TypeError(checked)
+    const { action } = checked
+    if (this.isClosed) return "The room is closed."
+    const by = typeof from === "string" ? from : this.taken(from).seat
+    if (typeof by === "string" && this.game.onSpectatorAction === undefined) {
+      return "Spectators cannot act in this game."
+    }
+    const move = (action as { readonly move: string }).move
+    this.apply(`the move ${move}`, { _tag: "actions", by, actions: [action], batch: { sender, number: this.room.seq } })
+    const [refusal] = this.room.receipts!.kept.at(-1)!.refusals
+    this.skipCountdown()
+    return refusal?.[1] ?? null
+  }
+
+  input(seat: number, input: unknown): void {
+    this.inputs.push([this.taken(seat).seat, valid("input", input, this.game.Input)])
+    if (this.game.ordering === "committed") this.step()
+  }
+
+  command(given: unknown): string | null {
+    if (this.game.Command === undefined) throw new TypeError("This game defines no Command.")
+    if (this.isClosed) return "The room is closed."
+    const command = valid("command", given, this.game.Command)
+    const mark = CommandKeys.markOf(String(this.room.seq), command)
+    this.apply("onCommand", { _tag: "commanded", command, mark, atMs: 0 })
+    return (CommandKeys.find(this.room.backend!.keys!, mark) as { readonly refusal: string | null }).refusal
+  }
+
+  erase(account: string): void {
+    if (this.game.onErase === undefined) throw new TypeError("This game defines no onErase.")
+    const seat = this.room.seats.find((record) => record.account?.id === account)?.seat ?? null
+    this.apply("onErase", { _tag: "removed", seat, account, erases: true })
+  }
+
+  answer(answer: Answer<unknown>): void {
+    const pending = pendingIn(this.room).find(({ _tag }) => _tag === "effect")
+    if (pending === undefined) throw new RangeError("No effect is waiting for an answer.")
+    const { Answer } = this.game
+    const checked = answer.ok
+      ? { ok: true, value: Answer ? valid("answer", answer.value, Answer) : null } as const
+      : answer
+    this.apply("onAnswer", { _tag: "settled", key: pending.key, answer: checked })
+  }
+
+  addBot(seat: number): void {
+    if (this.game.bot === undefined) throw new TypeError("This game defines no bot.")
+    this.memories.set(this.taken(seat).seat, this.game.bot.start)
+  }
+
+  tick(count = 1): void {
+    for (let tick = 0; tick < count && !this.isClosed && this.stage !== "over"; tick++) {
+      for (const seat of this.memories.keys()) this.think(seat)
+      if (this.game.ordering === "tick") this.step()
+    }
+  }
+
+  sleep(ms: number): void {
+    checkSleep(ms)
+    if (this.room.time === undefined) return this.tick(Math.round(ms * this.game.tickRate / 1_000))
+    const endMs = this.room.time.elapsedMs + ms
+    while (!this.isClosed) {
+      const { deadlineMs, elapsedMs, originMs } = this.room.time
+      // A context rounds the time to milliseconds. A paused match moves its timers along.
+      const isDue = deadlineMs !== null && deadlineMs <= endMs + 1 && this.stage === "playing"
+      if (!isDue && endMs - elapsedMs < 0.5) return
+      const untilMs = isDue ? deadlineMs : endMs
+      if (untilMs - elapsedMs < sleptMsMin) this.step()
+      else this.apply("a timer", { _tag: "timed", atMs: Math.ceil(originMs! + untilMs) })
+    }
+  }
+
+  /** A host logs this first. */
+  private startClock(): void {
+    const { ended, time } = this.room
+    if (time === undefined || time.originMs !== null || ended) return
+    this.apply("setup", { _tag: "timed", atMs: Math.ceil(time.elapsedMs), countsPauses: areCounted(this.game) })
+  }
+
+  private opened(seed: number, chosen: RoomOptions | undefined): EventOf<"opened"> {
+    const rules = optionRulesOf(this.game)
+    if (rules === undefined && chosen !== undefined) throw new TypeError("This game defines no Options.")
+    const options = rules && matching("The choice of options", { ...rules.defaults, ...chosen }, rules.Options)
+    const secret = hasSecrets(this.game) && { secret: forTest(seed).key }
+    return { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, salt, ...secret, ...options && { options } }
+  }
+
+  private seated(seat: number, name: string, given?: Account, options?: RoomOptions): Omit<EventOf<"seated">, "seq"> {
+    const problem = options && playerOptionsProblem(this.game, options)
+    if (problem) throw new TypeError(problem)
+    const account = given && { id: given.id, data: valid("account's data", given.data ?? null, this.game.AccountData) }
+    return {
+      _tag: "seated",
+      seat: seat as SeatId,
+      tokenHash: digest(String(seat)) as TokenHash,
+      profile: { name, color: playerColors[(seat - 1) % playerColors.length]! },
+      node,
+      ...account && { account },
+      ...options && { options }
+    }
+  }
+
+  private think(seat: number): void {
+    if (!this.seats.includes(seat) || this.stage !== "playing" || !hasJoined(this.room, seat as SeatId)) return
+    const own = this.game.privateView && this.privateView(seat)
+    const { action, input, memory } = this.game.bot!.think(this.view, seat, this.memories.get(seat), this.random, own)
+    this.memories.set(seat, memory)
+    if (input !== null) this.input(seat, input)
+    if (action !== undefined) this.send(seat, action)
+  }
+
+  private step(): void {
+    const waiting = this.inputs.splice(0)
+    const inputs = this.room.seats.flatMap(({ lastInput, seat }) =>
+      waiting.filter(([from]) => from === seat).map((
+        [, input],
+        at
+      ): AppliedInput => [seat, lastInput + at + 1 as InputNumber, input])
+    )
+    this.apply("step", { _tag: "tick", inputs })
+  }
+
+  /** Votes as the players' clients would. The first tick of play follows at once, as it does on a node. */
+  private skipCountdown(): void {
+    const { match } = this.room
+    if (match?.stage === "starting") {
+      for (const seat of match.players) this.apply("setup", { _tag: "acted", seat, act: "vote", ballot: match.ballot })
+    }
+    while (!this.isClosed && (this.stage === "countdown" || this.stage === "resuming")) {
+      const { clock, match: now } = this.room
+      // The last tick of a countdown would run `step`, and a test expects the state that `setup` has left.
+      if (clock + 1 < now!.until!) this.apply("step", { _tag: "tick", inputs: [] })
+      else this.room = playing(this.room, this.game.tickRate)
+    }
+  }
+
+  private taken(seat: number): SeatRecord {
+    const record = this.room.seats.find((one) => one.seat === seat)
+    if (record !== undefined) return record
+    throw new RangeError(`Seat ${seat} is empty. The players have ${this.seats.join(", ") || "none"}.`)
+  }
+
+  private apply(cause: string, draft: Room.Draft): void {
+    if (this.room.ended) throw new RangeError("The room is closed.")
+    const event = Room.numbered(draft, this.room)
+    this.seq = event.seq
+    this.room = this.guard.after(
+      cause,
+      this.room.game,
+      () => Room.apply(this.rules, this.room, event, reign) as Room.RoomState
+    )
+  }
+
+  private readonly listening = (_name: string, rule: Rule): Rule => (state, ...rest) => {
+    const result = rule(state, ...rest)
+    for (const command of commandsOf(result)) {
+      if (command._tag !== "announce") continue
+      const event = eventOf(this.game, command)
+      if (command.to === undefined) this.events = [...this.events, event]
+      this.announced.push({ event, to: command.to, seq: this.seq })
+    }
+    return result
+  }
+}
+
+/** The room one tick later, at the end of its countdown. The timers wait out the countdown that ends a pause. */
+const playing = ({ time, ...room }: Room.RoomState, tickRate: number): Room.RoomState => {
+  const periodMs = 1_000 / tickRate
+  const heldMs = room.match!.stage === "resuming" ? periodMs : 0
+  return {
+    ...room,
+    clock: room.match!.until!,
+    match: { ...room.match!, stage: "playing", until: null },
+    ...time &&
+      {
+        time: { ...time, elapsedMs: time.elapsedMs + periodMs, deadlineMs: time.deadlineMs && time.deadlineMs + heldMs }
+      }
+  }
+}

@@ -1,0 +1,45 @@
+/** Serves the backend's routes on the dev server's port, because the nodes' ports change at every restart. */
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http"
+import { pipeline } from "node:stream"
+import { refuse } from "../../layers/http/LimitedServer.ts"
+import { httpRequest } from "../../layers/network/sockets/Guarded.ts"
+import { urlOf } from "../../layers/network/sockets/RequestChecks.ts"
+import type { DevNode } from "./DevCluster.ts"
+
+export const path = "/api/backend"
+
+/** Leaves out the headers of one connection. With HTTPS, the dev server may speak HTTP/2. */
+const endToEnd = ({ headers }: IncomingMessage): IncomingMessage["headers"] =>
+  Object.fromEntries(
+    Object.entries(headers).filter(([name]) => !/^(?::.*|connection|keep-alive|transfer-encoding|upgrade)$/.test(name))
+  )
+
+const noNode = "No node answers. See Vite's terminal."
+
+/** With `via`, the node never takes the caller for a local user. It does not know all of the dev server's origins. */
+export const headersFor = ({ host }: URL, request: IncomingMessage): IncomingMessage["headers"] => {
+  const { origin: _, ...headers } = endToEnd(request)
+  return { ...headers, host, via: "1.1 vite" }
+}
+
+export const forward = (target: URL, request: IncomingMessage, response: ServerResponse): void => {
+  const fail = (): void => response.headersSent ? void response.destroy() : refuse(response, 503, noNode)
+  const { method } = request
+  const forwarded = httpRequest(target.href, { method, headers: headersFor(target, request), agent: false })
+  forwarded.on("error", fail).once("response", (answer) => {
+    pipeline(answer, response.writeHead(answer.statusCode!, endToEnd(answer)), () => {})
+  })
+  response.once("close", () => forwarded.destroy())
+  // Node frames no body of a GET, so the node could read it as a second request.
+  if (method === "POST") request.pipe(forwarded)
+  else forwarded.end()
+}
+
+/** A middleware for `path`. The node checks the token. */
+export const make =
+  (nodesFor: (request: IncomingMessage) => Promise<ReadonlyArray<DevNode>>): RequestListener => (request, response) =>
+    void nodesFor(request).then(([node]) => {
+      const { pathname, search } = urlOf(request)
+      if (node === undefined) refuse(response, 503, noNode)
+      else forward(new URL(path + pathname + search, node.url), request, response)
+    })

@@ -5,7 +5,7 @@ import { filesWithSlowCases, longFiles, soakFiles } from "./.ci/suites.js"
 
 /** The tests in these folders use real processes, sockets or browsers. */
 const real = "test/{process,broker,lan,maelstrom}/**"
-const browser = "test/browser/**"
+const browser = "test/journeys/browser/**"
 
 const processors = availableParallelism()
 
@@ -57,18 +57,18 @@ const projects: Options = {
       ],
       ...inMemory
     },
-    { name: "failover", include: ["test/process/failover.test.ts"], ...withProcesses },
+    { name: "failover", include: ["test/journeys/process/failover.test.ts"], ...withProcesses },
     { name: "memory", include: ["test/**/*.ci.test.{ts,tsx}"], exclude: [real, browser], ...inMemory },
     {
       name: "processes",
       include: [`${real}/*.ci.test.ts`],
-      globalSetup: ["test/process/setup.ts"],
+      globalSetup: ["test/journeys/process/setup.ts"],
       ...withProcesses
     },
     {
       name: "browser",
       include: [`${browser}/*.ci.test.ts`],
-      globalSetup: ["test/process/setup.ts", "test/browser/setup.ts"],
+      globalSetup: ["test/journeys/process/setup.ts", "test/journeys/browser/setup.ts"],
       ...withProcesses
     }
   ].map((project, groupOrder) => ({ extends: true, test: { ...project, sequence: { groupOrder } } }))
@@ -79,7 +79,7 @@ const serial = (include: ReadonlyArray<string>, testTimeoutMs: number): Options 
   include: [...include],
   slowTestThreshold: 60_000,
   reporters,
-  globalSetup: ["test/process/setup.ts", "test/setup/scratch.ts"],
+  globalSetup: ["test/journeys/process/setup.ts", "test/setup/scratch.ts"],
   setupFiles: ["test/setup/breathe.ts"],
   pool: "forks",
   poolOptions: { forks: { minForks: 1, maxForks: 1, execArgv } },

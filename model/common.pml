@@ -1,4 +1,4 @@
-/* Bounds, sets of nodes and the switch that removes a rule. test/model/instances.ts sets the bounds with -D. */
+/* Bounds, sets of nodes and the switch that removes a rule. test/core/model/instances.ts sets the bounds with -D. */
 #ifndef NODES
 #define NODES 3
 #endif

@@ -94,7 +94,7 @@ const studies = {
     "package.json",
     "scripts",
     "test/compat/releases/0.5.0/templates/arena",
-    "test/evenings/World.ts"
+    "test/layers/tab/evenings/World.ts"
   ],
   steps: (next) => script("studies", "build-program.js", next, "studies")
 }

@@ -475,7 +475,7 @@ const check = (root) => {
         source.code,
         /\bretry\s*:\s*[1-9{]/g,
         "retries",
-        () => "do not retry tests; scale time limits with the machine's load instead (test/process/machine.ts)"
+        () => "do not retry tests; scale time limits with the machine's load instead (test/journeys/process/machine.ts)"
       ).concat(matches(
         source,
         source.code,

@@ -11,7 +11,7 @@ import { type InputNumber, mainRoom, type SeatToken } from "../../src/protocol/I
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { Screens, type ScreensService } from "../../src/services/clients/Screens.ts"
 import type { View } from "../../test/compat/releases/0.5.0/templates/arena/schemas.ts"
-import { Thread, World } from "../../test/evenings/World.ts"
+import { Thread, World } from "../../test/layers/tab/evenings/World.ts"
 import * as Player from "./Player.ts"
 import { gameOf, type Method, motion } from "./Rules.ts"
 

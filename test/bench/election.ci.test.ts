@@ -2,7 +2,7 @@ import { Effect } from "effect"
 import { assert, describe, it } from "vitest"
 import { brokenIn, undoneBetween } from "../../bench/election/Outcome.ts"
 import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
-import { advance, agreedHost, makeCluster, statusOf } from "../cluster/cluster.ts"
+import { advance, agreedHost, makeCluster, statusOf } from "../layers/node/mesh/cluster.ts"
 
 describe("the election benchmark's count of undone play", () => {
   it("leaves out clusters that merged at start-up, and is zero for silent hosts under Raft", () =>

@@ -7,9 +7,9 @@ import { homedir, hostname, tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { gunzipSync, gzipSync } from "node:zlib"
 import { test } from "vitest"
-import { complete, succeed } from "../process/commands.ts"
-import { agreed, Lan, sleep, temporaryDirectory, untilAll } from "../process/nodes.ts"
-import { postgres } from "../process/postgres.ts"
+import { complete, succeed } from "../journeys/process/commands.ts"
+import { agreed, Lan, sleep, temporaryDirectory, untilAll } from "../journeys/process/nodes.ts"
+import { postgres } from "../journeys/process/postgres.ts"
 import { bothVersions, deploy } from "./deployment.ts"
 import { archive, open, programsFor, restore, scenarios, start } from "./golden.ts"
 import { groups } from "./groups.ts"
@@ -153,7 +153,7 @@ test("exported room and recording", async () => {
 test("tab: parties", async () => {
   mkdirSync(frozen(name, "tabs"), { recursive: true })
   const viteNode = join("node_modules", "vite-node", "vite-node.mjs")
-  await complete(root, executable, viteNode, "test/light/freeze.ts", frozen(name, "tabs", "parties.json.gz"))
+  await complete(root, executable, viteNode, "test/layers/tab/light/freeze.ts", frozen(name, "tabs", "parties.json.gz"))
 })
 
 test.each(orderings)("tab: %s", async (ordering) => {

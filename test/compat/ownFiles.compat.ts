@@ -5,8 +5,8 @@ import { test } from "vitest"
 import { modulesOf } from "../../src/programs/rules/RulesModules.ts"
 import * as ProjectVite from "../../src/tools/vite/ProjectVite.ts"
 import { writeForNode } from "../../src/tools/vite/Rules.ts"
-import { projectWith } from "../process/gameFile.ts"
-import { Lan } from "../process/nodes.ts"
+import { projectWith } from "../journeys/process/gameFile.ts"
+import { Lan } from "../journeys/process/nodes.ts"
 import { up } from "./releases.ts"
 
 const settings = { "package.json": `{ "type": "module" }`, "vite.config.js": "export default {}" }

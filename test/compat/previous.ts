@@ -2,8 +2,8 @@
 import { spawnSync } from "node:child_process"
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from "node:fs"
 import { join, resolve } from "node:path"
-import { complete } from "../process/commands.ts"
-import { type Launcher, node } from "../process/nodes.ts"
+import { complete } from "../journeys/process/commands.ts"
+import { type Launcher, node } from "../journeys/process/nodes.ts"
 import { commandOf, frozen, head, releases } from "./releases.ts"
 
 /** The version of the latest frozen release. */

@@ -1,7 +1,7 @@
 /** What players and the backend saw of a stored game, and the check that any later version still shows it to them. */
 import { expect } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
-import { agreed } from "../process/nodes.ts"
+import { agreed } from "../journeys/process/nodes.ts"
 import { type Delivery, type Deployment, until } from "./deployment.ts"
 
 export const seenIn = (ada: Room, bo: Room) => ({

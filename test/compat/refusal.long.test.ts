@@ -1,7 +1,7 @@
 /** Only the previous release links with the working copy. A process of 0.4.0 is refused, and both sides log why. */
 import { assert, beforeEach, test } from "vitest"
-import { relaxed } from "../process/machine.ts"
-import { eventually, Lan, type Launcher, RealNode, temporaryDirectory } from "../process/nodes.ts"
+import { relaxed } from "../journeys/process/machine.ts"
+import { eventually, Lan, type Launcher, RealNode, temporaryDirectory } from "../journeys/process/nodes.ts"
 import { previousCommand, whyNoPrevious } from "./previous.ts"
 import { commandOf, head, up } from "./releases.ts"
 

@@ -2,8 +2,15 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { complete } from "../process/commands.ts"
-import { eventually, type Launcher, node, type RealNode, type Run, temporaryDirectory } from "../process/nodes.ts"
+import { complete } from "../journeys/process/commands.ts"
+import {
+  eventually,
+  type Launcher,
+  node,
+  type RealNode,
+  type Run,
+  temporaryDirectory
+} from "../journeys/process/nodes.ts"
 import type { Analysis } from "./api.ts"
 import { install } from "./project.ts"
 

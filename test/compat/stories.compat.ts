@@ -1,6 +1,6 @@
 /** A published game continues from the data that a release left after a crash, or in the middle of an update. */
 import { test } from "vitest"
-import { hasPostgres } from "../process/postgres.ts"
+import { hasPostgres } from "../journeys/process/postgres.ts"
 import { deploy } from "./deployment.ts"
 import { restore, storesIn } from "./golden.ts"
 import { expectKept } from "./promised.ts"

@@ -3,7 +3,7 @@ import { expect } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
 import { saveEveryMs } from "../../src/layers/host/sleeping/IndexFiles.ts"
 import { idOfRoom } from "../../src/protocol/Unlisted.ts"
-import { agreed, sleep } from "../process/nodes.ts"
+import { agreed, sleep } from "../journeys/process/nodes.ts"
 import { type Choice, type Deployment, type Shape, until } from "./deployment.ts"
 import { type Opening, type Promised, seenIn } from "./promised.ts"
 

@@ -1,8 +1,8 @@
 /** A tab continues the game that a release left in the browser, and still stores every field that the release did. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { findChromium } from "../browser/chromium.ts"
-import { eventually } from "../process/nodes.ts"
+import { findChromium } from "../journeys/browser/chromium.ts"
+import { eventually } from "../journeys/process/nodes.ts"
 import { fieldsOf } from "./browserStorage.ts"
 import { frozenIn, frozenJson, head, releases } from "./releases.ts"
 import { orderings, type SavedPair, type SavedTab, tabApp } from "./tabs.ts"

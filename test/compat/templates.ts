@@ -2,8 +2,8 @@
 import { strict as assert } from "node:assert"
 import { cpSync, existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { complete } from "../process/commands.ts"
-import { temporaryDirectory } from "../process/nodes.ts"
+import { complete } from "../journeys/process/commands.ts"
+import { temporaryDirectory } from "../journeys/process/nodes.ts"
 import { filesIn, install } from "./project.ts"
 import { commandOf, frozen, frozenIn, head, releases } from "./releases.ts"
 

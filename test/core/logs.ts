@@ -5,7 +5,7 @@ import type { RoomState } from "../../src/core/room/Room.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
-import { tallyOf } from "../cluster/tally.ts"
+import { tallyOf } from "../layers/node/mesh/tally.ts"
 import { fc } from "../setup/chance.ts"
 
 export const rules = tallyOf()

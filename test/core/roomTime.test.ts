@@ -8,7 +8,7 @@ import * as Room from "../../src/core/room/Room.ts"
 import { type AnyGame, define, setDeadline } from "../../src/games/index.ts"
 import { migrate } from "../../src/games/Migrate.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
-import { dayMs, lettersOf, sleeping } from "../sharded/letters.ts"
+import { dayMs, lettersOf, sleeping } from "../layers/cluster/letters.ts"
 import { supervisorOf } from "./faults/supervised.ts"
 import { reignOf, room } from "./logs.ts"
 

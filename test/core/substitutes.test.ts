@@ -4,7 +4,7 @@ import { afterEach, assert, it } from "vitest"
 import { LiveRoom } from "../../src/core/host/LiveRoom.ts"
 import { Substitutes } from "../../src/core/host/sequencer/Substitutes.ts"
 import type { RoomState } from "../../src/core/room/Room.ts"
-import { raceOf } from "../cluster/race.ts"
+import { raceOf } from "../layers/node/mesh/race.ts"
 
 const real = Math.random
 afterEach(() => {

@@ -6,7 +6,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import { heapBytes } from "../layers/links/garbageBytes.ts"
+import { heapBytes } from "../layers/network/links/garbageBytes.ts"
 import * as Corpus from "./corpus.ts"
 import { Watch } from "./Watch.ts"
 

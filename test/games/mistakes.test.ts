@@ -9,8 +9,8 @@ import * as StateAudit from "../../src/layers/host/ticking/StateAudit.ts"
 import { watching } from "../../src/programs/rules/MutationWatch.ts"
 import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
-import { advance, makeCluster } from "../cluster/cluster.ts"
-import { tallyOf } from "../cluster/tally.ts"
+import { advance, makeCluster } from "../layers/node/mesh/cluster.ts"
+import { tallyOf } from "../layers/node/mesh/tally.ts"
 
 const tally: AnyGame = tallyOf()
 

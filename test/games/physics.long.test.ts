@@ -5,7 +5,7 @@ import { prepare } from "../../src/games/index.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
-import { at, C, crash } from "../simulation/mutants/scenario.ts"
+import { at, C, crash } from "../tools/simulation/mutants/scenario.ts"
 
 beforeAll(() => prepare(Balls))
 

@@ -2,7 +2,7 @@ import { Effect } from "effect"
 import { assert, describe, expect, it } from "vitest"
 import { type AnyGame, define, prepare } from "../../src/games/index.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
-import { tallyOf } from "../cluster/tally.ts"
+import { tallyOf } from "../layers/node/mesh/tally.ts"
 import { answerModule } from "./answerModule.ts"
 
 const tally: AnyGame = tallyOf()

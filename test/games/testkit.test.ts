@@ -2,7 +2,7 @@ import { Schema } from "effect"
 import { assert, expect, it } from "vitest"
 import { define, Gather, Pong, setDeadline } from "../../src/games/index.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
-import { notebook, scribbling } from "../actions/notebook.ts"
+import { notebook, scribbling } from "../layers/host/actions/notebook.ts"
 
 const players = ["Ada", "Bo"]
 

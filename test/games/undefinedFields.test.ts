@@ -8,8 +8,8 @@ import { migrate } from "../../src/games/Migrate.ts"
 import { checked } from "../../src/tools/simulation/oracles/Rules.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { gameWith, Host, seated } from "../core/faults/supervised.ts"
-import { Dust } from "../prediction/dust.ts"
-import { acting, streamOf } from "../prediction/streams.ts"
+import { Dust } from "../layers/clients/prediction/dust.ts"
+import { acting, streamOf } from "../layers/clients/prediction/streams.ts"
 
 const listOf = (fields: Schema.Struct.Fields) => Schema.Array(Schema.Struct(fields))
 const optional = listOf({ a: Schema.optional(Schema.Int) })

@@ -4,7 +4,7 @@ import { deepStrictEqual } from "node:assert"
 import { type AnyGame, define, emit, refuse } from "../../src/games/index.ts"
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
-import { roomOf } from "../backend/api/ids.ts"
+import { roomOf } from "../layers/host/backend/api/ids.ts"
 import { modes, type Way } from "./modes.ts"
 import { type Options, type Stage, story } from "./ways.ts"
 

@@ -1,8 +1,8 @@
 /** A published game moves from `define` to `game` while people play it. */
 import { assert, describe, it } from "vitest"
 import type { GameRoom, Room } from "../../src/browser/client/index.ts"
-import type { World } from "../evenings/World.ts"
 import { newCards, oldCards } from "../games/form/cardsUpdate.ts"
+import type { World } from "../layers/tab/evenings/World.ts"
 import type { Running } from "./harness/Running.ts"
 import type { Way } from "./modes.ts"
 import { story } from "./ways.ts"

@@ -2,7 +2,7 @@
 import { Effect, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
-import { promise, type World } from "../evenings/World.ts"
+import { promise, type World } from "../layers/tab/evenings/World.ts"
 import { isGateway, type Release } from "./harness/Driver.ts"
 import type { Running } from "./harness/Running.ts"
 import { modes, type Way } from "./modes.ts"

@@ -5,7 +5,7 @@ import { listIn, type ListOptions } from "../../src/browser/client/listOwnRooms.
 import type { AnyGame } from "../../src/games/index.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
-import { Thread, type World } from "../evenings/World.ts"
+import { Thread, type World } from "../layers/tab/evenings/World.ts"
 import { isGateway, type JoinOptions } from "./harness/Driver.ts"
 import type { Running } from "./harness/Running.ts"
 import { modes, type Way } from "./modes.ts"

@@ -1,7 +1,7 @@
 /** Deploys in which the old and the new instances share only the database. An instance is a runner and a gateway. */
 import { handoverWithinMs } from "../../src/core/cluster/Membership.ts"
 import { NodeStatus } from "../../src/services/node/NodeStatus.ts"
-import { promise } from "../evenings/World.ts"
+import { promise } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { type Edition, firstEdition, gameOf } from "./deploys/game.ts"
 import { entriesOf } from "./ledger/History.ts"

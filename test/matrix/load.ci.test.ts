@@ -7,7 +7,7 @@ import { type AnyGame, define, refuse } from "../../src/games/index.ts"
 import { type Plan, run } from "../../src/programs/measure/load/LoadTest.ts"
 import { describe, isSound, type Report } from "../../src/programs/measure/load/Report.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
-import { Thread } from "../evenings/World.ts"
+import { Thread } from "../layers/tab/evenings/World.ts"
 import { story } from "./ways.ts"
 
 const delayMs = 300

@@ -35,7 +35,10 @@ export default define({
 })`
 
 /** The quick tests only need the names below, so they do not load the helpers for processes. */
-const processes = async () => ({ ...await import("../process/nodes.ts"), ...await import("../process/gameFile.ts") })
+const processes = async () => ({
+  ...await import("../journeys/process/nodes.ts"),
+  ...await import("../journeys/process/gameFile.ts")
+})
 
 const ofBuild = (members: string, exitCode: number): Message => async () => {
   const { gameFile, run, temporaryDirectory } = await processes()

@@ -2,7 +2,7 @@
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
-import type { World } from "../evenings/World.ts"
+import type { World } from "../layers/tab/evenings/World.ts"
 import { both, cells, draw, listen, ownOf, signIn, sleep, startMatch, until, viewOf, watchReplay } from "./cells.ts"
 import { type Feature, gameWith, type View } from "./game.ts"
 import { story } from "./ways.ts"

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { notebook } from "../actions/notebook.ts"
+import { notebook } from "../layers/host/actions/notebook.ts"
 import { story } from "./ways.ts"
 
 const listOf = ({ rooms }) =>

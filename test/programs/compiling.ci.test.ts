@@ -8,7 +8,7 @@ import type { Role } from "../../src/tools/vite/Constants.ts"
 import { DevCompiler } from "../../src/tools/vite/DevCompiler.ts"
 import { hostless } from "../../src/tools/vite/plugin.ts"
 import * as Rules from "../../src/tools/vite/Rules.ts"
-import { projectWith } from "../process/gameFile.ts"
+import { projectWith } from "../journeys/process/gameFile.ts"
 
 type Files = Readonly<Record<string, string>>
 

@@ -5,7 +5,7 @@ import * as vite from "vite"
 import { assert, it } from "vitest"
 import { fingerprintOf } from "../../src/programs/rules/Fingerprint.ts"
 import { writeForNode } from "../../src/tools/vite/Rules.ts"
-import { temporaryDirectory } from "../process/nodes.ts"
+import { temporaryDirectory } from "../journeys/process/nodes.ts"
 
 type Files = Readonly<Record<string, string>>
 

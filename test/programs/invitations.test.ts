@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { choose, type Chosen, fileName } from "../../src/programs/node/Invitations.ts"
-import { invitation, otherInvitation } from "../private/nodes.ts"
+import { invitation, otherInvitation } from "../layers/network/private/nodes.ts"
 
 const directory = Effect.acquireRelease(
   Effect.sync(() => mkdtempSync(join(tmpdir(), "hostless-invitation-"))),

@@ -4,7 +4,7 @@ import { assert, describe, it } from "vitest"
 import * as Html from "../../src/layers/http/assets/Html.ts"
 import * as Preview from "../../src/programs/make/site/Preview.ts"
 import { Gather } from "../../src/showcase/games/gather/Gather.ts"
-import { temporaryDirectory } from "../process/nodes.ts"
+import { temporaryDirectory } from "../journeys/process/nodes.ts"
 
 const built = (html: string, given: Preview.Given = {}, files: Record<string, string> = {}) => {
   const [project, site] = [temporaryDirectory(), temporaryDirectory()]

@@ -5,8 +5,8 @@ import { join } from "node:path"
 import { assert, it } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as Reloading from "../../src/programs/rules/Reloading.ts"
-import { tallyOf } from "../cluster/tally.ts"
-import { temporaryDirectory } from "../process/nodes.ts"
+import { temporaryDirectory } from "../journeys/process/nodes.ts"
+import { tallyOf } from "../layers/node/mesh/tally.ts"
 
 const tally: AnyGame = tallyOf()
 const match = { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 1, max: 2 }), absence: () => "bot" }

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { onTestFinished } from "vitest"
 import * as RunnerData from "../../src/layers/node/RunnerData.ts"
-import { logTo } from "../sharded/signals/play.ts"
+import { logTo } from "../layers/cluster/signals/play.ts"
 
 const place = { address: "10.0.0.1", port: 43234 }
 const wanted = { game: "pong", cluster: "lan", place, voters: [place], isChosen: true, recovers: true }

@@ -7,7 +7,7 @@ import * as Invitations from "../../src/programs/node/Invitations.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { clusterOf, find, fragmentOf, read } from "../../src/protocol/InvitationLink.ts"
 import { withParameter } from "../../src/protocol/LinkParameters.ts"
-import { WebStorage } from "../evenings/Browser.ts"
+import { WebStorage } from "../layers/tab/evenings/Browser.ts"
 
 const invitation = Invitation.create((length) => new Uint8Array(length).fill(7))
 const secret = Redacted.value(invitation)

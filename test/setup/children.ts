@@ -12,11 +12,11 @@ const sources = {
   /** The storage's thread. */
   storageThread: "../../src/layers/consensus/raft/storageThreadMain.ts",
   /** A process that writes to a storage. */
-  storageChild: "../layers/raft/storageChild.ts",
+  storageChild: "../layers/consensus/raft/storageChild.ts",
   /** Preloaded by a process that should crash. */
-  storageFalling: "../layers/raft/storageFalling.ts",
-  identityChild: "../layers/identity/identityChild.ts",
-  udpLinkChild: "../layers/links/udpLinkChild.ts"
+  storageFalling: "../layers/consensus/raft/storageFalling.ts",
+  identityChild: "../layers/network/identity/identityChild.ts",
+  udpLinkChild: "../layers/network/links/udpLinkChild.ts"
 }
 
 export type Child = keyof typeof sources

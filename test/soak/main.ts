@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import build from "../process/setup.ts"
+import build from "../journeys/process/setup.ts"
 import { runSearch, seedMax } from "./search.ts"
 import { runShell } from "./shell.ts"
 

@@ -49,15 +49,18 @@ it("a command's log has the command and its output, and a command that overruns 
 })
 
 it("a file's suites follow from its name and its imports", () => {
-  assert.include(longFiles(), "test/cluster/bridges.long.test.ts")
-  assert.notInclude(longFiles(), "test/cluster/healing.ci.test.ts")
-  assert.include(filesWithSlowCases(), "test/cluster/healing.ci.test.ts")
+  assert.include(longFiles(), "test/layers/node/mesh/bridges.long.test.ts")
+  assert.notInclude(longFiles(), "test/layers/node/mesh/healing.ci.test.ts")
+  assert.include(filesWithSlowCases(), "test/layers/node/mesh/healing.ci.test.ts")
   assert.notInclude(filesWithSlowCases(), "test/core/raft/simulation.ci.test.ts")
   assert.includeMembers(soakFiles(), ["test/core/raft/simulation.ci.test.ts", "test/fuzz/fuzz.soak.test.ts"])
-  assert.deepEqual(["test/cluster/healing.ci.test.ts", "test/process/smoke.ci.test.ts"].map(startsProcesses), [
-    false,
-    true
-  ])
+  assert.deepEqual(
+    ["test/layers/node/mesh/healing.ci.test.ts", "test/journeys/process/smoke.ci.test.ts"].map(startsProcesses),
+    [
+      false,
+      true
+    ]
+  )
 })
 
 it("no test file is left out of every suite", () => {

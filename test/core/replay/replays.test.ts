@@ -13,7 +13,7 @@ import type { AnyGame } from "../../../src/games/Game.ts"
 import { games, Gather } from "../../../src/games/index.ts"
 import { type InputNumber, mainRoom, SeatId } from "../../../src/protocol/Ids.ts"
 import { history } from "../../../src/tools/simulation/BotMatch.ts"
-import { tallyOf, type TallyState } from "../../cluster/tally.ts"
+import { tallyOf, type TallyState } from "../../layers/node/mesh/tally.ts"
 import { fc } from "../../setup/chance.ts"
 
 const tally = tallyOf()

@@ -11,9 +11,9 @@ import * as History from "../../../src/layers/storage/journal/History.ts"
 import { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemory.ts"
 import { recordings } from "../../../src/layers/storage/journal/Reading.ts"
 import { verifyAll } from "../../../src/programs/look/replay/Checking.ts"
-import { tallyAt, tallyOf } from "../../cluster/tally.ts"
-import { matchOf } from "../../layers/journal/disks.ts"
-import { away, edition, playing, run, ticks } from "../../layers/journal/starts.ts"
+import { tallyAt, tallyOf } from "../../layers/node/mesh/tally.ts"
+import { matchOf } from "../../layers/storage/journal/disks.ts"
+import { away, edition, playing, run, ticks } from "../../layers/storage/journal/starts.ts"
 
 const [v1, v2, v4] = [edition(tallyOf(), "first"), tallyAt(2), tallyAt(4)]
 const { before: opened, event: seated } = matchOf(v1, 1)[0]!

@@ -9,7 +9,7 @@ import { decide, entryOf } from "../../../src/games/Change.ts"
 import { Changes } from "../../../src/games/Changes.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
-import { tallyAt, tallyOf } from "../../cluster/tally.ts"
+import { tallyAt, tallyOf } from "../../layers/node/mesh/tally.ts"
 
 const [v1, v2, v3, faulty] = [tallyOf(), tallyAt(2), tallyAt(3), tallyAt(2, () => ({}))]
 const reignOf = (epoch: number) => ({ epoch, host: peerIdOf(1) }) as Room.RoomState["reign"]

@@ -17,8 +17,8 @@ import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import { ServerList } from "../../../src/services/network/ServerList.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
 import * as UdpRaw from "../../../src/tools/transportkit/DatagramPeers.ts"
-import { eventually, ticks, token } from "../page/gatewayHouse.ts"
-import { MemoryGame, peer } from "../screens/memoryGame.ts"
+import { eventually, ticks, token } from "../http/page/gatewayHouse.ts"
+import { MemoryGame, peer } from "./sessions/memoryGame.ts"
 
 const main = "main" as RoomId
 const player = (digit: number) => ({

@@ -9,7 +9,7 @@ import type { Player } from "../../../src/core/client/session/State.ts"
 import { advanced } from "../../../src/core/client/session/TokenChain.ts"
 import * as SeatFile from "../../../src/layers/clients/SeatFile.ts"
 import type { SeatToken } from "../../../src/protocol/Ids.ts"
-import { stateAfter, ticks } from "../../simulation/staged.ts"
+import { stateAfter, ticks } from "../../tools/simulation/staged.ts"
 
 const player = (n: number): Player => ({
   token: `${n}`.repeat(32) as SeatToken,

@@ -14,7 +14,7 @@ import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { labelled } from "../../../src/services/node/NodeLabels.ts"
 import { Organs } from "../../../src/services/node/Organs.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
-import { tallyOf } from "../../cluster/tally.ts"
+import { tallyOf } from "../node/mesh/tally.ts"
 
 /** The program's own layers, on an in-memory LAN. */
 const nodeOn = (lan: VirtualLan.VirtualLan, rank: number, name: string) =>

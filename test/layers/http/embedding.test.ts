@@ -6,8 +6,8 @@ import { join } from "node:path"
 import { ancestorOf } from "../../../src/layers/http/Embedding.ts"
 import * as MeetServer from "../../../src/layers/http/meet/MeetServer.ts"
 import * as PageServerHttp from "../../../src/layers/http/page/PageServerHttp.ts"
-import { shelf } from "../assets/sceneShelf.ts"
-import { house } from "../page/gatewayHouse.ts"
+import { shelf } from "./assets/sceneShelf.ts"
+import { house } from "./page/gatewayHouse.ts"
 
 const ancestorsAt = (port: number): Effect.Effect<string | undefined> =>
   Effect.promise(async () => {

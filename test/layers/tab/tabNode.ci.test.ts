@@ -26,9 +26,9 @@ import { Replica } from "../../../src/services/host/Replica.ts"
 import { NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
 import { TabPresence } from "../../../src/services/tab/TabPresence.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
-import { invitation } from "../../private/nodes.ts"
 import { slow } from "../../setup/slow.ts"
-import { conformance } from "../raft/storageConformance.ts"
+import { conformance } from "../consensus/raft/storageConformance.ts"
+import { invitation } from "../network/private/nodes.ts"
 
 const openTab = Effect.fnUntraced(function*(
   lan: VirtualLan.VirtualLan,

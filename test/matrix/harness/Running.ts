@@ -6,7 +6,7 @@ import type { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemo
 import type { Status } from "../../../src/protocol/Status.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
-import { promise, type World } from "../../evenings/World.ts"
+import { promise, type World } from "../../layers/tab/evenings/World.ts"
 import type { Operation } from "../ledger/History.ts"
 import type { Cuts } from "./Cuts.ts"
 import { type Driver, type Ending, isGateway, type JoinOptions, type Release, type Servers } from "./Driver.ts"

@@ -1,11 +1,11 @@
-/** A broker in memory and in virtual time. The drivers for NATS and RabbitMQ have their own tests, in test/broker. */
+/** A broker in memory and in virtual time. The drivers for NATS and RabbitMQ have their own tests, in test/journeys/broker. */
 import { Effect, Layer } from "effect"
 import * as DiscoveryBroker from "../../../src/layers/network/broker/DiscoveryBroker.ts"
 import * as PeerLinksBroker from "../../../src/layers/network/broker/PeerLinksBroker.ts"
 import * as BeatChannelNone from "../../../src/layers/network/health/BeatChannelNone.ts"
 import type { VirtualLan } from "../../../src/layers/node/virtual/VirtualLan.ts"
 import { Broker, type SubjectTaker } from "../../../src/services/network/Broker.ts"
-import type { Thread, World } from "../../evenings/World.ts"
+import type { Thread, World } from "../../layers/tab/evenings/World.ts"
 import type { Cuts } from "./Cuts.ts"
 
 /** Returns a function that gives a process the transport of `--transport nats://…`, in place of the LAN's. */

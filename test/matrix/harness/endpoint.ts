@@ -2,7 +2,7 @@
 import type { Endpoint } from "../../../src/browser/client/index.ts"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import type { Screens } from "../../../src/services/clients/Screens.ts"
-import type { Thread, World } from "../../evenings/World.ts"
+import type { Thread, World } from "../../layers/tab/evenings/World.ts"
 
 export interface Server {
   readonly screens: Screens["Type"]

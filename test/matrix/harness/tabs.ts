@@ -1,8 +1,8 @@
 /** Browser tabs. Each player's tab is a node with that player's name. */
 import type { Room, TabStatus } from "../../../src/browser/client/index.ts"
-import { Browser } from "../../evenings/Browser.ts"
-import { internetIn, Tab } from "../../evenings/Tab.ts"
-import type { World } from "../../evenings/World.ts"
+import { Browser } from "../../layers/tab/evenings/Browser.ts"
+import { internetIn, Tab } from "../../layers/tab/evenings/Tab.ts"
+import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Cuts } from "./Cuts.ts"
 import type { Driver } from "./Driver.ts"
 

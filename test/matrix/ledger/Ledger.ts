@@ -1,5 +1,5 @@
 /** A story makes its moves through the ledger, which accounts for all of them at the end. */
-import type { World } from "../../evenings/World.ts"
+import type { World } from "../../layers/tab/evenings/World.ts"
 import { patienceMs, type Running } from "../harness/Running.ts"
 import type { Mode } from "../modes.ts"
 import { ofRules } from "./changes.ts"

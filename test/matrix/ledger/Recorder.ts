@@ -1,7 +1,7 @@
 /** Writes the history. It sees only what an app and its backend can see, and what the story does. */
 import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
-import type { World } from "../../evenings/World.ts"
+import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Observer } from "../harness/Running.ts"
 import type { Action, State } from "./game.ts"
 import type { Entry, Observation, Operation } from "./History.ts"

@@ -1,7 +1,7 @@
 /** Players who see only what is near. Every view and every frame of theirs is checked. */
 import assert from "node:assert/strict"
 import { type Room, simulateNetwork } from "../../../src/browser/client/index.ts"
-import type { World } from "../../evenings/World.ts"
+import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import type { Running } from "../harness/Running.ts"
 import type { Way } from "../modes.ts"

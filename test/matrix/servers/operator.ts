@@ -4,7 +4,7 @@ import type { Status } from "../../../src/protocol/Status.ts"
 import type { VoterChange } from "../../../src/protocol/Voters.ts"
 import { Election } from "../../../src/services/Election.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
-import { promise } from "../../evenings/World.ts"
+import { promise } from "../../layers/tab/evenings/World.ts"
 import type { Stage } from "../ways.ts"
 
 export const serverWays = ["quorum", "Raft", "committed"] as const

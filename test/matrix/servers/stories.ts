@@ -2,7 +2,7 @@
 import { Stream } from "effect"
 import assert from "node:assert/strict"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
-import { promise } from "../../evenings/World.ts"
+import { promise } from "../../layers/tab/evenings/World.ts"
 import { rulesFor, type State } from "../ledger/game.ts"
 import { entriesOf } from "../ledger/History.ts"
 import type { Options, Stage, Story } from "../ways.ts"

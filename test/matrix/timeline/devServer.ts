@@ -10,7 +10,7 @@ import type { ControlAnswer, ControlName, ControlRequest, Inspection } from "../
 import type { ServerHooks } from "../../../src/server/index.ts"
 import { Rooms } from "../../../src/services/clients/Rooms.ts"
 import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
-import { promise, type World } from "../../evenings/World.ts"
+import { promise, type World } from "../../layers/tab/evenings/World.ts"
 import { Cuts } from "../harness/Cuts.ts"
 import type { Driver } from "../harness/Driver.ts"
 import { nodes } from "../harness/nodes.ts"

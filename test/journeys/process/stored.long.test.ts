@@ -1,0 +1,91 @@
+/** On every server setup, no acknowledged move and no move whose effect was delivered is ever lost. */
+import { randomBytes } from "node:crypto"
+import { assert, describe, test } from "vitest"
+import type { Room } from "../../../src/browser/client/index.ts"
+import { mayMount } from "./broken.ts"
+import { eventually, sleep } from "./nodes.ts"
+import { hasPostgres } from "./postgres.ts"
+import { type Setup, setup, setupNames, usesDatabase } from "./setups.ts"
+
+const ledgerOf = (servers: Setup) => {
+  const acknowledged: Array<string> = []
+  let count = 0
+  return {
+    /** Resolves to whether the move was acknowledged. */
+    move: (room: Room, padding = ""): Promise<boolean> => {
+      const move = `move ${++count} ${padding}`.trim()
+      return room.send(move as never).then(() => acknowledged.push(move) > 0, () => false)
+    },
+    audit: async (version = 1): Promise<Room> => {
+      const room = await servers.join("ada", "table", version)
+      assert.includeMembers([...room.view as Array<string>], [
+        ...acknowledged,
+        ...servers.effects().filter((one) => one.startsWith("move"))
+      ])
+      assert.equal(room.seat, 1)
+      return room
+    }
+  }
+}
+
+const waits = async (move: Promise<unknown>, ms: number): Promise<boolean> =>
+  await Promise.race([move, sleep(ms).then(() => "waiting")]) === "waiting"
+
+describe.each(setupNames)("%s (skipped without PostgreSQL or the right to mount)", (name) => {
+  test.skipIf(!hasPostgres || !mayMount)("loses nothing to a kill, a full disk, an outage or a rollback", async () => {
+    const servers = await setup(name, { hasSmallDisks: true })
+    const { audit, move } = ledgerOf(servers)
+    await servers.start()
+    let ada = await audit()
+
+    for (let moves = 0; moves < 20; moves++) await move(ada)
+    await servers.kill()
+    ada.close()
+    await servers.start()
+    ada = await audit()
+
+    servers.fill()
+    // Files have some space left in their last blocks.
+    let last: Promise<boolean>
+    do last = move(ada, randomBytes(200).toString("hex"))
+    while (!await waits(last, 5_000))
+    await eventually("the player to be told", async () => ada.connection.waitsFor === "storage" || null)
+    assert.isFalse(ada.connection.isSaved)
+    await eventually("/ready to fail", async () => (await servers.answers("ready")).includes(false) || null)
+    assert.include(await servers.answers("serving"), true)
+    assert.match(servers.logs(), /storage problem/)
+    const newcomer = servers.join("cy", "table", 1, undefined, 5_000)
+    assert.match(await newcomer.then(() => "joined", String), /storage is failing/)
+    servers.free()
+    assert.isTrue(await last)
+    servers.fill()
+    do last = move(ada, randomBytes(200).toString("hex"))
+    while (!await waits(last, 3_000))
+    await servers.kill()
+    ada.close()
+    servers.free()
+    await servers.start()
+    ada = await audit()
+
+    if (usesDatabase(name)) {
+      await move(ada)
+      await servers.database!.crash()
+      assert.isTrue(await waits(move(ada), 61_000))
+      await servers.stop(10_000)
+      ada.close()
+      await servers.database!.start()
+      await servers.start()
+      ada = await audit()
+    }
+
+    for (const version of [2, 1, 2]) {
+      ada.close()
+      await servers.stop()
+      await servers.start(version)
+      if (version === 1) await (await servers.join("bo", "den")).send("meanwhile" as never)
+      else await move(ada = await servers.join("ada", "table", version))
+    }
+    assert.deepEqual((await servers.join("bo", "den", 2)).view, ["meanwhile"])
+    await audit(2)
+  })
+})

@@ -1,0 +1,90 @@
+import { Schema } from "effect"
+import { assert, describe, expect, it } from "vitest"
+import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
+import { BitWriter, readAll } from "../../../../src/core/data/codec/Bits.ts"
+import { compile } from "../../../../src/core/data/codec/Codec.ts"
+import * as Room from "../../../../src/core/room/Room.ts"
+import { type AnyGame, define, Wire } from "../../../../src/games/index.ts"
+import { after, opened, ticks } from "../../host/events/hosting.ts"
+import { Skaters } from "./skaters.ts"
+
+describe("define", () => {
+  it.each<[object, string]>([
+    [{ hasSecrets: true }, "would reveal its private views and secret generator"],
+    [{ PrivateView: Schema.Int, privateView: () => 1 }, "sends the whole state to every client"],
+    [{ ordering: "committed" }, `it needs ordering: "tick"`],
+    [{ predict: (view: unknown) => view }, "remove predict and ahead"],
+    [{ ahead: (view: unknown) => view }, "remove predict and ahead"],
+    [{ prediction: "yes" }, "prediction must be true, false or an object"],
+    [{ prediction: null }, "prediction must be true, false or an object"],
+    [{ prediction: { inputDelay: 2 } }, "prediction has inputDelayTicks and publicActions, but no inputDelay"],
+    [{ prediction: { publicActions: "false" } }, "publicActions must be true or false"],
+    [{ prediction: { inputDelayTicks: 1.5 } }, "inputDelayTicks is 1.5, but must be an integer from 0 to 30"],
+    [{ prediction: { inputDelayTicks: -1 } }, "inputDelayTicks is -1"],
+    [{ prediction: { inputDelayTicks: 31 } }, "inputDelayTicks is 31"]
+  ])("refuses prediction with %o", (changed, reason) => {
+    expect(() => define({ ...Skaters, ...changed } as never)).toThrow(reason)
+  })
+
+  it.each([false, {}, { inputDelayTicks: 0 }, { inputDelayTicks: 30 }])("accepts prediction: %o", (prediction) => {
+    assert.strictEqual((define({ ...Skaters, prediction } as never) as AnyGame).prediction, prediction)
+  })
+})
+
+const carried = <A>(
+  codec: Pick<ReturnType<typeof compile<A, A>>, "read" | "write">,
+  value: A,
+  base?: A,
+  held = base
+) => {
+  const out = new BitWriter()
+  codec.write(out, value, base)
+  const bytes = out.taken()
+  return { bytes, value: readAll(bytes, (from) => codec.read(from, held)) as A }
+}
+
+describe("the state on the wire", () => {
+  const moving = after(Skaters, opened(Skaters), { _tag: "tick", inputs: [[1, 1, 1]] }, ...ticks(6))
+
+  it("is exact despite Wire annotations, and the client computes the view from it", () => {
+    const codec = viewCodec(Skaters)
+    const turned = after(Skaters, moving, ...ticks(3), { _tag: "tick", inputs: [[1, 2, -1]] })
+    const first = carried(codec, Room.view(Skaters, moving)).value
+    const second = carried(codec, Room.view(Skaters, turned), Room.view(Skaters, moving), first).value
+    assert.deepStrictEqual([first.state, second.state], [moving.game, turned.game])
+    assert.deepStrictEqual(second.game, Skaters.view(turned.game as never))
+  })
+
+  it("takes a byte while step explains it", () => {
+    const [base, next] = [moving, after(Skaters, moving, ...ticks(6))].map((state) => Room.view(Skaters, state))
+    assert.lengthOf(carried(viewCodec(Skaters), next!, base).bytes, 1)
+  })
+
+  it("is all that the option adds to a view, and a game with secrets never sends it", () => {
+    const { state, ...rest } = Room.view(Skaters, moving)
+    assert.strictEqual(state, moving.game)
+    assert.deepStrictEqual(rest, Room.view({ ...Skaters, prediction: false }, moving))
+    assert.notProperty(Room.view({ ...Skaters, hasSecrets: true, View: Skaters.State }, moving), "state")
+  })
+
+  it("keeps the sign of zero and the order of a record's keys, on which rules can depend", () => {
+    const Thing = Schema.Tuple(
+      Schema.Number.annotations(Wire.angle(4)),
+      Schema.Int,
+      Schema.NullOr(Schema.Literal(0, 1))
+    )
+    const codec = compile(Schema.Record({ key: Schema.String, value: Thing }), { isExact: true })
+    const values: ReadonlyArray<Record<string, typeof Thing.Type>> = [
+      { z: [0, 0, 0], a: [0.1, 1, 1] },
+      { z: [-0, -0, -0 as 0], a: [0.1, 1, 1] },
+      { a: [-0, 1, null], z: [-0, 5, 1] },
+      { 7: [0, 0, 0], z: [0, 0, 0], m: [0, -0, 0], a: [0.1, 1, 1] },
+      {}
+    ]
+    for (const value of values) {
+      for (const base of [undefined, ...values]) {
+        assert.deepStrictEqual(Object.entries(carried(codec, value, base).value), Object.entries(value))
+      }
+    }
+  })
+})

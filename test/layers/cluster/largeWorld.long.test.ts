@@ -1,0 +1,73 @@
+/** Counts how often a room's owner reads all of a large state. */
+import { Context, Effect, Logger, LogLevel, Schema } from "effect"
+import { assert, it } from "vitest"
+import { define } from "../../../src/games/Game.ts"
+import { randomToken } from "../../../src/layers/clients/Tokens.ts"
+import { RoomId } from "../../../src/protocol/Ids.ts"
+import { GameClient } from "../../../src/services/clients/GameClient.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
+import { fleet, raftOf, settle } from "./fleet.ts"
+
+const State = Schema.Struct({
+  ticks: Schema.Int,
+  landmark: Schema.Struct({ x: Schema.Int }),
+  objects: Schema.Array(Schema.Struct({ id: Schema.Int, x: Schema.Int }))
+})
+
+/** The landmark never changes, so only a pass over the whole state reads it. Copies of the state lose the getter. */
+const worldOf = (onRead: () => void) =>
+  define<typeof State.Type, null, number>({
+    name: "world",
+    version: 1,
+    tickRate: 20,
+    seats: { min: 1, max: 100 },
+    State,
+    Input: Schema.Null,
+    initial: () => ({
+      ticks: 0,
+      landmark: {
+        get x() {
+          onRead()
+          return 0
+        }
+      },
+      objects: Array.from({ length: 20_000 }, (_, id) => ({ id, x: 0 }))
+    }),
+    join: (state) => state,
+    leave: (state) => state,
+    step: ({ landmark, objects, ticks }) => ({
+      landmark,
+      ticks: ticks + 1,
+      objects: [
+        ...objects.slice(1).map((one) => one.id % 10 === ticks % 10 ? { id: one.id, x: one.x + 1 } : one),
+        { id: 20_000 + ticks, x: 0 }
+      ]
+    }),
+    view: ({ ticks }) => ticks
+  })
+
+it("an owner of 20,000 objects and 100 players reads them all only for a snapshot each second and for each digest", () => {
+  let passes = 0
+  const game = worldOf(() => passes++)
+  const scenario = Effect.gen(function*() {
+    const { gateway, runner } = yield* fleet(raftOf(1))
+    yield* settle(yield* Effect.replicateEffect(runner(game), 2))
+    const gateways = yield* Effect.replicateEffect(gateway(game), 2)
+    yield* Effect.forEach(
+      Array(100).keys(),
+      (at) =>
+        Context.get(gateways[at % 2]!.services, GameClient).take(RoomId.make("world"), {
+          token: randomToken(),
+          profile: { name: `Ada ${at}`, color: "#3f9bdc" }
+        }),
+      { concurrency: "unbounded" }
+    )
+    // By then the state audit has had its turn, and its budget is used up for many seconds.
+    yield* Effect.sleep(1_500)
+    passes = 0
+    yield* Effect.sleep(3_000)
+    assert.isAtLeast(passes, 3)
+    assert.isAtMost(passes, 3 + 1)
+  })
+  VirtualTime.runSync(Logger.withMinimumLogLevel(Effect.scoped(scenario), LogLevel.Fatal))
+})

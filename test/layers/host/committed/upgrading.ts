@@ -1,0 +1,42 @@
+/** Versions of a committed game whose states show which inputs they hold and how often they were migrated. */
+import { Schema } from "effect"
+import { type AnyGame, define } from "../../../../src/games/Game.ts"
+
+export interface Count {
+  readonly taps: number
+  /** The versions that it has been migrated to, in order. */
+  readonly steps: ReadonlyArray<number>
+  readonly pad: string
+}
+
+/** Each version keeps its count under its own key, so no other version's rules can use its state. */
+export const counting = (
+  version: number,
+  { migrations, padBytes = 0 }: { readonly migrations?: AnyGame["migrations"]; readonly padBytes?: number } = {}
+): AnyGame => {
+  const key = `v${version}`
+  const step = (from: number) => (old: Record<string, Count>) => {
+    const count = old[`v${from}`]!
+    return { [`v${from + 1}`]: { ...count, steps: [...count.steps, from + 1] } }
+  }
+  const Count = Schema.Struct({ taps: Schema.Int, steps: Schema.Array(Schema.Int), pad: Schema.String })
+  return define<Record<string, Count>, "tap", number>({
+    name: "counting",
+    version,
+    tickRate: 20,
+    ordering: "committed",
+    seats: { min: 1, max: 8 },
+    State: Schema.Struct({ [key]: Count }),
+    Input: Schema.Literal("tap"),
+    migrations: migrations ??
+      Object.fromEntries(Array.from({ length: version - 1 }, (_, at) => [at + 1, step(at + 1)])),
+    initial: () => ({ [key]: { taps: 0, steps: [], pad: "x".repeat(padBytes) } }),
+    join: (state) => state,
+    leave: (state) => state,
+    step: (state, inputs) => ({ [key]: { ...state[key]!, taps: state[key]!.taps + inputs.length } }),
+    view: (state) => state[key]!.taps,
+    outcome: () => ({ standings: [], winner: null, over: false })
+  })
+}
+
+export const countIn = (game: unknown): Count => Object.values(game as Record<string, Count>)[0]!

@@ -1,0 +1,101 @@
+import { Schema } from "effect"
+import { assert, describe, it } from "vitest"
+import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
+import { BitWriter, readAll } from "../../../../src/core/data/codec/Bits.ts"
+import { diff } from "../../../../src/core/data/Delta.ts"
+import { kept } from "../../../../src/core/room/Announcing.ts"
+import * as Room from "../../../../src/core/room/Room.ts"
+import { announce, type AnyGame, define, emit } from "../../../../src/games/index.ts"
+import { migrate } from "../../../../src/games/Migrate.ts"
+import { RoomSnapshot } from "../../../../src/protocol/Event.ts"
+import { decodeBody, encodeBody } from "../../../../src/protocol/Frame.ts"
+import { testRoom } from "../../../../src/tools/testkit/index.ts"
+import { Bells, SecretBells } from "./bells.ts"
+import { after, opened, ring, ticks } from "./hosting.ts"
+
+const sizeOf = ({ events }: Room.RoomState): number => Object.values(events!.pages).flatMap(Object.keys).length
+
+describe("announce", () => {
+  it("gives the testkit each seat's events in order", () => {
+    const room = testRoom(Bells, { players: ["Ada", "Bo"] })
+    room.send(1, { text: "a", times: 1, to: 2 })
+    room.send(1, { text: "b", times: 1 })
+    assert.deepEqual(room.events, [{ type: "ring", number: 2, text: "b" }])
+    assert.deepEqual(room.eventsFor(2).map((event) => event.type === "ring" ? event.text : "hi"), ["hi", "a", "b"])
+    assert.lengthOf(room.eventsFor(1), 2)
+  })
+
+  it("is typed from the schema", () => {
+    const { Event: _, join: __, onAction, Action, ...plain } = Bells
+    const base = { ...plain, Effect: Schema.Literal("pay"), join: (rings: number) => rings } as unknown as
+      & Pick<
+        typeof Bells,
+        "Input" | "name" | "ordering" | "outcome" | "seats" | "State" | "tickRate" | "version" | "view"
+      >
+      & Record<"initial" | "join" | "leave", () => number>
+    const schemas = { Event: Schema.Literal("hit"), Effect: Schema.Literal("pay") }
+    define({ ...base, ...schemas, step: (rings) => emit(announce(rings, "hit"), "pay") })
+    // @ts-expect-error -- not an Event
+    define({ ...base, ...schemas, step: (rings) => emit(announce(rings, "miss"), "pay") })
+    // @ts-expect-error -- the game has no Event
+    define({ ...base, step: (rings) => announce(rings, "hit") })
+    assert.throws(() => define({ ...Bells, Event: {} } as never), /Event must be a schema/)
+    assert.throws(
+      () => define({ ...plain, Action, onAction, predictAction: () => 0, prediction: true } as never),
+      /remove/
+    )
+  })
+
+  const welcome = { type: "welcome" }
+  it.each<[Partial<Record<keyof AnyGame, unknown>>, RegExp]>([
+    [{ Event: undefined }, /A game that uses announce needs an Event schema/],
+    [{ join: () => announce(0, { type: "boom" }) }, /The event does not match the game's Event schema/],
+    [{ join: () => announce(0, { type: "ring", number: 1, text: "x".repeat(2_000) }) }, /the limit is 1024/],
+    [{ join: () => announce(0, welcome, 1 as never) }, /optionally \{ to: seat \}/],
+    [{ join: () => announce(0, welcome, { to: undefined as never }) }, /optionally \{ to: seat \}/],
+    [{ join: () => announce(undefined, welcome) }, /next state|State|state after/]
+  ])("names mistake %#, on a node and in the testkit", (changed, message) => {
+    const game = { ...Bells, ...changed } as AnyGame
+    assert.throws(() => opened(game), message)
+    assert.throws(() => testRoom(game, { players: ["Ada"] }), message)
+  })
+})
+
+describe("a room's recent events", () => {
+  it("are bounded by age, count and weight, alike on a node that starts from a snapshot", () => {
+    const busy = after(Bells, opened(Bells), ring("", undefined, kept.countMax + 50))
+    assert.strictEqual(sizeOf(busy), kept.countMax)
+    assert.strictEqual(sizeOf(after(Bells, busy, ...ticks(kept.seconds * Bells.tickRate + 1), ring(""))), kept.countMin)
+    const copy = Schema.validateSync(RoomSnapshot)(decodeBody(encodeBody(busy, "msgpack")))
+    const [heavy, other] = [busy, copy].map((state) => after(Bells, state, ring("x".repeat(900), undefined, 90)))
+    assert.isBelow(sizeOf(heavy!), 200)
+    assert.strictEqual(Room.hash(heavy!), Room.hash(other!))
+  })
+
+  it("cost a view little more than the new event", () => {
+    const codec = viewCodec(Bells)
+    const before = after(Bells, opened(Bells), ring("a", undefined, 200))
+    const [base, view] = [before, after(Bells, before, ...ticks(1), ring("b"))].map((state) => Room.view(Bells, state))
+    const out = new BitWriter()
+    codec.write(out, view!, base)
+    const bits = out.taken()
+    assert.isBelow(bits.length, 24)
+    assert.deepNestedInclude(readAll(bits, (from) => codec.read(from, base)), { events: view!.events })
+    assert.isBelow(encodeBody(diff(base, view), "msgpack").length, 120)
+    assert.strictEqual(codec.next!(view!).events, view!.events)
+  })
+
+  it("leave no trace of one seat's events in the shared view of a game with secrets", () => {
+    const [told, other] = [1, 2].map((to) => after(SecretBells, opened(SecretBells), ring("x", to), ring("y")))
+    assert.deepEqual(Room.view(SecretBells, told!), Room.view(SecretBells, other!))
+    assert.notProperty(Room.view(SecretBells, told!), "seatEvents")
+  })
+
+  it("go with their seat, and with a migration", () => {
+    const state = after(Bells, opened(Bells), ring("x"), { _tag: "left", seat: 2 }, ring("y", 2))
+    assert.hasAllKeys(state.seatEvents, ["1"])
+    const next = { ...Bells, version: 2, migrations: { 1: (rings: number) => rings } }
+    assert.deepInclude(migrate(next, 1, state), { events: { first: 2, last: 1, forgottenUpTo: 4 as never, pages: {} } })
+    assert.notProperty(migrate({ ...next, Event: undefined } as never, 1, state), "events")
+  })
+})

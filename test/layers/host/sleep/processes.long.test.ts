@@ -1,0 +1,215 @@
+/** Sleeping rooms with a real server, a real disk and the public client. */
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { pathToFileURL } from "node:url"
+import { assert, test } from "vitest"
+import { WebSocket } from "ws"
+import { sleepers } from "../../../../bench/archive/Sleepers.ts"
+import { connect, listOwnRooms } from "../../../../src/browser/client/index.ts"
+import { previousCommand, whyNoPrevious } from "../../../compat/previous.ts"
+import { projectWith } from "../../../journeys/process/gameFile.ts"
+import {
+  eventually,
+  Lan,
+  type Launcher,
+  now,
+  RealNode,
+  sleep,
+  temporaryDirectory
+} from "../../../journeys/process/nodes.ts"
+import { statusOf } from "../backend/project.ts"
+
+const game = (version: number) =>
+  `import { Schema } from "effect"
+import { define, emit, setDeadline } from "hostless/games"
+export default define({
+  name: "post", version: ${version}, tickRate: 10, ordering: "tick", seats: { min: 1, max: 2 },
+  lifetime: { roomMs: 30 * 86400000 },
+  ${version === 2 ? "migrations: { 1: (old) => ({ ...old, version: 2 }) }," : ""}
+  State: Schema.Struct({ version: Schema.Literal(${version}), moves: Schema.Int, fired: Schema.Int }),
+  Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int,
+  initial: () => ({ version: ${version}, moves: 0, fired: 0 }),
+  join: (state) => state, leave: (state) => state, step: (state) => state,
+  onAction: (state, withinMs) => setDeadline({ ...state, moves: state.moves + 1 }, withinMs),
+  onDeadline: (state) => emit({ ...state, fired: state.fired + 1 }, state.moves),
+  view: (state) => state,
+  outcome: () => ({ standings: [], winner: null, over: false })
+})`
+
+const server = `import { appendFileSync } from "node:fs"
+import { defineServer } from "hostless/server"
+export default defineServer({
+  onAuth: ({ token }) => ({ id: token }),
+  onEffect: (_, { key, room }) => appendFileSync(process.env.TURNS, room + " " + key + "\\n")
+})`
+
+const busyMachine = {
+  GAME_WARM_UP: "0",
+  HOSTLESS_SUSPECT_AFTER_MS: "1500",
+  HOSTLESS_STALL_MS: "1500",
+  HOSTLESS_STALLED_AFTER_MS: "6000"
+}
+
+/** A project that has another release installed. */
+const projectFor = (launcher: Launcher): string => {
+  const [project, root] = [temporaryDirectory(), join(launcher.at(-1)!, "../..")]
+  mkdirSync(join(project, "node_modules"))
+  symlinkSync(root, join(project, "node_modules/hostless"))
+  symlinkSync(join(root, "node_modules/effect"), join(project, "node_modules/effect"))
+  writeFileSync(join(project, "1.mjs"), game(1))
+  writeFileSync(join(project, "server.mjs"), server)
+  return project
+}
+
+const deploy = () => {
+  const project = projectWith({ "1.mjs": game(1), "2.mjs": game(2), "server.mjs": server })
+  const [lan, data] = [new Lan(), temporaryDirectory()]
+  const address = lan.nextAddress()
+  const turns = join(data, "turns")
+  const placeOf = (name: string) => join(data, name, "sleeping", "post")
+  const files = (node = "server", ending = ".room") =>
+    readdirSync(placeOf(node)).filter((name) => name.endsWith(ending))
+  const gameOf = async (version: number) => (await import(pathToFileURL(join(project, `${version}.mjs`)).href)).default
+  return {
+    files,
+    gameOf,
+    placeOf,
+    /** Another server of version 1, with the data directory `name`. */
+    add: (name: string, launcher?: Launcher) => {
+      const [ip, home] = [lan.nextAddress(), launcher === undefined ? project : projectFor(launcher)]
+      const options = {
+        "--game": join(home, "1.mjs"),
+        "--server": join(home, "server.mjs"),
+        "--ip": ip,
+        "--http-port": "0",
+        "--discovery-port": `${lan.discoveryPort}`,
+        "--cluster": lan.cluster,
+        "--data-dir": join(data, name)
+      }
+      return new RealNode(
+        name,
+        ip,
+        ["serve", ...Object.entries(options).flat()],
+        { TURNS: turns, ...busyMachine },
+        launcher
+      ).up()
+    },
+    start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "", ...flags: Array<string>) =>
+      new RealNode("server", address, [
+        "serve",
+        ...flags,
+        "--game",
+        join(project, `${version}.mjs`),
+        "--server",
+        join(project, "server.mjs"),
+        "--ip",
+        address,
+        "--http-port",
+        "0",
+        "--discovery-port",
+        `${lan.discoveryPort}`,
+        "--cluster",
+        lan.cluster + suffix,
+        ...more
+      ], { TURNS: turns }).up(),
+    join: async ({ page }: RealNode, version: number, token: string, room: string) => {
+      const game = await gameOf(version)
+      return connect({ game, url: page, token, room, WebSocket: WebSocket as never, timeoutMs: 60_000 })
+    },
+    /** The room of each notification. One that was repeated with its key counts once. */
+    notified: () =>
+      [...new Set(existsSync(turns) ? readFileSync(turns, "utf8").trim().split("\n") : [])]
+        .map((line) => line.split(" ")[0]).sort()
+  }
+}
+
+const asleep = (node: RealNode) =>
+  eventually(
+    "only the main room to be awake",
+    async () => (await statusOf(node))?.rooms.length === 1 || null,
+    { timeoutMs: 60_000 }
+  )
+
+test("a match outlives kill -9 and an update, and its deadline fires once", async () => {
+  const { files, join, notified, start } = deploy()
+  const first = await start(1)
+  const [bo, ann] = [await join(first, 1, "bo", "späť"), await join(first, 1, "ann", "späť")]
+  const other = await join(first, 1, "ann", "other")
+  await Promise.all([ann.send(15_000), other.send(86_400_000)])
+  const dueAt = now() + 15_000
+  for (const room of [ann, bo, other]) room.close()
+  await asleep(first)
+  await first.kill()
+  assert.deepEqual([files().length, notified()], [2, []])
+
+  await sleep(dueAt - now())
+  const second = await start(2)
+  await eventually("the notification", async () => notified().length > 0 || null)
+  await asleep(second)
+  await second.kill()
+
+  const third = await start(2)
+  const [back, later] = [await join(third, 2, "ann", "späť"), await join(third, 2, "ann", "other")]
+  assert.deepEqual([back.seat, back.view, later.view.moves], [2, { version: 2, moves: 1, fired: 1 }, 1])
+  assert.deepEqual(notified(), ["späť"])
+  for (const room of [back, later]) room.close()
+  await asleep(third)
+  const woken = await join(third, 2, "ann", "other")
+  woken.close()
+  await third.kill()
+
+  const undone = await start(1, undefined, "", "--undo-version", "2")
+  for (const name of ["späť", "other"]) {
+    const room = await join(undone, 1, "ann", name)
+    assert.include(room.view, { version: 1, moves: 1 })
+    room.close()
+  }
+})
+
+test("a server warns of matches that it cannot keep, and sets another cluster's aside", async () => {
+  const { files, join, start } = deploy()
+  const diskless = await start(1, [])
+  assert.match(diskless.stderr, /without --data-dir its matches do not survive a restart/)
+  await diskless.kill()
+
+  const first = await start(1)
+  ;(await join(first, 1, "ann", "den")).close()
+  await asleep(first)
+  await first.kill()
+  const other = await start(1, undefined, "other")
+  assert.match(other.stderr, /sleeping.post was saved in cluster/)
+  assert.deepEqual(files(), [])
+  await other.kill()
+  await start(1)
+  assert.lengthOf(files(), 1)
+})
+
+test.skipIf(whyNoPrevious() !== null)(
+  "rooms are copied to and from the previous release",
+  async () => {
+    const { add, files, gameOf, join: enter, placeOf } = deploy()
+    const [old, all] = [await previousCommand(), [...sleepers(await gameOf(1), 80, Date.now())]]
+    ;["a", "b", "c"].forEach((node, at) => {
+      mkdirSync(placeOf(node), { recursive: true })
+      for (const { bytes, name } of all.splice(0, at === 0 ? 70 : 5)) writeFileSync(join(placeOf(node), name), bytes)
+    })
+    const patiently = { timeoutMs: 150_000 }
+    const hosting = async (node: RealNode) => {
+      ;(await enter(node, 1, "bo", "main")).close()
+      return node
+    }
+    const copied = (nodes: ReadonlyArray<string>, count: number) =>
+      eventually("the copies", async () => nodes.every((node) => files(node).length === count) || null, patiently)
+
+    const first = [await hosting(await add("a")), await add("b", old)]
+    await copied(["a", "b"], 75)
+    assert.isNotEmpty(files("a", ".index"))
+    for (const node of first) await node.kill()
+    const second = [await hosting(await add("a", old)), await add("c")]
+    await copied(["a", "c"], 80)
+    await hosting(second[1]!)
+    for (const node of second) await node.kill()
+    const options = { game: await gameOf(1), url: (await add("a")).page, WebSocket: WebSocket as never }
+    assert.lengthOf(await listOwnRooms({ ...options, ...patiently, token: "black-7" }), 10)
+  }
+)

@@ -1,0 +1,42 @@
+/** Mutants of the rules by which light clients continue a match. Each scenario is named in `heirStories.ts`. */
+import { edit, type Mutant } from "../../../mutation/Mutant.ts"
+import type { Scenario } from "./heirStories.ts"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "a checkpoint soon after an action",
+    edits: [edit("layers/tab/CheckpointSender.ts", "changeOf(known.state, event, state)", "\"time\"")],
+    scenario: "an abandoned log returns with its heir",
+    caughtBy: /^Confirmed notes are lost/
+  },
+  {
+    lacks: "skipping the epochs that a light client has not seen",
+    edits: [edit("core/tab/checkpoints/UsedEpochs.ts", " + unseenEpochs", "")],
+    scenario: "the replicas change hosts just before they die",
+    caughtBy: /is used twice/
+  },
+  {
+    lacks: "a returning replica's wait for light clients",
+    edits: [edit("layers/tab/Company.ts", "lastSeen.peersOf(cards(),", "lastSeen.peersOf([],")],
+    scenario: "the replica returns before the light client that played on",
+    caughtBy: /until P1 waits for P2/
+  },
+  {
+    lacks: "an only replica stepping down after a freeze",
+    edits: [edit("core/election/bully/Verification.ts", "draft.moment.hadLightClients?.()", "false")],
+    scenario: "the only replica wakes after its client has played on and left",
+    caughtBy: /until P1 waits for P2/
+  },
+  {
+    lacks: "the precedence of continued play over an abandoned log",
+    edits: [edit("core/replication/ColdStart.ts", "ticks > 0 &&", "false &&")],
+    scenario: "an abandoned log returns with its heir",
+    caughtBy: /^Confirmed notes are lost|was not told/
+  },
+  {
+    lacks: "counting light clients when a split heals",
+    edits: [edit("core/election/bully/Healing.ts", "moment.lightClientsAt?.(node) ?? 0", "0")],
+    scenario: "a split heals between equal numbers of replicas",
+    caughtBy: /^The larger side has lost/
+  }
+]

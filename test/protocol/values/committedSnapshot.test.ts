@@ -1,0 +1,62 @@
+/** A room whose players led it to an invalid state does not spoil a committed game's snapshot. */
+import { Effect, Schema } from "effect"
+import { deepStrictEqual } from "node:assert"
+import { assert, it } from "vitest"
+import { type AnyGame, define } from "../../../src/games/Game.ts"
+import { encodeCommand } from "../../../src/layers/host/committed/Commands.ts"
+import * as Rooms from "../../../src/layers/host/committed/Rooms.ts"
+import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
+import { reignOf } from "../../core/logs.ts"
+import { nested } from "./values.ts"
+
+/** Counts the votes for any word. Two words make the rules go wrong. */
+const votes: AnyGame = define({
+  name: "votes",
+  version: 1,
+  tickRate: 20,
+  ordering: "committed",
+  seats: { min: 1, max: 8 },
+  State: Schema.Record({ key: Schema.String, value: Schema.Int }),
+  Input: Schema.String,
+  initial: (): Readonly<Record<string, number>> => ({}),
+  join: (state) => state,
+  leave: (state) => state,
+  step: (state, [first]) =>
+    first === undefined
+      ? state
+      : { ...state, [first.input]: first.input === "deep" ? nested(80) as never : first.input === "half" ? 0.5 : 1 },
+  view: () => null,
+  outcome: () => ({ standings: [], winner: null, over: false })
+})
+
+const start = (game: AnyGame) => {
+  const rooms = Effect.runSync(Rooms.Rooms.pipe(Effect.provide(Rooms.layer), Effect.provideService(CurrentGame, game)))
+  return { rooms, machine: rooms.machine() }
+}
+
+const played = (word: string) => {
+  const node = start(votes)
+  const vote = (room: string, input: string) => [
+    { _tag: "open", room, seed: 1 },
+    { _tag: "take", room, tokenHash: "1".repeat(64), profile: { name: "Ada", color: "#123456" } },
+    { _tag: "inputs", room, inputs: [[1, 1, input]] }
+  ]
+  const wishes = [{ _tag: "reigns", reign: reignOf(1), cause: "start" }, ...vote("a", word), ...vote("b", "yes")]
+  node.machine.apply(encodeCommand({ node: reignOf(1).host, wishes } as never))
+  return node
+}
+
+it.each(["__proto__", "deep", "half"])("after a vote for %s, every room is restored as it was", (word) => {
+  const [first, second] = [played(word), start(votes)]
+  second.machine.restore(first.machine.snapshot())
+  assert.deepEqual([...second.rooms.present().values()].map(({ game }) => Object.keys(game as object)), [[word], [
+    "yes"
+  ]])
+  deepStrictEqual(second.rooms.present(), first.rooms.present())
+})
+
+it("a snapshot in which no room fits the game is refused", () =>
+  assert.throws(
+    () => start({ ...votes, State: Schema.String }).machine.restore(played("no").machine.snapshot()),
+    /does not contain valid rooms of votes/
+  ))

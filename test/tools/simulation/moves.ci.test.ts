@@ -1,0 +1,156 @@
+/** Generated moves find planted bugs in games without a bot, and shrink to the moves that matter. */
+import { assert, it } from "vitest"
+import { source } from "../../../src/core/data/Random.ts"
+import { Cursor } from "../../../src/core/host/recording/Cursor.ts"
+import { recordedFailure } from "../../../src/core/host/recording/Failures.ts"
+import { type AnyGame, define, emit, games, refuse, Schema, setDeadline } from "../../../src/games/index.ts"
+import { mainRoom } from "../../../src/protocol/Ids.ts"
+import type { Recording } from "../../../src/protocol/Recording.ts"
+import { readRecording, writeRecording } from "../../../src/protocol/RecordingFile.ts"
+import { strictSchemasOf } from "../../../src/tools/simulation/moves/GeneratedBot.ts"
+import { isIdle } from "../../../src/tools/simulation/moves/Move.ts"
+import { Referee } from "../../../src/tools/simulation/moves/Referee.ts"
+import { search } from "../../../src/tools/simulation/moves/Search.ts"
+import { shrink } from "../../../src/tools/simulation/moves/Shrinking.ts"
+import { Values } from "../../../src/tools/simulation/moves/Values.ts"
+import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
+import { soaked } from "../../setup/soak.ts"
+
+const planted = (): never => {
+  throw new Error("planted")
+}
+
+const gameOf = (members: Partial<AnyGame>): AnyGame => define({ State: Schema.Any, initial: () => 0, ...members })
+
+const found = (game: AnyGame, seed: number, movesMax = 200_000) => {
+  const referee = new Referee(game, 1e12)
+  const { finding } = search(referee, { seed, movesMax, room: null, hasTime: () => true })
+  return finding && shrink(referee, finding, () => true)
+}
+
+const seeds = soaked([1], [1, 2, 3, 4, 5])
+const code = [71, 5, 38]
+const Digit = Schema.Int.pipe(Schema.between(0, 99))
+/** A wrong number starts the combination again. */
+const dial = (right: number, digit: number): number => digit !== code[right] ? 0 : right === 2 ? planted() : right + 1
+const match = {
+  Options: Schema.Struct({}),
+  defaults: {},
+  players: () => ({ min: 2, max: 4 }),
+  absence: () => "forfeit" as const
+}
+const byInputs: Partial<AnyGame> = {
+  Input: Digit,
+  step: (right, inputs) => inputs.map(({ input }) => input).reduce(dial, right)
+}
+
+const bugs: Record<string, readonly [rule: string, moves: number, game: Partial<AnyGame>]> = {
+  "one combination in a million": ["onAction", 3, { Action: Digit, onAction: dial }],
+  "three inputs": ["step", 3, byInputs],
+  "three inputs of a committed game": ["step", 3, { ...byInputs, ordering: "committed" }],
+  "turns in a match": ["onAction", 3, {
+    match,
+    Action: Digit,
+    initial: () => ({ turn: 1, right: 0 }),
+    onAction: ({ right, turn }, digit, seat) =>
+      seat === turn ? { turn: 3 - turn, right: dial(right, digit) } : refuse("Wait.")
+  }],
+  "the last three of many moves": ["onAction", 3, {
+    Action: Schema.Int.pipe(Schema.between(0, 11)),
+    initial: () => [],
+    onAction: (all, move) => [...all.slice(-2), move].join() === "7,3,9" ? planted() : [...all, move]
+  }],
+  "ids that only the player's hand shows": ["privateView", 3, {
+    Action: Schema.Struct({ card: Schema.String }),
+    initial: (seed) => [1, 2, 3].map((n) => `card-${seed}-${n}`),
+    onAction: (hand, { card }) => hand.includes(card) ? hand.filter((one: string) => one !== card) : refuse("No."),
+    View: Schema.Null,
+    view: () => null,
+    PrivateView: Schema.Array(Schema.String),
+    privateView: (hand) => hand.length === 0 ? planted() : hand
+  }],
+  "constants in the rules": ["onAction", 1, {
+    Action: Schema.Struct({ item: Schema.String, price: Schema.Number }),
+    onAction: (state, { item, price }) => item === "sword" && price === 4711 ? planted() : state
+  }],
+  "a bidder who leaves before the deadline": ["onDeadline", 3, {
+    Action: Schema.Literal("bid"),
+    onAction: (_, __, seat) => setDeadline(seat, 86_400_000),
+    leave: (bidder, seat) => bidder === seat ? -1 : bidder,
+    onDeadline: (bidder) => bidder === -1 ? planted() : 0
+  }],
+  "an effect that fails": ["onAnswer", 2, {
+    Action: Schema.Null,
+    Effect: Schema.Null,
+    onAction: (state) => emit(state, null),
+    onAnswer: (state, _, { ok }) => ok ? state : planted()
+  }],
+  "an input that is held for long": ["step", 1, {
+    Input: Schema.Literal(-1, 0, 1),
+    initial: () => ({ x: 0, speed: 0 }),
+    step: ({ speed, x }, inputs) => x > 100 ? planted() : { x: x + speed, speed: inputs.at(-1)?.input ?? speed }
+  }]
+}
+
+for (const [what, [rule, moves, members]] of Object.entries(bugs)) {
+  it.each(seeds)(`finds a bug that needs ${what}, seed %i`, (seed) => {
+    const game = gameOf(members)
+    const finding = found(game, seed) ?? assert.fail(`seed ${seed} found nothing`)
+    assert.equal(finding.rule, rule)
+    assert.isAtMost(
+      finding.moves.slice(1).filter((move) => !isIdle(move)).length,
+      moves,
+      JSON.stringify(finding.moves)
+    )
+    const failure = recordedFailure({ ...finding, result: "refused" })
+    const about = { game: game.name, version: 1, room: mainRoom, atMs: 0, from: null }
+    const recording = readRecording(writeRecording({ ...about, events: finding.events, failure })) as Recording
+    assert.equal(`${new Cursor(game, recording).retry().failure?.thrown}`, "Error: planted")
+  })
+}
+
+it("finds a state that does not match its schema", () => {
+  const game = gameOf({ State: Schema.NonNegativeInt, Action: Schema.Int, onAction: (coins, price) => coins - price })
+  assert.include(`${found(game, 1)?.thrown}`, "does not match the State schema")
+})
+
+it("reports no moves that fail only once", () => {
+  let calls = 0
+  assert.isNull(found(gameOf({ step: (state) => ++calls === 5 ? planted() : state }), 1))
+})
+
+it("finds nothing in the built-in games", () => {
+  for (const game of Object.values(games)) assert.isNull(found(game, 1, soaked(2_000, 20_000)))
+})
+
+it("draws valid values from every kind of schema", () => {
+  const Tree: Schema.Schema.AnyNoContext = Schema.Struct({ children: Schema.Array(Schema.suspend(() => Tree)) })
+  const schemas: ReadonlyArray<Schema.Schema.AnyNoContext> = [
+    Tree,
+    Schema.UUID,
+    Schema.NonEmptyTrimmedString,
+    Schema.Uint8ArrayFromSelf,
+    Schema.Unknown,
+    Schema.String.pipe(Schema.pattern(/^[a-h][1-8]$/), Schema.brand("square")),
+    Schema.Number.pipe(Schema.greaterThan(0), Schema.lessThan(1)),
+    Schema.TemplateLiteral("card-", Schema.Literal(1, 2)),
+    Schema.Array(Schema.Boolean).pipe(Schema.itemsCount(20)),
+    Schema.Record({ key: Schema.String, value: Schema.NullOr(Schema.Int) }),
+    Schema.Struct({ at: Schema.optional(Schema.Tuple(Schema.Int, Schema.Enums({ a: 1 }))) })
+  ]
+  for (const Input of schemas) {
+    const [values, random] = [new Values(gameOf({ Input })), source(1)]
+    const drawn = Array.from({ length: 20 }, () => values.input(random)).filter((value) => value !== undefined)
+    assert.isTrue(drawn.length > 10 && drawn.every((value) => Schema.is(Input)(value)), `${Input}`)
+  }
+  assert.deepEqual(strictSchemasOf(gameOf({ Input: Schema.String.pipe(Schema.filter(() => false)) })), ["Input"])
+})
+
+for (const ordering of ["tick", "committed"] as const) {
+  it(`simulates a cluster that plays a ${ordering} game without a bot`, () => {
+    const sums = new Set<number>()
+    const game = gameOf({ ordering, Action: Digit, onAction: (sum, digit) => sums.add(sum) && sum + digit })
+    assert.isNull(Simulation.run({ ...Simulation.defaults, seed: 1n, nodes: 3, durationMs: 6_000, game }).violation)
+    assert.isAbove(sums.size, 3)
+  })
+}

@@ -1,0 +1,12 @@
+import { Gather } from "../../../src/games/index.ts"
+import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
+
+/** Three nodes that play Gather for ten seconds. */
+export const settings = (change: Partial<Simulation.Settings> = {}): Simulation.Settings => ({
+  ...Simulation.defaults,
+  seed: 1n,
+  nodes: 3,
+  durationMs: 10_000,
+  game: Gather,
+  ...change
+})

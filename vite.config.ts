@@ -16,7 +16,7 @@ export default defineConfig({
   // No React plugin: esbuild's JSX support is enough for a production build.
   esbuild: { jsx: "automatic" },
   build: {
-    outDir: "../../../dist/web",
+    outDir: "../../../../dist/web",
     emptyOutDir: true,
     target,
     license: { fileName: "licences.md" },

@@ -4,7 +4,7 @@ import { defineConfig, type ViteUserConfig } from "vitest/config"
 import { filesWithSlowCases, longFiles, soakFiles } from "./.ci/suites.js"
 
 /** The tests in these folders use real processes, sockets or browsers. */
-const real = "test/{process,broker,lan,maelstrom}/**"
+const real = "test/journeys/{process,broker,lan,maelstrom}/**"
 const browser = "test/journeys/browser/**"
 
 const processors = availableParallelism()

@@ -12,8 +12,8 @@ import { basename, dirname, join, relative, sep } from "node:path"
 /** @param {import("vitest/node").TestCase} test */
 const nameOf = (test) => `${relative(".", test.module.moduleId)} > ${test.fullName}`
 
-/** A test's folder below test/. @param {TestModule} module */
-const partOf = (module) => relative("test", module.moduleId).split(sep).slice(0, -1)[0] ?? "house"
+/** A test's folder below test/, to a depth of two. @param {TestModule} module */
+const partOf = (module) => relative("test", dirname(module.moduleId)).split(sep).slice(0, 2).join("/") || "."
 
 /** @param {TestModule} module */
 const secondsOf = (module) => {
@@ -40,10 +40,10 @@ const timesOf = (modules) => {
     parts.set(partOf(module), part)
   }
   const rows = [...parts].sort(([, a], [, b]) => b.seconds - a.seconds).map(([name, part]) =>
-    `${name.padEnd(16)}${String(part.files).padStart(6)}${String(part.tests).padStart(7)}${column(part.seconds)}` +
+    `${name.padEnd(24)}${String(part.files).padStart(6)}${String(part.tests).padStart(7)}${column(part.seconds)}` +
     `${column(secondsOf(part.longest))} ${relative("test", part.longest.moduleId)}`
   )
-  return [`${"part".padEnd(16)} files  tests seconds longest file`, ...rows].join("\n")
+  return [`${"part".padEnd(24)} files  tests seconds longest file`, ...rows].join("\n")
 }
 
 export default class Counts {
@@ -86,7 +86,7 @@ export default class Counts {
     const durations = slowestFirst.map((module) => `${column(secondsOf(module))} ${relative(".", module.moduleId)}\n`)
     writeFileSync(join(dirname(file), `seconds.${basename(file)}`), durations.join(""))
     console.log(`\n${timesOf(modules)}`)
-    console.log(`${"all, side by side".padEnd(29)}${column((performance.now() - this.began) / 1000)}\n`)
+    console.log(`${"all, side by side".padEnd(37)}${column((performance.now() - this.began) / 1000)}\n`)
     for (const test of again) console.error(`passed only on a retry, which counts as a failure: ${nameOf(test)}`)
     if (again.length > 0) process.exitCode = 1
   }

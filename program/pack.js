@@ -21,7 +21,7 @@ if (given === "--undo") {
     cpSync(resolve(import.meta.dirname, "..", path), target(path), {
       recursive: true,
       // Source maps are useless without the sources. Of dist/web, only the page's bundle is served, not the library's modules.
-      filter: (source) => !/\.map$|\bweb.\w+\.(?:js|d\.ts)$/.test(source)
+      filter: (source) => !/\.map$|\bdist.web.shell$/.test(source)
     })
   }
   for (const name of readdirSync(target("dist/program"))) {

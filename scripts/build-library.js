@@ -3,6 +3,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve, sep } from "node:path"
 import { transformSync } from "rolldown/utils"
+import { forwarded, forwarderOf } from "./entryPoints.js"
 
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
@@ -18,6 +19,13 @@ const modules = readdirSync(join(root, "src"), { recursive: true, encoding: "utf
   .map((path) => path.replaceAll(sep, "/"))
   .filter((path) => /(?<!\.d)\.tsx?$/.test(path) && !exclude.some((one) => `src/${path}/`.startsWith(`${one}/`)))
 
+/** @param {string} path @param {string} code */
+const write = (path, code) => {
+  const file = join(given, path)
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, code)
+}
+
 for (const path of modules) {
   const { code, errors } = transformSync(path, readFileSync(join(root, "src", path), "utf8"), {
     target: "es2022",
@@ -25,7 +33,10 @@ for (const path of modules) {
     typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: "rewrite" }
   })
   if (errors.length > 0) throw new Error(`src/${path}: ${errors.map(({ message }) => message).join("\n")}`)
-  const file = join(given, path.replace(/\.tsx?$/, ".js"))
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, code)
+  write(path.replace(/\.tsx?$/, ".js"), code)
+}
+
+for (const [path, target] of Object.entries(forwarded)) {
+  if (!modules.includes(`${target}.ts`)) throw new Error(`dist/${path}.js needs src/${target}.ts, which is missing.`)
+  write(`${path}.js`, forwarderOf(path))
 }

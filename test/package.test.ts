@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
-import { join } from "node:path"
+import { join, posix } from "node:path"
 import { fileURLToPath } from "node:url"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { version } from "../src/programs/Version.ts"
@@ -13,8 +13,10 @@ const program = JSON.parse(read("program/package.json"))
 
 describe("the packages", () => {
   it("export each layer under its own path", () => {
-    const layers = [...read("src/layers/index.ts").matchAll(/export \* as (\w+) from "\.\/(.+)\.ts"/g)]
-    const wanted = layers.map(([, name, path]): [string, unknown] => [`./layers/${name}`, `./dist/layers/${path}.js`])
+    const layers = [...read("src/layers/index.ts").matchAll(/export \* as (\w+) from "(.+)\.ts"/g)]
+    const wanted = layers.map((
+      [, name, path]
+    ): [string, unknown] => [`./layers/${name}`, `./${posix.join("dist/layers", path)}.js`])
     const exported = Object.entries(library.exports).filter(([path]) => path.startsWith("./layers/"))
     assert.deepStrictEqual(exported.sort(), wanted.sort())
   })

@@ -1,5 +1,5 @@
 /** Finds problems that block a release. Each is reported in a sentence that says what to do. */
-import { moduleOf } from "../entryPoints.js"
+import { forwarded, moduleOf } from "../entryPoints.js"
 
 /** @param {string} changelog @param {string} heading a version, or `Unreleased` */
 export const sectionOf = (changelog, heading) =>
@@ -34,14 +34,15 @@ const program =
  */
 export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, tracked) => {
   /** @param {string} path */
-  const isCompiled = (path) =>
-    path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts"))
+  const isCompiled = (path) => {
+    const [, module] = /^dist\/(.*?)\.(?:js|d\.ts)$/.exec(path) ?? []
+    return module !== undefined && tracked.has(`src/${forwarded[module] ?? module}.ts`)
+  }
   /** @param {string} path */
   const belongs = (path) =>
     path === "LICENSE" || [page, lab, inspector, tab, commonjs].some((bundle) => bundle.test(path)) || (directory === ""
       ? tracked.has(path) || program.test(path) || isCompiled(path)
-      : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz"
-        || (path.startsWith("dist/web/shell/") && isCompiled(path)))
+      : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz")
   const modules = Object.values(exports).map(moduleOf).flatMap((path) =>
     path.includes("*") ? [] : [path, path.replace(/js$/, "d.ts")]
   )

@@ -46,15 +46,20 @@ const sources = (root: string, folder: string): ReadonlyArray<string> =>
   filesIn(join(root, "src", folder)).filter((path) => path.endsWith(".ts"))
     .map((path) => readFileSync(join(root, "src", folder, path), "utf8").replace(/^\s*(?:\/\/|\/?\*).*$/gm, ""))
 
+/** Releases up to 0.5.0 have the event relay in `src/layers`. */
+const layerSources = (root: string): ReadonlyArray<string> =>
+  ["layers", "showcase/eventrelay"].filter((folder) => existsSync(join(root, "src", folder)))
+    .flatMap((folder) => sources(root, folder))
+
 const routes = (root: string): ReadonlyArray<string> =>
-  sources(root, "layers").flatMap((
+  layerSources(root).flatMap((
     text
   ) => [...text.matchAll(/HttpRouter\.(get|post|put|patch|del)\(\s*(?:[\w.]+,\s*)?"(.+?)"/g)])
     .map(([, method, path]) => `${method === "del" ? "DELETE" : method!.toUpperCase()} ${path}`)
 
 /** Most metrics appear in `/metrics` only after their first event, so their names are read from the code. */
 const metrics = (root: string): ReadonlyArray<string> =>
-  [...sources(root, "layers"), ...sources(root, "services")].filter((text) => text.includes("Metric."))
+  [...layerSources(root), ...sources(root, "services")].filter((text) => text.includes("Metric."))
     .flatMap((text) => [...text.matchAll(/\b(counter|gauge|histogram)\(\s*"(\w+)"/g)])
     .map(([, kind, name]) =>
       `${name!.startsWith("hostless_") ? name : `hostless_${name}${kind === "counter" ? "_total" : ""}`} ${kind}`

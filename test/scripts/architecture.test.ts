@@ -6,7 +6,7 @@ import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
 
-const project = fileURLToPath(new URL("..", import.meta.url))
+const project = fileURLToPath(new URL("../..", import.meta.url))
 
 let root: string
 beforeEach(() => {

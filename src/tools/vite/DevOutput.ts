@@ -10,7 +10,7 @@ import type { Problem, ReportOf } from "../../protocol/DevChannel.ts"
 type Place = Required<NonNullable<ErrorPayload["err"]["loc"]>>
 
 /** A linked copy of hostless is not in node_modules. */
-const library = fileURLToPath(new URL("..", import.meta.url))
+const library = fileURLToPath(new URL("../..", import.meta.url))
 const linesAround = 2
 const widthMax = 200
 

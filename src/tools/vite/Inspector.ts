@@ -16,7 +16,7 @@ import type { DevSession } from "./DevSession.ts"
 
 /** QR codes, from the copy of `qrcode` that built sites use. A project need not have installed that package. */
 const loadQrLibrary = async (): Promise<typeof Library> =>
-  (await import(/* @vite-ignore */ new URL("../../dist/tab/qr/qrcode.js", import.meta.url).href)).default
+  (await import(/* @vite-ignore */ new URL("../../../dist/tab/qr/qrcode.js", import.meta.url).href)).default
 
 const qrMargin = 2
 
@@ -44,7 +44,10 @@ const lookEveryMs = 100
 /** Vite's client runs before the app in every page, also if a framework has written the HTML. */
 export const withFrameModule = (code: string, id: string): { readonly code: string; readonly map: null } | null => {
   if (!/vite[^/]*\/dist\/client\/client\.mjs(?:\?|$)/.test(id)) return null
-  const file = new URL(`../client/frame/InspectedFrame${extname(fileURLToPath(import.meta.url))}`, import.meta.url)
+  const file = new URL(
+    `../../browser/client/frame/InspectedFrame${extname(fileURLToPath(import.meta.url))}`,
+    import.meta.url
+  )
   return { code: `${code}\nimport ${JSON.stringify(normalizePath(fileURLToPath(file)))}\n`, map: null }
 }
 

@@ -15,7 +15,7 @@ import type * as Vite from "../../../src/tools/vite/index.ts"
 import { notebook } from "../../layers/host/actions/notebook.ts"
 import { findChromium, launch } from "./chromium.ts"
 
-const at = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
+const at = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
 const built = <A>(path: string): Promise<A> => import(pathToFileURL(at(`dist/${path}`)).href)
 
 const project = (): string => {

@@ -47,8 +47,7 @@ const project = (): string => {
   const source = readFileSync(new URL("../../layers/host/actions/notebook.ts", import.meta.url), "utf8")
   const imported = `import { notebook } from "./notebook.mjs"`
   return projectWith({
-    "notebook.mjs":
-      transformSync(source.replace("../../../src/games/Game.ts", "hostless/games"), { loader: "ts" }).code,
+    "notebook.mjs": transformSync(source.replace(/[./]+src\/games\/Game\.ts/, "hostless/games"), { loader: "ts" }).code,
     "tick.mjs": `${imported}\nexport default notebook("tick")`,
     "committed.mjs": `${imported}\nexport default notebook("committed")`,
     "checkpoints.mjs": `import { Schema } from "effect"

@@ -5,7 +5,7 @@ import { translatorOf } from "../../../src/browser/web/page/debug/translate.ts"
 import { describeTiming, descriptions } from "../../../src/core/diagnosis/trace/Words.ts"
 import { played, scenarioOf } from "./probes.ts"
 
-const literals = ["app/debug/DebugPanel", "app/debug/LiveDiagram", "diagram/Story", "diagram/DiagramView"].flatMap((
+const literals = ["page/debug/DebugPanel", "page/debug/LiveDiagram", "diagram/Story", "diagram/DiagramView"].flatMap((
   file
 ) =>
   readFileSync(`src/browser/web/${file}.tsx`, "utf8").match(/translate\([^)]*\)/g)!.flatMap((call) =>

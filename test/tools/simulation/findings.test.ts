@@ -57,7 +57,7 @@ it("the tests that the findings name exist, and run in CI", async () => {
   const named = findings.flatMap(({ tests }) => tests)
   const titles = new Map<string, ReadonlyArray<string>>()
   for (const file of new Set(named.map(([one]) => one))) {
-    const url = new URL(`../${file}`, import.meta.url)
+    const url = new URL(`../../${file}`, import.meta.url)
     if (runsInCi(file) && existsSync(url)) titles.set(file, await titlesIn(readFileSync(url, "utf8")))
   }
   const missing = named.filter(([file, title]) => titles.get(file)?.includes(title) !== true)

@@ -12,7 +12,7 @@ import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { equals, ref } from "../../../protocol/Reign.ts"
 import { bucketCount, type Mark, SleepMessage } from "../../../protocol/Sleeper.ts"
-import { SeatError } from "../../../services/clients/GameClient.ts"
+import { type Client, SeatError } from "../../../services/clients/GameClient.ts"
 import { Election, type ElectionService } from "../../../services/Election.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Replica, type ReplicaService } from "../../../services/host/Replica.ts"
@@ -21,7 +21,6 @@ import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { errand, every, organ, runner } from "../../../services/node/Organs.ts"
 import { Journal, type JournalService } from "../../../services/storage/Journal.ts"
 import { Sleeping } from "../../../services/storage/Sleeping.ts"
-import type { Rooms } from "../../clients/RoomAccess.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import type { Hooks } from "../ticking/HostContext.ts"
 import { SleepHooks } from "../ticking/SleepHooks.ts"
@@ -189,7 +188,7 @@ class Watchers {
   }
 
   /** The replica as clients use it. */
-  replica(replica: ReplicaService): ReplicaService & Pick<Rooms, "barred"> {
+  replica(replica: ReplicaService): ReplicaService & Pick<Client, "barred"> {
     const { update } = Complete.ofReplica(replica)
     return {
       ...replica,

@@ -41,7 +41,7 @@ const headers = {
 }
 
 /** Where the page is, relative to the bundled program, and to the compiled layers or the sources. */
-const places = ["../inspector/", "../../../dist/inspector/"]
+const places = ["../inspector/", "../../../../dist/inspector/"]
 
 export const failure = (status: number, reason: string, detail: string): Answer => (
   { status, body: JSON.stringify({ _tag: "RoomsError", reason, detail }) }

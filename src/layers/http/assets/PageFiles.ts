@@ -65,7 +65,7 @@ const missingClient = HttpServerResponse.text(
 )
 
 /** Where the browser client is, relative to the bundled program, the compiled layers and the sources. */
-const places = ["../web/", "../../web/", "../../../dist/web/"]
+const places = ["../web/", "../../../web/", "../../../../dist/web/"]
 
 /** Finds the build directory that contains `page`. Returns null if the client is not built. */
 export const built = (page: string): string | null =>

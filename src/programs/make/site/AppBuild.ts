@@ -41,6 +41,7 @@ const modulesFrom = (
 }
 
 const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: Entries) => void): Vite.Plugin => {
+  // The project may have another release than this command, so these are the paths that every release has.
   const library = join(createRequire(file).resolve("hostless"), "..")
   const node: Readonly<Record<string, string>> = game.ordering === "committed"
     ? { worker: join(library, "worker/ownCommitted.js") }

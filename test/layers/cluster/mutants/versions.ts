@@ -33,7 +33,7 @@ const inStory = (lacks: string, scenario: Title, ...edits: Mutant["edits"]): Mut
   { lacks, edits, scenario, caughtBy: /^one history:/ }
 )
 
-const ofRunner = (file: string, from: string, to: string) => edit(`layers/runner/${file}.ts`, from, to)
+const ofRunner = (file: string, from: string, to: string) => edit(`layers/cluster/runner/${file}.ts`, from, to)
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(

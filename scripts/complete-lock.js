@@ -13,7 +13,7 @@ import { fileURLToPath } from "node:url"
 const help = `Usage: node scripts/complete-lock.js [--root DIR]
 
 Adds the platform packages that npm left out of package-lock.json because its registry lacks them, so that "npm ci"
-accepts the file. Run it after "npm install" when "npm run house" asks for it.
+accepts the file. Run it after "npm install" when "npm run architecture" asks for it.
 
   --root DIR  the project to update (default: this one)
   --help      show this help`

@@ -1,7 +1,7 @@
 /** The link check. It reads the built HTML, so it covers navigation, images and anchors too. */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { filesBelow } from "../scripts/sources.js"
+import { filesBelow } from "../scripts/filesBelow.js"
 
 const origin = "https://site.invalid"
 

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { filesBelow } from "../scripts/sources.js"
+import { filesBelow } from "../scripts/filesBelow.js"
 
 export const root = fileURLToPath(new URL("..", import.meta.url))
 /** VitePress's input directory. It is inside site/ because pages import Vue. */

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, test } from "vitest"
-import { filesBelow } from "../scripts/sources.js"
+import { filesBelow } from "../scripts/filesBelow.js"
 import { documents, root } from "../site/documents.js"
 
 const read = (path: string): string => readFileSync(join(root, path), "utf8")

@@ -1,7 +1,7 @@
 /** The sidebars. A page goes into the first group that matches it, and the last group matches everything. */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { filesBelow } from "../../scripts/sources.js"
+import { filesBelow } from "../../scripts/filesBelow.js"
 import { staged } from "../documents.js"
 
 /** @param {Array<string>} names */

@@ -10,7 +10,7 @@ const project = fileURLToPath(new URL("../..", import.meta.url))
 
 let root: string
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), "hostless-house-"))
+  root = mkdtempSync(join(tmpdir(), "hostless-architecture-"))
 })
 afterEach(() => rmSync(root, { recursive: true, force: true }))
 
@@ -26,121 +26,150 @@ const check = (files: Record<string, string>) => {
   write(files)
   const { status, stderr, stdout } = spawnSync(
     process.execPath,
-    [join(project, "scripts/check-house.js"), "--root", root],
+    [join(project, "scripts/architecture/check.js"), "--root", root],
     { encoding: "utf8" }
   )
   assert.strictEqual(stderr, "")
   const lines = stdout.trimEnd().split("\n").slice(0, -1)
-  return { status, told: lines.map((line) => line.slice(0, line.indexOf(": "))), text: stdout }
+  return { status, found: lines.map((line) => line.slice(0, line.indexOf(": "))), text: stdout }
 }
 
 /** The tree has exactly these violations. */
-const expectTold = (files: Record<string, string>, told: ReadonlyArray<string>): void => {
+const expectViolations = (files: Record<string, string>, found: ReadonlyArray<string>): void => {
   const result = check(files)
-  assert.deepStrictEqual(result.told, told, result.text)
-  assert.strictEqual(result.status, told.length === 0 ? 0 : 1)
+  assert.deepStrictEqual(result.found, found, result.text)
+  assert.strictEqual(result.status, found.length === 0 ? 0 : 1)
 }
 
 describe("import rules", () => {
   const order = ["protocol", "core", "games", "services", "layers", "programs"]
-  /** Use a folder from the lowest level of src/layers. */
-  const homeOf = (room: string): string => room === "layers" ? "layers/queues" : `${room}/any`
-  const each = Object.fromEntries([...order, "web"].map((room) => [`src/${homeOf(room)}/A.ts`, "export const a = 1\n"]))
+  /** Use a folder from the lowest group of src/layers. */
+  const folderOf = (module: string): string =>
+    ({ core: "core/data", layers: "layers/network", web: "browser/web" })[module] ?? `${module}/any`
+  const each = Object.fromEntries(
+    [...order, "web"].map((module) => [`src/${folderOf(module)}/A.ts`, "export const a = 1\n"])
+  )
 
   it("imports go only downwards", () => {
     const files = { ...each }
-    const told: Array<string> = []
+    const found: Array<string> = []
     for (const [above, importer] of order.entries()) {
-      files[`src/${homeOf(importer)}/B.ts`] = order
-        .map((room) => `import { a } from "../../${homeOf(room)}/A.ts"\n`).join("")
+      files[`src/${folderOf(importer)}/B.ts`] = order
+        .map((module) => `import { a } from "../../${folderOf(module)}/A.ts"\n`).join("")
       for (const below of order.keys()) {
-        if (below > above) told.push(`src/${homeOf(importer)}/B.ts:${below + 1} imports`)
+        if (below > above) found.push(`src/${folderOf(importer)}/B.ts:${below + 1} imports`)
       }
     }
-    expectTold(files, told.sort())
+    expectViolations(files, found.sort())
   })
 
   it("web may import protocol, core, games and services, and index.ts may import anything", () => {
     const all = [...order, "web"]
-    expectTold({
+    expectViolations({
       ...each,
-      "src/index.ts": all.map((room) => `export * from "./${homeOf(room)}/A.ts"\n`).join(""),
-      "src/web/any/B.tsx": all.map((room) => `import { a } from "../../${homeOf(room)}/A.ts"\n`).join(""),
-      "src/layers/queues/C.ts": "import { a } from \"../../web/any/A.ts\"\n"
-    }, ["src/layers/queues/C.ts:1 imports", "src/web/any/B.tsx:5 imports", "src/web/any/B.tsx:6 imports"])
+      "src/index.ts": all.map((module) => `export * from "./${folderOf(module)}/A.ts"\n`).join(""),
+      "src/browser/web/B.tsx": all.map((module) => `import { a } from "../../${folderOf(module)}/A.ts"\n`).join(""),
+      "src/layers/network/C.ts": "import { a } from \"../../browser/web/A.ts\"\n"
+    }, ["src/browser/web/B.tsx:5 imports", "src/browser/web/B.tsx:6 imports", "src/layers/network/C.ts:1 imports"])
   })
 
   it("the built-in page may import the public client, but none of its internals", () => {
-    const modules = ["client/index", "client/Client", "client/tab/Slots", "core/client/session/Step", "webrtc/Clock"]
-    expectTold({
+    const modules = [
+      "browser/client/index",
+      "browser/client/Client",
+      "browser/client/tab/Slots",
+      "core/client/session/Step",
+      "browser/webrtc/Clock"
+    ]
+    expectViolations({
       ...Object.fromEntries(modules.map((name) => [`src/${name}.ts`, "export const a = 1\n"])),
-      "src/web/app/B.tsx": modules.map((name) => `import type { a } from "../../${name}.ts"\n`).join("")
-    }, [2, 3, 4, 5].map((line) => `src/web/app/B.tsx:${line} imports`))
+      "src/browser/web/page/B.tsx": modules.map((name) => `import type { a } from "../../../${name}.ts"\n`).join("")
+    }, [2, 3, 4, 5].map((line) => `src/browser/web/page/B.tsx:${line} imports`))
   })
 
   it("layers import only lower levels, and every folder has a level", () => {
-    expectTold({
-      "src/layers/index.ts": "export * as A from \"./udp/A.ts\"\n",
-      "src/layers/udp/A.ts": "export const a = 1\n",
-      "src/layers/links/A.ts": [
-        "import { a } from \"../udp/A.ts\"",
+    expectViolations({
+      "src/layers/index.ts": "export * as A from \"./node/A.ts\"\n",
+      "src/layers/storage/A.ts": [
+        "import { a } from \"../network/udp/A.ts\"",
         "import { b } from \"./B.ts\"",
-        "import { c } from \"../health/A.ts\"",
-        "import type { D } from \"../election/A.ts\""
+        "import { c } from \"../consensus/A.ts\"",
+        "import type { D } from \"../node/A.ts\""
       ].join("\n"),
-      "src/layers/links/deeper/A.ts": "import { a } from \"../A.ts\"\nimport { b } from \"../../raft/A.ts\"\n",
+      "src/layers/storage/deeper/A.ts": "import { a } from \"../A.ts\"\nimport { b } from \"../../host/A.ts\"\n",
       "src/layers/Flat.ts": "",
       "src/layers/cellar/A.ts": ""
     }, [
-      "src/layers/Flat.ts:1 floors",
-      "src/layers/cellar/A.ts:1 floors",
-      "src/layers/links/A.ts:3 floors",
-      "src/layers/links/A.ts:4 floors",
-      "src/layers/links/deeper/A.ts:2 floors"
+      "src/layers/Flat.ts:1 groups",
+      "src/layers/cellar/A.ts:1 groups",
+      "src/layers/storage/A.ts:3 groups",
+      "src/layers/storage/A.ts:4 groups",
+      "src/layers/storage/deeper/A.ts:2 groups"
+    ])
+  })
+
+  it("the folders of core import only those before them", () => {
+    expectViolations({
+      "src/core/room/A.ts": "import \"../data/A.ts\"\nimport \"../host/A.ts\"\n",
+      "src/core/Loose.ts": ""
+    }, ["src/core/Loose.ts:1 groups", "src/core/room/A.ts:2 groups"])
+  })
+
+  it("the engine does not import the showcase, although two entry points export it", () => {
+    const game = "export { a } from \"../showcase/games/A.ts\"\n"
+    expectViolations({ "src/games/index.ts": game, "src/games/A.ts": game, "src/core/index.ts": game }, [
+      "src/core/index.ts:1 imports",
+      "src/games/A.ts:1 imports"
+    ])
+  })
+
+  it("a file that cannot be parsed is reported", () => {
+    expectViolations({ "src/core/data/A.ts": "import \"../../layers/A.ts\"\nconst = (\n" }, [
+      "src/core/data/A.ts:1 syntax"
     ])
   })
 
   it("every import syntax is checked", () => {
-    expectTold({
-      "src/core/B.ts": [
-        "import \"../layers/A.ts\"",
+    expectViolations({
+      "src/core/data/B.ts": [
+        "import \"../../layers/A.ts\"",
         "import {",
         "  a",
-        "} from '../layers/A.ts'",
-        "import type { A } from \"../layers/A.ts\"",
-        "export { b } from \"../layers/A.ts\"",
-        "export const c = () => import(\"../layers/A.ts\")",
-        "export type D = import(\"../layers/A.ts\").D",
-        "import { own } from \"../index.ts\"",
+        "} from '../../layers/A.ts'",
+        "import type { A } from \"../../layers/A.ts\"",
+        "export { b } from \"../../layers/A.ts\"",
+        "export const c = () => import(\"../../layers/A.ts\")",
+        "export type D = import(\"../../layers/A.ts\").D",
+        "import { own } from \"../../index.ts\"",
         "import { self } from \"hostless/layers\"",
-        "import { outside } from \"../../test/A.ts\""
+        "import { outside } from \"../../../test/A.ts\""
       ].join("\n")
-    }, [1, 4, 5, 6, 7, 8, 9, 10, 11].map((line) => `src/core/B.ts:${line} imports`))
+    }, [1, 4, 5, 6, 7, 8, 9, 10, 11].map((line) => `src/core/data/B.ts:${line} imports`))
   })
 
   it("comments, strings, templates and regular expressions are ignored", () => {
-    expectTold({
-      "src/core/B.ts": [
-        "// import \"../layers/A.ts\"",
-        "/* import \"../layers/A.ts\" */ const quote = /[\"'`/]/",
-        "const text = 'import \"../layers/A.ts\"'",
-        "const template = `${`from \"../layers/A.ts\" ${{ a: \"}\" }}`} from \"../layers/A.ts\"`",
+    expectViolations({
+      "src/core/data/B.ts": [
+        "// import \"../../layers/A.ts\"",
+        "/* import \"../../layers/A.ts\" */ const quote = /[\"'`/]/",
+        "const text = 'import \"../../layers/A.ts\"'",
+        "const template = `${`from \"../../layers/A.ts\" ${{ a: \"}\" }}`} from \"../../layers/A.ts\"`",
         "const half = 4 / 2 // \" /",
-        "import { a } from \"../layers/A.ts\""
+        "import { a } from \"../../layers/A.ts\""
       ].join("\n")
-    }, ["src/core/B.ts:6 imports"])
+    }, ["src/core/data/B.ts:6 imports"])
   })
 
   it("src has only the listed folders", () => {
-    expectTold({ "src/extra/A.ts": "", "src/main.ts": "" }, ["src/extra/A.ts:1 imports", "src/main.ts:1 imports"])
+    expectViolations({ "src/extra/A.ts": "", "src/main.ts": "" }, ["src/extra/A.ts:1 imports", "src/main.ts:1 imports"])
   })
 })
 
 it("layers do not fork unsupervised fibers", () => {
-  const text = "// forkScoped\nyield* Effect.forkScoped(effect)\nEffect.fork(effect)\nfork(effect)\n"
-  expectTold({ "src/layers/queues/A.ts": text, "src/services/A.ts": text }, [
-    "src/layers/queues/A.ts:2 organs",
-    "src/layers/queues/A.ts:3 organs"
+  const text = "// forkScoped\nEffect.forkScoped(effect)\nEffect.fork(effect)\nfork(effect)\n"
+  expectViolations({ "src/layers/network/A.ts": text, "src/services/A.ts": text }, [
+    "src/layers/network/A.ts:2 fibers",
+    "src/layers/network/A.ts:3 fibers"
   ])
 })
 
@@ -152,9 +181,13 @@ it("Node's sockets are used only through guards", () => {
     "import * as Net from \"node:net\"",
     ""
   ].join("\n")
-  expectTold({ "src/layers/udp/A.ts": text, "src/layers/sockets/B.ts": text, "src/programs/C.ts": text }, [
-    "src/layers/udp/A.ts:3 sockets",
-    "src/layers/udp/A.ts:4 sockets",
+  expectViolations({
+    "src/layers/network/udp/A.ts": text,
+    "src/layers/network/sockets/B.ts": text,
+    "src/programs/C.ts": text
+  }, [
+    "src/layers/network/udp/A.ts:3 sockets",
+    "src/layers/network/udp/A.ts:4 sockets",
     "src/programs/C.ts:3 sockets",
     "src/programs/C.ts:4 sockets"
   ])
@@ -162,18 +195,19 @@ it("Node's sockets are used only through guards", () => {
 
 it("tests are never retried", () => {
   const text = "describe(\"it\", { retry: 2, timeout: 1 }, () => {})\n// retry: 2\nconst Retry = { retry: 0 }\n"
-  expectTold({ "test/A.test.ts": text, "src/core/A.ts": text }, ["test/A.test.ts:1 retries"])
+  expectViolations({ "test/A.test.ts": text, "src/core/data/A.ts": text }, ["test/A.test.ts:1 retries"])
 })
 
 it("no test sets a shorter timeout than its project's", () => {
   const text = "it(\"a\", { timeout: 30_000 }, () => {})\nit(\"b\", { timeout: 600_000 }, () => {})\n"
-  expectTold({ "test/A.test.ts": text }, ["test/A.test.ts:1 hurries"])
+  expectViolations({ "test/A.test.ts": text }, ["test/A.test.ts:1 timeouts"])
 })
 
 it("bench may import src, but not the reverse", () => {
-  expectTold({
-    "bench/Study.ts": "import * as main from \"../src/programs/main.ts\"\nimport { a } from \"../src/core/A.ts\"\n",
-    "src/core/A.ts": "export const a = 1\n",
+  expectViolations({
+    "bench/Study.ts":
+      "import * as main from \"../src/programs/main.ts\"\nimport { a } from \"../src/core/data/A.ts\"\n",
+    "src/core/data/A.ts": "export const a = 1\n",
     "src/programs/main.ts": "import * as Study from \"../../bench/Study.ts\"\n"
   }, ["src/programs/main.ts:1 imports"])
 })
@@ -186,53 +220,55 @@ it("node: modules are used only in Node code, and Effect is not used in core", (
     "import type { Socket } from \"node:net\"",
     "import { type Chunk } from \"effect/Chunk\""
   ].join("\n")
-  expectTold({
-    "src/core/A.ts": text,
+  expectViolations({
+    "src/core/data/A.ts": text,
     "src/services/A.ts": text,
-    "src/layers/queues/A.ts": text,
+    "src/layers/network/A.ts": text,
     "src/programs/A.ts": text
   }, [
-    "src/core/A.ts:1 packages",
-    "src/core/A.ts:2 packages",
-    "src/core/A.ts:5 packages",
+    "src/core/data/A.ts:1 packages",
+    "src/core/data/A.ts:2 packages",
+    "src/core/data/A.ts:5 packages",
     "src/services/A.ts:1 packages"
   ])
 })
 
 it("vague file names are rejected", () => {
-  expectTold({
-    "src/core/utils/A.ts": "",
-    "src/core/utils/B.ts": "",
-    "src/layers/queues/Helpers.ts": "",
+  expectViolations({
+    "src/core/data/utils/A.ts": "",
+    "src/core/data/utils/B.ts": "",
+    "src/layers/network/Helpers.ts": "",
     "test/common.test.ts": "",
     "bench/misc.json": "{}",
-    "src/core/CommonPrefix.ts": ""
+    "src/core/data/CommonPrefix.ts": ""
   }, [
     "bench/misc.json:1 names",
-    "src/core/utils:1 names",
-    "src/layers/queues/Helpers.ts:1 names",
+    "src/core/data/utils:1 names",
+    "src/layers/network/Helpers.ts:1 names",
     "test/common.test.ts:1 names"
   ])
 })
 
 it("runMain is used only in programs", () => {
   const text = "// runMain is for programs\nNodeRuntime.runMain(program)\n"
-  expectTold({ "src/programs/main.ts": text, "src/layers/queues/A.ts": text }, ["src/layers/queues/A.ts:2 run-main"])
+  expectViolations({ "src/programs/main.ts": text, "src/layers/network/A.ts": text }, [
+    "src/layers/network/A.ts:2 run-main"
+  ])
 })
 
 it("barrel files exist only at entry points", () => {
   const text = "export * from \"./A.ts\"\nexport * as A from \"./A.ts\"\nexport { a } from \"./A.ts\"\n"
-  expectTold({
+  expectViolations({
     "src/index.ts": text,
     "src/core/index.ts": text,
     "src/core/raft/index.ts": text,
-    "src/core/All.ts": text,
+    "src/core/data/All.ts": text,
     "src/A.ts": "",
-    "src/core/A.ts": ""
+    "src/core/data/A.ts": ""
   }, [
     "src/A.ts:1 imports",
-    "src/core/All.ts:1 barrels",
-    "src/core/All.ts:2 barrels",
+    "src/core/data/All.ts:1 barrels",
+    "src/core/data/All.ts:2 barrels",
     "src/core/raft/index.ts:1 barrels",
     "src/core/raft/index.ts:2 barrels"
   ])
@@ -240,27 +276,28 @@ it("barrel files exist only at entry points", () => {
 
 it("a name is public only if it is listed", () => {
   const exports = {
-    "../core": "./dist/core/index.js",
+    "./core": "./dist/core/index.js",
     "./services/Path": "./dist/services/Path.js",
     "./services/*": "./dist/services/*.js"
   }
-  expectTold({
+  expectViolations({
     "package.json": JSON.stringify({ exports }),
-    "public-names.txt": "# Names\nsrc/core/Whole.ts listed\nsrc/services/Path.ts Listed\nsrc/services/Path.ts gone\n",
+    "public-names.txt":
+      "# Names\nsrc/core/data/Whole.ts listed\nsrc/services/Path.ts Listed\nsrc/services/Path.ts gone\n",
     "src/core/index.ts": [
-      "export * as Whole from \"./Whole.ts\"",
+      "export * as Whole from \"./data/Whole.ts\"",
       "export { named } from \"./Part.ts\"",
       "export * from \"./Part.ts\"",
       "export type * from \"./Part.ts\""
     ].join("\n"),
-    "src/core/Part.ts": "export const named = 1\nexport const internal = 2\n",
-    "src/core/Whole.ts": "export const listed = 1\nexport function* added() {}\n// export const comment = 1\n",
+    "src/core/data/Part.ts": "export const named = 1\nexport const internal = 2\n",
+    "src/core/data/Whole.ts": "export const listed = 1\nexport function* added() {}\n// export const comment = 1\n",
     "src/services/Path.ts": "export interface Listed {}\nexport {\n  type Listed as Renamed\n}\nexport default 1\n",
     "src/services/Private.ts": "export const internal = 1\n"
   }, [
     "package.json:1 public",
     "public-names.txt:4 public",
-    "src/core/Whole.ts:2 public",
+    "src/core/data/Whole.ts:2 public",
     "src/core/index.ts:3 public",
     "src/core/index.ts:4 public",
     "src/services/Path.ts:2 public",
@@ -270,23 +307,23 @@ it("a name is public only if it is listed", () => {
 
 it("no marks of unfinished work", () => {
   const marks = ["TODO", "FIXME", "XXX"]
-  expectTold({
-    "src/core/A.ts": marks.map((mark) => `// ${mark}: later\n`).join(""),
-    "src/web/app/style.css": `/* ${marks[0]} */`,
+  expectViolations({
+    "src/core/data/A.ts": marks.map((mark) => `// ${mark}: later\n`).join(""),
+    "src/browser/web/page/style.css": `/* ${marks[0]} */`,
     "bench/A.ts": `// ${marks[0]}`,
     "test/A.ts": `// ${marks[0]}`
   }, [
     "bench/A.ts:1 marks",
-    "src/core/A.ts:1 marks",
-    "src/core/A.ts:2 marks",
-    "src/core/A.ts:3 marks",
-    "src/web/app/style.css:1 marks"
+    "src/browser/web/page/style.css:1 marks",
+    "src/core/data/A.ts:1 marks",
+    "src/core/data/A.ts:2 marks",
+    "src/core/data/A.ts:3 marks"
   ])
 })
 
 it("games use multiplication instead of the power operator", () => {
   const text = "/** x ** 2 */\nexport const square = (x: number) => x ** 2\n"
-  expectTold({ "src/games/A.ts": text, "src/web/A.ts": text }, ["src/games/A.ts:2 arithmetic"])
+  expectViolations({ "src/games/A.ts": text, "src/browser/web/A.ts": text }, ["src/games/A.ts:2 arithmetic"])
 })
 
 it("disabling a lint or type rule needs a reason", () => {
@@ -303,8 +340,13 @@ it("disabling a lint or type rule needs a reason", () => {
     "// @ts-expect-error a string is not a number",
     "export const e = \"@ts-ignore\""
   ].join("\n")
-  const told = ["bench/A.ts:1 reasons", "bench/A.ts:8 reasons", "src/core/A.ts:1 reasons", "src/core/A.ts:8 reasons"]
-  expectTold({ "bench/A.ts": text, "src/core/A.ts": text, "test/A.ts": text }, told)
+  const found = [
+    "bench/A.ts:1 reasons",
+    "bench/A.ts:8 reasons",
+    "src/core/data/A.ts:1 reasons",
+    "src/core/data/A.ts:8 reasons"
+  ]
+  expectViolations({ "bench/A.ts": text, "src/core/data/A.ts": text, "test/A.ts": text }, found)
 })
 
 describe("the lock file", () => {
@@ -313,11 +355,11 @@ describe("the lock file", () => {
   })
 
   it("has one copy of packages compared by reference, and no registry URLs", () => {
-    expectTold(
+    expectViolations(
       lock({ "": {}, "node_modules/effect": {}, "node_modules/b": {}, "node_modules/a/node_modules/b": {} }),
       []
     )
-    expectTold(
+    expectViolations(
       lock({
         "node_modules/a/node_modules/effect": {},
         "node_modules/effect": { resolved: "https://example.org/effect.tgz" }
@@ -345,7 +387,7 @@ describe("the lock file", () => {
         optionalDependencies: Object.fromEntries(names.map((name) => [name, version]))
       }
     }
-    expectTold(lock(before), ["package-lock.json:19 lock"])
+    expectViolations(lock(before), ["package-lock.json:19 lock"])
     const complete = () =>
       spawnSync(process.execPath, [join(project, "scripts/complete-lock.js"), "--root", root], { encoding: "utf8" })
     assert.strictEqual(complete().stdout, "3 packages added to package-lock.json.\n")
@@ -372,7 +414,7 @@ describe("the lock file", () => {
         }
       }
     })
-    expectTold({}, [])
+    expectViolations({}, [])
     assert.strictEqual(complete().stdout, "0 packages added to package-lock.json.\n")
   })
 })
@@ -391,7 +433,7 @@ it("the linter bans global clocks, randomness and output in code that runs in vi
   const text = `export const all = [\n${banned.map((each) => `  ${each}`).join(",\n")}\n]\n`
   write({
     "src/core/A.ts": text,
-    "src/layers/queues/A.ts": text,
+    "src/layers/network/A.ts": text,
     "src/games/A.ts": "export const x = Math.hypot(3, 4)\n"
   })
   copyFileSync(join(project, ".oxlintrc.json"), join(root, ".oxlintrc.json"))
@@ -400,9 +442,9 @@ it("the linter bans global clocks, randomness and output in code that runs in vi
     [join(project, "node_modules/oxlint/bin/oxlint"), "--deny-warnings", "--format=unix", "src"],
     { cwd: root, encoding: "utf8" }
   )
-  const told = stdout.split("\n").flatMap((line) => /src\/\w+\/A\.ts:\d+/.exec(line)?.[0] ?? [])
+  const found = stdout.split("\n").flatMap((line) => /src\/\w+\/A\.ts:\d+/.exec(line)?.[0] ?? [])
   assert.deepStrictEqual(
-    [...new Set(told)].sort(),
+    [...new Set(found)].sort(),
     [...banned.map((_, index) => `src/core/A.ts:${index + 2}`), "src/games/A.ts:1"],
     stdout
   )
@@ -410,16 +452,16 @@ it("the linter bans global clocks, randomness and output in code that runs in vi
 })
 
 describe("documents", () => {
-  const there = { "src/core/A.ts": "", "test/core/A.test.ts": "" }
+  const there = { "src/games/A.ts": "", "test/core/A.test.ts": "" }
 
   it("mention only existing files and folders, in code and in links", () => {
-    expectTold({
+    expectViolations({
       ...there,
       "README.md":
-        "# src/gone/A.ts is no code\n\n`src/core/A.ts`, `src/core/`, [A](src/core/A.ts#a)\n\n[B](src/core/B.ts)\n",
+        "# src/gone/A.ts is no code\n\n`src/games/A.ts`, `src/games/`, [A](src/games/A.ts#a)\n\n[B](src/games/B.ts)\n",
       "docs/architecture/walks.md": [
-        "`src/core/A.ts` (`step`), `src/core/B.ts` and `see test/core/B.test.ts`",
-        "`test/*/A.test.ts`, `test/*/B.test.ts`, `src/core/<Name>.ts`, `hostless/src/x`, `https://a.b/src/x`",
+        "`src/games/A.ts` (`step`), `src/games/B.ts` and `see test/core/B.test.ts`",
+        "`test/*/A.test.ts`, `test/*/B.test.ts`, `src/games/<Name>.ts`, `hostless/src/x`, `https://a.b/src/x`",
         "",
         "```",
         "npx vitest run test/core/A.test.ts",
@@ -440,20 +482,22 @@ describe("documents", () => {
   })
 
   it("have diagrams generated from the imports, without transitive arrows", () => {
-    const page = "docs/architecture/floors.md"
+    const page = "docs/architecture/modules.md"
     write({
-      [page]: "# House\n\n<!-- drawn: rooms -->\n<!-- end -->\n\n<!-- drawn: layers -->\nold\n<!-- end -->\n\nEnd.\n",
+      [page]:
+        "# Modules\n\n<!-- drawn: modules -->\n<!-- end -->\n\n<!-- drawn: layers -->\nold\n<!-- end -->\n\nEnd.\n",
       "src/protocol/A.ts": "",
-      "src/core/A.ts": "import type { A } from \"../protocol/A.ts\"\n",
-      "src/layers/index.ts": "export * as A from \"./udp/A.ts\"\n",
-      "src/layers/udp/A.ts": "import { a } from \"../../core/A.ts\"\nimport { b } from \"../../protocol/A.ts\"\n",
-      "src/layers/links/A.ts": "import { a } from \"../udp/A.ts\"\n// import \"../group/A.ts\"\n",
-      "src/layers/group/A.ts": "import { a } from \"../links/A.ts\"\nimport { b } from \"../udp/A.ts\"\n"
+      "src/core/data/A.ts": "import type { A } from \"../../protocol/A.ts\"\n",
+      "src/layers/index.ts": "export * as A from \"./network/A.ts\"\n",
+      "src/layers/network/A.ts":
+        "import { a } from \"../../core/data/A.ts\"\nimport { b } from \"../../protocol/A.ts\"\n",
+      "src/layers/storage/A.ts": "import { a } from \"../network/A.ts\"\n// import \"../host/A.ts\"\n",
+      "src/layers/host/A.ts": "import { a } from \"../storage/A.ts\"\nimport { b } from \"../network/A.ts\"\n"
     })
-    assert.deepStrictEqual(check({}).told, [`${page}:4 drawn`])
+    assert.deepStrictEqual(check({}).found, [`${page}:4 drawn`])
     const { status, stderr } = spawnSync(
       process.execPath,
-      [join(project, "scripts/draw-architecture.js"), "--root", root],
+      [join(project, "scripts/architecture/draw.js"), "--root", root],
       { encoding: "utf8" }
     )
     assert.strictEqual(stderr, "")
@@ -463,18 +507,22 @@ describe("documents", () => {
     assert.deepStrictEqual(arrows, [
       "  core --> protocol",
       "  layers --> core",
-      "  group --> links",
-      "  links --> udp"
+      "  host --> storage",
+      "  storage --> network"
     ])
     assert.include(drawn, "<!-- end -->\n\nEnd.\n")
-    expectTold({}, [])
-    write({ "src/layers/group/A.ts": "import { b } from \"../udp/A.ts\"\n" })
-    assert.deepStrictEqual(check({}).told, [`${page}:${drawn.split("\n").indexOf("  group --> links") + 1} drawn`])
+    expectViolations({}, [])
+    write({ "src/layers/host/A.ts": "import { b } from \"../network/A.ts\"\n" })
+    assert.deepStrictEqual(check({}).found, [`${page}:${drawn.split("\n").indexOf("  host --> storage") + 1} drawn`])
   })
 })
 
 it("rejects unknown arguments", () => {
-  const { status, stderr } = spawnSync(process.execPath, [join(project, "scripts/check-house.js"), "--roof", root], {
+  const { status, stderr } = spawnSync(process.execPath, [
+    join(project, "scripts/architecture/check.js"),
+    "--roof",
+    root
+  ], {
     encoding: "utf8"
   })
   assert.strictEqual(status, 2)

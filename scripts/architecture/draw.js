@@ -1,13 +1,14 @@
 #!/usr/bin/env node
-/** Draws the import diagrams in docs/architecture from the source code. No dependencies. */
+/** Draws the import diagrams in docs/architecture from the source code. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
-import { dirname, join, posix, resolve } from "node:path"
-import { fileURLToPath } from "node:url"
-import { codeFile, filesBelow, importsOf, sourceOf } from "./sources.js"
+import { join, resolve } from "node:path"
+import { filesBelow } from "../filesBelow.js"
+import { groupAt, isShowcaseExport, moduleAt } from "./imports.js"
+import { codeFile, sourceOf } from "./sources.js"
 
-const help = `Usage: node scripts/draw-architecture.js [--root DIR]
+const help = `Usage: node scripts/architecture/draw.js [--root DIR]
 
-Draws the imports between the modules of src, and between the folders of src/layers, as Mermaid diagrams. Each goes
+Draws the imports between the modules of src, and between the groups of src/layers, as Mermaid diagrams. Each goes
 between its two markers in docs/architecture. Implied arrows are left out: given A → B → C, there is no A → C.
 The architecture check fails if a diagram is out of date.
 
@@ -15,10 +16,7 @@ The architecture check fails if a diagram is out of date.
   --help      show this help`
 
 /** For each diagram, the box that a source file belongs to, or null. @type {Record<string, (path: string) => string | null>} */
-const drawings = {
-  rooms: (path) => path.split("/").length > 2 ? path.split("/")[1] ?? null : null,
-  layers: (path) => /^src\/layers\/([^/]+)\//.exec(path)?.[1] ?? null
-}
+const drawings = { modules: moduleAt, layers: (path) => groupAt("layers", path) }
 
 /**
  * The import graph between boxes, including type-only imports.
@@ -34,9 +32,9 @@ const importGraph = (sources, partOf) => {
     if (part === null) continue
     const taken = all.get(part) ?? new Set()
     all.set(part, taken)
-    for (const { specifier } of importsOf(source)) {
-      if (!specifier.startsWith(".")) continue
-      const other = partOf(posix.normalize(posix.join(posix.dirname(source.path), specifier)))
+    for (const { target } of source.imports) {
+      if (target === null || isShowcaseExport(source.path, target)) continue
+      const other = partOf(target)
       if (other !== null && other !== part) taken.add(other)
     }
   }
@@ -74,14 +72,13 @@ const diagram = (all) => {
 /**
  * The pages with diagrams, each with its current and its expected text.
  * @param {string} root
+ * @param {ReadonlyArray<import("./sources.js").Source>} sources the files of src
  * @returns {Array<{ path: string, text: string, drawn: string }>}
  */
-export const drawn = (root) => {
+export const drawn = (root, sources) => {
   const pages = filesBelow(root, "docs/architecture").filter((path) => path.endsWith(".md"))
     .map((path) => ({ path, text: readFileSync(join(root, path), "utf8") }))
     .filter(({ text }) => text.includes("<!-- drawn: "))
-  if (pages.length === 0) return []
-  const sources = filesBelow(root, "src").filter((path) => codeFile.test(path)).map((path) => sourceOf(root, path))
   return pages.map(({ path, text }) => ({
     path,
     text,
@@ -103,11 +100,12 @@ const main = () => {
     process.exitCode = 2
     return
   }
-  const root = resolve(args[1] ?? join(dirname(fileURLToPath(import.meta.url)), ".."))
-  for (const page of drawn(root)) {
+  const root = resolve(args[1] ?? join(import.meta.dirname, "../.."))
+  const sources = filesBelow(root, "src").filter((path) => codeFile.test(path)).map((path) => sourceOf(root, path))
+  for (const page of drawn(root, sources)) {
     if (page.drawn !== page.text) writeFileSync(join(root, page.path), page.drawn)
     console.log(`${page.path}: ${page.drawn === page.text ? "up to date" : "redrawn"}`)
   }
 }
 
-if (resolve(process.argv[1] ?? "") === fileURLToPath(import.meta.url)) main()
+if (resolve(process.argv[1] ?? "") === import.meta.filename) main()

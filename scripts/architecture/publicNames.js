@@ -3,19 +3,20 @@
  * published whole, by `exports` in package.json or by `export * as`, may export only what public-names.txt lists.
  */
 import { existsSync, readFileSync } from "node:fs"
-import { join, posix } from "node:path"
-import { moduleOf } from "./entryPoints.js"
-import { importsOf, lineAt } from "./sources.js"
+import { join } from "node:path"
+import { moduleOf } from "../entryPoints.js"
+import { moduleAt } from "./imports.js"
+import { lineAt } from "./sources.js"
 
 /**
  * @typedef {import("./sources.js").Source} Source
- * @typedef {{ file: string, line: number, rule: string, text: string }} Violation
+ * @typedef {import("./sources.js").Violation} Violation
  */
 
 const list = "public-names.txt"
 
 /** @param {string} path */
-export const isIndex = (path) => /^src\/(?:[^/]+\/)?index\.ts$/.test(path)
+export const isIndex = (path) => path === "src/index.ts" || path === `src/${moduleAt(path)}/index.ts`
 
 const declaration =
   /^export\s+(?:(?:declare|abstract|async)\s+)*(?:(?:const\s+enum|const|let|var|class|interface|type|enum|namespace|function)[\s*]+([\w$]+)|(default)\b)/gm
@@ -32,8 +33,8 @@ const exportsOf = ({ code }) => [
 /** The modules that an index file publishes as namespaces. @param {Source} index */
 const namespacesOf = (index) => {
   const lines = index.code.split("\n")
-  return importsOf(index).filter(({ line }) => /\*\s*as\b/.test(lines[line - 1] ?? ""))
-    .map(({ specifier }) => posix.join(posix.dirname(index.path), specifier))
+  return index.imports.filter(({ line }) => /\*\s*as\b/.test(lines[line - 1] ?? ""))
+    .flatMap(({ target }) => target ?? [])
 }
 
 /** @param {string} root @param {string} file */

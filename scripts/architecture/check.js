@@ -1,44 +1,34 @@
 #!/usr/bin/env node
-/**
- * The architecture check: project rules that neither the compiler nor the linter enforces. No dependencies.
- */
+/** The architecture check: project rules that neither the compiler nor the linter enforces. */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
-import { dirname, join, posix, resolve } from "node:path"
-import { fileURLToPath } from "node:url"
-import { drawn } from "./draw-architecture.js"
+import { join, posix, resolve } from "node:path"
+import { filesBelow } from "../filesBelow.js"
+import { drawn } from "./draw.js"
+import { checkImports, moduleAt } from "./imports.js"
 import { checkPublicNames, isIndex } from "./publicNames.js"
-import { codeFile, filesBelow, importsOf, lineAt, sourceOf } from "./sources.js"
+import { codeFile, lineAt, sourceOf } from "./sources.js"
 
-const help = `Usage: node scripts/check-house.js [--root DIR]
+const help = `Usage: node scripts/architecture/check.js [--root DIR]
 
 Checks the architecture rules that neither the compiler nor the linter enforces:
 
-  imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
-              client may import protocol, core and games, react only games and client, and vite protocol, core and layers;
-              testkit may import protocol, core and games, and boardgame may also import client and webrtc;
-              server may import protocol, core, games and services, and is open to layers and programs;
-              web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
-              the built-in page (src/browser/web/page) uses the client only through src/browser/client/index.ts;
-              attach may import layers, server and all below them;
-              layers may import client, which the JSON session runs for its players, and worker all that layers may;
-              webrtc imports nothing, and is open to client, services and all that may import services;
-              src imports nothing outside src, and bench may import anything in src
-  floors      every file of src/layers is in a folder, and a folder imports only from lower levels (see the table in
-              scripts/check-house.js)
-  packages    no node: modules in protocol, core, games, services and web; no Effect in core, except types
+  imports     a module of src imports only those that scripts/architecture/imports.js allows, and nothing outside src;
+              the built-in page uses the client only through its index.ts
+  groups      every file of src/core and src/layers is in a group, and a group imports only lower ones
+  packages    no node: modules in code that browsers load; no Effect in core, except types
   names       no directory or file named utils, common, helpers or misc
   run-main    runMain only in src/programs
-  barrels     "export * as" only in src/index.ts and src/*/index.ts
+  barrels     "export * as" only in the index.ts of src or of a module
   public      every public name is listed: no wildcard in the exports of package.json, no plain "export *", and a
               module that is published whole exports only what public-names.txt lists
-  organs      src/layers starts fibers only through services/node/Organs, which supervises them
+  fibers      src/layers starts fibers only through services/node/Organs, which supervises them
   sockets     only src/layers/network/sockets creates Node servers and sockets, because it catches exceptions in listeners
   marks       no TODO, FIXME or XXX in src or bench
-  arithmetic  no ** in src/games: its rounding differs between engines
+  arithmetic  no ** in a game's rules: its rounding differs between engines
   retries     no test is retried: a guarantee that fails one run in three is broken
-  hurries     no test has a shorter timeout than its project, so a busy machine cannot fail it
+  timeouts    no test has a shorter timeout than its project, so a busy machine cannot fail it
   reasons     disabling a lint or type rule in src or bench needs a reason, in that comment or the one before it
-  drawn       the diagrams in docs/architecture match the output of scripts/draw-architecture.js
+  drawn       the diagrams in docs/architecture match the output of scripts/architecture/draw.js
   paths       files that documents link to or name in code (src/…, test/…, bin/…, docs/…, bench/…, .ci/…) exist;
               CHANGELOG.md is exempt
   lock        package-lock.json has one copy of effect, each @effect package, react and phaser, the packages of every
@@ -49,70 +39,6 @@ Prints one line per violation, with its location and a fix. Exits with 1 if ther
   --root DIR  the project to check (default: this one)
   --help      show this help`
 
-/** The other modules that each module of src may import. */
-const mayImport = {
-  protocol: [],
-  core: ["protocol"],
-  games: ["protocol", "core"],
-  webrtc: [],
-  services: ["protocol", "core", "games", "webrtc"],
-  server: ["protocol", "core", "games", "services"],
-  layers: ["protocol", "core", "games", "webrtc", "services", "server", "client"],
-  simulation: ["protocol", "core", "games", "webrtc", "services", "layers"],
-  postgres: ["layers"],
-  testing: ["protocol", "core", "games", "webrtc", "services", "layers"],
-  programs: [
-    "protocol",
-    "core",
-    "games",
-    "webrtc",
-    "services",
-    "layers",
-    "simulation",
-    "web",
-    "client",
-    "vite",
-    "server"
-  ],
-  lab: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web"],
-  client: ["protocol", "core", "games", "webrtc"],
-  worker: ["protocol", "core", "games", "webrtc", "services", "layers", "client"],
-  react: ["games", "client"],
-  boardgame: ["protocol", "core", "games", "webrtc", "client"],
-  testkit: ["protocol", "core", "games"],
-  vite: ["protocol", "core", "layers"],
-  attach: ["protocol", "core", "games", "services", "server", "layers"],
-  web: ["protocol", "core", "games", "webrtc", "services", "client"]
-}
-
-/** The folders of src/layers by level, lowest first. A folder may import only from lower levels. */
-const floors = [
-  ["queues", "sockets"],
-  ["udp", "http"],
-  ["identity", "discovery", "health", "links"],
-  ["raft", "broker", "journal", "webrtc", "assets", "postgres", "backend"],
-  ["group", "faults"],
-  ["election", "ticking"],
-  ["committed"],
-  ["clients"],
-  ["sessions", "sleeping"],
-  ["port", "rooms", "json"],
-  ["inspection"],
-  ["engine", "page", "eventrelay", "meet"],
-  ["cluster"],
-  ["runner", "gateway"],
-  ["virtual"],
-  ["node", "tab"]
-]
-/** @param {string} folder */
-const floorOf = (folder) => floors.findIndex((folders) => folders.includes(folder))
-
-/** The parts of the client that `hostless/client` does not publish. */
-const clientInternals = /^src\/(?:client\/(?!index\.ts$)|core\/(?:client\/session|tab)\/|webrtc\/|services\/)/
-
-/** The modules that run only on Node. */
-const onNode = new Set(["layers", "simulation", "testing", "programs", "vite", "attach"])
-
 /** The directories whose file names are checked. */
 const named = ["src", "test", "bench", "bin", "scripts", "docs"]
 const textFile = /\.(?:[cm]?[jt]s|[jt]sx|css|html|json|md|txt|svg|glsl)$/
@@ -120,8 +46,8 @@ const textFile = /\.(?:[cm]?[jt]s|[jt]sx|css|html|json|md|txt|svg|glsl)$/
 const onlyOnce = /^(?:effect|@effect\/.*|@effect-atom\/.*|react|react-dom|phaser)$/
 
 /**
- * @typedef {{ file: string, line: number, rule: string, text: string }} Violation
  * @typedef {import("./sources.js").Source} Source
+ * @typedef {import("./sources.js").Violation} Violation
  */
 
 /**
@@ -140,101 +66,6 @@ const matches = (source, text, pattern, rule, say) =>
     rule,
     text: say(match)
   }))
-
-/**
- * @param {Source} source
- * @returns {Array<Violation>}
- */
-const checkImports = (source) => {
-  const room = source.parts[1] ?? ""
-  const place = { file: source.path, rule: "imports" }
-  if (source.parts.length === 2) {
-    return room === "index.ts" ? [] : [{
-      ...place,
-      line: 1,
-      text: `only index.ts belongs directly in src: move ${room} into one of ${Object.keys(mayImport).join(", ")}`
-    }]
-  }
-  if (!Object.hasOwn(mayImport, room)) {
-    return [{
-      ...place,
-      line: 1,
-      text: `src has no module named ${room}: use one of ${Object.keys(mayImport).join(", ")}`
-    }]
-  }
-  const allowed = mayImport[/** @type {keyof typeof mayImport} */ (room)]
-  return importsOf(source).flatMap(({ line, specifier, typesOnly }) => {
-    /** @param {string} text @param {string} rule @returns {Array<Violation>} */
-    const violation = (text, rule = "imports") => [{ file: source.path, line, rule, text }]
-    if (/^hostless(?:\/|$)/.test(specifier)) {
-      return violation(`"${specifier}" is this package itself: import the file by its relative path`)
-    }
-    if (!specifier.startsWith(".")) {
-      if (typesOnly) return []
-      if (specifier.startsWith("node:") && !onNode.has(room)) {
-        return violation(`${room} must run anywhere: move the code that needs "${specifier}" to src/layers`, "packages")
-      }
-      return room === "core" && /^(?:effect|@effect\/.*)(?:\/|$)/.test(specifier)
-        ? violation(`core is plain functions: leave "${specifier}" to services and layers`, "packages")
-        : []
-    }
-    const target = posix.normalize(posix.join(posix.dirname(source.path), specifier))
-    if (!target.startsWith("src/")) return violation(`"${specifier}" is outside src: move it into src`)
-    const taken = target.split("/")[1] ?? ""
-    if (room === "layers" && taken === room) return checkFloors(source, line, target)
-    if (source.path.startsWith("src/browser/web/page/") && clientInternals.test(target)) {
-      return violation(
-        `the built-in page may use only what any app can: import src/browser/client/index.ts, not ${target}`
-      )
-    }
-    if (taken === room || allowed.some((name) => name === taken)) return []
-    return violation(
-      Object.hasOwn(mayImport, taken)
-        ? `${room} may not import ${taken} (${room} may import ${
-          allowed.join(", ") || "nothing"
-        }): move the shared code down, or the importer up`
-        : `only users of the package import ${target}: import the file that defines it`
-    )
-  })
-}
-
-/**
- * An import within src/layers must stay in its folder or go to a lower level. src/layers/index.ts may import anything.
- * @param {Source} source
- * @param {number} line
- * @param {string} target
- * @returns {Array<Violation>}
- */
-const checkFloors = (source, line, target) => {
-  const folder = source.parts[2] ?? ""
-  const taken = target.split("/")[2] ?? ""
-  if (source.parts.length === 3 || taken === folder || floorOf(taken) < floorOf(folder)) return []
-  return [{
-    file: source.path,
-    line,
-    rule: "floors",
-    text: `layers/${folder} may not import layers/${taken}, which is not on a lower level. It may import ` +
-      `${floors.slice(0, floorOf(folder)).flat().join(", ") || "nothing"}`
-  }]
-}
-
-/**
- * Every file of src/layers must be in a folder that has a level.
- * @param {Source} source
- * @returns {Array<Violation>}
- */
-const checkFolder = ({ parts, path }) => {
-  if (parts[1] !== "layers" || path === "src/layers/index.ts") return []
-  const folder = parts.length === 3 ? "layers itself" : parts[2] ?? ""
-  return floorOf(folder) >= 0 ? [] : [{
-    file: path,
-    line: 1,
-    rule: "floors",
-    text: `${folder} has no level: use one of ${
-      floors.flat().join(", ")
-    }, or add it to the table in scripts/check-house.js`
-  }]
-}
 
 /**
  * The rules for both src and bench.
@@ -257,20 +88,16 @@ const checkText = (source) => [
  * @param {Source} source
  * @returns {Array<Violation>}
  */
-const checkSockets = (source) => {
-  const lines = source.text.split("\n")
-  return importsOf(source)
-    .filter(({ line, specifier, typesOnly }) =>
-      /^node:(?:net|https?|http2|tls|dgram)$/.test(specifier) && !typesOnly &&
-      !/^import \{ isIP(?:v[46])? \}/.test(lines[line - 1] ?? "")
-    )
+const checkSockets = (source) =>
+  source.imports
+    .filter(({ specifier, typesOnly }) => /^node:(?:net|https?|http2|tls|dgram)$/.test(specifier) && !typesOnly)
+    .filter(({ names }) => !names?.every((name) => /^isIP(?:v[46])?$/.test(name)))
     .map(({ line }) => ({
       file: source.path,
       line,
       rule: "sockets",
-      text: "an exception in a listener would crash the process: create the socket with layers/sockets/Guarded"
+      text: "an exception in a listener would crash the process: create the socket with layers/network/sockets/Guarded"
     }))
-}
 
 /**
  * The rules for src only.
@@ -279,9 +106,10 @@ const checkSockets = (source) => {
  */
 const checkSource = (source) => {
   const isCode = codeFile.test(source.path)
+  const module = moduleAt(source.path) ?? ""
   return [
-    ...(isCode ? [...checkImports(source), ...checkFolder(source)] : []),
-    ...(isCode && source.parts[1] !== "programs"
+    ...(isCode ? checkImports(source) : []),
+    ...(isCode && module !== "programs"
       ? matches(
         source,
         source.code,
@@ -296,21 +124,21 @@ const checkSource = (source) => {
         source.code,
         /\bexport\s+(?:type\s+)?\*/g,
         "barrels",
-        () => "no barrel here: export by name, or from src/index.ts or src/*/index.ts"
+        () => "no barrel here: export by name, or from a module's index.ts"
       )
       : []),
-    ...(isCode && source.parts[1] === "layers"
+    ...(isCode && ["layers", "showcase/eventrelay"].includes(module)
       ? matches(
         source,
         source.code,
         /\b(?:forkScoped|forkDaemon|forkIn|runFork|makeRuntime|Effect\.fork)\b/g,
-        "organs",
+        "fibers",
         (match) =>
           `${match[0]}: this fiber could fail unnoticed; start it as a supervised fiber with services/node/Organs`
       )
       : []),
-    ...(isCode && source.parts[2] !== "sockets" ? checkSockets(source) : []),
-    ...(isCode && source.parts[1] === "games"
+    ...(isCode && !source.path.startsWith("src/layers/network/sockets/") ? checkSockets(source) : []),
+    ...(isCode && ["games", "showcase/games"].includes(module)
       ? matches(
         source,
         source.code,
@@ -357,16 +185,17 @@ const checkReasons = (source) => {
 
 /**
  * @param {string} root
+ * @param {ReadonlyArray<Source>} sources
  * @returns {Array<Violation>}
  */
-const checkDrawn = (root) =>
-  drawn(root).filter((page) => page.drawn !== page.text).map(({ drawn, path, text }) => {
+const checkDrawn = (root, sources) =>
+  drawn(root, sources).filter((page) => page.drawn !== page.text).map(({ drawn, path, text }) => {
     const lines = drawn.split("\n")
     return {
       file: path,
       line: text.split("\n").findIndex((line, index) => line !== lines[index]) + 1,
       rule: "drawn",
-      text: "the diagram is out of date: run node scripts/draw-architecture.js"
+      text: "the diagram is out of date: run node scripts/architecture/draw.js"
     }
   })
 
@@ -467,6 +296,9 @@ const check = (root) => {
   const sources = files.filter((path) => textFile.test(path)).map((path) => sourceOf(root, path))
   return [
     ...checkNames(files),
+    ...sources.flatMap(({ error, path }) =>
+      error === null ? [] : [{ file: path, line: 1, rule: "syntax", text: error }]
+    ),
     ...sources.filter(({ parts }) => parts[0] === "src" || parts[0] === "bench").flatMap(checkText),
     ...sources.filter(({ parts }) => parts[0] === "src").flatMap(checkSource),
     ...sources.filter((source) => source.parts[0] === "test").flatMap((source) =>
@@ -480,12 +312,12 @@ const check = (root) => {
         source,
         source.code,
         /\btimeout\s*:\s*\d{1,2}_?\d{3}\b/g,
-        "hurries",
+        "timeouts",
         () => "a short timeout fails on a busy machine: use the project's (vitest.config.ts) or a longer one"
       ))
     ),
     ...checkPublicNames(root, sources),
-    ...checkDrawn(root),
+    ...checkDrawn(root, sources.filter(({ parts }) => parts[0] === "src")),
     ...checkPaths(root),
     ...checkLock(root)
   ].sort((a, b) => a.file < b.file ? -1 : a.file > b.file ? 1 : a.line - b.line)
@@ -498,7 +330,7 @@ if (args.includes("--help") || args.includes("-h")) {
   console.error(`Invalid arguments: ${args.join(" ")}\n\n${help}`)
   process.exitCode = 2
 } else {
-  const root = resolve(args[1] ?? join(dirname(fileURLToPath(import.meta.url)), ".."))
+  const root = resolve(args[1] ?? join(import.meta.dirname, "../.."))
   const violations = check(root)
   for (const { file, line, rule, text } of violations) console.log(`${file}:${line} ${rule}: ${text}`)
   console.log(

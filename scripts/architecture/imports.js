@@ -1,0 +1,156 @@
+/** The modules of src, and what each may import. docs/architecture/modules.md describes them. */
+
+/**
+ * @typedef {import("./sources.js").Source} Source
+ * @typedef {import("./sources.js").Import} Import
+ * @typedef {import("./sources.js").Violation} Violation
+ */
+
+const pure = ["protocol", "core", "games"]
+/** The services' contracts, and all that they are made of. */
+const contracts = [...pure, "browser/webrtc", "services"]
+const engine = [...contracts, "layers"]
+
+/** The other modules that each module may import. @type {Readonly<Record<string, ReadonlyArray<string>>>} */
+const mayImport = {
+  "protocol": [],
+  "core": ["protocol"],
+  "games": ["protocol", "core"],
+  "services": [...pure, "browser/webrtc"],
+  "layers": [...contracts, "server", "browser/client"],
+  "browser/webrtc": [],
+  "browser/client": [...pure, "browser/webrtc"],
+  "browser/react": ["games", "browser/client"],
+  "browser/boardgame": [...pure, "browser/webrtc", "browser/client"],
+  "browser/worker": [...engine, "browser/client", "showcase/games"],
+  "browser/web": [...contracts, "browser/client", "showcase/games"],
+  "server": [...pure, "services"],
+  "server/attach": [...pure, "services", "layers", "server"],
+  "server/postgres": ["layers"],
+  "tools/testkit": pure,
+  "tools/transportkit": engine,
+  "tools/simulation": engine,
+  "tools/vite": ["protocol", "core", "layers"],
+  "tools/inspector": [...contracts, "browser/web"],
+  "showcase/games": pure,
+  "showcase/eventrelay": engine,
+  "showcase/lab": [...engine, "tools/simulation", "browser/web", "showcase/games"],
+  "programs": [
+    ...engine,
+    "server",
+    "browser/client",
+    "browser/web",
+    "tools/simulation",
+    "tools/vite",
+    "showcase/games",
+    "showcase/eventrelay"
+  ]
+}
+
+/**
+ * The folders of the two largest modules, lowest first. A group may import only those before it.
+ * @type {Readonly<Record<string, ReadonlyArray<string>>>}
+ */
+const groupsOf = {
+  core: [
+    "data",
+    "network",
+    "raft",
+    "election",
+    "room",
+    "host",
+    "replication",
+    "sync",
+    "storage",
+    "cluster",
+    "client",
+    "diagnosis",
+    "tab"
+  ],
+  layers: ["network", "storage", "consensus", "host", "clients", "http", "engine", "cluster", "tab", "node"]
+}
+
+/** The modules that may use Node's own. */
+const onNode = new Set([
+  "layers",
+  "programs",
+  "server/attach",
+  "showcase/eventrelay",
+  "tools/simulation",
+  "tools/transportkit",
+  "tools/vite"
+])
+
+/** The parts of the client that `hostless/client` does not publish. */
+const clientInternals =
+  /^src\/(?:browser\/client\/(?!index\.ts$)|browser\/webrtc\/|core\/(?:client\/session|tab)\/|services\/)/
+
+/** The module that contains a file, or null. @param {string} path */
+export const moduleAt = (path) => {
+  const folders = path.split("/").slice(1, -1)
+  return [folders.slice(0, 2).join("/"), folders[0] ?? ""].find((name) => Object.hasOwn(mayImport, name)) ?? null
+}
+
+/** The folder of `module` that contains a file, or null. @param {string} module @param {string} path */
+export const groupAt = (module, path) => new RegExp(`^src/${module}/([^/]+)/`).exec(path)?.[1] ?? null
+
+/** The released entry points of games and layers also export those of the showcase. @param {string} path @param {string} target */
+export const isShowcaseExport = (path, target) =>
+  /^src\/(?:games|layers)\/index\.ts$/.test(path) && target.startsWith("src/showcase/")
+
+/** @param {string} module @param {Import} imported @returns {[rule: string, text: string] | null} */
+const packageProblem = (module, { specifier, typesOnly }) => {
+  if (/^hostless(?:\/|$)/.test(specifier)) {
+    return ["imports", `"${specifier}" is this package itself: import the file by its relative path`]
+  }
+  if (typesOnly) return null
+  if (specifier.startsWith("node:") && !onNode.has(module)) {
+    return ["packages", `${module} must run anywhere: move the code that needs "${specifier}" to src/layers`]
+  }
+  return module === "core" && /^(?:effect|@effect\/.*)(?:\/|$)/.test(specifier)
+    ? ["packages", `core is plain functions: leave "${specifier}" to services and layers`]
+    : null
+}
+
+/** @param {string} path @param {string} module @param {string} target @returns {[rule: string, text: string] | null} */
+const fileProblem = (path, module, target) => {
+  if (!target.startsWith("src/")) return ["imports", `${target} is outside src: move it into src`]
+  const groups = groupsOf[module] ?? []
+  const group = groupAt(module, path) ?? ""
+  const otherGroup = groupAt(module, target) ?? ""
+  if (groups.includes(group) && groups.indexOf(otherGroup) > groups.indexOf(group)) {
+    const lower = groups.slice(0, groups.indexOf(group)).join(", ") || "no other group"
+    return ["groups", `${module}/${group} may not import ${module}/${otherGroup}. It may import ${lower}`]
+  }
+  if (path.startsWith("src/browser/web/page/") && clientInternals.test(target)) {
+    return ["imports", `the built-in page may use only what any app can: import the client's index.ts, not ${target}`]
+  }
+  const other = moduleAt(target)
+  if (other === null) return ["imports", `only users of the package import ${target}: import the file that defines it`]
+  const allowed = mayImport[module] ?? []
+  if (other === module || allowed.includes(other) || isShowcaseExport(path, target)) return null
+  const advice = `It may import ${allowed.join(", ") || "nothing"}: move the shared code down, or the importer up`
+  return ["imports", `${module} may not import ${other}. ${advice}`]
+}
+
+/**
+ * Checks a file of src: its place, and its imports.
+ * @param {Source} source
+ * @returns {Array<Violation>}
+ */
+export const checkImports = ({ imports, path }) => {
+  if (path === "src/index.ts") return []
+  const module = moduleAt(path)
+  if (module === null) {
+    const text = `this file is in no module: move it into one of ${Object.keys(mayImport).join(", ")}`
+    return [{ file: path, line: 1, rule: "imports", text }]
+  }
+  const groups = groupsOf[module]
+  if (groups !== undefined && path !== `src/${module}/index.ts` && !groups.includes(groupAt(module, path) ?? "")) {
+    return [{ file: path, line: 1, rule: "groups", text: `this file is in no group: use one of ${groups.join(", ")}` }]
+  }
+  return imports.flatMap((one) => {
+    const problem = one.target === null ? packageProblem(module, one) : fileProblem(path, module, one.target)
+    return problem === null ? [] : [{ file: path, line: one.line, rule: problem[0], text: problem[1] }]
+  })
+}

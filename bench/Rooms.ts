@@ -36,7 +36,7 @@ const seatsPerRoom = 4
 const points = 99
 /** The interval between a player's moves, in milliseconds. Players are staggered across it. */
 const moveEveryMs = 100
-const lookEveryMs = 10
+const checkEveryMs = 10
 /** How many rooms are opened concurrently. */
 const atOnce = 16
 const settleMs = 3_000
@@ -161,7 +161,7 @@ const sit = Effect.fnUntraced(function*(cluster: BenchCluster.BenchCluster, room
         for (let i = 0; i < seatsPerRoom; i++) {
           const profile = { name: `${room} ${i + 1}`, color: "#4a63d8" }
           const held = yield* Effect.orDie(client.take(room, { token: yield* BotsPlaying.freshToken, profile }))
-          players.push({ room, held, phase: players.length % (moveEveryMs / lookEveryMs) })
+          players.push({ room, held, phase: players.length % (moveEveryMs / checkEveryMs) })
         }
         Figures.progress(players.length, rooms * seatsPerRoom, "players seated")
       }),
@@ -170,12 +170,12 @@ const sit = Effect.fnUntraced(function*(cluster: BenchCluster.BenchCluster, room
   let turn = 0
   yield* Effect.forkScoped(Effect.repeat(
     Effect.suspend(() => {
-      const phase = turn++ % (moveEveryMs / lookEveryMs)
+      const phase = turn++ % (moveEveryMs / checkEveryMs)
       return Effect.forEach(players.filter((player) => player.phase === phase), (player) => act(replica, player), {
         discard: true
       })
     }),
-    Schedule.fixed(lookEveryMs)
+    Schedule.fixed(checkEveryMs)
   ))
   yield* NodeProcess.until(
     Effect.map(replica.rooms, (all) => all.filter(({ match }) => match?.stage === "playing").length >= rooms || null),

@@ -21,7 +21,7 @@ const settleMs = 4_000
 const faultMs = 10_000
 const healMs = 3_000
 const flapMs = 600
-const lookEveryMs = 10
+const checkEveryMs = 10
 /** A node whose clock stalls for longer than this counts as having no host. */
 const standsMs = 100
 
@@ -85,8 +85,8 @@ const round = (scenario: Scenario, election: ElectionBy, nodes: number) =>
       ), { discard: true })
     const pass = (ms: number) =>
       Effect.gen(function*() {
-        for (let passed = 0; passed < ms; passed += lookEveryMs) {
-          yield* Effect.sleep(lookEveryMs)
+        for (let passed = 0; passed < ms; passed += checkEveryMs) {
+          yield* Effect.sleep(checkEveryMs)
           yield* look
         }
       })

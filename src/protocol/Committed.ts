@@ -211,7 +211,7 @@ export const Command = Schema.Struct({
 })
 export type Command = typeof Command.Type
 
-/** See `layers/committed/RoomsMachine`. */
+/** See `layers/host/committed/RoomsMachine`. */
 export const LogSnapshot = Schema.Struct({
   format: Schema.Literal(verdictFormat),
   content: Schema.Union(

@@ -1,4 +1,4 @@
-/** The hooks of a server file. They use promises; `layers/backend/ServerFile` turns them into services. */
+/** The hooks of a server file. They use promises; `layers/host/backend/ServerFile` turns them into services. */
 import type { Refusal } from "../core/room/Rules.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"

@@ -19,7 +19,7 @@ const times: KeepAlive.Times = {
   openMsMax: 2_000,
   silentMsMax: 3_500,
   pingEveryMs: null,
-  lookEveryMs: 500,
+  checkEveryMs: 500,
   // Browsers run a hidden tab's timers only once a second.
   stalledMs: 1_000
 }
@@ -166,7 +166,7 @@ export class Connection {
       }
       const { slackMs } = this
       const patient = { ...times, openMsMax: openMs + slackMs, silentMsMax: times.silentMsMax + slackMs }
-      const stopWatching = repeat(this.clock, times.lookEveryMs, () => {
+      const stopWatching = repeat(this.clock, times.checkEveryMs, () => {
         if (alive.isOpen && !this.isUnanswered && this.isResting()) alive = KeepAlive.excused(alive, this.clock.nowMs())
         const [looked, finding] = KeepAlive.look(alive, patient, this.clock.nowMs())
         alive = looked

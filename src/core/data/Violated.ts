@@ -1,6 +1,6 @@
 /**
  * The state machines describe their broken invariants with a function named `invariants`. Tests and the simulator call it
- * after every step, and production never does (see `services/node/Invaria.ts`).
+ * after every step, and production never does (see `services/node/Invariants.ts`).
  */
 
 /** Takes each invariant's description and whether it holds. Returns the descriptions of those that do not. */

@@ -9,7 +9,7 @@ const lingerMs = 2_000
 const dialMs = { first: 1_500, spare: 10_000 }
 /** A roll call that a known replica has not answered is repeated, so that one lost message does not make it seem gone. */
 const askAgainMs = 3_000
-const lookEveryMs = 500
+const checkEveryMs = 500
 
 export interface Situation {
   readonly links: ReadonlyArray<{ readonly peerId: PeerId; readonly role: "replica" | "light" }>
@@ -77,7 +77,7 @@ export class LightLinks {
       close: olderThan(lingerMs, this.unused, nowMs),
       shouldSeek,
       stranded,
-      dueAtMs: isSearching || unused.length + missing.length > 0 ? nowMs + lookEveryMs : Infinity
+      dueAtMs: isSearching || unused.length + missing.length > 0 ? nowMs + checkEveryMs : Infinity
     }
   }
 }

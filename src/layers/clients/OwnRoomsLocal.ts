@@ -9,7 +9,7 @@ import * as Complete from "../../services/node/Complete.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
 import { heldRooms } from "./RoomAccess.ts"
 
-const lookEveryMs = 50
+const checkEveryMs = 50
 
 export const layer = Layer.effect(
   OwnRooms,
@@ -17,7 +17,7 @@ export const layer = Layer.effect(
     const [game, election, replica, sleeping] = yield* Effect.all([CurrentGame, Election, Complete.Replica, Sleeping])
     /** A node that has neither a room nor a host has only just started. */
     const held = Effect.gen(function*() {
-      for (;; yield* Effect.sleep(lookEveryMs)) {
+      for (;; yield* Effect.sleep(checkEveryMs)) {
         const rooms = yield* heldRooms(replica)
         if (rooms.length > 0 || election.now().role !== "electing") return rooms
       }

@@ -140,7 +140,7 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
   return { betterRoom, reserve, wake }
 })
 
-const lookEveryMs = 50
+const checkEveryMs = 50
 /** A room that another node has just opened may take this long to appear here. */
 const appearsWithinMs = 500
 
@@ -177,14 +177,14 @@ export const layer = Layer.scoped(
       (ticking?.blocking?.rooms.isClosed(room) ?? committed?.log()?.blocked.has(room) ?? false)
     const isThere = (room: RoomId): boolean =>
       replica.now(room)?.ended === false || sleeping?.has(room) === true || isBlocked(room)
-    const pause = Effect.sleep(Duration.millis(lookEveryMs))
+    const pause = Effect.sleep(Duration.millis(checkEveryMs))
 
     const exists = Effect.fnUntraced(function*(room: RoomId) {
       for (let waitedMs = 0; !isThere(room); yield* pause) {
         const { reign, role } = election.now()
         const isCurrent = role !== "electing" && replica.update().hasRules &&
           (isBlocked(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
-        waitedMs = isCurrent ? waitedMs + lookEveryMs : 0
+        waitedMs = isCurrent ? waitedMs + checkEveryMs : 0
         if (waitedMs > appearsWithinMs) return false
       }
       return true

@@ -15,7 +15,7 @@ export interface ServerRooms {
   readonly rooms: ReadonlyArray<RoomSummary> | null
 }
 
-const lookEveryMs = 20
+const checkEveryMs = 20
 const ignore = (): void => {}
 
 /** Waits, without a timeout, for a server that knows a host. */
@@ -38,6 +38,6 @@ export const ask = (address: string, playerKey?: PlayerKey): Effect.Effect<Serve
     yield* organ("server connection", ServerConnection.maintain(endpoint, driver))
     const { accounts, game } = yield* welcome
     if (accounts === true) return { game, rooms: null }
-    while (driver.cluster.host === null) yield* Effect.sleep(lookEveryMs)
+    while (driver.cluster.host === null) yield* Effect.sleep(checkEveryMs)
     return { game, rooms: driver.cluster.rooms }
   }))

@@ -14,7 +14,7 @@ import type { UdpEndpoint } from "../network/udp/UdpEndpoint.ts"
 /** The key of the newest-wins channel that carries inputs. */
 const inputsKey = 1
 
-const times: KeepAlive.Times = { openMsMax: 700, silentMsMax: 400, pingEveryMs: 100, lookEveryMs: 50, stalledMs: 150 }
+const times: KeepAlive.Times = { openMsMax: 700, silentMsMax: 400, pingEveryMs: 100, checkEveryMs: 50, stalledMs: 150 }
 
 /** An open connection. */
 export interface ServerSession {
@@ -70,7 +70,7 @@ export const run = (
       const number = holds()
       if (finding === "ping") send({ _tag: "ping", at: nowMs, ...(number !== null && { holds: number }) })
       else if (finding !== null) return end(finding)
-      endpoint.after(times.lookEveryMs, look)
+      endpoint.after(times.checkEveryMs, look)
     }
 
     const splitter = new FrameSplitter(bodyBytesMax)

@@ -43,7 +43,7 @@ export const makeOperatorLog: Effect.Effect<(event: LogEvent) => void> = Effect.
 /** A label of the gauges, because `serve --storage` has both in one process. */
 type Role = "runner" | "gateway"
 
-const lookEveryMs = 250
+const checkEveryMs = 250
 /** A process that is not ready for a shorter time, as during any move of a shard, does not log it. */
 const notReadyAfterMs = 1_000
 
@@ -121,7 +121,7 @@ export const cluster = (role: Role) =>
       set("tolerated", status.survives)
     }
     look()
-    yield* organ("cluster monitor", paced(lookEveryMs, idleMs, Effect.sync(look)))
+    yield* organ("cluster monitor", paced(checkEveryMs, idleMs, Effect.sync(look)))
   }))
 
 /** Reports whether the process is ready, and why not. */
@@ -142,5 +142,5 @@ export const readiness = (role: Role) =>
       log({ level: "info", text: "ready", notes: { role } })
     })
     yield* look
-    yield* organ("readiness monitor", paced(lookEveryMs, idleMs, look))
+    yield* organ("readiness monitor", paced(checkEveryMs, idleMs, look))
   }))

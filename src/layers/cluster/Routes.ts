@@ -14,7 +14,7 @@ import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
 import * as LinkWays from "../network/links/LinkWays.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
-const lookEveryMs = 250
+const checkEveryMs = 250
 
 const make = Effect.gen(function*() {
   const [known, links, detector, self] = yield* Effect.all([KnownRegistry, PeerLinks, FailureDetector, NodeIdentity])
@@ -39,7 +39,7 @@ const make = Effect.gen(function*() {
     const changes = cuts.look(sightings, Monotonic.nowMs(clock), clock.unsafeCurrentTimeMillis())
     for (const change of changes) for (const listener of listeners) listener(change)
   })
-  yield* organ("cut detection", paced(lookEveryMs, idleMs, look))
+  yield* organ("cut detection", paced(checkEveryMs, idleMs, look))
 
   return {
     /** The peers that this process cannot reach directly. */

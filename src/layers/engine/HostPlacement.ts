@@ -13,7 +13,7 @@ import * as Monotonic from "../../services/node/Monotonic.ts"
 import { organ } from "../../services/node/Organs.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
 
-const lookEveryMs = 1_000
+const checkEveryMs = 1_000
 
 export const run = Effect.gen(function*() {
   const election = yield* Election
@@ -50,7 +50,7 @@ export const run = Effect.gen(function*() {
       new_worst_rtt_ms: followers.get(to)?.worstMs
     })
   })
-  yield* organ("host placement", paced(lookEveryMs, idleMs, look))
+  yield* organ("host placement", paced(checkEveryMs, idleMs, look))
 })
 
 export const layer = Layer.scopedDiscard(run)

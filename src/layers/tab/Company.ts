@@ -27,7 +27,7 @@ import { TabLinks } from "./TabLinks.ts"
 import { TabSetup } from "./TabSetup.ts"
 
 const keys = { linked: "company", present: "present", hadLightClients: "light-clients" }
-const lookEveryMs = 1_000
+const checkEveryMs = 1_000
 /** Tabs that are open are normally found within this time, so the player is not asked about them earlier. */
 const askAfterMs = 4_000
 /** A shorter freeze is not shown to the player while there is a host. */
@@ -161,7 +161,7 @@ const make = Effect.gen(function*() {
     listeners.push(look)
     yield* directory.watch(look)
     yield* heard.watch(inline(() => look()))
-    yield* organ("company", every(lookEveryMs, Effect.sync(() => listeners.forEach((listener) => listener()))))
+    yield* organ("company", every(checkEveryMs, Effect.sync(() => listeners.forEach((listener) => listener()))))
   }
 
   return Company.of({

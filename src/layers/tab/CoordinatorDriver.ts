@@ -20,7 +20,7 @@ import { Directory, linkedCards } from "./Directory.ts"
 import { offerAgainMs } from "./HostPreference.ts"
 import { TabLinks } from "./TabLinks.ts"
 
-const lookEveryMs = { busy: 200, idle: 500 }
+const checkEveryMs = { busy: 200, idle: 500 }
 const withoutHost = { host: undefined, holdsMatch: undefined, isBehind: undefined, plan: undefined }
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
@@ -81,5 +81,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const lookSoon = (): void => submit(look)
   yield* directory.watch(lookSoon)
   yield* election.watch(inline(lookSoon))
-  yield* organ("roles", paced(lookEveryMs.busy, lookEveryMs.idle, Effect.sync(lookSoon)))
+  yield* organ("roles", paced(checkEveryMs.busy, checkEveryMs.idle, Effect.sync(lookSoon)))
 }))

@@ -13,7 +13,7 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
 
 /** A phone gives a hidden page only a moment before it suspends it. */
-const lookEveryMs = 50
+const checkEveryMs = 50
 /** The pause after an offer, so that a successor that does not take over cannot keep the game stalled. */
 export const offerAgainMs = 2_000
 /** How long the winner of an election looks for a better host. */
@@ -57,5 +57,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       yield* Effect.sleep(offerAgainMs)
     }
   })
-  yield* organ("host preference", paced(lookEveryMs, idleMs, look))
+  yield* organ("host preference", paced(checkEveryMs, idleMs, look))
 }))

@@ -23,9 +23,9 @@ import { StoredCheckpoint } from "./StoredCheckpoint.ts"
 
 type Health = ReadonlyMap<PeerId, PeerHealth>
 
-const lookEveryMs = 100
+const checkEveryMs = 100
 /** A longer pause would look like a freeze. */
-const idleLookEveryMs = 250
+const idleCheckEveryMs = 250
 /** How long a promoted tab that has lost its host gives other replicas to show up. */
 const rollCallMs = 1_000
 /** After a freeze, the heartbeats that were buffered during it have become too old to count after this long. */
@@ -102,7 +102,7 @@ export const make = Effect.gen(function*() {
       // Starting an engine can stall a slow device, which is no freeze.
       if (!isPromoted) lastSeen.suspectAfterMs = suspectAfterMs
     })
-    yield* organ("returning", paced(lookEveryMs, idleLookEveryMs, look))
+    yield* organ("returning", paced(checkEveryMs, idleCheckEveryMs, look))
   })
 
   return {

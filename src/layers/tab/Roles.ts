@@ -112,7 +112,7 @@ const makeRoleChanges = Effect.fnUntraced(function*(clock: Clock) {
   }
 })
 
-const lookEveryMs = 100
+const checkEveryMs = 100
 
 /** Without any relay, the tabs of one browser still meet. */
 const meetingStateOf = (relays: ReadonlyArray<RelayStatus>): Situation["meeting"] =>
@@ -162,7 +162,7 @@ const bidForPromotion = Effect.fnUntraced(function*(clock: Clock, start: () => v
       crowd.spreadMs
     )
     if (move === "start") return start()
-    if (move !== "rest") alarm.advance(clock.nowMs() + lookEveryMs + crowd.spreadMs / 50)
+    if (move !== "rest") alarm.advance(clock.nowMs() + checkEveryMs + crowd.spreadMs / 50)
     if (move === "bid" && !own.bids && hasPlayed) {
       heard.seek()
       meeting.check()

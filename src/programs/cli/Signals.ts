@@ -7,7 +7,7 @@ import * as Launchers from "./Launchers.ts"
 
 /** Found before the command is loaded, because a launcher that has already ended leaves no trace. */
 const launchers = Launchers.of(process.pid)
-const lookEveryMs = 250
+const checkEveryMs = 250
 
 /** Long enough for a package manager or a service manager to forward a signal on a busy machine. */
 const forwardedWithinMs = 1_000
@@ -29,5 +29,5 @@ export const install = (): void => {
   }
   // Treat a closed terminal as a normal shutdown, so that a host hands over and temporary files are removed.
   process.on("SIGHUP", stop)
-  if (launchers.length > 0) setInterval(() => launchers.some(Launchers.hasEnded) && stop(), lookEveryMs).unref()
+  if (launchers.length > 0) setInterval(() => launchers.some(Launchers.hasEnded) && stop(), checkEveryMs).unref()
 }

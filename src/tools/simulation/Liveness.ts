@@ -19,7 +19,7 @@ import type { PromiseName } from "./Violation.ts"
 const settleWithinMs = 8_000
 /** On wide-area paths, linking, electing and syncing take this many round trips more. */
 const settleTrips = 20
-const lookEveryMs = 50
+const checkEveryMs = 50
 /** How many events may still be in flight to a follower. */
 const lagMax = 10
 /** The cluster must stay settled for this long. */
@@ -52,7 +52,7 @@ export class Liveness {
   demand(settled: () => void = () => {}): Effect.Effect<void> {
     return Effect.gen(this, function*() {
       // The twin oracle limits this wait.
-      while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(lookEveryMs))
+      while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(checkEveryMs))
       yield* this.awaitUpdate()
       if (this.cluster.hasWiped) yield* this.recover()
       if (!(yield* this.settle())) return
@@ -100,8 +100,8 @@ export class Liveness {
     return Effect.gen(this, function*() {
       const { settings, upgrade } = this.cluster.options
       if (upgrade === undefined || settings.quorum === true) return
-      for (let ms = 0; ms < updateWithinMs; ms += lookEveryMs) {
-        yield* Effect.sleep(Duration.millis(lookEveryMs))
+      for (let ms = 0; ms < updateWithinMs; ms += checkEveryMs) {
+        yield* Effect.sleep(Duration.millis(checkEveryMs))
         const isStarting = this.cluster.latestNodes().some(({ state }) => state !== "running")
         if (!isStarting && !this.cluster.nodes().some((node) => node.awaitsUpdate())) return
       }
@@ -161,7 +161,7 @@ export class Liveness {
           since = null
           why = wrong
         }
-        yield* Effect.sleep(Duration.millis(lookEveryMs))
+        yield* Effect.sleep(Duration.millis(checkEveryMs))
       }
       this.fail("5", `not settled ${Math.round(this.settleMs)} ms after the last fault: ${why}`)
       return false
@@ -250,7 +250,7 @@ export class Liveness {
       const before = this.oracles.alive().map(({ node }) => ({ node, state: stateOf(node)! }))
       yield* Effect.sleep(Duration.millis(this.playMs))
       // A retransmission that begins meanwhile lengthens the wait.
-      for (let ms = 0; ms < this.lateMs; ms += lookEveryMs) yield* Effect.sleep(Duration.millis(lookEveryMs))
+      for (let ms = 0; ms < this.lateMs; ms += checkEveryMs) yield* Effect.sleep(Duration.millis(checkEveryMs))
       return before
     })
   }
@@ -287,7 +287,7 @@ export class Liveness {
       }
       const deadline = this.time.elapsedMs + endWithinMs
       const open = () => this.cluster.ended.filter((node) => node.state !== "ended" && node.state !== "crashed")
-      while (open().length > 0 && this.time.elapsedMs < deadline) yield* Effect.sleep(Duration.millis(lookEveryMs))
+      while (open().length > 0 && this.time.elapsedMs < deadline) yield* Effect.sleep(Duration.millis(checkEveryMs))
       for (const node of open()) this.fail("5", `${node.name} did not shut down within ${endWithinMs} ms`)
       for (const node of this.cluster.ended) {
         if (node.state === "ended" && node.fiberCount > 0) {

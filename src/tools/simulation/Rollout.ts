@@ -12,7 +12,7 @@ export interface Restart {
   readonly isKilled?: boolean
 }
 
-const lookEveryMs = 10
+const checkEveryMs = 10
 const spreadMsMax = 20_000
 
 /** Why one game cannot follow the other in a simulation, or null if it can. */
@@ -46,7 +46,7 @@ export const start = (
 ): void => {
   let left = restarts.length
   const restart = (slot: number): void => {
-    if (cluster.isStopping(slot)) return void time.at(time.elapsedNanos + lookEveryMs * 1e6, () => restart(slot))
+    if (cluster.isStopping(slot)) return void time.at(time.elapsedNanos + checkEveryMs * 1e6, () => restart(slot))
     cluster.start(slot)
     done()
   }

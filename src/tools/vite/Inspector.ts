@@ -39,7 +39,7 @@ export const path = "/@hostless/inspector"
 
 const linesAround = 4
 const hostWithinMs = 10_000
-const lookEveryMs = 100
+const checkEveryMs = 100
 
 /** Vite's client runs before the app in every page, also if a framework has written the HTML. */
 export const withFrameModule = (code: string, id: string): { readonly code: string; readonly map: null } | null => {
@@ -52,10 +52,10 @@ export const withFrameModule = (code: string, id: string): { readonly code: stri
 }
 
 const hostOf = async (session: DevSession): Promise<DevNode | null> => {
-  for (let waitedMs = 0; waitedMs < hostWithinMs && (await session.nodes()).length > 0; waitedMs += lookEveryMs) {
+  for (let waitedMs = 0; waitedMs < hostWithinMs && (await session.nodes()).length > 0; waitedMs += checkEveryMs) {
     const host = await session.cluster.host()
     if (host !== undefined) return host
-    await sleep(lookEveryMs)
+    await sleep(checkEveryMs)
   }
   return null
 }

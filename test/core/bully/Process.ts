@@ -7,7 +7,7 @@ import type { Agenda } from "./Agenda.ts"
 import { type Entry, Log, type LogMessage } from "./Log.ts"
 import type { Connection, Endpoint, Message, Network } from "./Network.ts"
 
-const lookEveryMs = 40
+const checkEveryMs = 40
 const tickEveryMs = 50
 const suspectAfterMs = 250
 const abandonAfterMs = 10_000
@@ -70,7 +70,7 @@ export class Process implements Endpoint {
   start(): void {
     this.network.join(this)
     this.feed({ _tag: "start" })
-    this.every(lookEveryMs, () => this.look())
+    this.every(checkEveryMs, () => this.look())
     this.every(tickEveryMs, () => this.log.tick())
   }
 

@@ -2,13 +2,13 @@
 import { assert, describe, it } from "vitest"
 import * as KeepAlive from "../../../src/core/client/session/KeepAlive.ts"
 
-const times: KeepAlive.Times = { openMsMax: 700, silentMsMax: 400, pingEveryMs: 100, lookEveryMs: 50, stalledMs: 150 }
+const times: KeepAlive.Times = { openMsMax: 700, silentMsMax: 400, pingEveryMs: 100, checkEveryMs: 50, stalledMs: 150 }
 
-/** Checks every `lookEveryMs` until the connection fails. Returns when, why, and the number of pings. */
+/** Checks every `checkEveryMs` until the connection fails. Returns when, why, and the number of pings. */
 const untilEnd = (from: KeepAlive.KeepAlive, nowMs: number, of = times) => {
   let alive = from
   let pings = 0
-  for (let atMs = nowMs + of.lookEveryMs; atMs < nowMs + 10_000; atMs += of.lookEveryMs) {
+  for (let atMs = nowMs + of.checkEveryMs; atMs < nowMs + 10_000; atMs += of.checkEveryMs) {
     const [next, finding] = KeepAlive.look(alive, of, atMs)
     alive = next
     if (finding === "ping") pings++

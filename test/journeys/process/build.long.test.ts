@@ -1,4 +1,4 @@
-/** `hostless build` on the command line. `test/browser/tab*.test.ts` play what it writes. */
+/** `hostless build` on the command line. `test/journeys/browser/tab*.test.ts` play what it writes. */
 import { strict as assert } from "node:assert"
 import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

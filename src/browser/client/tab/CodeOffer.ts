@@ -41,7 +41,7 @@ export interface CodePlace {
 export const isOnline = (relays: CodePlace["relays"], topic: Topic.Topic<CodeMessage>): boolean =>
   relays.length === 0 || topic.relays().some(({ detail, state }) => state === "connected" && !detail)
 
-const lookEveryMs = 1_000
+const checkEveryMs = 1_000
 /** A code that has ended still answers for this long, so that its guests learn the outcome. */
 const lingerMs = 10_000
 
@@ -81,7 +81,7 @@ export const offerCode = (
   const topic = Topic.join(meeting(relays), meetingOf(game, code), CodeMessage, {
     message: (message) => send(keeper.hear(message, ageMs()))
   })
-  const stopLooking = repeat(clock, lookEveryMs, () => send(null))
+  const stopLooking = repeat(clock, checkEveryMs, () => send(null))
   const close = (): void => {
     if (isClosed) return
     isClosed = true

@@ -11,8 +11,8 @@ export interface Times {
   readonly silentMsMax: number
   /** The interval between pings, or null for none. */
   readonly pingEveryMs: number | null
-  readonly lookEveryMs: number
-  /** A check that is this much later than `lookEveryMs` means that the client was paused. */
+  readonly checkEveryMs: number
+  /** A check that is this much later than `checkEveryMs` means that the client was paused. */
   readonly stalledMs: number
 }
 
@@ -52,7 +52,7 @@ export const look = (
   times: Times,
   nowMs: number
 ): readonly [alive: KeepAlive, finding: Finding] => {
-  const isLate = nowMs - before.lookedAtMs > times.lookEveryMs + times.stalledMs
+  const isLate = nowMs - before.lookedAtMs > times.checkEveryMs + times.stalledMs
   const alive = { ...before, lookedAtMs: nowMs, grantedAtMs: isLate ? nowMs : before.grantedAtMs }
   if (!alive.isOpen) return [alive, nowMs - alive.grantedAtMs > times.openMsMax ? "no answer" : null]
   if (nowMs - Math.max(alive.heardAtMs, alive.grantedAtMs) > times.silentMsMax) return [alive, "silent"]

@@ -101,7 +101,7 @@ const makeOwnRooms = Effect.fnUntraced(function*(group: string, post: Post.Post,
   } satisfies OwnRoomsService
 })
 
-const lookEveryMs = 250
+const checkEveryMs = 250
 const clusterEveryMs = 1_000
 
 /** Returns a function that adds the bytes which have arrived from runners since its last call to the metric. */
@@ -172,7 +172,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     for (const { from, message } of all) handle(from, message)
     rooms.batch.flush()
   })
-  yield* organ("room subscriptions", paced(lookEveryMs, idleMs, Effect.sync(() => rooms.lookAtDue())))
+  yield* organ("room subscriptions", paced(checkEveryMs, idleMs, Effect.sync(() => rooms.lookAtDue())))
 
   const cluster = yield* SubscriptionRef.make(yield* view.current)
   const countBytes = byteCounter(links, post, measure)

@@ -186,7 +186,7 @@ export interface Options {
 }
 
 const usualWriteMs = 100
-const lookEveryMs = 50
+const checkEveryMs = 50
 /** Time limit for handing over on shutdown, shorter than the usual grace period of orchestrators. */
 const drainWithinMs = 20_000
 const lastWriteWithinMs = 2_000
@@ -332,7 +332,7 @@ const listen = Effect.fnUntraced(
     })
     yield* organ(
       "membership check",
-      paced(lookEveryMs, idleMs, Effect.sync(membershipDriver.look))
+      paced(checkEveryMs, idleMs, Effect.sync(membershipDriver.look))
     )
     yield* organ("lobby publisher", paced(1_000, 1_000, lobby.publish))
     yield* organ("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(context, shards)))
@@ -341,7 +341,7 @@ const listen = Effect.fnUntraced(
 )
 
 const until = (holds: () => boolean, withinMs: number) =>
-  Effect.timeoutOption(Effect.repeat(Effect.sleep(lookEveryMs), { until: holds }), withinMs)
+  Effect.timeoutOption(Effect.repeat(Effect.sleep(checkEveryMs), { until: holds }), withinMs)
 
 const drain = ({ membership, post }: RunnerContext): void => {
   membership.wantsToDrain = true
@@ -372,7 +372,7 @@ const retire = Effect.fnUntraced(
       yield* storing.commit({ _tag: "say", by: membership.me.number, what: "leaving" })
     }
     // Give the other runners time to learn of this before the links close.
-    yield* Effect.sleep(lookEveryMs)
+    yield* Effect.sleep(checkEveryMs)
   }
 )
 

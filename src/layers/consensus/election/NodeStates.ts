@@ -14,7 +14,7 @@ import { organ } from "../../../services/node/Organs.ts"
 /** A node is shown as waiting only after this long, so that a normal failover does not flicker. */
 const waitingAfterMs = 750
 /** States are polled rather than updated on each change, because changes arrive just when a failover needs the CPU. */
-const lookEveryMs = 250
+const checkEveryMs = 250
 
 export interface NodeStates {
   /** If this node is stalled, how many events it is behind its host. */
@@ -61,6 +61,6 @@ export const make = Effect.gen(function*() {
     return states
   })
   const rest = Effect.suspend(() => detector.restWhileAlone() ?? Effect.void)
-  yield* organ("node state poller", paced(lookEveryMs, idleMs, Effect.zipRight(look, rest)))
+  yield* organ("node state poller", paced(checkEveryMs, idleMs, Effect.zipRight(look, rest)))
   return look
 })

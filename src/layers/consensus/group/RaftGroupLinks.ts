@@ -33,7 +33,7 @@ export { defaults, type Options } from "./RaftGroupOptions.ts"
 /** The maximum number of changes buffered for a subscriber. */
 const changesMax = 64
 /** How often a step runs when no event triggers one, in milliseconds. */
-const lookEveryMs = 50
+const checkEveryMs = 50
 const reportEveryMs = 1_000
 
 /** Stretches the election timeout by two allowances: one for an answer, and one to resend a lost packet. */
@@ -155,7 +155,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     if (change._tag === "up") yield* links.send(change.peer.peerId, "group", state.presence())
   }))
   yield* organ("group messages", Effect.forever(Effect.map(queues.take("group"), hear)))
-  yield* organ("group timer", paced(lookEveryMs, idleMs, Effect.sync(look)))
+  yield* organ("group timer", paced(checkEveryMs, idleMs, Effect.sync(look)))
   yield* organ("group reports", every(reportEveryMs, reports.log))
   yield* organ("group membership", Effect.orDie(run))
 

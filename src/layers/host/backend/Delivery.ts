@@ -37,7 +37,7 @@ export interface Source {
   readonly isOnlyHolder: Effect.Effect<boolean>
 }
 
-const lookEveryMs = 20
+const checkEveryMs = 20
 const attemptWithinMs = 30_000
 const settleAgainMs = 200
 /** After a handover, the previous host may be about to report its own attempt. */
@@ -182,7 +182,7 @@ export const start = Effect.fnUntraced(
       metrics.paused.unsafeUpdate(paused.size, labels)
     }
 
-    yield* organ("effect queue", paced(lookEveryMs, idleMs, Effect.map(source.hosted, look)))
+    yield* organ("effect queue", paced(checkEveryMs, idleMs, Effect.map(source.hosted, look)))
     const logAbandoned = Effect.suspend(() =>
       Effect.forEach(
         hosted.flatMap((state) => Outbox.pendingIn(state).map((pending) => described(state.room, pending))),

@@ -21,7 +21,7 @@ import { Rooms } from "./Rooms.ts"
 import type { Contents } from "./StoredLog.ts"
 import * as StoredLog from "./StoredLog.ts"
 
-const lookEveryMs = 100
+const checkEveryMs = 100
 /** How many looks the new log gets to arrive, and then to be applied. */
 const looks = { arrival: 300, applying: 10 }
 
@@ -58,9 +58,11 @@ const keepReplacedLogs = Effect.fnUntraced(
       function*(played: ReadonlyArray<RoomState>, copy: LogCopy, hasArrived: () => boolean) {
         for (let look = 0; !hasArrived(); look++) {
           if (look === looks.arrival) return yield* Effect.logWarning(unverifiedMessage)
-          yield* Effect.sleep(lookEveryMs)
+          yield* Effect.sleep(checkEveryMs)
         }
-        for (let look = 0; look < looks.applying && lacking(played).length > 0; look++) yield* Effect.sleep(lookEveryMs)
+        for (let look = 0; look < looks.applying && lacking(played).length > 0; look++) {
+          yield* Effect.sleep(checkEveryMs)
+        }
         const names = lacking(played).map(({ room }) => room)
         yield* names.length > 0
           ? Effect.annotateLogs(Effect.logWarning(undoneMessage), { rooms: names.join(",") })

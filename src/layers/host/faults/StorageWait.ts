@@ -16,7 +16,7 @@ import { organ } from "../../../services/node/Organs.ts"
 import { DiskHealth, storageUp } from "../../../services/storage/DiskHealth.ts"
 import { Journal, noJournal } from "../../../services/storage/Journal.ts"
 
-const lookEveryMs = 250
+const checkEveryMs = 250
 
 export interface StorageWait {
   /** Whether this node's own disk is the problem, or one of them. */
@@ -75,5 +75,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     if (to === undefined || !(yield* server.handOver(to))) return
     yield* Effect.annotateLogs(Effect.logWarning("handing over to a server that can store"), { to: to.slice(0, 8) })
   })
-  yield* organ("storage watcher", paced(lookEveryMs, idleMs, look))
+  yield* organ("storage watcher", paced(checkEveryMs, idleMs, look))
 }))

@@ -114,7 +114,7 @@ const makeRestoring = (
 const readsAtOnce = 64
 /** Deadlines leave the other reads to clients. */
 const dueAtOnce = 32
-const lookEveryMs = 50
+const checkEveryMs = 50
 const retryAfterMs = 2_000
 
 /** Returns a function that continues a room's log after its sleep. Call it with the lock held. */
@@ -173,7 +173,7 @@ const alarms = (
     restore(hosting)
     wakeUndone(hosting)
     const isDue = index.due.mayHave(wallMs())
-    const nextMs = nowMs() + lookEveryMs
+    const nextMs = nowMs() + checkEveryMs
     nextLookMs = isDue ? Infinity : nextMs
     if (isDue) run(Effect.map(look, () => nextLookMs = nextMs))
   }

@@ -45,7 +45,7 @@ const usualStopDelayMs = 2_000
 /** A server that has not been checked for this long is not behind a load balancer. */
 const checkedWithinMs = 60_000
 const finishWithinMs = 2_000
-const lookEveryMs = 20
+const checkEveryMs = 20
 
 interface PageShutdown {
   /** Sees every request. Returns true if it has dealt with this one. */
@@ -70,9 +70,9 @@ const makeShutdown = (isProxied: boolean, stopDelayMs: number | undefined): Page
     phase = "leaving"
     await setTimeout(delayMs)
     phase = "closed"
-    for (let waitedMs = 0; waitedMs < finishWithinMs; waitedMs += lookEveryMs) {
+    for (let waitedMs = 0; waitedMs < finishWithinMs; waitedMs += checkEveryMs) {
       if (unfinished === 0) return
-      await setTimeout(lookEveryMs)
+      await setTimeout(checkEveryMs)
     }
   }
 

@@ -23,7 +23,7 @@ import { Calls } from "./Calls.ts"
 
 /** How long a removed node may take to hand over and leave. If it is the host, the others then see no failover. */
 const leaveWithinMs = 1_000
-const lookEveryMs = 10
+const checkEveryMs = 10
 
 interface Publisher {
   /** Fails if this node has been removed or locked out. */
@@ -94,7 +94,7 @@ const makeDecisions = Effect.fnUntraced(function*(
     // The keys are fixed before the warning, so that the node cannot slip in with a new one while it leaves.
     const roster = Rosters.remove(known.roster, by, record, keys())
     const left = Effect.repeat(Effect.sync(() => known.isOnline(member.key)), {
-      schedule: Schedule.spaced(lookEveryMs),
+      schedule: Schedule.spaced(checkEveryMs),
       while: (isThere) => isThere
     })
     yield* Effect.timeoutOption(Effect.interruptible(Effect.zipRight(warn(member.peerId, roster), left)), leaveWithinMs)

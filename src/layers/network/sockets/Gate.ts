@@ -9,7 +9,7 @@ import { plain } from "./Networks.ts"
 import * as Turns from "./Turns.ts"
 
 /** How often the queue is checked, in milliseconds. */
-const lookEveryMs = 50
+const checkEveryMs = 50
 
 /**
  * The most that one admission is charged to the time slice, in milliseconds. The cap lets several connections in per
@@ -81,7 +81,7 @@ export const server = (
         caller.close()
       }
     }
-    if (outside.size > 0) timer = setTimeout(look, Turns.isOver() ? 1 : lookEveryMs)
+    if (outside.size > 0) timer = setTimeout(look, Turns.isOver() ? 1 : checkEveryMs)
   }
   const come = (caller: Caller): void => {
     outside.set(caller, null)

@@ -57,8 +57,8 @@ const requestMs = 5_000
 /**
  * How often timeouts are checked. Expired connections are closed in one batch, so a short interval keeps batches small.
  */
-const lookEveryMs = 20
-const unconnectedLookEveryMs = 60_000
+const checkEveryMs = 20
+const unconnectedCheckEveryMs = 60_000
 /** A connection that makes no progress for this long is closed. */
 const stuckMs = 15_000
 
@@ -97,12 +97,12 @@ const lookOnlyWhileConnected = (server: Http.Server & { connectionsCheckingInter
     server.connectionsCheckingInterval = ms
     if (isListening) restarts.forEach((restart) => restart.call(server))
   }
-  lookEvery(unconnectedLookEveryMs)
+  lookEvery(unconnectedCheckEveryMs)
   server.on("listening", () => isListening = true).on("close", () => isListening = false)
   server.on("connection", (socket) => {
-    if (connections++ === 0) lookEvery(lookEveryMs)
+    if (connections++ === 0) lookEvery(checkEveryMs)
     releases.set(socket, () => {
-      if (releases.delete(socket) && --connections === 0) lookEvery(unconnectedLookEveryMs)
+      if (releases.delete(socket) && --connections === 0) lookEvery(unconnectedCheckEveryMs)
     })
     socket.once("close", () => upgraded(socket))
   })

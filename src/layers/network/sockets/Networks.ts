@@ -8,7 +8,7 @@ import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 export { broadcastOf, isLoopback, plain } from "../../../core/network/IpAddress.ts"
 
 /** How often a watcher checks the cached interfaces, in milliseconds. */
-const lookEveryMs = 100
+const checkEveryMs = 100
 
 /** The wildcard listen address: all of this machine's addresses, present and future. */
 export const everywhere = "0.0.0.0"
@@ -94,7 +94,7 @@ const watchers = new Set<() => void>()
 
 /** Looks for a change of address now, unless the interfaces have only just been listed. */
 export const recheck = (): void => {
-  if (watchers.size > 0) interfaceCache.current(lookEveryMs)
+  if (watchers.size > 0) interfaceCache.current(checkEveryMs)
   for (const compare of watchers) compare()
 }
 
@@ -123,5 +123,5 @@ export const watch = (
   })
   return isLoopback(address)
     ? Effect.void
-    : Effect.zipRight(registered, organ("network watcher", paced(lookEveryMs, idleMs, look)))
+    : Effect.zipRight(registered, organ("network watcher", paced(checkEveryMs, idleMs, look)))
 }

@@ -1,4 +1,4 @@
-/** The Worker's half of a tab's transport. The other half is `webrtc/PageBridge`. */
+/** The Worker's half of a tab's transport. The other half is `browser/webrtc/PageBridge`. */
 import { Layer } from "effect"
 import * as Bridge from "../../../browser/webrtc/Bridge.ts"
 import type { Discovery } from "../../../services/Discovery.ts"

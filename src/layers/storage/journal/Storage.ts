@@ -4,7 +4,7 @@ import type { JournalError, JournalService } from "../../../services/storage/Jou
 import type { Disk } from "./Disk.ts"
 import type * as LogFiles from "./LogFiles.ts"
 
-const lookEveryMs = 50
+const checkEveryMs = 50
 
 export type WithStorage = JournalService & { readonly storage?: Storage }
 
@@ -30,7 +30,7 @@ export const storageIn = (
   mayName,
   remove,
   checkpoint: Effect.gen(function*() {
-    for (const { begun } = checkpoints; checkpoints.completed <= begun; yield* Effect.sleep(lookEveryMs)) {
+    for (const { begun } = checkpoints; checkpoints.completed <= begun; yield* Effect.sleep(checkEveryMs)) {
       if (checkpoints.begun === begun) yield* request
     }
   })

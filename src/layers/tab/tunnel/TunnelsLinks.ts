@@ -102,8 +102,8 @@ const makeProgress = Effect.gen(function*() {
 })
 
 /** Routes and diagnoses change without an event. */
-const lookEveryMs = { playing: 5_000, waiting: 1_000 }
-const vacating = { lookEveryMs: 50, withinMs: 5_000 }
+const checkEveryMs = { playing: 5_000, waiting: 1_000 }
+const vacating = { checkEveryMs: 50, withinMs: 5_000 }
 
 const make = Effect.gen(function*() {
   const [{ peerId: self }, directory, heard, role] = yield* Effect.all([
@@ -134,7 +134,7 @@ const make = Effect.gen(function*() {
       kept = keptNow
       heard.keep(ids)
     }
-    alarm.advance(Math.min(againAtMs, clock.nowMs() + lookEveryMs[server?.host ? "playing" : "waiting"]))
+    alarm.advance(Math.min(againAtMs, clock.nowMs() + checkEveryMs[server?.host ? "playing" : "waiting"]))
     // A newcomer who fills a vacancy plays only as a replica.
     return wasServed || (role.phase() === "light" && directory.isSettled()) ? server : null
   }
@@ -190,7 +190,7 @@ const make = Effect.gen(function*() {
     router.announceLeaving()
     changed()
     while (clock.nowMs() < untilMs && (current.tabs.ids.length > 0 || (yield* current.hasSeats))) {
-      yield* Effect.sleep(vacating.lookEveryMs)
+      yield* Effect.sleep(vacating.checkEveryMs)
     }
   })
 

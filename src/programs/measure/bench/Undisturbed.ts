@@ -13,7 +13,7 @@ const options = {
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
-const lookEveryMs = 1_000
+const checkEveryMs = 1_000
 
 export const command = Command.make(
   "undisturbed",
@@ -28,9 +28,9 @@ export const command = Command.make(
 const run = Effect.fnUntraced(function*(nodes: number, minutes: number) {
   const cluster = yield* BenchCluster.make(nodes)
   const before = yield* cluster.settle
-  const looks = Math.max(1, Math.round(minutes * 60_000 / lookEveryMs))
+  const looks = Math.max(1, Math.round(minutes * 60_000 / checkEveryMs))
   for (let i = 0; i < looks; i++) {
-    yield* Effect.sleep(Duration.millis(lookEveryMs))
+    yield* Effect.sleep(Duration.millis(checkEveryMs))
     if (cluster.nodes().some((node) => node.exited())) {
       return yield* new BenchError({ detail: "A node exited unexpectedly." })
     }

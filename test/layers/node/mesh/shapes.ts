@@ -36,18 +36,18 @@ const cutTo = (cluster: Cluster, shape: Shape, order: ReadonlyArray<number>) =>
 
 /** The longest that a node with a route to the host may go without a tick, in milliseconds. */
 const tickWithinMs = 2_000
-const lookEveryMs = 100
+const checkEveryMs = 100
 
 /** Watches for the given time, and asserts that every node keeps applying ticks within the limit. */
 export const ticking = (cluster: Cluster, forMs: number) =>
   Effect.gen(function*() {
     const since = new Map<number, readonly [clock: number, forMs: number]>()
-    for (let passedMs = 0; passedMs < forMs; passedMs += lookEveryMs) {
-      yield* advance(lookEveryMs)
+    for (let passedMs = 0; passedMs < forMs; passedMs += checkEveryMs) {
+      yield* advance(checkEveryMs)
       for (const node of cluster.live()) {
         const { clock } = yield* statusOf(node)
         const [before, standsMs] = since.get(node.n) ?? [0, 0]
-        const now = clock > before ? 0 : standsMs + lookEveryMs
+        const now = clock > before ? 0 : standsMs + checkEveryMs
         assert.isBelow(now, tickWithinMs, `node ${node.n} has had no tick, ${passedMs} ms after the cut`)
         since.set(node.n, [clock, now])
       }

@@ -8,7 +8,7 @@ import type { World } from "./World.ts"
 
 type Game = ReturnType<typeof notebook>
 
-const lookEveryMs = 250
+const checkEveryMs = 250
 
 export class App {
   room: TabRoom<Game> | null = null
@@ -27,8 +27,8 @@ export class App {
   ) {
     this.mount()
     const chance = world.chance.stream(tab.name)
-    repeat(tab.clock, lookEveryMs, () => {
-      if (this.room !== null) oracle.viewed(tab.name, tab.slot!, this.room.view, lookEveryMs)
+    repeat(tab.clock, checkEveryMs, () => {
+      if (this.room !== null) oracle.viewed(tab.name, tab.slot!, this.room.view, checkEveryMs)
       if (this.isWriting && this.pending.size < 3 && chance.happens(0.25)) this.write()
     })
   }

@@ -14,7 +14,7 @@ interface Page {
 }
 
 /** The page polls because markers are still being computed and other viewers may control the replay too. */
-const lookEveryMs = 1_000
+const checkEveryMs = 1_000
 
 export class Replaying {
   /** The next command to send. Commands are merged, because dragging the slider outpaces the responses. */
@@ -24,7 +24,7 @@ export class Replaying {
   constructor(private readonly registry: Registry.Registry, private readonly page: Page) {}
 
   start(): void {
-    setInterval(() => this.steer({}), lookEveryMs)
+    setInterval(() => this.steer({}), checkEveryMs)
     addEventListener("dragover", (event) => event.dataTransfer?.types.includes("Files") && event.preventDefault())
     addEventListener("drop", (event) => {
       const file = event.dataTransfer?.files[0]

@@ -43,14 +43,14 @@ const untilTheyPlay = Effect.fnUntraced(function*(cluster: LanCluster, places: R
       return nowMs - stoodMs >= playsForMs ? true : null
     }),
     "the game to resume while large packets are dropped",
-    { everyMs: lookEveryMs }
+    { everyMs: checkEveryMs }
   )
   yield* playing
   return { toldMs, playsMs: stoodMs }
 })
 
 const playsForMs = 3_000
-const lookEveryMs = 100
+const checkEveryMs = 100
 
 export const run = Effect.fnUntraced(function*(cluster: LanCluster, rounds: number) {
   const tally = Audit.tally()

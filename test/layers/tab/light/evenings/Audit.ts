@@ -6,7 +6,7 @@ import { toldWithinMs, Witness } from "./Witness.ts"
 
 export type Player = Pupil<typeof ledgerGame>
 
-const lookEveryMs = 50
+const checkEveryMs = 50
 /** A tab plays within this long, unless it has told its player whom it waits for. */
 const stuckMs = 30_000
 /** A new replica holds the match after it has played for this long. */
@@ -29,8 +29,8 @@ export class Audit {
 
   constructor(private readonly classroom: Classroom) {
     const look = () => {
-      for (const player of classroom.awake) this.look(player, lookEveryMs)
-      classroom.world.after(lookEveryMs, look)
+      for (const player of classroom.awake) this.look(player, checkEveryMs)
+      classroom.world.after(checkEveryMs, look)
     }
     look()
   }

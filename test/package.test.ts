@@ -12,13 +12,14 @@ const library = JSON.parse(read("package.json"))
 const program = JSON.parse(read("program/package.json"))
 
 describe("the packages", () => {
-  it("export each layer under its own path", () => {
+  it("export the released layers under their own paths too", () => {
     const layers = [...read("src/layers/index.ts").matchAll(/export \* as (\w+) from "(.+)\.ts"/g)]
-    const wanted = layers.map((
-      [, name, path]
-    ): [string, unknown] => [`./layers/${name}`, `./${posix.join("dist/layers", path)}.js`])
-    const exported = Object.entries(library.exports).filter(([path]) => path.startsWith("./layers/"))
-    assert.deepStrictEqual(exported.sort(), wanted.sort())
+    const modules = layers.map(([, name, path]) => [`./layers/${name}`, `./${posix.join("dist/layers", path)}.js`])
+    assert.includeDeepMembers(modules, Object.entries(library.exports).filter(([path]) => path.startsWith("./layers/")))
+  })
+
+  it("have only the deep paths that 0.5.0 released", () => {
+    assert.lengthOf(Object.keys(library.exports).filter((path) => path.split("/").length > 2), 120)
   })
 
   it("do not let a program import a new file of src/services", () => {

@@ -99,8 +99,7 @@ export const apiPages = () => {
     "## Advanced",
     "These pages list every export. You need them to embed a node, replace one of its parts or write a transport.",
     ...pages.map(({ head, name }) => `- [\`hostless/${name}\`](${name}.md)  \n  ${head.split("\n\n")[0]}`),
-    "`hostless` itself exports four of these as `Games`, `Layers`, `Protocol` and `Services`. A layer or a service can also be " +
-    "imported alone, as `hostless/layers/LanNode` or `hostless/services/Election`."
+    "`hostless` itself exports four of these as `Games`, `Layers`, `Protocol` and `Services`."
   ]
   return [{ name: "index", markdown: index.join("\n\n") }, ...pages]
 }

@@ -67,7 +67,6 @@ export const measure = async () => {
     "client with the arena's rules, gzipped bytes": gzippedBytes((await bundleClient()).map(({ code }) => code)),
     ...measureSites(),
     "src, lines": sum(lines),
-    "longest file in src, lines": Math.max(...lines),
     "docs, words": sum(textsIn(join(root, "docs"), /\.md$/).map((text) => text.split(/\s+/).length))
   }
 }

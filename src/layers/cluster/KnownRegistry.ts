@@ -35,8 +35,8 @@ class Known {
   private waiting: Array<() => void> | null = []
 
   /** Like `recall`, for a registry that is current. */
-  learn(registry: Registry, encoded: RegistryMessage | null = null): void {
-    this.recall(registry, encoded)
+  learn(registry: Registry, told: RegistryMessage | null = null): void {
+    this.recall(registry, told)
     const { waiting } = this
     this.waiting = null
     for (const listener of waiting ?? []) listener()
@@ -46,20 +46,20 @@ class Known {
    * Adopts a newer registry, which may be as old as this runner's disk. Throws if the storage has been recreated,
    * because its epochs then restart from zero.
    */
-  recall(registry: Registry, encoded: RegistryMessage | null = null): void {
+  recall(registry: Registry, told: RegistryMessage | null = null): void {
     const { foundedMs, version } = this.now
     if (version > 0 && registry.foundedMs > foundedMs) throw emptied()
     if (registry.version <= version || registry.foundedMs < foundedMs || !isSound(registry)) return
     this.now = registry
-    this.encoded = encoded
+    this.encoded = told
     for (const listener of this.listeners) listener(registry)
   }
 
   /** Like `learn`, for a registry received from a runner. */
-  hear(encoded: RegistryMessage): void {
-    if (encoded.version <= this.now.version && encoded.foundedMs <= this.now.foundedMs) return
-    const registry = readRegistry(encoded.body)
-    if (registry?.version === encoded.version) this.learn(registry, encoded)
+  hear(told: RegistryMessage): void {
+    if (told.version <= this.now.version && told.foundedMs <= this.now.foundedMs) return
+    const registry = readRegistry(told.body)
+    if (registry?.version === told.version) this.learn(registry, told)
   }
 
   /** The current registry as a message for peers. */

@@ -2,7 +2,8 @@
 import { assert, describe, it } from "vitest"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import type { Client } from "../../../src/core/network/eventrelay/Channel.ts"
-import { defaultLimits, Hub, type HubLimits, type Output } from "../../../src/core/network/eventrelay/Hub.ts"
+import { defaultLimits, Hub, type HubLimits } from "../../../src/core/network/eventrelay/Hub.ts"
+import type { Output } from "../../../src/core/network/eventrelay/Output.ts"
 import { ClientId, decodeFromRelay } from "../../../src/protocol/EventRelay.ts"
 import { fc } from "../../setup/chance.ts"
 

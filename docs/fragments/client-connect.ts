@@ -16,5 +16,3 @@ const room = await connect({ game, name: "Ada", track: (view) => ({ ball: [view.
 room.onFrame(({ points, view }) => draw(view, points))
 addEventListener("pointermove", ({ clientX }) => room.setInput({ aim: clientX }))
 await room.moves.serve().catch((error) => show(error.message))
-
-room.onRollback(({ cause, seconds }) => show(`The last ${Math.ceil(seconds)} s of play were undone (${cause}).`))

@@ -5,6 +5,7 @@ import meadow from "../../docs/examples/meadow/game.ts"
 import { Sticks } from "../../docs/fragments/actions-game.ts"
 import count from "../../docs/fragments/bot.ts"
 import shop from "../../docs/fragments/commands.ts"
+import field from "../../docs/fragments/field.ts"
 import deal from "../../docs/fragments/hidden-game.ts"
 import teams from "../../docs/fragments/lobby.ts"
 import words from "../../docs/fragments/long-match.ts"
@@ -104,4 +105,13 @@ test("a player walks through the meadow", () => {
   room.input(1, { dx: 1, dy: 0 })
   room.tick(10)
   expect(room.privateView(1).me.x).toBe(2100)
+})
+
+test("the shared field's predict agrees with its step", () => {
+  const room = testRoom(field, { players })
+  const predicted = field.predict!(room.view, 1, [1])
+  room.input(1, 1)
+  room.tick(1)
+  expect(room.view).toEqual({ 1: { x: 5, heading: 1 }, 2: { x: 0, heading: 0 } })
+  expect(predicted).toEqual(room.view)
 })

@@ -58,7 +58,7 @@ describe.skipIf(findChromium() === null)("the documented pages (skipped without 
       "package.json": readme["package.json"],
       "app/game.js": game!,
       "app/hostless.js": read("dist/tab/script/hostless.js"),
-      "app/index.html": blocks("docs/browser-client.md", "html")[0] + page!.replace("game.ts", "game.js")
+      "app/index.html": blocks("docs/client-reference.md", "html")[0] + page!.replace("game.ts", "game.js")
     })
     const app = join(project, "app")
     const node = new Run([
@@ -80,7 +80,7 @@ describe.skipIf(findChromium() === null)("the documented pages (skipped without 
   })
 
   test("Svelte and Vue follow one room, under a server that writes its own HTML", async () => {
-    const [svelte, vue] = ["svelte", "vue"].map((language) => blocks("docs/browser-client.md", language)[0]!)
+    const [svelte, vue] = ["svelte", "vue"].map((language) => blocks("docs/client-reference.md", language)[0]!)
     const project = projectWith(
       {
         ...readme,

@@ -1,8 +1,9 @@
-import { game, Schema } from "hostless/games"
+import { game } from "hostless/games"
+import { z } from "zod"
 
 export default game({
   version: 3,
-  State: Schema.Struct({ scores: Schema.Record({ key: Schema.String, value: Schema.Int }), jokers: Schema.Int }),
+  State: z.object({ scores: z.record(z.string(), z.int()), jokers: z.int() }),
   setup: () => ({ scores: {}, jokers: 0 }),
   migrations: {
     1: (old) => ({ ...old, jokers: 0 }), // version 1 to 2

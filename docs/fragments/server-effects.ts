@@ -1,12 +1,13 @@
-import { game, Schema } from "hostless/games"
+import { game } from "hostless/games"
 import { defineServer, refuse } from "hostless/server"
+import { z } from "zod"
 
 declare const wallet: { charge(key: string, account: string, coins: number): Promise<number | null> }
 
 export const Shop = game({
-  State: Schema.Record({ key: Schema.String, value: Schema.Struct({ swords: Schema.Int, coins: Schema.Int }) }),
-  Effect: Schema.Struct({ seat: Schema.Int, account: Schema.String, price: Schema.Int }),
-  Answer: Schema.Struct({ coins: Schema.Int }),
+  State: z.record(z.string(), z.object({ swords: z.int(), coins: z.int() })),
+  Effect: z.object({ seat: z.int(), account: z.string(), price: z.int() }),
+  Answer: z.object({ coins: z.int() }),
   setup: () => ({}),
   moves: {
     buy: (_state, ctx) => ctx.emit({ seat: ctx.seat, account: ctx.account(ctx.seat)?.id ?? "", price: 5 })

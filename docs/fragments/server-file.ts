@@ -1,7 +1,6 @@
-declare const sessions: { find(token: string | null): Promise<{ user: string; name: string; until: Date } | null> }
-declare const database: { query(sql: string, values: ReadonlyArray<unknown>): Promise<unknown> }
-
 import { defineServer, refuse } from "hostless/server"
+
+declare const sessions: { find(token: string | null): Promise<{ user: string; name: string; until: Date } | null> }
 
 export default defineServer({
   onAuth: async ({ token }) => {
@@ -9,8 +8,5 @@ export default defineServer({
     return session === null
       ? refuse("Please sign in.")
       : { id: session.user, name: session.name, expiresAt: session.until }
-  },
-  onMatchEnd: async (result, { key }) => {
-    await database.query("INSERT INTO results VALUES ($1, $2) ON CONFLICT DO NOTHING", [key, JSON.stringify(result)])
   }
 })

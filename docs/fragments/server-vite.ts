@@ -1,0 +1,11 @@
+import { hostless } from "hostless/vite"
+import { defineConfig } from "vite"
+
+export default defineConfig({
+  plugins: [hostless({
+    game: "./game.ts",
+    rulesOutput: "dist-node/game.js",
+    server: "./server.ts",
+    serverOutput: "dist-node/server.js"
+  })]
+})

@@ -2,8 +2,14 @@
 import { build } from "esbuild"
 import { assert, it } from "vitest"
 
-const engine =
-  /^src\/(?:layers\/(?:engine|election|ticking|journal|clients|raft|screens(?!\/PageStore))|core\/(?:election\/bully|host\/sequencer|sync))\/|^src\/core\/replication\/ColdStart/
+const engine = new RegExp(`^src/(?:${
+  [
+    "layers/(?:engine|consensus/(?:election|raft)|host/ticking|storage/journal)/",
+    "layers/clients/(?!sessions/PageStore)",
+    "core/(?:election/bully|host/sequencer|sync)/",
+    "core/replication/ColdStart"
+  ].join("|")
+})`)
 
 /** The imports that lead from outside the engine into it. */
 const importsOfEngine = async (entry: string) => {

@@ -283,7 +283,9 @@ const erase = Command.make("erase", {
   force: flag("force", "also deletes unfinished rooms with other players, and rooms with waiting effects"),
   target
 }, ({ account, target, ...options }) => run(target, (rooms) => rooms.erase(account, options), erasureText)).pipe(
-  Command.withDescription("Deletes all rooms in which an account has had a seat.")
+  Command.withDescription(
+    "Deletes the rooms in which an account has had a seat, or removes it from them if the game has onErase."
+  )
 )
 
 const discarded = Command.make("discarded", { target }, ({ target }) =>

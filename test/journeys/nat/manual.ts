@@ -18,9 +18,12 @@ export const missing: string | null = missingForGame ?? ([...absent, ...hasNginx
 
 export const manual = readFileSync(join(root, "docs/internet.md"), "utf8")
 
+/** The page links to this one for nginx. */
+const sites = readFileSync(join(root, "docs/sites.md"), "utf8")
+
 /** The code block that starts with this text. */
-const block = (start: string): string => {
-  const found = Array.from(manual.matchAll(/^```\w+\n([^]*?)^```/gm), ([, text]) => text!)
+const block = (start: string, page = manual): string => {
+  const found = Array.from(page.matchAll(/^```\w+\n([^]*?)^```/gm), ([, text]) => text!)
     .filter((text) => text.startsWith(start))
   assert.lengthOf(found, 1, start)
   return found[0]!
@@ -56,7 +59,7 @@ const startOwnNginx = (core: Namespace, directory: string): string => {
   const name = join(directory, "game.example")
   core.sh(`openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=game -addext subjectAltName=DNS:game.example \
     -keyout ${name}.key -out ${name}.pem`)
-  startNginx(filledIn(block("server {"), { "/etc/ssl": directory }), core.enter)
+  startNginx(filledIn(block("server {", sites), { "/etc/ssl": directory }), core.enter)
   return `${name}.pem`
 }
 

@@ -9,15 +9,7 @@ const docs = fileURLToPath(new URL("../docs/", import.meta.url))
 const examples = join(docs, "examples")
 
 test("the docs show the examples verbatim", () => {
-  const text = [
-    "../README.md",
-    "from-scratch.md",
-    "simulate-your-own-program.md",
-    "python.md",
-    "raft-log.md",
-    "test-your-program.md",
-    "write-your-own-transport.md"
-  ]
+  const text = ["../README.md", "effect.md", "layers.md", "python.md"]
     .map((name) => readFileSync(join(docs, name), "utf8")).join("\n")
   // A directory is a whole project, to which the docs only link.
   for (const { name } of readdirSync(examples, { withFileTypes: true }).filter((entry) => entry.isFile())) {
@@ -29,4 +21,18 @@ test("the docs show the examples verbatim", () => {
     readFileSync(join(examples, name), "utf8").split("\n").filter((line) => !/^(?:\s*$|import|\/\*\*)/.test(line))
   )
   assert.ok(lines.length <= 40, `game and program have ${lines.length} lines`)
+})
+
+test("the tutorial's steps add up to its example", () => {
+  const page = readFileSync(join(docs, "first-game.md"), "utf8")
+  const blocks = (language: string) =>
+    [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\``, "gm"))].map(([, code]) => code!)
+  const [rules, main, countdown, tests] = blocks("ts")
+  const without = (sign: string, hunk: string) =>
+    hunk.split("\n").filter((line) => !line.startsWith(sign)).map((line) => line.slice(1)).join("\n")
+  const finished = blocks("diff").reduce((code, hunk) => code.replace(without("+", hunk), without("-", hunk)), rules!)
+  assert.deepEqual(
+    [finished, `${main}\n${countdown}`, tests],
+    ["game.ts", "src/main.ts", "game.test.ts"].map((name) => readFileSync(join(examples, "first-game", name), "utf8"))
+  )
 })

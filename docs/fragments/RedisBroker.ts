@@ -1,4 +1,4 @@
-/** A code block from docs/write-your-own-transport.md, with the declarations needed to type-check it. */
+/** A code block from docs/layers.md, with the declarations needed to type-check it. */
 import { Effect, type Layer } from "effect"
 import { BrokerSession } from "hostless/layers"
 import { type Broker, BrokerError } from "hostless/services"

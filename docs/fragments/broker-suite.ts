@@ -1,4 +1,4 @@
-/** A code block from docs/write-your-own-transport.md, with the declarations needed to type-check it. */
+/** A code block from docs/layers.md, with the declarations needed to type-check it. */
 import { brokerSuite } from "hostless/testing"
 import { describe, test } from "vitest"
 import * as RedisBroker from "./RedisBroker.ts"

@@ -1,4 +1,4 @@
-/** A code block from docs/write-your-own-transport.md, with the declarations needed to type-check it. */
+/** A code block from docs/layers.md, with the declarations needed to type-check it. */
 import { Layer } from "effect"
 import { BeatChannelNone, DiscoveryBroker, MessageQueuesBounded, PeerLinksBroker } from "hostless/layers"
 import * as RedisBroker from "./RedisBroker.ts"

@@ -1,4 +1,4 @@
-import game from "./pig.ts"
+import game from "../examples/first-game/game.ts"
 
 import type { GameRoom } from "hostless/client"
 import { useMoves, useRoom, useSeat, useView } from "hostless/react"

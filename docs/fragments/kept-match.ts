@@ -1,4 +1,4 @@
-/** A code block from docs/write-your-own-game.md, with the declarations needed to type-check it. */
+/** A code block from docs/debugging.md, with the declarations needed to type-check it. */
 import { verifyReplay } from "hostless/core"
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"

@@ -1,26 +1,31 @@
 /** Plays the games that the manual shows. */
-import { expect, test } from "vitest"
+import { describe, expect, test } from "vitest"
 import chess from "../../docs/examples/chess/game.ts"
+import pig from "../../docs/examples/first-game/game.ts"
 import meadow from "../../docs/examples/meadow/game.ts"
-import { Sticks } from "../../docs/fragments/actions-game.ts"
+import dig from "../../docs/fragments/boardgame-port.ts"
 import count from "../../docs/fragments/bot.ts"
+import sprint from "../../docs/fragments/colyseus-port.ts"
 import shop from "../../docs/fragments/commands.ts"
 import field from "../../docs/fragments/field.ts"
 import deal from "../../docs/fragments/hidden-game.ts"
 import teams from "../../docs/fragments/lobby.ts"
 import words from "../../docs/fragments/long-match.ts"
 import jokers from "../../docs/fragments/migrations.ts"
-import pig from "../../docs/fragments/pig.ts"
 import race from "../../docs/fragments/race.ts"
+import { WithEffect, WithValibot, WithZod } from "../../docs/fragments/schemas.ts"
 import { Shop } from "../../docs/fragments/server-effects.ts"
+import lowest from "../../docs/fragments/simultaneous.ts"
+import Sticks from "../../docs/fragments/turns.ts"
+import { game, move } from "../../src/games/index.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 
 const players = ["Ada", "Bo"]
 const day = 24 * 60 * 60 * 1000
 
-test("the example of a test room passes", async () => {
-  await import("../../docs/fragments/testkit.ts")
-})
+// Importing a test file adds its tests to this suite.
+describe("the tutorial's test", async () => void await import("../../docs/examples/first-game/game.test.ts"))
+describe("the example of an election", async () => void await import("../../docs/examples/election.test.ts"))
 
 test("Pig is played to its end", () => {
   const room = testRoom(pig, { players })
@@ -28,7 +33,61 @@ test("Pig is played to its end", () => {
     const moves = room.moves(room.view.turn)
     expect(room.view.pot < 10 ? moves.roll(2) : moves.bank()).toBeNull()
   }
-  expect(room.view.points[room.result!.winner!]).toBeGreaterThanOrEqual(50)
+  expect(room.view.points[room.result!.winner!]).toBeGreaterThanOrEqual(30)
+})
+
+test.each([["Pig", pig], ["Sticks", Sticks]] as const)(
+  "every player of %s can leave, each on their turn",
+  (_, rules) => {
+    const room = testRoom(rules as typeof pig, { players: [...players, "Cleo"] })
+    room.leave(1)
+    expect(room.view.turn).toBe(2)
+    room.leave(2)
+    expect(room.result).toEqual({ winner: 3 })
+    room.leave(3)
+  }
+)
+
+test("simultaneous picks stay secret, and the round ends with the last pick or the timer", () => {
+  const picked = (...picks: ReadonlyArray<number>) => {
+    const room = testRoom(lowest, { players: [...players, "Cleo"] })
+    picks.forEach((pick, at) => room.moves(at + 1).pick(pick))
+    return room
+  }
+  expect(picked(1, 1, 5).result).toEqual({ winner: 3 })
+  expect(picked(1, 1, 1).result).toEqual({ winner: null })
+  const room = picked(4, 2)
+  expect([room.view, room.privateView(1), room.result]).toEqual([{ picked: ["1", "2"] }, { pick: 4 }, null])
+  room.sleep(15_000)
+  expect(room.result).toEqual({ winner: 2 })
+})
+
+test.each([WithEffect, WithZod, WithValibot])("schema library %# enforces the same bounds", (given) => {
+  const schema = given as typeof WithEffect
+  const mark = move(schema, () => {})
+  const room = testRoom(game({ State: schema, setup: () => ({ cell: 0, note: null }), moves: { mark } }), { players })
+  expect(room.moves(1).mark({ cell: 8, note: "Hi" })).toBeNull()
+  expect(() => room.moves(1).mark({ cell: 9, note: null })).toThrow("cell")
+})
+
+test("the port from Colyseus cheers, and resets three seconds after the finish", () => {
+  const room = testRoom(sprint, { players })
+  room.moves(2).cheer("Go!")
+  room.input(1, true)
+  room.tick(100)
+  room.input(1, false)
+  expect([room.view.runners[1]!.x, room.events]).toEqual([100, [{ cheer: "Go!" }]])
+  room.tick(61)
+  expect(room.view.runners[1]!.x).toBe(0)
+})
+
+test("the port from boardgame.io hides the pile, and ends with the gold", () => {
+  const room = testRoom(dig, { players })
+  expect(room.view).toEqual({ turn: 1, left: 12 })
+  room.state.pile = ["sand", "sand", "gold"]
+  room.moves(1).dig(2)
+  room.moves(2).dig(1)
+  expect(room.result).toEqual({ winner: 2 })
 })
 
 test("a runner keeps running, and collects the coin", () => {
@@ -42,7 +101,7 @@ test("a spectator can chat, but cannot take sticks", () => {
   const room = testRoom(Sticks, { players })
   expect([room.moves(1).take(2), room.moves("Cleo").say("Hi")]).toEqual([null, null])
   expect(room.moves("Cleo").take(1)).not.toBeNull()
-  expect(room.view).toEqual({ sticks: 19, chat: ["Cleo: Hi"] })
+  expect(room.view).toEqual({ turn: 2, sticks: 19, chat: ["Cleo: Hi"] })
 })
 
 test("each player sees a hand, and nobody sees the deck", () => {

@@ -1,4 +1,4 @@
-/** The Rapier recipe of docs/rules.md. */
+/** The Rapier recipe of docs/real-time.md. */
 import { assert, beforeAll, it } from "vitest"
 import { Balls } from "../../docs/fragments/physics.ts"
 import { prepare } from "../../src/games/index.ts"

@@ -13,7 +13,7 @@ import { accounts, begin, outcomeOf } from "./seats.ts"
 import { story } from "./ways.ts"
 
 const [header, , ...rows] = /^\| The player leaves[^]*?\|(?=\n\n)/m.exec(
-  readFileSync("docs/absent-players.md", "utf8")
+  readFileSync("docs/reference.md", "utf8")
 )![0]
   .split("\n").map((line) => line.split("|").slice(1, -1).map((cell) => cell.trim()))
 

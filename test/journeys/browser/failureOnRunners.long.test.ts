@@ -1,4 +1,4 @@
-/** The steps of "Fix a failure" in docs/inspector.md, with real runners and players in Chromium. */
+/** The steps of "Fix a failure from production" in docs/debugging.md, with real runners and players in Chromium. */
 import { cpSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"

@@ -61,11 +61,12 @@ describe("a project that installs the package", () => {
   })
 
   test("can be tested as the docs describe", async () => {
-    await install(project, "test-your-program.md")
+    await install(project, "layers.md")
     succeed(project, process.execPath, [
       join(project, "node_modules", "vitest", "vitest.mjs"),
       "run",
-      "own-game.test.ts"
+      "own-game.test.ts",
+      "election.test.ts"
     ])
   })
 

@@ -25,7 +25,7 @@ export const makeProject = async (directory: string, tarball: string): Promise<s
   copyFileSync(tarball, join(directory, "hostless.tgz"))
   const project = join(directory, "project")
   mkdirSync(project)
-  await install(project, "from-scratch.md")
+  await install(project, "effect.md")
   await complete(project, "npm", "pkg", "set", "type=module")
   // A directory is a project of its own.
   for (const { name } of readdirSync(examples, { withFileTypes: true }).filter((one) => one.isFile())) {

@@ -1,12 +1,14 @@
-import { type Context, game, move } from "hostless/games"
-import { z } from "zod"
+import { type Context, type Draft, game, move, Schema } from "hostless/games"
 
-const State = z.object({ turn: z.int(), pot: z.int(), points: z.record(z.string(), z.int()) })
+const State = Schema.Struct({
+  turn: Schema.Int,
+  pot: Schema.Int,
+  points: Schema.Record({ key: Schema.String, value: Schema.Int })
+})
 
-const pass = (state: z.infer<typeof State>, ctx: Context) => {
+const passTurn = (state: Draft<typeof State.Type>, ctx: Context) => {
   state.pot = 0
   state.turn = ctx.next(state.turn)
-  ctx.after(20_000, "turn")
 }
 
 export default game({
@@ -14,26 +16,23 @@ export default game({
   players: { min: 2, max: 4 },
   State,
   setup: (ctx) => {
-    ctx.after(20_000, "turn")
     return { turn: ctx.players[0]!.seat, pot: 0, points: {} }
   },
   join: (state, ctx) => {
     state.points[ctx.seat] = 0
   },
   moves: {
-    roll: move(z.int().min(1).max(3), (state, count, ctx) => {
+    roll: move(Schema.Literal(1, 2), (state, count, ctx) => {
       if (ctx.seat !== state.turn) return ctx.refuse("It is not your turn.")
       const dice = Array.from({ length: count }, () => ctx.random.die())
-      if (dice.includes(1)) return pass(state, ctx)
+      if (dice.includes(1)) return passTurn(state, ctx)
       for (const die of dice) state.pot += die
     }),
     bank: (state, ctx) => {
       if (ctx.seat !== state.turn) return ctx.refuse("It is not your turn.")
       state.points[ctx.seat]! += state.pot
-      if (state.points[ctx.seat]! >= 50) ctx.end({ winner: ctx.seat })
-      else pass(state, ctx)
+      if (state.points[ctx.seat]! >= 30) ctx.end({ winner: ctx.seat })
+      else passTurn(state, ctx)
     }
-  },
-  timers: { turn: pass },
-  shownTimers: ["turn"]
+  }
 })

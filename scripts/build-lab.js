@@ -35,7 +35,7 @@ const pages = [
 
 /** @param {string} file */
 const chapterOf = (file) => {
-  const text = withExcerpts(readFileSync(file, "utf8"), file)
+  const text = withExcerpts(readFileSync(file, "utf8"))
   const marked = new Marked({
     renderer: {
       code({ lang, text: code }) {

@@ -1,9 +1,6 @@
-/**
- * Embeds source code in the tutorial: a line such as [`compare`](../../src/a.ts "excerpt") is replaced by that
- * declaration.
- */
+/** Embeds source code in the course: a line such as "See `compare` in `src/a.ts`." is replaced by that declaration. */
 import { readFileSync } from "node:fs"
-import { dirname, relative, resolve } from "node:path"
+import { resolve } from "node:path"
 
 const root = resolve(import.meta.dirname, "..")
 
@@ -21,9 +18,9 @@ const declarationOf = (path, name) => {
   return lines.slice(first, end).map((line) => line.slice(depth)).join("\n").trimEnd()
 }
 
-/** Throws if a declaration is missing. @param {string} markdown @param {string} file the path of the Markdown file */
-export const withExcerpts = (markdown, file) =>
-  markdown.replace(/^\[`(\w+)`\]\((\S+) "excerpt"\)$/gm, (_, name, link) => {
-    const path = resolve(dirname(file), link)
-    return `\`\`\`ts\n// ${relative(root, path).replaceAll("\\", "/")}\n${declarationOf(path, name)}\n\`\`\``
-  })
+/** Throws if a declaration is missing. @param {string} markdown */
+export const withExcerpts = (markdown) =>
+  markdown.replace(
+    /^See `(\w+)` in `(src\/\S+)`\.$/gm,
+    (_, name, path) => `\`\`\`ts\n// ${path}\n${declarationOf(resolve(root, path), name)}\n\`\`\``
+  )

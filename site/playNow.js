@@ -24,7 +24,7 @@ export const buildGames = (directory, { relays, stun }) => {
 const reachOf = ({ relays, stun }) => {
   if (relays.length === 0) {
     return "This copy of the site has no relay, so **only windows of this browser can join your game**. To play with friends, "
-      + "[publish a game with a relay](/guide/play-in-tabs.md)."
+      + "[publish a game with a meeting server](/guide/play-in-tabs.md)."
   }
   const contacted = [...relays, ...stun].map((url) => `\`${url}\``).join(", ")
   return `Send the link to friends${

@@ -36,7 +36,7 @@ const codeOrLink = /^ *```[^]*?^ *```|`[^`\n]+`|\[([^[\]]*)\]\((?!\w+:)([^)#\s]+
 /** @param {string} document */
 const markdownOf = (document) => {
   const file = join(root, document)
-  return withExcerpts(readFileSync(file, "utf8"), file).replace(codeOrLink, (code, text, link, anchor) => {
+  return withExcerpts(readFileSync(file, "utf8")).replace(codeOrLink, (code, text, link, anchor) => {
     if (link === undefined) return code
     const address = bring(posix.join(posix.dirname(document), link))
     if (address === null) return text

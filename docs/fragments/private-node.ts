@@ -1,4 +1,4 @@
-/** A code block from docs/private-clusters.md, with the declarations needed to type-check it. */
+/** A code block from docs/lan.md, with the declarations needed to type-check it. */
 import { Config } from "effect"
 import { LanNode } from "hostless/layers"
 import { Invitation } from "hostless/protocol"

@@ -25,7 +25,7 @@ export default defineConfig({
     nav: [
       { text: "Play now", link: "/play-now" },
       { text: "Guide", link: "/guide/overview", activeMatch: "^/(guide|project)/" },
-      { text: "Tutorial", link: "/tutorial/", activeMatch: "^/tutorial/" },
+      { text: "Course", link: "/tutorial/", activeMatch: "^/tutorial/" },
       { text: "API", link: "/api/", activeMatch: "^/api/" },
       { text: "Lab", link: "/lab/index.html", target: "_self" }
     ],

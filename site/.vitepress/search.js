@@ -1,7 +1,7 @@
 /** Search in the browser, in an index that is built with the site. */
 
 /** @param {string} page */
-const partOf = (page) => page.startsWith("api/") ? "API" : page.startsWith("tutorial/") ? "Tutorial" : "Guide"
+const partOf = (page) => page.startsWith("api/") ? "API" : page.startsWith("tutorial/") ? "Course" : "Guide"
 
 /** @type {import("vitepress").DefaultTheme.LocalSearchOptions} */
 export const search = {

@@ -57,7 +57,7 @@ describe.skipIf(findChromium() === null)("the site", () => {
     await page.locator("#localsearch-input").fill(word)
     await page.locator("a.result").first().waitFor()
     const hits = (await page.locator("a.result").allTextContents()).join("\n")
-    for (const hit of [/Guide · (?:Guarantees|Architecture)/, /Tutorial · .*fencing/i, /API · .*(?:Reign|Bully)/]) {
+    for (const hit of [/Guide · (?:Guarantees|Architecture)/, /Course · .*fencing/i, /API · .*(?:Reign|Bully)/]) {
       assert.match(hits, hit)
     }
   })
@@ -66,7 +66,7 @@ describe.skipIf(findChromium() === null)("the site", () => {
     const page = await open("api/index.html")
     const names = await page.locator("main table").first().locator("tbody a").allTextContents()
     assert.lengthOf(names, 12)
-    assert.includeMembers(names, ["define", "host", "connect", "useRoom"])
+    assert.includeMembers(names, ["game", "host", "connect", "useRoom"])
     const advanced = page.locator(".VPSidebar section", { hasText: "Advanced" })
     assert.includeMembers(await advanced.locator("a").allTextContents(), ["hostless/core", "hostless/layers"])
   })

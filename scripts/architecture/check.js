@@ -231,6 +231,8 @@ const checkPaths = (root) => {
       }]
     const code = [...text.matchAll(/^```[^]*?^```|`[^`\n]+`/gm)].flatMap((span) =>
       [...span[0].matchAll(/(?<![\w./@-])(?:(?:src|test|bin|scripts|docs|bench)\/|\.ci\/)[\w./*-]*[\w*/]/g)]
+        // Our own files are in modules, so one directly in src belongs to the reader's project.
+        .filter(([path]) => !/^src\/\w+\.\w+$/.test(path))
         .flatMap((match) => look(span.index + match.index, match[0]))
     )
     const links = [...text.matchAll(/\]\((?!\w+:)([^)#\s]+)(?:#[^)\s]*)?\)/g)].flatMap((match) =>

@@ -461,7 +461,7 @@ describe("documents", () => {
         "# src/gone/A.ts is no code\n\n`src/games/A.ts`, `src/games/`, [A](src/games/A.ts#a)\n\n[B](src/games/B.ts)\n",
       "docs/architecture/walks.md": [
         "`src/games/A.ts` (`step`), `src/games/B.ts` and `see test/core/B.test.ts`",
-        "`test/*/A.test.ts`, `test/*/B.test.ts`, `src/games/<Name>.ts`, `hostless/src/x`, `https://a.b/src/x`",
+        "`test/*/A.test.ts`, `test/*/B.test.ts`, `src/games/<Name>.ts`, `hostless/src/x`, `src/main.ts`, `https://a.b/src/x`",
         "",
         "```",
         "npx vitest run test/core/A.test.ts",

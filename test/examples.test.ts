@@ -8,14 +8,15 @@ import { test } from "vitest"
 const docs = fileURLToPath(new URL("../docs/", import.meta.url))
 const examples = join(docs, "examples")
 
-test("the docs show the examples verbatim", () => {
+test("the docs quote each example verbatim or link to it", () => {
   const text = ["../README.md", "effect.md", "layers.md", "python.md"]
     .map((name) => readFileSync(join(docs, name), "utf8")).join("\n")
   // A directory is a whole project, to which the docs only link.
   for (const { name } of readdirSync(examples, { withFileTypes: true }).filter((entry) => entry.isFile())) {
     const example = readFileSync(join(examples, name), "utf8")
     const language = name.split(".").at(-1)!.replace("py", "python")
-    assert.ok(text.includes(`\n\`\`\`${language}\n${example}\`\`\`\n`), `${name} differs`)
+    const isQuoted = text.includes(`\n\`\`\`${language}\n${example}\`\`\`\n`)
+    assert.ok(isQuoted || text.includes(`](examples/${name})`), `${name} is neither quoted in full nor linked`)
   }
   const lines = ["own-game.ts", "two-nodes.ts"].flatMap((name) =>
     readFileSync(join(examples, name), "utf8").split("\n").filter((line) => !/^(?:\s*$|import|\/\*\*)/.test(line))

@@ -1,5 +1,5 @@
 # For "promtool test rules". Each problem begins in minute 1 and is over by minute 11.
-rule_files: [../../../program/prometheus/alerts.yml]
+rule_files: [../../../../program/prometheus/alerts.yml]
 tests:
   - interval: 1m
     input_series:

@@ -63,7 +63,7 @@ const megabytes = (option: string, least: number, usual: number, description: st
 
 const options = {
   directory: Args.text({ name: "folder" }).pipe(
-    Args.withDescription("a folder from \"hostless build\" to serve; its page then uses this relay"),
+    Args.withDescription("a folder from \"hostless build\" to serve; its page then uses this meeting server"),
     Args.optional
   ),
   port: OptionChecks.integer("port", 0, NodeOptions.portMax).pipe(
@@ -150,4 +150,6 @@ export const command = Command.make(
   "meet",
   options,
   (given) => Effect.catchAll(Effect.scoped(meet(given)), ExitCode.complainOf({ "LinkError:port": "--port" }))
-).pipe(Command.withDescription("Runs the relay at which browser tabs find each other, and can serve their page."))
+).pipe(
+  Command.withDescription("Runs the meeting server at which browser tabs find each other, and can serve their page.")
+)

@@ -27,7 +27,7 @@ const options = {
     Options.withDefault("dist-web")
   ),
   relay: IceOptions.relay(
-    "a Nostr relay, such as \"hostless meet\", through which players find each other (default: none)",
+    "the meeting server at which players find each other: \"hostless meet\" or a Nostr relay (default: none)",
     true
   ),
   stun: IceOptions.ice(

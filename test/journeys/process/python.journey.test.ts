@@ -55,7 +55,7 @@ describe.skipIf(python === null)("the Python client", () => {
     await servers.allVote()
     const links = () => Object.values(servers.nodes).map(({ page }) => page)
 
-    const example = run(join(client, "../../../docs/examples/player.py"), ...links())
+    const example = run(join(client, "../../docs/examples/player.py"), ...links())
     const wrong = run("-c", mistakes, links()[0]!, `http://${new Lan().nextAddress()}:9/`)
     await Promise.all([example.end(90_000), wrong.end(90_000)])
     assert.equal(example.stdout + example.stderr, "seat 1\nview [7]\n")
@@ -89,7 +89,7 @@ describe.skipIf(python === null)("the Python client", () => {
       "--cache-dir",
       temporaryDirectory(),
       "hostless",
-      "../../../docs/examples/player.py"
+      "../../docs/examples/player.py"
     ]
     const { status, stdout } = spawnSync(python!, args, { cwd: client, encoding: "utf8" })
     assert.equal(status, 0, stdout)

@@ -31,6 +31,8 @@ export interface Answers {
   readonly "backup": {
     readonly game: string
     readonly version: number
+    /** Set if the game has neither migrated nor given up the matches of versions before this one. No backup has them. */
+    readonly lacksBefore?: number
     readonly rooms: ReadonlyArray<string>
     readonly unreadable: ReadonlyArray<{ readonly id: string; readonly detail: string }>
     readonly next: RoomId | null

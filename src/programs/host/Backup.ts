@@ -2,14 +2,16 @@
 import { Args, Command } from "@effect/cli"
 import { Clock, Console, Effect, Exit, Random } from "effect"
 import type { Answers } from "../../protocol/BackupCalls.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
 import * as OutputFile from "../cli/OutputFile.ts"
 import * as BackupFile from "./backend/BackupFile.ts"
 import { complain, connect, type Connection, flag, target } from "./backend/Calling.ts"
 import * as Progress from "./backend/Progress.ts"
 
 const options = {
-  file: Args.withDescription(Args.text({ name: "file" }), "the file to write; an earlier backup is replaced"),
+  file: Args.withDescription(
+    Args.text({ name: "file" }),
+    "the file to write; an earlier backup of the same version is replaced"
+  ),
   stop: flag("stop", "stops play first, until the servers restart, so that the backup has every move"),
   url: target.url,
   token: target.token
@@ -35,6 +37,19 @@ const stopPlay = Effect.fnUntraced(function*(ask: Connection) {
   return hold
 })
 
+/**
+ * The new name of the earlier backup, or null if it may be replaced. Other rules may not see all of its rooms, for example
+ * if their migration was forgotten.
+ */
+const nameForEarlier = Effect.fnUntraced(function*(file: string, { game, version }: Answers["backup"]) {
+  if (!OutputFile.holdsData(file)) return null
+  const earlier = yield* BackupFile.headerOf(file)
+  if (earlier?.game === game && earlier.version === version) return null
+  const name = `${file}.${earlier?.game === game ? `v${earlier.version}` : "earlier"}`
+  yield* OutputFile.check(name, kind)
+  return name
+})
+
 const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Command.ParseConfig<typeof options>) {
   yield* OutputFile.check(file, kind)
   const ask = yield* connect(given)
@@ -43,32 +58,40 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
   const hold: Hold = stop ? yield* stopPlay(ask) : () => Effect.void
   const unreadable: Array<Answers["backup"]["unreadable"][number]> = []
   let rooms = 0
-  let after: RoomId | null = null
-  do {
-    const page: Answers["backup"] = yield* ask("backup", { after })
-    const { game, version } = page
-    if (after === null) yield* writer.begin({ game, version, atMs: yield* Clock.currentTimeMillis })
+  const first = yield* ask("backup", { after: null })
+  yield* writer.begin({ game: first.game, version: first.version, atMs: yield* Clock.currentTimeMillis })
+  for (let page = first;; page = yield* ask("backup", { after: page.next })) {
     yield* writer.add(page.rooms)
     unreadable.push(...page.unreadable)
     rooms += page.rooms.length
-    after = page.next
     yield* hold("keep")
-    if (after !== null) yield* show(`Saved ${Progress.count(rooms)} so far`)
-  } while (after !== null)
+    if (page.next === null) break
+    yield* show(`Saved ${Progress.count(rooms)} so far`)
+  }
   // The earlier backup may hold the only copy of the rooms that this one lacks.
   const path = unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
-  yield* writer.finish(path)
+  const keptAs = path === file ? yield* nameForEarlier(file, first) : null
+  yield* writer.finish(path, keptAs)
   yield* hold("finish")
-  return { path, rooms, unreadable }
+  return { path, keptAs, lacksBefore: first.lacksBefore, rooms, unreadable }
 }, Effect.scoped)
 
 export const command = Command.make("backup", options, (given) =>
   Effect.gen(function*() {
-    const { path, rooms, unreadable } = yield* save(given)
+    const { keptAs, lacksBefore, path, rooms, unreadable } = yield* save(given)
     yield* Console.log(
       `Saved ${Progress.count(rooms)} in ${path}. It contains hidden information and account ids.`
     )
     if (path !== given.file) yield* Console.log(`${given.file} still holds the earlier backup.`)
+    if (keptAs !== null) yield* Console.log(`The earlier backup is of other rules, so it was kept as ${keptAs}.`)
+    if (lacksBefore !== undefined) {
+      yield* Console.error(
+        `The backup lacks any matches that the storage holds from before version ${lacksBefore}, because the game has no `
+          + `migration for them. Add migrations[${
+            lacksBefore - 1
+          }] to include them, or startsAfreshAt: ${lacksBefore} to give them up.`
+      )
+    }
     if (given.stop) yield* Console.log("Play stays stopped until the servers restart. Shut them down now.")
     if (unreadable.length === 0) return
     const reasons = unreadable.slice(0, namedMax).map(({ detail, id }) => `${id}: ${detail}`)

@@ -39,7 +39,7 @@ export const judgeOf = (game: AnyGame, atMs: number): Judge => {
 const wording: Record<Result["outcome"], string> = {
   unchanged: "would continue unchanged",
   updated: "would be updated",
-  undone: "would return to the state before an update",
+  undone: "would be closed (with --undo-version, returned to the state before an update)",
   aside: "would be set aside (opened by a later version, or unplayed and impossible to convert)",
   failed: "would fail"
 }

@@ -41,13 +41,19 @@ const backup = (backend: Backend, { after }: RequestOf<"backup">): Call<Answers[
     const page = yield* port.list({ after, limit: roomsPerPage })
     const rooms: Array<string> = []
     const unreadable: Array<{ id: string; detail: string }> = []
-    const result = { game: game.name, version: game.version, rooms, unreadable }
+    const { oldest } = rulesOf(game)
+    const lacking = oldest > (game.startsAfreshAt ?? 1) && { lacksBefore: oldest }
+    const result = { game: game.name, version: game.version, ...lacking, rooms, unreadable }
     let bytes = 0
     for (const names of Arr.chunksOf(page.rooms.map(({ room }) => room), readsAtOnce)) {
       const found = yield* Effect.forEach(names, (room) => read(backend, room), { concurrency: "unbounded" })
       for (const [at, one] of found.entries()) {
         if (typeof one === "string") unreadable.push({ id: idOfRoom(names[at]!), detail: one })
-        else if (one !== null) bytes += rooms[rooms.push(RoomFile.lineOf(game, one)) - 1]!.length
+        else if (one !== null) {
+          const line = RoomFile.lineOf(game, one)
+          rooms.push(line)
+          bytes += line.length
+        }
       }
       if (bytes >= pageBytes) return { ...result, next: names.at(-1)! }
     }

@@ -34,8 +34,8 @@ const attemptAt = (verb: string, path: string) => <A>(run: () => Promise<A>): Ef
 export interface Writer {
   readonly begin: (header: Omit<Header, "hostlessBackup">) => Effect.Effect<void, string>
   readonly add: (rooms: ReadonlyArray<string>) => Effect.Effect<void, string>
-  /** Gives the file its name, in the same directory. Until then, that path keeps what it had. */
-  readonly finish: (path: string) => Effect.Effect<void, string>
+  /** Gives the file its name, in the same directory. Until then, that path keeps what it had, which then moves to `keptAs`. */
+  readonly finish: (path: string, keptAs: string | null) => Effect.Effect<void, string>
 }
 
 export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Return<Writer, string, Scope.Scope> {
@@ -56,10 +56,11 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
   return {
     begin: (header) => append([JSON.stringify({ hostlessBackup: format, ...header })]),
     add: (rooms) => Effect.map(append(rooms), () => void (count += rooms.length)),
-    finish: (target) =>
+    finish: (target, keptAs) =>
       attempt(async () => {
         await file.appendFile(`${JSON.stringify({ rooms: count, sha256: hash.digest("hex") })}\n`)
         await file.sync()
+        if (keptAs !== null) await rename(target, keptAs)
         await rename(partial, target)
         await syncDirectory(dirname(path))
       })
@@ -119,6 +120,14 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string>
   const isIntact = trailer.sha256 === hash.digest("hex") && trailer.rooms === rooms
   return isIntact ? { ...header, rooms, bytes: Math.ceil(bytes) } : "is damaged: its checksum does not match."
 }
+
+/** Null if the file's header is damaged, or is from a later release. */
+export const headerOf = (path: string): Effect.Effect<Header | null, string> =>
+  attemptAt("read", path)(async () => {
+    const file = await open(path, "r")
+    const first = await linesOf(file).next().finally(() => file.close())
+    return Option.getOrNull(parseHeader(first.value))
+  })
 
 /** Checks the whole file first. It stays open, so that a new backup of the same name changes nothing. */
 export const read = Effect.fnUntraced(function*(path: string): Effect.fn.Return<Backup, string, Scope.Scope> {

@@ -37,7 +37,7 @@ export interface ConnectionEvents {
   readonly link: (link: NodeLink.NodeLink) => void
   readonly connected: () => void
   readonly message: (message: FromNode) => void
-  /** Part of a message has arrived. @internal */
+  /** Part of a message has arrived. */
   readonly progress?: (() => void) | undefined
   /** Called after each failure. Returns a node to try at once, or null to retry this one after a pause. */
   readonly seek: (link: NodeLink.NodeLink) => Promise<Endpoint | null>

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core"
 import { describe, onTestFinished, test } from "vitest"
 import { complete, root } from "../process/commands.ts"
 import { relaxed } from "../process/machine.ts"
-import { eventually, Lan, Run } from "../process/nodes.ts"
+import { eventually, Run } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
 import { configure, entered, press, startBrowser, startGame, timeouts } from "./tabs.ts"
 import { crash, installTemplate } from "./templateProject.ts"
@@ -84,7 +84,7 @@ describe.skipIf(findChromium() === null)("the tutorial's game (skipped without C
     const project = await createProject()
     await complete(project, "npm", "run", "build")
     const key = "0123456789abcdef".repeat(2)
-    const args = [..."serve game.ts --app dist --storage raft --data-dir data --ip".split(" "), new Lan().nextAddress()]
+    const args = "serve game.ts --app dist --storage raft --data-dir data --ip 127.0.0.1".split(" ")
     const serve = () => start(project, args, { ...relaxed(), GAME_KEY: key })
     const first = await serve()
     const link = new URL(`#key=${key}`, first.link).href

@@ -1,4 +1,5 @@
 /** Checks that only read the built files. */
+import { spawnSync } from "node:child_process"
 import { readdirSync } from "node:fs"
 import { join, relative, sep } from "node:path"
 import { assert, test } from "vitest"
@@ -19,4 +20,13 @@ test("the release script expects every built file", () => {
   const built = filesIn("dist").filter((path) => !/^dist\/\.|\.map$/.test(path))
   const tracked = new Set(["README.md", ...filesIn("src")])
   assert.deepEqual(ofContents("", { name: "hostless" }, ["LICENSE", "README.md", ...built], tracked), [])
+})
+
+test("the declarations compile without skipLibCheck", () => {
+  const entries = filesIn("dist").filter((path) => path.endsWith("/index.d.ts"))
+  const options = "--ignoreConfig --noEmit --strict --module nodenext --target es2022 --types node".split(" ")
+  const tsc = join(root, "node_modules/typescript/bin/tsc")
+  const { stderr, stdout } = spawnSync(process.execPath, [tsc, ...options, ...entries], { cwd: root, encoding: "utf8" })
+  // Some of the other packages have errors of their own.
+  assert.deepEqual([stderr, ...stdout.split("\n").filter((line) => /^(?:dist\/|error)/.test(line))], [""])
 })

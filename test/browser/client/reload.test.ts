@@ -23,9 +23,15 @@ const tab = (
     vi.stubGlobal("location", { reload, href, origin: new URL(href).origin })
     vi.stubGlobal("document", new EventTarget())
     vi.stubGlobal("performance", { timeOrigin: ++pages })
+    const timersBefore = vi.getTimerCount()
     const result = reloadForUpdate()
     assert.equal(reloadForUpdate(), result)
-    await vi.runAllTimersAsync()
+    assert.equal(vi.getTimerCount() - timersBefore, result === "stopped" ? 0 : 1)
+    // The worker's other files may have left timers running, so the clock stops at the reload and not after the last timer.
+    while (result !== "stopped" && reload.mock.calls.length === 0) {
+      assert.isAbove(vi.getTimerCount(), 0)
+      await vi.advanceTimersToNextTimerAsync()
+    }
     assert.lengthOf(reload.mock.calls, result === "stopped" ? 0 : 1)
     return { result, seconds: (Date.now() - beganMs) / 1_000 }
   }
@@ -45,6 +51,12 @@ it("reloads at once, then often while the seat is kept, then not until a later u
   assert.deepEqual([(await load()).result, (await load()).result], ["stopped", "stopped"])
   vi.advanceTimersByTime(120_000)
   assert.equal((await load()).result, "reloading")
+})
+
+it("reloads on time beside an unrelated timer", async () => {
+  const load = tab(new WebStorage())
+  setTimeout(() => {}, 400_000)
+  assert.deepEqual(await load(), { result: "reloading", seconds: 0 })
 })
 
 it("does not reload a tab that cannot count its attempts", async () =>

@@ -44,9 +44,9 @@ export const make = (
 
   /** Only buffers the inputs until their tick and orders nothing, so it is safe to call at any time. */
   const onInputs = (from: PeerId, message: MessageOf<InputMessage, "inputs">): void => {
-    if (counts(message) && (context.hosting !== null || equals(context.offered, message.reign))) {
-      ordering.offer(from, message)
-    }
+    // A host sends inputs only to its successor. They travel apart from its offer, and may be handled before it.
+    const isHandedOn = from === message.reign.host && from !== self
+    if (counts(message) && (context.hosting !== null || isHandedOn)) ordering.offer(from, message)
   }
 
   /** Buffers a local client's inputs if this node is ticking. Returns false for any other request. */

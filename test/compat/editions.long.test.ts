@@ -41,7 +41,8 @@ const files = {
       for ([formats, resyncs] = [[], 0]; formats.length < 30; await setTimeout(20)) {
         for (const view of [room.view, room.privateView]) assert.deepEqual(view, stateAt(view.step))
       }
-      assert.deepEqual({ format: Math.max(...formats), resyncs }, { format, resyncs: 0 })
+      // Format 10 is a piece of a message, which flow control may wrap any view in.
+      assert.deepEqual({ format: Math.max(...formats.filter((one) => one !== 10)), resyncs }, { format, resyncs: 0 })
       room.close()
     }`
 }

@@ -138,7 +138,7 @@ describe.skipIf(findChromium() === null)("the inspector (skipped without Chromiu
     const { page } = await open(await inspect.firstLine(), desktop)
     const finds = async (found: string) => {
       await press(page, "Find")
-      await comes("only that room", async () => (await page.locator("td a").allTextContents()).join() === found)
+      await comes("only that room", async () => (await page.locator("td a code").allTextContents()).join() === found)
     }
     await showsAsText(page, "td")
     await isAccessible(page, "rooms")
@@ -160,6 +160,7 @@ describe.skipIf(findChromium() === null)("the inspector (skipped without Chromiu
     await follow(page, "Rooms")
     await page.getByLabel("Status").selectOption("suspended")
     await finds(id)
+    await page.getByRole("link", { name: "step has failed" }).waitFor()
     await follow(page, id)
     await showsAsText(page, ".failure")
     expect(await page.getByRole("button", { name: /Pause|Play on|Crash/ }).count()).toBe(0)

@@ -52,6 +52,8 @@ export const RelayRoute = Schema.Struct({
   detail: Schema.NullOr(Schema.String),
   /** Set if `detail` is a refusal: `rate-limited`, `full`, `blocked`, `clock` or `other`. It is `invalid` if the URL is. */
   refusal: optional(Schema.String),
+  /** Set from a few seconds after an unanswered ping until the relay is heard again. */
+  isSilent: optional(Schema.Boolean),
   /** Null unless the relay is `hostless meet`. Other relays are never sent frames. */
   frames: Schema.NullOr(FrameQuota)
 })

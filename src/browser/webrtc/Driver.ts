@@ -115,6 +115,8 @@ export interface RelayStatus {
   readonly detail: string | null
   /** Set if `detail` is a refusal, or `invalid` if the relay's URL is. */
   readonly refusal?: RefusalKind | "invalid"
+  /** Set from a few seconds after an unanswered ping until the relay is heard again. */
+  readonly isSilent?: true
 }
 
 /** An entry of the STUN and TURN servers that was repaired or dropped. `detail` completes "The server is". */

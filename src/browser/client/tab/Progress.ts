@@ -133,11 +133,17 @@ export class Progress {
     }
   }
 
-  /** A browser knows at once that it has no network, whereas a meeting server's silence takes a while to show. */
+  /**
+   * Silent peers may have crashed, so the tab needs a sign that its own network has failed. A browser knows at once that it
+   * is offline. A link that is up but delivers nothing shows only in the silence of the meeting servers.
+   */
   private isCutOff({ diagnoses, party, role, routes }: Facts): boolean {
     // A light client does not play on alone, so it has no moves to lose.
     if (role === "light") return false
-    const isOffline = !this.page.isOnline() || diagnoses.some(({ code }) => code === "meeting-unreachable")
+    const relays = routes?.relays ?? []
+    const isSilent = relays.some((one) => one.isSilent) &&
+      relays.every((one) => one.isSilent || one.state !== "connected")
+    const isOffline = !this.page.isOnline() || isSilent || diagnoses.some(({ code }) => code === "meeting-unreachable")
     return isOffline && party.people.length > 1 && routes?.peers.some(({ route }) => route !== null) !== true
   }
 

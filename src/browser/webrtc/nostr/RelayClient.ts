@@ -180,9 +180,9 @@ const overlapMs = 1_000
 const idleMs = { busy: 5_000, usual: 30_000 }
 /**
  * How long a ping may go unanswered before a second connection is opened, normally and if the network may have changed,
- * and before the first is given up.
+ * before the relay is reported as silent, and before the first connection is given up.
  */
-const pingMs = { usual: 2_000, urgent: 500, fail: 10_000 }
+const pingMs = { usual: 2_000, urgent: 500, silent: 3_000, fail: 10_000 }
 /** Checks come every second while a peer is cut off. The interval between their pings grows by `step`, up to `most`. */
 const checkMs = { step: 500, most: 5_000 }
 
@@ -198,6 +198,8 @@ export class RelayClient {
   private pingedAtMs = -Infinity
   private isPinging = false
   private isUrgent = false
+  /** From an overdue ping until the relay is heard again, on any connection. */
+  private isSilent = false
   private checkEveryMs = 0
   private isClosed = false
 
@@ -255,8 +257,15 @@ export class RelayClient {
 
   private report(state: RelayStatus["state"], problem: Problem | null): void {
     const { detail = null, kind = null } = problem ?? {}
-    if (state === this.status?.state && detail === this.status.detail) return
-    this.status = { url: this.site.url, state, detail, ...kind !== null && { refusal: kind } }
+    const { isSilent, status: before } = this
+    if (state === before?.state && detail === before.detail && isSilent === (before.isSilent ?? false)) return
+    this.status = {
+      url: this.site.url,
+      state,
+      detail,
+      ...kind !== null && { refusal: kind },
+      ...isSilent && { isSilent }
+    }
     this.emit({ _tag: "relay", status: this.status })
   }
 
@@ -268,6 +277,10 @@ export class RelayClient {
     if (this.isClosed) return
     if (current !== null && !this.isPinging) {
       return nowMs < this.pingDueAtMs ? alarm.set(this.pingDueAtMs) : this.ping(current, nowMs)
+    }
+    if (current !== null && nowMs - this.pingedAtMs >= pingMs.silent) {
+      this.isSilent = true
+      this.report("connected", this.publisher.refusal)
     }
     if (current !== null && nowMs - this.pingedAtMs > pingMs.fail) {
       return this.fail(current, { kind: null, detail: "no answer" })
@@ -298,7 +311,8 @@ export class RelayClient {
     if (connection !== this.current) return
     switch (event._tag) {
       case "heard":
-        return this.heard(connection)
+        this.heard(connection)
+        return this.report("connected", publisher.refusal)
       case "frame":
         return emit({ _tag: "frame", url, bytes: event.bytes })
       case "event":
@@ -326,7 +340,7 @@ export class RelayClient {
 
   private heard({ hasFrames }: Connection): void {
     const nowMs = this.site.clock.nowMs()
-    this.isPinging = this.isUrgent = false
+    this.isPinging = this.isUrgent = this.isSilent = false
     this.pingDueAtMs = nowMs + (hasFrames ? idleMs.busy : idleMs.usual)
     this.alarm.advance(this.pingDueAtMs)
     this.retries.worked(nowMs)

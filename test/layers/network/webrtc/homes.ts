@@ -11,6 +11,7 @@ import { Bottleneck } from "./bottleneck.ts"
 export const delayMs = 20
 /** How long a relay's client takes at most to give up a connection that it has checked. */
 const failMs = 12_500
+const silentMs = 3_500
 const url = "ws://meet"
 
 type Reach = "direct" | "turn" | null
@@ -43,12 +44,13 @@ export const make = Effect.fnUntraced(
     const nowMs = (): number => clock.unsafeCurrentTimeMillis()
     const agenda: Array<{ readonly atMs: number; readonly act: () => void }> = []
     const later = (act: () => void): void => void agenda.push({ atMs: nowMs() + delayMs, act })
+    const silences: typeof agenda = []
     const failures: typeof agenda = []
     const narrowed = new Set<Bottleneck>()
     const frames = new FrameRelay({ roomBytes, totalBytes: 1e12 })
     yield* Effect.forkScoped(Effect.forever(Effect.delay(
       Effect.sync(() => {
-        for (const list of [agenda, failures]) {
+        for (const list of [agenda, silences, failures]) {
           while (list[0] !== undefined && list[0].atMs <= nowMs()) list.shift()!.act()
         }
         for (const link of narrowed) link.advance(delayMs / 2)
@@ -179,7 +181,12 @@ export const make = Effect.fnUntraced(
         const check = (): void => {
           if (!home(n).isOffline) return void (socket = isAt(socket.from) ? socket : connect())
           const checked = socket
-          const status = { url, state: "failed", detail: "no answer" } as const
+          const silent = { url, state: "connected", detail: null, isSilent: true } as const
+          const warn = () =>
+            socket === checked && members.has(checked.hear) && !isAt(checked.from)
+            && emit({ _tag: "relay", status: silent })
+          silences.push({ atMs: nowMs() + silentMs, act: warn })
+          const status = { ...silent, state: "failed", detail: "no answer" } as const
           const act = () => socket === checked && members.delete(checked.hear) && emit({ _tag: "relay", status })
           failures.push({ atMs: nowMs() + failMs, act })
         }

@@ -27,6 +27,8 @@ export interface Policy {
   /** Returns false to drop a message of any type. */
   readonly admit?: (client: Client, bytes: number, nowMs: number) => boolean
   readonly isSilent?: boolean
+  /** Nothing reaches the client, not even the opening of a connection. */
+  readonly isUnreachable?: boolean
 }
 
 const delayMs = 20
@@ -96,6 +98,7 @@ export const mockRelay = Effect.fnUntraced(function*(policy: Policy = {}) {
     }
 
     private later(type: string, fields: object): void {
+      if (relay.policy.isUnreachable) return
       clock.after(delayMs, () => this.readyState === 3 || this.dispatchEvent(Object.assign(new Event(type), fields)))
     }
   }

@@ -151,6 +151,24 @@ test("closes the subscription of each ping, and so keeps its connection", functi
   assert.equal(relay.opened, 1)
 })
 
+for (const seconds of [5, 30]) {
+  test(`reports a relay as silent for as long as the link delivers nothing, here ${seconds} s`, function*() {
+    const { control, relay, statuses } = yield* visit({})
+    const checkFor = (count: number) =>
+      Effect.repeatN(Effect.zipRight(Effect.sync(() => control({ _tag: "check" })), Effect.sleep(1_000)), count - 1)
+    relay.policy = { isUnreachable: true }
+    yield* checkFor(2)
+    assert.isUndefined(statuses.at(-1)!.isSilent)
+    const before = statuses.length
+    yield* checkFor(seconds - 2)
+    assert.isAbove(statuses.length, before)
+    assert.isTrue(statuses.slice(before).every(({ isSilent }) => isSilent))
+    relay.policy = {}
+    yield* checkFor(25)
+    assert.deepEqual(statuses.at(-1), { url: "ws://relay", state: "connected", detail: null })
+  })
+}
+
 for (const [minutes, isDateTold] of [[-3, false], [-60, false], [20, false], [-1_440, true], [1_440, true]] as const) {
   test(`corrects a clock that is ${minutes} minutes off`, function*() {
     const { heard, publish } = yield* visit(strfry(), minutes * 60_000, isDateTold)

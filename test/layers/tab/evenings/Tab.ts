@@ -169,8 +169,8 @@ export class Tab {
     for (const home of this.homes) this.internet.narrow(home, bytesPerMs)
   }
 
-  loseNetwork() {
-    this.isOnline = false
+  loseNetwork(seemsOnline = false) {
+    this.isOnline = seemsOnline
     for (const home of this.homes) this.internet.kill(home)
   }
 

@@ -126,6 +126,16 @@ export const stories = {
     const warned = both.filter(({ status }) => status!.isCutOff).map(({ tab }) => tab.name).join()
     if (warned !== "Ada1") evening.oracle.fail("told", `the warning is shown to [${warned}]`)
   },
+  "a player's network delivers nothing, although the browser is online": async (evening, everybody) => {
+    const both = await gather(evening, everybody.slice(0, 2))
+    const warned = () => both.filter(({ status }) => status!.isCutOff).map(({ tab }) => tab.name).join()
+    both[0]!.tab.loseNetwork(true)
+    await evening.world.sleep(7_000)
+    for (let second = 7; second < 25; second++) {
+      if (warned() !== "Ada1") evening.oracle.fail("told", `after ${second} s the warning is shown to [${warned()}]`)
+      await evening.world.sleep(1_000)
+    }
+  },
   "the players of two matches join each other at once": async (evening, everybody) => {
     const both = await apart(evening, everybody)
     for (const { status } of both) status!.otherMatch!.join()

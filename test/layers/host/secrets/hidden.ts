@@ -24,7 +24,8 @@ const withEntropy = (variation: number) => {
     const { getRandomValues } = crypto
     Reflect.set(crypto, "getRandomValues", (bytes: Uint8Array) => {
       getRandomValues.call(crypto, bytes)
-      bytes[0]! ^= variation
+      // A reign's nonce is drawn by itself, and is public.
+      if (!new Error().stack!.includes("freshNonce")) bytes[0]! ^= variation
       return bytes
     })
   }

@@ -294,15 +294,26 @@ export const alone = {
     await hasMoves(servers, "b", [1])
   }),
 
-  "a version without a migration sets sleeping rooms aside": told({}, async (servers) => {
+  "a version without a migration keeps sleeping rooms closed": told({}, async (servers) => {
     await servers.start(1)
     await moved(servers, "a", 1)
     await restart(servers, second(null))
+    await refused(servers.visit("ann", "a"), /^migration: .*saved by version 1/)
+    logged(servers, /Add migrations\[1\] to continue the match, or startsAfreshAt: 2/)
+    await restart(servers, stamped)
+    await hasMoves(servers, "a", [1])
+  }),
+
+  "a version that starts afresh sets sleeping rooms aside": told({}, async (servers) => {
+    const afresh = { ...second(null), startsAfreshAt: 2 }
+    await servers.start(1)
+    await moved(servers, "a", 1)
+    await restart(servers, afresh)
     logged(servers, /holds 1 sleeping room of version 1/)
     await moved(servers, "a", 2)
     await restart(servers, post)
     await hasMoves(servers, "a", [1])
-    await restart(servers, second(null))
+    await restart(servers, afresh)
     await hasMoves(servers, "a", [2])
   })
 }

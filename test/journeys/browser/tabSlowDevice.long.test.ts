@@ -20,17 +20,26 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
     await until(founder, ({ view }, seat) => view?.seats[seat]?.profile.name === "Di", await join(slow, "Di"))
   })
 
-  test("a device that is twelve times slower plays as a light client, although a replica is missing", async () => {
+  test("a very slow device plays as a light client, although a replica is missing", async () => {
     const open = await profiles()
     const founder = await open(await meetAt(await buildSite("gather"), "--room-quota", "0"))
     const link = await startGame(founder)
     const [warnings, loaded]: [Array<string>, Array<string>] = [[], []]
     founder.on("console", (message) => warnings.push(message.text()))
+    // A tab is slow if a fixed task takes over 100 ms (core/tab/Speed.ts), so a faster machine needs more throttling.
+    const taskMs = await founder.evaluate(() => {
+      const text = JSON.stringify(Array.from({ length: 100 }, (_, seat) => ({ seat, name: "Ada", at: [seat, -seat] })))
+      return Math.min(...Array.from({ length: 20 }, () => {
+        const beganMs = performance.now()
+        for (let round = 0; round < 300; round++) JSON.parse(text)
+        return performance.now() - beganMs
+      }))
+    })
     const slow = await open(link, async (page) => {
       page.on("console", (message) => warnings.push(message.text()))
       page.on("requestfinished", (request) => loaded.push(request.url()))
       const session = await page.context().newCDPSession(page)
-      await session.send("Emulation.setCPUThrottlingRate", { rate: 12 })
+      await session.send("Emulation.setCPUThrottlingRate", { rate: 200 / taskMs })
     })
     await entered(slow)
     await until(founder, ({ view }, seat) => view?.seats[seat]?.profile.name === "Di", await join(slow, "Di"))

@@ -1,4 +1,5 @@
 /** Deploys in which the old and the new instances share only the database. An instance is a runner and a gateway. */
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import { handoverWithinMs } from "../../src/core/cluster/Membership.ts"
 import { NodeStatus } from "../../src/services/node/NodeStatus.ts"
 import { promise } from "../layers/tab/evenings/World.ts"
@@ -30,6 +31,15 @@ const startApart = async (stage: Stage, instances: string): Promise<void> => {
   await stage.running.start(...nodesOf(instances))
   await stage.world.sleep(7_000)
   await expectReady(stage, instances, true)
+}
+
+/** Whether Ada's room ticks on without the database. Her moves would wait for it in any case. */
+const ticksInOutage = async ({ running, world }: Stage): Promise<boolean> => {
+  const { client } = await running.roomOf("Ada") as ConnectedRoom
+  running.cut("database")
+  await world.sleep(2_000)
+  const { clock } = client.play.shown!.view
+  return world.until(() => client.play.shown!.view.clock > clock, 5_000)
 }
 
 const deploy =
@@ -96,17 +106,22 @@ export const stories = {
   },
 
   "a handover that never comes ends the readiness": async (stage) => {
-    const { ledger, running, world } = stage
+    const { running, world } = stage
     await begin(stage, "A")
     await startApart(stage, "N")
     await world.sleep(handoverWithinMs + 5_000)
     await expectReady(stage, "N", false)
     await running.stop(...nodesOf("N"))
-    // The old runner plays through an outage again.
     await world.sleep(1_000)
-    running.cut("database")
-    await world.sleep(2_000)
-    if (stage.mode.ordering !== "committed") await ledger.play()
+    if (stage.mode.ordering !== "committed" && !await ticksInOutage(stage)) {
+      throw new Error("stuck: the lease has run out")
+    }
+  },
+
+  "the old runner pauses in an outage while a successor waits": async (stage) => {
+    await begin(stage, "A")
+    await startApart(stage, "N")
+    if (await ticksInOutage(stage)) throw new Error("fencing: the old runner plays on")
   }
 } satisfies Record<string, Story>
 

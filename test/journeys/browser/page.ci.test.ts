@@ -12,6 +12,7 @@ import { browsing, comes, isDrawn, isNear, join, known, tokenOf, until } from ".
 import { findChromium } from "./chromium.ts"
 import * as Proxy from "./fixture/proxy.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
+import { Taps } from "./fixture/taps.ts"
 import { Walk } from "./fixture/walk.ts"
 
 const phone: BrowserContextOptions = {
@@ -495,7 +496,6 @@ describe.skipIf(findChromium() === null)("the page", () => {
   })
 
   slow(it)("plays a game without a scene", async () => {
-    const { Taps } = await import("../../../docs/examples/own-game.ts")
     const fixture = await serve({ game: Taps })
     const { errors, page } = await open(fixture.page)
     await join(page)

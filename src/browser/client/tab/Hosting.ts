@@ -45,6 +45,12 @@ export interface Defaults extends SiteSettings {
   readonly announce?: Announce | undefined
 }
 
+/**
+ * The outdated tabs of a party stop together, and the host goes last. It would otherwise hand over to one of them, whose
+ * ticks could end with it before it has a link to the updated tab.
+ */
+const outdatedHostMs = 500
+
 const cancelled = (): ClientError => new ClientError("cancelled", "The connection attempt was cancelled.")
 
 const linkByCode = async (place: CodePlace, { code, link, onCheck, signal }: HostOptions, name: string | null) => {
@@ -109,7 +115,11 @@ export const hostIn = async <G extends AnyGame>(
     void node.ended.then(() => ending.abort())
     const tab = { node, retain, invitedRoom, announce: site.announce, offerCode: offerWhile(place, node.ended) }
     const room = await connectIn({ ...options, signal: ending.signal }, tab, page.clock)
-    room.subscribe(() => /closed|outdated/.test(room.connection.status) && end())
+    room.subscribe(() => {
+      const { host, node: own, status } = room.connection
+      if (status === "outdated" && host === own) page.clock.after(outdatedHostMs, end)
+      else if (status === "outdated" || status === "closed") end()
+    })
     return room
   } catch (error) {
     end()

@@ -12,6 +12,7 @@ const built = (fingerprint: string, changes = {}): Game =>
   withSource({ ...ledgerGame, ...changes }, () => ({ digest: fingerprint, fingerprint }))
 const [one, edited] = [built("one"), built("edited")]
 const two = built("two", { version: 2, migrations: { 1: (ledger: Ledger) => ledger } })
+const withdrawn = built("withdrawn", { undoVersion: 2 })
 
 /** `first` loads the new rules. The others act until they are outdated, and then reload. */
 const publish = async (c: Classroom, game: Game, first: Pupil | null, reload: "at once" | "later") => {
@@ -59,7 +60,7 @@ for (const [who, firstOf] of Object.entries(firsts)) {
           }
           const before = c.noteCount
           await c.act()
-          await publish(c, one, firstOf(c), reload)
+          await publish(c, withdrawn, firstOf(c), reload)
           await c.act()
           await c.world.sleep(lossReportedWithinMs)
           // A player who has joined since the update has no seat to return to.

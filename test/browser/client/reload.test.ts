@@ -28,11 +28,12 @@ const tab = (
     assert.equal(reloadForUpdate(), result)
     assert.equal(vi.getTimerCount() - timersBefore, result === "stopped" ? 0 : 1)
     // The worker's other files may have left timers running, so the clock stops at the reload and not after the last timer.
-    while (result !== "stopped" && reload.mock.calls.length === 0) {
+    const reloads = result === "stopped" ? 0 : 1
+    while (reload.mock.calls.length < reloads) {
       assert.isAbove(vi.getTimerCount(), 0)
       await vi.advanceTimersToNextTimerAsync()
     }
-    assert.lengthOf(reload.mock.calls, result === "stopped" ? 0 : 1)
+    assert.lengthOf(reload.mock.calls, reloads)
     return { result, seconds: (Date.now() - beganMs) / 1_000 }
   }
 }

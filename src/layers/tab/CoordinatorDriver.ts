@@ -5,6 +5,7 @@ import { slackWithin } from "../../core/network/routes/Patience.ts"
 import { Coordinator } from "../../core/tab/roles/Coordinator.ts"
 import { wantedBy } from "../../core/tab/roles/Fitness.ts"
 import { Lag } from "../../core/tab/roles/Lag.ts"
+import type { Card } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare } from "../../protocol/Reign.ts"
 import { Election } from "../../services/Election.ts"
@@ -44,7 +45,9 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     const all = [directory.own(), ...linkedCards(directory)]
     const wanted = wantedBy(all)
     if (wanted === Infinity || !replica.update().hasRules) return null
-    const cards = all.filter((card) => isSame(card.rules, rules))
+    // The card of a replica that has closed lingers while one that has crashed still vouches for it.
+    const isGone = ({ holdsMatch, id }: Card): boolean => holdsMatch === true && id !== self && !links.peer(id)
+    const cards = all.filter((card) => isSame(card.rules, rules) && !isGone(card))
     const health = [...(yield* detector.health).values()]
     const heard = new Set([self, ...health.flatMap(({ peerId, state }) => state === "up" ? peerId : [])])
     const holders = cards.filter((card) => card.role === "replica" && card.host === host && heard.has(card.id))
@@ -53,7 +56,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     if (host !== self && holders.sort()[0] !== self) return null
     const followers = host === self ? [self, ...yield* server.followers] : holders
     const inStep = new Set(holders.filter((id) => followers.includes(id)))
-    return { host, cards, wanted, heard, inStep, overloaded: yield* detector.tooSlow }
+    const silentMs = new Map(health.map((peer) => [peer.peerId, peer.silentMs]))
+    return { host, cards, wanted, heard, silentMs, inStep, overloaded: yield* detector.tooSlow }
   })
 
   const look = Effect.gen(function*() {

@@ -15,6 +15,8 @@ export interface Situation {
   /** The nodes whose heartbeats arrive, and those of them that could take over now. Both include the host. */
   readonly heard: ReadonlySet<PeerId>
   readonly inStep: ReadonlySet<PeerId>
+  /** How long each linked node has been silent, which may have begun under an earlier coordinator. */
+  readonly silentMs?: ReadonlyMap<PeerId, number>
   readonly overloaded: ReadonlyArray<PeerId>
 }
 
@@ -81,7 +83,7 @@ export class Coordinator {
     }
   }
 
-  private track({ cards }: Situation): void {
+  private track({ cards, silentMs }: Situation): void {
     const present = new Map(cards.map((card) => [card.id, card]))
     for (const id of this.unreliable) if (!present.has(id)) this.unreliable.delete(id)
     for (const [id, engine] of this.engines) {
@@ -92,7 +94,7 @@ export class Coordinator {
     }
     for (const card of cards) {
       if (card.lacksEngine) this.unreliable.add(card.id)
-      if (card.role !== "light" && !this.engines.has(card.id)) this.enlist(card)
+      if (card.role !== "light" && !this.engines.has(card.id)) this.enlist(card, silentMs?.get(card.id))
     }
   }
 
@@ -184,9 +186,9 @@ export class Coordinator {
     return penaltyOf(card) + (this.unreliable.has(card.id) ? drawbacks.unreliable : 0)
   }
 
-  private enlist(card: Card): void {
+  private enlist(card: Card, silentMs = 0): void {
     const flags = { isOverdue: false, isDemoted: false, overloadedSinceMs: null, replacedAtMs: null }
-    this.engines.set(card.id, { card, state: "silent", stateSinceMs: this.nowMs, ...flags })
+    this.engines.set(card.id, { card, state: "silent", stateSinceMs: this.nowMs - silentMs, ...flags })
   }
 
   /** The changes of one step count as one. */

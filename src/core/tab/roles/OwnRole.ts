@@ -10,9 +10,12 @@ export interface PartyView {
   readonly host: PeerId | null
 }
 
-/** A replaced host may still have a plan on its card. */
+/**
+ * A replaced host may still have a plan on its card. A light client cannot tell which host is the current one, because it
+ * may still be linked with a replica that has crashed.
+ */
 const plansOf = ({ host, others, own }: PartyView): ReadonlyArray<Plan> =>
-  [own, ...others].flatMap((card) => card.host === host ? card.plan ?? [] : [])
+  [own, ...others].flatMap((card) => card.host === host || own.role === "light" ? card.plan ?? [] : [])
 
 /** The role that the tab has been asked to take, if any. */
 export const orderFor = (party: PartyView): "replica" | "light" | null => {

@@ -37,6 +37,30 @@ it("the first three tabs are replicas, and a light client replaces each one that
     await c.check()
   }))
 
+it("a host that closes is replaced at once, although a crashed replica still vouches for it", () =>
+  inClassroom({}, async (c) => {
+    await c.join(4)
+    await c.world.sleep(5_000)
+    c.host!.crash()
+    await c.world.sleep(1_000)
+    c.host!.close()
+    await c.settle(2, 2_500)
+    await c.act()
+    await c.check()
+  }))
+
+it("a change of host does not prolong the wait for a crashed replica", () =>
+  inClassroom({}, async (c) => {
+    await c.join(5)
+    await c.world.sleep(5_000)
+    c.replicas.find(({ isHost }) => !isHost)!.crash()
+    await c.world.sleep(2_500)
+    c.host!.close()
+    await c.settle(3, 3_000)
+    await c.act()
+    await c.check()
+  }))
+
 it("a hidden host hands over both roles, and is still light after a reload", () =>
   inClassroom({}, async (c) => {
     const founder = (await c.join(4))[0]!

@@ -86,7 +86,13 @@ export type DownReason = "closed" | "reset" | "left" | "slow" | "invalid" | "aba
 
 export type LinkChange =
   | { readonly _tag: "up"; readonly peer: Peer }
-  | { readonly _tag: "down"; readonly peerId: PeerId; readonly reason: DownReason }
+  | {
+    readonly _tag: "down"
+    readonly peerId: PeerId
+    readonly reason: DownReason
+    /** Set if the peer has closed the link, but is still running. @internal */
+    readonly isDropped?: true
+  }
 
 export type LinkCounters = Pick<Counters, "framesIn" | "framesOut" | "framesRejected">
 

@@ -42,6 +42,8 @@ export interface EngineView {
   readonly nodes: () => Nodes
   readonly hasHost: () => boolean
   readonly position: () => MatchPosition | null
+  /** Whether it is waiting for the other replicas rather than playing alone (see `CutOff`). */
+  readonly isCutOff: () => boolean
 }
 
 export class Company extends Context.Tag("hostless/tab/Company")<Company, {
@@ -111,7 +113,7 @@ const make = Effect.gen(function*() {
     const isBehind = !hasHost || (engine !== null && lastSeen.frozenForMs >= noticedMs)
     const wait = {
       absent: isAsking && canContinue() ? absent.map(nameOf) : null,
-      isReconnecting: lastSeen.away === "frozen" && isBehind
+      isReconnecting: (lastSeen.away === "frozen" && isBehind) || engine?.isCutOff() === true
     }
     const text = JSON.stringify(wait)
     if (text === last.wait) return

@@ -3,7 +3,7 @@ import { Effect, Iterable } from "effect"
 import type { Conversation, MessageOf } from "../../protocol/Conversation.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Offered, Queues } from "../../services/MessageQueues.ts"
-import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
+import type { LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import type { Incoming } from "../network/links/LinkProtocol.ts"
 import { type Inbox, inboxesOf } from "../network/queues/Inbox.ts"
 import { shortcutOf, withShortcut } from "../network/queues/Shortcuts.ts"
@@ -26,8 +26,8 @@ export class EngineLinks {
     this.changes.publish({ _tag: "up", peer })
   }
 
-  down(peerId: PeerId, reason: DownReason): void {
-    if (this.peers.delete(peerId)) this.changes.publish({ _tag: "down", peerId, reason })
+  down(change: Extract<LinkChange, { readonly _tag: "down" }>): void {
+    if (this.peers.delete(change.peerId)) this.changes.publish(change)
   }
 
   /** `isCurrent`: the link's ordered stream has reached this run. Heartbeats bypass that stream. */

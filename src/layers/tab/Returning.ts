@@ -6,11 +6,13 @@ import { listenMsAfter } from "../../core/tab/Settings.ts"
 import type { Card } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { comparePositions, type MatchPosition, positionOf } from "../../protocol/MatchPosition.ts"
+import { equals } from "../../protocol/Reign.ts"
 import { Election } from "../../services/Election.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
-import { FailureDetector, type PeerHealth } from "../../services/network/FailureDetector.ts"
+import type { PeerHealth } from "../../services/network/FailureDetector.ts"
 import { paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { organ } from "../../services/node/Organs.ts"
 import { HeldBack } from "../consensus/election/HeldBack.ts"
@@ -75,12 +77,17 @@ export const make = Effect.gen(function*() {
 
   const watch = Effect.fnUntraced(function*({ store }: RoomOrdering["Type"]) {
     const election = yield* Election
-    const detector = yield* FailureDetector
+    const detector = yield* Complete.FailureDetector
     position = () => positionOf(store.heads())
     const hasHost = (): boolean => election.now().role !== "electing"
     let health = yield* detector.health
     let last = position()
-    yield* company.attach({ nodes: () => nodesOf(health), hasHost, position })
+    let cutOffMs = 0
+    const isCutOff = (): boolean => {
+      const { reign } = election.now()
+      return cutOffMs > 0 && ![...health.values()].some((one) => one.state === "up" && equals(one.reign, reign))
+    }
+    yield* company.attach({ nodes: () => nodesOf(health), hasHost, position, isCutOff })
     yield* Effect.addFinalizer(() => Effect.sync(() => stored.get() === null && stored.supersede(position())))
     /** An idle room has no events to show that a thawed tab has caught up, so its host's heartbeats must. */
     const isBackAtRest = (): boolean => {
@@ -91,11 +98,12 @@ export const make = Effect.gen(function*() {
       if (role === "electing" || reign === null || last?.reign.epoch !== reign.epoch) return false
       return role === "host" ? company.absent(nodes).length === 0 : nodes.get(reign.host)?.isHeard === true
     }
-    const look = Effect.map(detector.health, (now) => {
+    const look = Effect.zipWith(detector.health, detector.cutOffMs, (now, waitMs) => {
       const before = last
       last = position()
       const hasPlayed = comparePositions(before, last) !== 0 && hasHost()
       health = now
+      cutOffMs = waitMs
       company.look(hasPlayed || isBackAtRest())
       if (hasPlayed && stored.get() === "damaged") stored.supersede(last)
       isPromoted &&= !hasPlayed

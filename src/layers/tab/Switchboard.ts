@@ -167,7 +167,7 @@ export class Switchboard {
   private onLink(change: LinkChange): void {
     if (change._tag === "down") {
       this.linked.delete(change.peerId)
-      this.engine?.down(change.peerId, change.reason)
+      this.engine?.down(change)
       return this.changes.publish(change)
     }
     const peer = tabPeerOf(change.peer)
@@ -181,7 +181,7 @@ export class Switchboard {
     linked.seen = seen
     if (run === linked.peer.engineRun) return
     linked.peer = tabPeerOf({ ...linked.peer, engineRun: run, undoes })
-    this.engine?.down(from, "left")
+    this.engine?.down({ _tag: "down", peerId: from, reason: "left" })
     if (run > 0) this.pair(linked.peer)
     if (this.linked.has(from)) this.changes.publish({ _tag: "role", peer: linked.peer })
   }

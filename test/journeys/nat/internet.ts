@@ -32,9 +32,11 @@ export interface Home {
   readonly move: () => void
   /** Drops everything that passes the router, or stops doing so. */
   readonly setOffline: (isOffline: boolean) => void
+  /** Limits the line in each direction, behind a queue of half a second, or lifts the limit. */
+  readonly setRate: (kbitPerSecond: number | null) => void
 }
 
-const programs = ["unshare", "nsenter", "ip", "nft", "conntrack", "turnserver", "vde_switch", "wirefilter"]
+const programs = ["unshare", "nsenter", "ip", "tc", "nft", "conntrack", "turnserver", "vde_switch", "wirefilter"]
 
 const succeeds = (script: string): boolean => spawnSync("sh", ["-c", script]).status === 0
 
@@ -119,7 +121,11 @@ const addHome = async (core: Namespace, number: number, nat: Nat, line?: Line): 
       readdressRouter()
       readdressMachine()
     },
-    setOffline: (isOffline) => void router.sh(isOffline ? `nft '${offline}'` : "nft delete table ip offline")
+    setOffline: (isOffline) => void router.sh(isOffline ? `nft '${offline}'` : "nft delete table ip offline"),
+    setRate: (rate) => {
+      const limit = `tbf rate ${rate ?? 1_000_000}kbit burst ${rate === null ? "1mb" : 1_600} latency 500ms`
+      for (const device of ["wan", "lan"]) router.sh(`tc qdisc replace dev ${device} root ${limit}`)
+    }
   }
 }
 

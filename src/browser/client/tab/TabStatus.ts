@@ -50,7 +50,7 @@ export interface TabStatus {
   readonly mustReload?: true
   /** Set if this version's migration cannot convert the stored match, which is kept for a corrected one. It says why. */
   readonly migrationFailure?: string | null | undefined
-  /** Whether the tab was frozen and has not caught up yet. */
+  /** Whether the tab was frozen and has not caught up yet, or has lost touch with the others and is waiting for them. */
   readonly isReconnecting?: boolean
   /** Set while the tab plays on without reaching the meeting server or any of its other players. Its play may be undone. */
   readonly isCutOff?: true

@@ -12,6 +12,7 @@ import type { Beat, Reach, TabState } from "../../../protocol/Beat.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import { type AdaptiveTimeout, mostMs } from "./AdaptiveTimeout.ts"
+import type { Congestion } from "./Congestion.ts"
 import type { Path } from "./Path.ts"
 
 export interface Options {
@@ -62,6 +63,8 @@ export interface Watched<P extends Linked> {
   suspectAt: number
   /** The send times of recent heartbeats, indexed by number modulo `rememberedBeats`. */
   readonly sentAt: Array<number>
+  /** The last heartbeat that was sent to the peer. @internal */
+  sentNumber?: number
   heardNumber: number
   heardNumberAt: number
   /** The last heartbeat number that was too far below `heardNumber` to be merely late, or 0. */
@@ -140,6 +143,8 @@ export interface State<P extends Linked> {
   countsTraffic?: boolean
   /** Until when this node assumes that its own network has failed (see `CutOff`). */
   cutOffUntil: number
+  /** Kept only over the internet. A peer's entry outlasts its link, which a long queue may break. @internal */
+  readonly congestion?: Map<PeerId, Congestion>
 }
 
 /** The measurements passed in with each tick. */
@@ -155,8 +160,8 @@ export interface Sight {
 export type Input<P extends Linked> =
   /** A link came up, or was replaced by a new connection to the same process. */
   | { readonly _tag: "up"; readonly now: number; readonly peer: P; readonly allowanceMs?: number }
-  /** With `renewed`, the process is the same and `up` follows immediately. */
-  | { readonly _tag: "down"; readonly peerId: PeerId; readonly renewed: boolean }
+  /** With `renewed`, the process is the same and `up` follows immediately. `hasLeft`: it is not coming back. */
+  | { readonly _tag: "down"; readonly peerId: PeerId; readonly renewed: boolean; readonly hasLeft?: boolean }
   | {
     readonly _tag: "heard"
     readonly now: number
@@ -237,7 +242,8 @@ export const initial = <P extends Linked>(options: Options, reign: ReignRef | nu
   leaving: false,
   sent: 0,
   lookedAt: -Infinity,
-  cutOffUntil: -Infinity
+  cutOffUntil: -Infinity,
+  ...options.isInternet === true && { congestion: new Map() }
 })
 
 /**

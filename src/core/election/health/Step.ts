@@ -3,6 +3,7 @@ import type { Reach } from "../../../protocol/Beat.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { equals } from "../../../protocol/Reign.ts"
 import * as AdaptiveTimeout from "./AdaptiveTimeout.ts"
+import { Congestion } from "./Congestion.ts"
 import * as CutOff from "./CutOff.ts"
 import * as Path from "./Path.ts"
 import * as Resting from "./Resting.ts"
@@ -51,6 +52,7 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
     case "down":
       // Keep the state if it is the same process, whose heartbeat numbers continue.
       if (!input.renewed) state.peers.delete(input.peerId)
+      CutOff.forget(state, input.hasLeft === true ? input.peerId : null)
       return nothing
     case "heard": {
       const entry = state.peers.get(input.from)
@@ -76,6 +78,9 @@ const slackOf = <P extends Linked>({ options }: State<P>, path: Path.Path): numb
   Timeouts.of(options, "suspectAfterMs", Path.allowanceMs(path)) - options.suspectAfterMs
 
 const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: number): void => {
+  if (state.congestion?.has(peer.peerId) === false) {
+    state.congestion.set(peer.peerId, new Congestion(state.options.suspectAfterMs))
+  }
   const known = state.peers.get(peer.peerId)
   if (known !== undefined) {
     known.peer = peer
@@ -167,7 +172,9 @@ const onHeard = <P extends Linked>(
     ]
   }
   if (beat.number <= entry.heardNumber && !isTrueCount(entry, beat.number)) return outputs ?? nothing
-  if (endsCut(entry, beat) && !entry.rests && !entry.flows) (outputs ??= []).push({ _tag: "renew", peerId: from })
+  // A congested path drops and skips heartbeats too, and a new link would only add to its queue.
+  const hasGaps = entry.rests || entry.flows || state.congestion?.get(from)?.isCongested === true
+  if (endsCut(entry, beat) && !hasGaps) (outputs ??= []).push({ _tag: "renew", peerId: from })
   entry.heardNumber = beat.number
   entry.heardNumberAt = now
   noteReports(entry, beat)
@@ -223,14 +230,21 @@ const measure = <P extends Linked>(
 ): void => {
   const { sent } = state
   const sentAt = sent - beat.echo < rememberedBeats ? entry.sentAt[beat.echo % rememberedBeats] : undefined
-  if (beat.echo === 0 || sentAt === undefined) return
-  const sample = Math.max(0, now - sentAt - beat.echoAgeMs)
+  if (beat.echo === 0) return
+  // The send time of an older heartbeat is forgotten, but on a narrow link it may really have taken that long.
+  const ageMs = sentAt === undefined ? (sent - beat.echo) * state.options.beatEveryMs : now - sentAt
+  const sample = Math.max(0, ageMs - beat.echoAgeMs)
+  const congestion = state.congestion?.get(entry.peer.peerId)
+  if (sentAt !== undefined || isNewEcho) congestion?.sample(sample, now)
+  const queueSlackMs = congestion?.slackMs ?? 0
+  entry.slackMs = Math.max(entry.slackMs, queueSlackMs)
+  if (sentAt === undefined) return
   entry.rttMs = entry.rttMs === null ? sample : entry.rttMs + (sample - entry.rttMs) * rttGain
   // Idle processes all wake at the same moment, which makes a short path look long.
   if (!isNewEcho || state.isPatient) return
   Path.sample(entry.path, sample)
   const wasLong = entry.slackMs !== 0
-  entry.slackMs = slackOf(state, entry.path)
+  entry.slackMs = Math.max(slackOf(state, entry.path), queueSlackMs)
   // A LAN looks long while its nodes are busy starting. What was learned from their stalls no longer applies.
   if (wasLong && entry.slackMs === 0) entry.patience.ms = state.options.suspectAfterMs
 }
@@ -251,7 +265,7 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
   state.lookedAt = now
   const reach = reachOf(state)
   for (const entry of peers.values()) {
-    if (Traffic.replacesBeat(state, entry)) continue
+    if (Traffic.replacesBeat(state, entry) || mustPause(state, entry)) continue
     if (!isAtRest(entry) || Resting.isDue(state, entry)) outputs.push(beatTo(state, entry, reach, now))
   }
   for (const [peerId, entry] of peers) {
@@ -274,6 +288,9 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
   outputs.push({ _tag: "wake", afterMs: options.beatEveryMs })
   return outputs
 }
+
+const mustPause = <P extends Linked>({ congestion, leaving, options, sent }: State<P>, entry: Watched<P>): boolean =>
+  !leaving && sent - (entry.sentNumber ?? 0) < (congestion?.get(entry.peer.peerId)?.intervals(options.beatEveryMs) ?? 0)
 
 /**
  * Requests a direct link to replace a relayed one. Heartbeats keep trying the direct route, so they detect that it
@@ -321,6 +338,7 @@ const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, reach: Rea
     ? "datagram"
     : "both"
   sentAt[sent % rememberedBeats] = now
+  entry.sentNumber = sent
   return {
     _tag: "beat",
     to: peer,

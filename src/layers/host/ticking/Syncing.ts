@@ -158,13 +158,17 @@ type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
 export type Syncing = ReturnType<typeof make>
 
+/** Tells the followers' table how long this host must not play alone. */
+const noteCutOff = ({ detector, nowMs }: HostContext, { followers }: Hosting): Effect.Effect<void> =>
+  Effect.map(detector.cutOffMs, (waitMs) => void (followers.cutOffUntilMs = waitMs > 0 ? nowMs() + waitMs : -Infinity))
+
 /** Stops waiting for a peer's acknowledgements. */
 const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: IsSure) =>
   Effect.fnUntraced(function*(hosting: Hosting, peer: PeerId) {
-    const { config, detector, nowMs, store } = context
+    const { config, store } = context
     // Record what the peer has stored before its acknowledgements are forgotten.
     if (config.quorum) context.holders(hosting)
-    hosting.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs)
+    yield* noteCutOff(context, hosting)
     hosting.followers.remove(peer)
     hosting.late.delete(peer)
     context.sleep?.gone(peer)
@@ -268,7 +272,7 @@ export const make = (
   const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
   const remind = makeReminders(context, sendSnapshot)
   const maintain = (hosting: Hosting) =>
-    Effect.all([remind(hosting), retry(hosting), giveWay(hosting)], { discard: true })
+    Effect.all([noteCutOff(context, hosting), remind(hosting), retry(hosting), giveWay(hosting)], { discard: true })
   const late = makeLateLogs(context, activate)
   const unusable = UnusableCopies.make(context)
   const whileHosting = whileHostingIn(context)

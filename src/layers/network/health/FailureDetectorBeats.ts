@@ -3,6 +3,7 @@
  * otherwise. It drives `core/election/health` with link changes, heartbeats and time.
  */
 import { Duration, Effect, Layer } from "effect"
+import * as CutOff from "../../../core/election/health/CutOff.ts"
 import * as Path from "../../../core/election/health/Path.ts"
 import * as Health from "../../../core/election/health/State.ts"
 import { reachOf, step } from "../../../core/election/health/Step.ts"
@@ -85,7 +86,11 @@ const beatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): ReadonlyMap
   ])
 
 const inputOf = (change: LinkChange, links: Complete.PeerLinks, now: number): Health.Input<Peer> => {
-  if (change._tag === "down") return { _tag: "down", peerId: change.peerId, renewed: change.reason === "renewed" }
+  if (change._tag === "down") {
+    const { isDropped, peerId, reason } = change
+    const hasLeft = reason === "left" || (reason === "closed" && isDropped !== true)
+    return { _tag: "down", peerId, renewed: reason === "renewed", hasLeft }
+  }
   const peer = { ...change.peer, via: carriersOf(change.peer) }
   return { _tag: "up", now, peer, allowanceMs: links.allowanceMs(peer.peerId) }
 }
@@ -258,7 +263,7 @@ export const layer = Layer.scoped(
       tooSlow: Effect.sync(() => tooSlow.nodes),
       well: Effect.sync(() => tooSlow.well),
       reach: Effect.sync(() => reachOf(state)),
-      cutOffMs: Effect.sync(() => Math.max(0, state.cutOffUntil - ranMs())),
+      cutOffMs: Effect.sync(() => CutOff.remainingMs(state, ranMs())),
       changes: changes.stream(present),
       watch: (observer) => changes.watch(present, observer),
       behind: Effect.sync(() => state.eventsBehind),

@@ -105,6 +105,8 @@ export class Link implements LinkEnd {
   /** How long an answer may take, judging by the handshake. It is 0 for a fast link. */
   allowanceMs = 0
   bytesIn = 0
+  /** Whether the peer has given up this link without leaving. @internal */
+  isDropped = false
   /**
    * For traces: the sequence number of the last message in each direction, not counting hints. Both ends start counting
    * from the sender's nonce, so their numbers match.
@@ -274,7 +276,8 @@ export class Link implements LinkEnd {
       case "refused":
         return this.owner.refused(this, step.refusal, step._tag === "refuse")
       case "goodbye":
-        return this.owner.over(this, step.reason === "left" ? "left" : "closed", `goodbye: ${step.reason}`)
+        this.isDropped = step.reason !== "left"
+        return this.owner.over(this, this.isDropped ? "closed" : "left", `goodbye: ${step.reason}`)
     }
   }
 }

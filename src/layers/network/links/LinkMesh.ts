@@ -471,7 +471,7 @@ export class LinkMesh implements LinkOwner {
     if (this.links.get(peerId) === link) this.links.delete(peerId)
     this.table.stale.delete(peerId)
     if (reason === "abandoned" || reason === "invalid" || reason === "slow") this.table.hold(peerId)
-    this.subscribers.publish({ _tag: "down", peerId, reason })
+    this.subscribers.publish({ _tag: "down", peerId, reason, ...link.isDropped && { isDropped: true } })
     if (link.via.length === 0) this.relay.gone(peerId)
     if (how === "destroy" || reason === "slow") link.wire.destroy()
     else if (how === "later") this.fork(Effect.delay(Effect.sync(() => link.wire.destroy()), renewedMs))

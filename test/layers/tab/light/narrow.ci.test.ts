@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { inClassroom } from "./Classroom.ts"
+import { type Classroom, inClassroom } from "./Classroom.ts"
 import { Freshness, heavy } from "./heavy.ts"
 
 it("a replica that receives its first state over a narrow link disturbs nobody, and gets it once", () =>
@@ -57,3 +57,59 @@ it("a replica that falls behind loses its light clients, and then its role", () 
     assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
     assert.lengthOf(classroom.replicas, 3)
   }))
+
+/** Narrows the link of one of the replicas, while everybody keeps acting. Returns that replica. */
+const choke = async (classroom: Classroom, role: "host" | "follower", bytesPerMs: number, seconds: number) => {
+  await classroom.world.sleep(12_000)
+  const narrow = classroom.replicas.find(({ isHost }) => isHost === (role === "host"))!
+  narrow.tab.narrow(bytesPerMs)
+  for (let second = 0; second < seconds; second++) {
+    for (const pupil of classroom.pupils) if (pupil.isPlaying) pupil.act()
+    await classroom.world.sleep(1_000)
+  }
+  return narrow
+}
+
+const confirmedOf = ({ notes }: Classroom["pupils"][number]) =>
+  notes.filter(({ state }) => state === "confirmed").length
+
+it.each(["host", "follower"] as const)(
+  "heartbeats make room for the game on the 100 kbit/s link of a %s",
+  (role) =>
+    inClassroom({ isMeet: true }, async (classroom) => {
+      await classroom.join(3)
+      const narrow = await choke(classroom, role, 12.5, 20)
+      assert.isAbove(confirmedOf(narrow), 10)
+      assert.deepEqual(classroom.pupils.map(({ room }) => room!.connection.epoch), [1, 1, 1])
+      await classroom.check()
+    })
+)
+
+it.each(["host", "follower"] as const)(
+  "a %s whose link is too narrow waits, and the others play on",
+  (role) =>
+    inClassroom({ isMeet: true }, async (classroom) => {
+      await classroom.join(3)
+      const narrow = await choke(classroom, role, 3, 40)
+      assert.isTrue(narrow.status!.isReconnecting)
+      for (const other of classroom.pupils) if (other !== narrow) assert.isAbove(confirmedOf(other), 35)
+      narrow.tab.narrow(Infinity)
+      await classroom.check()
+      await classroom.until("its notice is gone", () => !narrow.status!.isReconnecting, 1_000)
+    })
+)
+
+it.each([["close", 3_000], ["crash", 25_000]] as const)(
+  "the last player continues after a %s of the other, whose link was narrow",
+  (how, withinMs) =>
+    inClassroom({ game: heavy(0) as never, isMeet: true }, async (classroom) => {
+      const [ada] = await classroom.join(2)
+      const narrow = await choke(classroom, "follower", 6, 8)
+      narrow.tab.narrow(Infinity)
+      await classroom.world.sleep(100)
+      narrow.close(how)
+      const note = ada!.act()
+      await classroom.until("her move is confirmed", () => note.state === "confirmed", withinMs)
+      await classroom.check()
+    })
+)

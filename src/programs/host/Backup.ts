@@ -37,15 +37,20 @@ const stopPlay = Effect.fnUntraced(function*(ask: Connection) {
   return hold
 })
 
+/** Backups with the same label cover the same versions' matches. */
+const labelOf = ({ lacksBefore, version }: Pick<BackupFile.Header, "lacksBefore" | "version">): string =>
+  lacksBefore === undefined ? `v${version}` : `v${version}-from-v${lacksBefore}`
+
 /**
  * The new name of the earlier backup, or null if it may be replaced. Other rules may not see all of its rooms, for example
  * if their migration was forgotten.
  */
-const nameForEarlier = Effect.fnUntraced(function*(file: string, { game, version }: Answers["backup"]) {
+const nameForEarlier = Effect.fnUntraced(function*(file: string, current: Answers["backup"]) {
   if (!OutputFile.holdsData(file)) return null
   const earlier = yield* BackupFile.headerOf(file)
-  if (earlier?.game === game && earlier.version === version) return null
-  const name = `${file}.${earlier?.game === game ? `v${earlier.version}` : "earlier"}`
+  const label = earlier?.game === current.game ? labelOf(earlier) : "earlier"
+  if (label === labelOf(current)) return null
+  const name = `${file}.${label}`
   yield* OutputFile.check(name, kind)
   return name
 })
@@ -59,7 +64,8 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
   const unreadable: Array<Answers["backup"]["unreadable"][number]> = []
   let rooms = 0
   const first = yield* ask("backup", { after: null })
-  yield* writer.begin({ game: first.game, version: first.version, atMs: yield* Clock.currentTimeMillis })
+  const { game, lacksBefore, version } = first
+  yield* writer.begin({ game, version, lacksBefore, atMs: yield* Clock.currentTimeMillis })
   for (let page = first;; page = yield* ask("backup", { after: page.next })) {
     yield* writer.add(page.rooms)
     unreadable.push(...page.unreadable)
@@ -73,7 +79,7 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
   const keptAs = path === file ? yield* nameForEarlier(file, first) : null
   yield* writer.finish(path, keptAs)
   yield* hold("finish")
-  return { path, keptAs, lacksBefore: first.lacksBefore, rooms, unreadable }
+  return { path, keptAs, lacksBefore, rooms, unreadable }
 }, Effect.scoped)
 
 export const command = Command.make("backup", options, (given) =>

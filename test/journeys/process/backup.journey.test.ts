@@ -91,3 +91,25 @@ test("a backup after a forgotten migration warns, and keeps the earlier version'
   assert.equal(readFileSync(`${file}.v1`, "utf8"), complete)
   assert.deepEqual(readdirSync(directory).sort(), ["rooms.backup", "rooms.backup.v1"])
 })
+
+test("a backup after a migration was deleted keeps the earlier backup of the same version", async () => {
+  const servers = await setup("one server")
+  const directory = temporaryDirectory()
+  const file = join(directory, "rooms.backup")
+  const backupOf = async (version: Parameters<typeof servers.start>[0]) => {
+    await servers.stop()
+    await servers.start(version)
+    await run(["backup", file, "--url", servers.url], withToken)
+    return readFileSync(file, "utf8")
+  }
+  await servers.start()
+  const ada = await servers.join("ada", "table")
+  await ada.send("first" as never)
+  ada.close()
+  const complete = await backupOf(2)
+  assert.include(complete, "table")
+  await backupOf("2-without-migration")
+  await backupOf(3)
+  assert.deepEqual(readdirSync(directory).sort(), ["rooms.backup", "rooms.backup.v2", "rooms.backup.v2-from-v2"])
+  assert.equal(readFileSync(`${file}.v2`, "utf8"), complete)
+})

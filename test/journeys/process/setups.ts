@@ -19,12 +19,12 @@ const token = "a-backend-token-of-sufficient-length"
 export const withToken = { GAME_BACKEND_TOKEN: token }
 
 /** Version 3 lacks its migrations. */
-const gameOf = (version: number, lifetimeMs: number): string =>
+const gameOf = (version: number, lifetimeMs: number, migrates = version === 2): string =>
   `import { Schema } from "effect"
 import { define, emit } from "hostless/games"
 export default define({
   name: "moves", version: ${version}, tickRate: 5, seats: { min: 1, max: 4 }, lifetime: { roomMs: ${lifetimeMs} },
-  ${version === 2 ? "migrations: { 1: (old) => old }," : ""}
+  ${migrates ? "migrations: { 1: (old) => old }," : ""}
   State: Schema.Array(Schema.String), Action: Schema.String, Effect: Schema.String,
   initial: () => [],
   onAction: (moves, move) => emit([...moves, move], move),
@@ -67,7 +67,7 @@ export const setup = async (
   { args = [], env = {}, hasSmallDisks, lifetimeMs = 86_400_000 }: Options = {}
 ) => {
   const games = Object.fromEntries([1, 2, 3].map((version) => [`${version}.mjs`, gameOf(version, lifetimeMs)]))
-  const project = projectWith({ ...files, ...games }, "pg")
+  const project = projectWith({ ...files, ...games, "2-without-migration.mjs": gameOf(2, lifetimeMs, false) }, "pg")
   const lan = new Lan()
   const count = { "one server": 1, "PostgreSQL": 1, "attach": 1, "three servers": 3, "runners and gateways": 3 }[name]
   const addresses = Array.from({ length: count }, () => lan.nextAddress())
@@ -122,7 +122,7 @@ export const setup = async (
     answers,
     backend: connectRooms({ url: urls, token }),
     logs: (): string => running.map(({ stderr, stdout }) => stdout + stderr).join("\n"),
-    start: async (version = 1): Promise<void> => {
+    start: async (version: number | "2-without-migration" = 1): Promise<void> => {
       running = addresses.map((_, at) => launch(join(project, `${version}.mjs`), at))
       await eventually("ready servers", async () => (await answers("ready")).every(Boolean) || null, {
         timeoutMs: 150_000

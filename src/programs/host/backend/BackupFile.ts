@@ -16,7 +16,14 @@ const format = 1
 /** Twice that of the largest room. */
 const lineLengthMax = 12 * 2 ** 20
 
-const Header = Schema.Struct({ hostlessBackup: Schema.Literal(format), game: Name, version: Count, atMs: Count })
+const Header = Schema.Struct({
+  hostlessBackup: Schema.Literal(format),
+  game: Name,
+  version: Count,
+  /** Set if the game had no migration for the matches of versions before this one. */
+  lacksBefore: Schema.optional(Count),
+  atMs: Count
+})
 export type Header = typeof Header.Type
 const Trailer = Schema.Struct({ rooms: Count, sha256: Schema.String })
 

@@ -48,6 +48,8 @@ export const Beat = Schema.Struct({
   rests: optional(Schema.Literal(true)),
   /** The sender receives a steady stream from the recipient, which it counts as heartbeats. */
   flows: optional(Schema.Literal(true)),
+  /** The sender's paths to all its live peers have recently been congested, so it would be a poor host. */
+  congested: optional(Schema.Literal(true)),
   /** Set if the sender is a runner, gateway or tab without work. `patient`: its peers may slow down. */
   idle: optional(Schema.Literal("idle", "patient")),
   /** Set by a node that never plays unsaved: whether it can store moves now. */

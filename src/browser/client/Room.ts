@@ -106,7 +106,7 @@ export interface ConnectionState {
    * the player. If `canRestart` is set, offer `restart()`.
    */
   readonly fault?: { readonly kind: "suspended" | "view"; readonly message: string; readonly canRestart: boolean }
-  /** Set while the link is too slow for the game, so that this client gets fewer views. */
+  /** Set while the link is too slow for the game, so that this client gets fewer views, or gets them late. */
   readonly isWeak?: true
   /** Set while a large view is taking long to arrive. For the first view, see `onProgress`. */
   readonly download?: Download

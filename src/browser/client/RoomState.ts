@@ -95,7 +95,7 @@ const connectionOf = (client: Client, epoch: number, circumstances: Circumstance
   const download = pieces.download(nowMs)
   return {
     status,
-    ...pieces.isWeak(nowMs) && { isWeak: true },
+    ...(pieces.isWeak(nowMs) || circumstances.tab?.status.isWeak === true) && { isWeak: true },
     ...download && { download },
     ...status === "unavailable" && isStorageFailing && { waitsFor: "storage" },
     ...fault && !circumstances.isClosed &&

@@ -184,6 +184,11 @@ export class Followers {
     this.beganWith.set(room, seq)
   }
 
+  /** Whether the host is alone, and waits because the others may be playing on without it. */
+  isCutOff(nowMs: number): boolean {
+    return this.quorum === null && this.held.size === 0 && nowMs < this.cutOffUntilMs
+  }
+
   /**
    * The newest event of a room that the host's own clients may see. A live peer that has not reported its heads may be
    * about to follow, so nothing is shown until it does: an event that it lacks would die with this node. A peer that
@@ -192,7 +197,7 @@ export class Followers {
   shownSeq(room: RoomId, tip: Seq, nowMs: number): Seq {
     if (this.quorum === null && this.held.size === 0) {
       if (this.expected.size > 0) { for (const untilMs of this.expected.values()) if (nowMs < untilMs) return 0 as Seq }
-      return nowMs < this.cutOffUntilMs ? 0 as Seq : tip
+      return this.isCutOff(nowMs) ? 0 as Seq : tip
     }
     const held = new Map<PeerId, Seq>()
     for (const [peer, rooms] of this.held) held.set(peer, rooms.get(room) ?? (0 as Seq))

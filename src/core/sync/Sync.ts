@@ -9,6 +9,7 @@
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Reign } from "../../protocol/Reign.ts"
+import { areNarrow } from "../election/health/Congestion.ts"
 import { longestOf } from "../election/health/Path.ts"
 import { resentMs } from "../election/health/Stalled.ts"
 import { majority } from "../raft/Quorum.ts"
@@ -27,6 +28,8 @@ export const lingeringMs = 500
  * room that it claims to hold. With a quorum the sync waits indefinitely.
  */
 export const patienceMs = 5_000
+/** The wait if the paths to all peers are narrow. The delay is then probably this node's own. */
+const narrowPatienceMs = 120_000
 
 /** When a host needs a majority, only the logs of the reign's members count. */
 export interface Quorum {
@@ -117,7 +120,12 @@ export interface Context {
   /** The health of every peer whose link is up. */
   readonly health: ReadonlyMap<
     PeerId,
-    { readonly state: "up" | "suspect"; readonly silentMs?: number; readonly allowanceMs?: number }
+    {
+      readonly state: "up" | "suspect"
+      readonly silentMs?: number
+      readonly allowanceMs?: number
+      readonly isNarrow?: true
+    }
   >
   /** The head of this node's own log of a room. */
   readonly head: (room: RoomId) => Head | undefined
@@ -234,7 +242,9 @@ const settle = (state: State, context: Context): Step => {
   if (state.stage !== "begun") return { state, outputs: [] }
   const { fetching, quorum, sinceMs } = state
   // A link whose stream has stalled must be closed before the sync gives up on its peer, as on a LAN.
-  const withinMs = patienceMs + 2 * resentMs(longestOf(context.health))
+  const withinMs = areNarrow(context.health.values(), 1)
+    ? narrowPatienceMs
+    : patienceMs + 2 * resentMs(longestOf(context.health))
   const isLate = (since: number) => quorum === null && context.nowMs - since >= withinMs
   const waits = awaited(state, context).some((peer) => counts(state, peer) && !state.answers.has(peer))
   if (waits && !isLate(sinceMs) && !hasIntactMajority(state)) return { state, outputs: [] }

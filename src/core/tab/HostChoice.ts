@@ -6,6 +6,7 @@ export interface Candidate {
   readonly peerId: PeerId
   /** Null for a Node process. */
   readonly tab: TabState | null
+  /** Whether its processor or its link cannot keep up. */
   readonly isOverloaded: boolean
 }
 

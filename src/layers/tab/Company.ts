@@ -44,6 +44,8 @@ export interface EngineView {
   readonly position: () => MatchPosition | null
   /** Whether it is waiting for the other replicas rather than playing alone (see `CutOff`). */
   readonly isCutOff: () => boolean
+  /** Whether a narrow path to its host, or from it to all followers, slows its play. */
+  readonly isWeak: () => boolean
 }
 
 export class Company extends Context.Tag("hostless/tab/Company")<Company, {
@@ -113,7 +115,8 @@ const make = Effect.gen(function*() {
     const isBehind = !hasHost || (engine !== null && lastSeen.frozenForMs >= noticedMs)
     const wait = {
       absent: isAsking && canContinue() ? absent.map(nameOf) : null,
-      isReconnecting: (lastSeen.away === "frozen" && isBehind) || engine?.isCutOff() === true
+      isReconnecting: (lastSeen.away === "frozen" && isBehind) || engine?.isCutOff() === true,
+      isWeak: engine?.isWeak() === true
     }
     const text = JSON.stringify(wait)
     if (text === last.wait) return

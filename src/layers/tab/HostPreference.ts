@@ -1,5 +1,6 @@
 /** Makes a hosting tab hand over when `HostChoice` says so. */
 import { Clock, Effect, Layer } from "effect"
+import { areNarrow } from "../../core/election/health/Congestion.ts"
 import { isSame, rulesOf } from "../../core/host/RulesId.ts"
 import { successorOf } from "../../core/tab/HostChoice.ts"
 import { Election } from "../../services/Election.ts"
@@ -47,11 +48,16 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
         : [{
           peerId,
           tab: peer.tab ?? null,
-          isOverloaded: tooSlow.includes(peerId) || well?.includes(peerId) === false
+          isOverloaded: tooSlow.includes(peerId) || well?.includes(peerId) === false || peer.isCongested === true
         }]
     })
     const isStandIn = (cause === "crash" || cause === "silence") && nowMs - hosting.sinceMs < standInMs
-    const host = { peerId: self, tab: presence(), isOverloaded: tooSlow.includes(self) }
+    // With a single peer, there is no telling whose link is narrow.
+    const host = {
+      peerId: self,
+      tab: presence(),
+      isOverloaded: tooSlow.includes(self) || areNarrow(health.values(), 2)
+    }
     const successor = successorOf(host, followers, isStandIn)
     if (successor !== null && (yield* server.handOver(successor))) {
       yield* Effect.sleep(offerAgainMs)

@@ -1,5 +1,6 @@
 /** Decides when a tab's engine may host: not while another tab may hold a newer match, or already has a host. */
 import { Effect, Layer } from "effect"
+import { areNarrow } from "../../core/election/health/Congestion.ts"
 import { connectMs } from "../../core/tab/Joining.ts"
 import type { Peer } from "../../core/tab/LastSeenPeers.ts"
 import { listenMsAfter } from "../../core/tab/Settings.ts"
@@ -87,7 +88,13 @@ export const make = Effect.gen(function*() {
       const { reign } = election.now()
       return cutOffMs > 0 && ![...health.values()].some((one) => one.state === "up" && equals(one.reign, reign))
     }
-    yield* company.attach({ nodes: () => nodesOf(health), hasHost, position, isCutOff })
+    const isWeak = (): boolean => {
+      const { reign, role } = election.now()
+      return role === "host"
+        ? areNarrow(health.values(), 1)
+        : reign !== null && health.get(reign.host)?.isNarrow === true
+    }
+    yield* company.attach({ nodes: () => nodesOf(health), hasHost, position, isCutOff, isWeak })
     yield* Effect.addFinalizer(() => Effect.sync(() => stored.get() === null && stored.supersede(position())))
     /** An idle room has no events to show that a thawed tab has caught up, so its host's heartbeats must. */
     const isBackAtRest = (): boolean => {

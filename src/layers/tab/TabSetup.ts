@@ -14,7 +14,7 @@ interface WaitHooks {
   /** Whether the player has chosen, since the last call, to continue without the absent players. */
   readonly takeChoice?: (() => boolean) | undefined
   /** Called whenever the wait changes. */
-  readonly onWait?: ((wait: Pick<Facts, "absent" | "isReconnecting">) => void) | undefined
+  readonly onWait?: ((wait: Pick<Facts, "absent" | "isReconnecting" | "isWeak">) => void) | undefined
 }
 
 export interface Setup extends WaitHooks {

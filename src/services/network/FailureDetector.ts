@@ -32,6 +32,10 @@ export interface PeerHealth {
   readonly awaits?: ReadonlyArray<PeerId>
   /** The peer's own longest round trip. It is absent on a LAN. */
   readonly reach?: Reach
+  /** Set if the path to the peer has been congested for a while. @internal */
+  readonly isNarrow?: true
+  /** Set if the peer reports that its paths to all its peers are congested. @internal */
+  readonly isCongested?: true
 }
 
 /** A change in a peer's health. `up` comes first, and again after `down`; all other changes fall between the two. */

@@ -111,6 +111,7 @@ export class Progress {
       ...version,
       migrationFailure: facts.migrationFailure,
       isReconnecting,
+      ...(facts.isWeak === true && { isWeak: true }),
       ...(stage === "playing" && this.isCutOff(facts) && { isCutOff: true }),
       ...(this.isSecond && { isSecondTab: true }),
       failure: null,

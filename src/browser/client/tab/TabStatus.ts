@@ -52,6 +52,8 @@ export interface TabStatus {
   readonly migrationFailure?: string | null | undefined
   /** Whether the tab was frozen and has not caught up yet, or has lost touch with the others and is waiting for them. */
   readonly isReconnecting?: boolean
+  /** Apps read it from `connection.isWeak`. @internal */
+  readonly isWeak?: true
   /** Set while the tab plays on without reaching the meeting server or any of its other players. Its play may be undone. */
   readonly isCutOff?: true
   /** Set if this tab is another player because the game was already open in this browser, until that other tab closes. */

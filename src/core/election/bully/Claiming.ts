@@ -142,6 +142,8 @@ const begin = (draft: Draft, reign: Reign, grounds: Grounds): void => {
 /** The offer was not taken. This node continues, above any epoch that the other may have claimed meanwhile. */
 export const takeBack = (draft: Draft): void => {
   draft.raise(draft.state.highest + 1)
+  // The successor's answer may be stuck in a queue. A reign begun without it would outrank the play of its own.
+  if (draft.moment.isCutOff === true && !draft.state.options.quorum) return wait(draft)
   // Not by consent: the successor may have ordered events, so the logs must be synced first.
   claimHigherEpoch(draft, "silence")
 }

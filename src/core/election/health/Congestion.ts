@@ -11,6 +11,10 @@ const lateShare = 0.8
 /** The path is congested if heartbeats keep arriving late for this long, and counts as such for `keptMs` afterwards. */
 const lastingMs = 150
 const keptMs = 5_000
+/** Congestion that lasts this long is no longer a burst. */
+const narrowAfterMs = 2_000
+/** A path between followers carries little, so a queue on it shows only now and then. */
+const recentMs = 30_000
 /** A link that is about to choke still delivers the odd heartbeat in time. */
 const falteringMs = 2_000
 /** The route may have become longer, so the shortest round trip is slowly forgotten, up to a limit. */
@@ -28,7 +32,9 @@ export class Congestion {
   /** When the last late heartbeat arrived, and since when all have been late. */
   private lateAt = -Infinity
   private lateSince: number | null = null
+  /** When a queue was last seen, and first seen in the current spell of congestion. */
   private queuedAt = -Infinity
+  private queuedSince = Infinity
 
   constructor(private readonly suspectAfterMs: number) {}
 
@@ -38,12 +44,23 @@ export class Congestion {
     this.delayMs = roundTripMs - this.shortestMs
     if (this.delayMs < lateShare * this.suspectAfterMs) return void (this.lateSince = null)
     this.lateAt = now
-    if (now - (this.lateSince ??= now) >= lastingMs) this.queuedAt = now
+    if (now - (this.lateSince ??= now) < lastingMs) return
+    if (!this.isCongested) this.queuedSince = now
+    this.queuedAt = now
   }
 
   /** As of the last heartbeat, like the following. */
   get isCongested(): boolean {
     return this.heardAt - this.queuedAt < keptMs
+  }
+
+  get wasRecentlyCongested(): boolean {
+    return this.heardAt - this.queuedAt < recentMs
+  }
+
+  /** Whether the path is too narrow for the game, rather than briefly full. */
+  get isNarrow(): boolean {
+    return this.isCongested && this.queuedAt - this.queuedSince >= narrowAfterMs
   }
 
   /** Whether the path is congested, or may be about to be. */
@@ -59,4 +76,15 @@ export class Congestion {
   intervals(beatEveryMs: number): number {
     return this.isCongested ? Math.min(pace.intervalsMax, Math.round(pace.share * this.delayMs / beatEveryMs)) : 0
   }
+}
+
+interface PathState {
+  readonly state: "up" | "suspect"
+  readonly isNarrow?: true
+}
+
+/** Whether the paths to at least `least` peers are narrow, and no live peer has a better one. */
+export const areNarrow = (paths: Iterable<PathState>, least: number): boolean => {
+  const known = Array.from(paths).filter(({ isNarrow, state }) => isNarrow || state === "up")
+  return known.length >= least && known.every(({ isNarrow }) => isNarrow)
 }

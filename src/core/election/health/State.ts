@@ -95,6 +95,8 @@ export interface Watched<P extends Linked> {
   leaving: boolean
   /** Whether the peer can store moves, if it reports that. @internal */
   stores?: boolean | undefined
+  /** Whether the peer reports that all its paths are congested. @internal */
+  isCongested?: boolean
   /** The state of the peer's browser tab, if it runs in one. */
   tab?: TabState | undefined
   /** The absent nodes that the peer is waiting for. */
@@ -185,6 +187,7 @@ export type BeatContent = Pick<
   | "leaving"
   | "rests"
   | "flows"
+  | "congested"
   | "stores"
   | "tab"
   | "reach"

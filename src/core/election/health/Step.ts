@@ -132,6 +132,7 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: 
 const noteReports = <P extends Linked>(entry: Watched<P>, beat: BeatContent): void => {
   entry.rests = beat.rests === true
   entry.flows = beat.flows === true
+  entry.isCongested = beat.congested === true
   entry.stores = beat.stores
   entry.tab = beat.tab
   entry.awaits = beat.awaits
@@ -331,6 +332,9 @@ export const reachOf = <P extends Linked>({ peers }: State<P>): Reach | null => 
   return worstMs === 0 ? null : { peers: peers.size, worstMs: Math.round(worstMs) }
 }
 
+const isAllCongested = <P extends Linked>({ congestion, peers }: State<P>): boolean =>
+  Array.from(peers).every(([peerId, { suspect }]) => suspect || congestion?.get(peerId)?.wasRecentlyCongested)
+
 const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, reach: Reach | null, now: number): Output<P> => {
   const { eventsBehind, held, leaving, reign, sent } = state
   const { direct, heardNumber, heardNumberAt, peer, sentAt } = entry
@@ -353,6 +357,7 @@ const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, reach: Rea
       ...(leaving ? { leaving } : {}),
       ...(entry.offeredSince === null ? {} : { rests: true }),
       ...(Traffic.isSteady(entry) && { flows: true }),
+      ...(state.congestion?.get(peer.peerId)?.isCongested === true && isAllCongested(state) && { congested: true }),
       ...(reach === null ? {} : { reach })
     },
     way

@@ -83,6 +83,12 @@ export const make = (
         continue
       }
       hasSlept = false
+      // Ticks that nobody sees would lengthen this side's log, until it outweighs the play that the others have seen.
+      if (hosting.followers.isCutOff(nowMs())) {
+        pace.paused()
+        hosting.nextTickAt = nowMs() + Math.min(periodMs, sleepMaxMs)
+        continue
+      }
       pace.ticked(nowMs())
       // Only sending can make a tick wait.
       const isSynchronous = lock.isFree && hosting.followers.size === 0

@@ -46,11 +46,11 @@ const isPublished = (output: Health.Output<Peer>): output is PublishedOutput => 
 const noEvents = "The host's heartbeats arrive, but its events do not. The network may be dropping large packets "
   + "(a VPN, or a wrong MTU), unless the host's log reports another problem. Reconnecting."
 
-const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
+const healthOf = ({ congestion, peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
   const health = new Map<PeerId, PeerHealth>()
   for (const [peerId, watched] of peers) {
     const { awaits, eventsBehind: behind, heardAt, leaving, path, reach, reign, rttMs, suspect, tab } = watched
-    const allowanceMs = Path.allowanceMs(path)
+    const allowanceMs = congestion?.get(peerId)?.isNarrow ? Path.allowanceMsMax : Path.allowanceMs(path)
     const state = suspect ? "suspect" : "up"
     health.set(peerId, {
       peerId,
@@ -62,6 +62,8 @@ const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerI
       leaving,
       ...(allowanceMs > 0 && { allowanceMs }),
       ...(reach && { reach }),
+      ...(congestion?.get(peerId)?.isNarrow && { isNarrow: true }),
+      ...(watched.isCongested && { isCongested: true }),
       ...(tab && { tab }),
       ...(awaits && { awaits })
     })

@@ -58,32 +58,58 @@ it("a replica that falls behind loses its light clients, and then its role", () 
     assert.lengthOf(classroom.replicas, 3)
   }))
 
+const keepActing = async (classroom: Classroom, seconds: number) => {
+  for (let second = 0; second < seconds; second++) {
+    for (const pupil of classroom.awake) if (pupil.isPlaying) pupil.act()
+    await classroom.world.sleep(1_000)
+  }
+}
+
 /** Narrows the link of one of the replicas, while everybody keeps acting. Returns that replica. */
 const choke = async (classroom: Classroom, role: "host" | "follower", bytesPerMs: number, seconds: number) => {
   await classroom.world.sleep(12_000)
   const narrow = classroom.replicas.find(({ isHost }) => isHost === (role === "host"))!
   narrow.tab.narrow(bytesPerMs)
-  for (let second = 0; second < seconds; second++) {
-    for (const pupil of classroom.pupils) if (pupil.isPlaying) pupil.act()
-    await classroom.world.sleep(1_000)
-  }
+  await keepActing(classroom, seconds)
   return narrow
 }
 
 const confirmedOf = ({ notes }: Classroom["pupils"][number]) =>
   notes.filter(({ state }) => state === "confirmed").length
 
-it.each(["host", "follower"] as const)(
-  "heartbeats make room for the game on the 100 kbit/s link of a %s",
-  (role) =>
+it.each([["host", 2], ["follower", 1]] as const)(
+  "a %s on a 100 kbit/s link plays on as a follower, and only its connection is weak",
+  (role, epoch) =>
     inClassroom({ isMeet: true }, async (classroom) => {
-      await classroom.join(3)
+      const pupils = await classroom.join(3)
+      const weak = new Set<unknown>()
+      for (const pupil of pupils) pupil.room!.subscribe(({ connection }) => connection.isWeak && weak.add(pupil))
       const narrow = await choke(classroom, role, 12.5, 20)
+      assert.isFalse(narrow.isHost)
       assert.isAbove(confirmedOf(narrow), 10)
-      assert.deepEqual(classroom.pupils.map(({ room }) => room!.connection.epoch), [1, 1, 1])
+      assert.isTrue(weak.has(narrow))
+      for (const other of pupils.filter((one) => one !== narrow)) {
+        assert.equal(confirmedOf(other), 20)
+        assert.isUndefined(other.room!.connection.isWeak)
+      }
       await classroom.check()
+      assert.deepEqual(pupils.map(({ room }) => room!.connection.epoch), [epoch, epoch, epoch])
+      narrow.tab.narrow(Infinity)
+      await classroom.until("its connection is good", () => !narrow.room!.connection.isWeak, 8_000)
     })
 )
+
+it("the host stays if everybody's link is narrow", () =>
+  inClassroom({ isMeet: true }, async (classroom) => {
+    const pupils = await classroom.join(3)
+    await classroom.world.sleep(12_000)
+    for (const { tab } of pupils) tab.narrow(16)
+    await choke(classroom, "host", 16, 20)
+    assert.isTrue(pupils.some(({ room }) => room!.connection.isWeak))
+    assert.deepEqual(pupils.map(({ room }) => room!.connection.epoch), [1, 1, 1])
+    for (const { tab } of pupils) tab.narrow(Infinity)
+    await classroom.check()
+  }))
 
 it.each(["host", "follower"] as const)(
   "a %s whose link is too narrow waits, and the others play on",
@@ -110,6 +136,19 @@ it.each([["close", 3_000], ["crash", 25_000]] as const)(
       narrow.close(how)
       const note = ada!.act()
       await classroom.until("her move is confirmed", () => note.state === "confirmed", withinMs)
+      await classroom.check()
+    })
+)
+
+it.each([["close", 4, 2], ["crash", 4, 3], ["close", 6, 6], ["close", 9, 10], ["crash", 9, 11]] as const)(
+  "a deposed host undoes nothing after a %s of another replica (%i bytes/ms, seed %i)",
+  (how, bytesPerMs, seed) =>
+    inClassroom({ isMeet: true, seed }, async (classroom) => {
+      await classroom.join(3)
+      const narrow = await choke(classroom, "host", bytesPerMs, 15)
+      classroom.replicas.find((one) => one !== narrow)!.close(how)
+      await keepActing(classroom, 25)
+      narrow.tab.narrow(Infinity)
       await classroom.check()
     })
 )

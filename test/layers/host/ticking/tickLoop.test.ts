@@ -6,7 +6,7 @@ import type { HostContext } from "../../../../src/layers/host/ticking/HostContex
 import { HostLock } from "../../../../src/layers/host/ticking/HostLock.ts"
 import * as TickLoop from "../../../../src/layers/host/ticking/TickLoop.ts"
 
-const followers = { size: 0 }
+const followers = { size: 0, isCutOff: () => false }
 
 const loopOf = (context: object, tick: () => void, lock = new HostLock(() => {})) =>
   TickLoop.make({ ...context, detector: { health: Effect.succeed(new Map()) } } as unknown as HostContext, {

@@ -49,7 +49,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a follower's wait when it is cut off",
-    edits: [edit("core/election/bully/Claiming.ts", "draft.moment.isCutOff === true", "false")],
+    edits: [edit("core/election/bully/Claiming.ts", "draft.moment.isCutOff === true && accepted.size === 0", "false")],
     scenario: "undoes nothing when a follower is offline for 3 s",
     caughtBy: /^undone:/
   },

@@ -26,20 +26,20 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
     const link = await startGame(founder)
     const [warnings, loaded]: [Array<string>, Array<string>] = [[], []]
     founder.on("console", (message) => warnings.push(message.text()))
-    // A tab is slow if a fixed task takes over 100 ms (core/tab/Speed.ts), so a faster machine needs more throttling.
-    const taskMs = await founder.evaluate(() => {
-      const text = JSON.stringify(Array.from({ length: 100 }, (_, seat) => ({ seat, name: "Ada", at: [seat, -seat] })))
-      return Math.min(...Array.from({ length: 20 }, () => {
-        const beganMs = performance.now()
-        for (let round = 0; round < 300; round++) JSON.parse(text)
-        return performance.now() - beganMs
-      }))
-    })
     const slow = await open(link, async (page) => {
       page.on("console", (message) => warnings.push(message.text()))
       page.on("requestfinished", (request) => loaded.push(request.url()))
       const session = await page.context().newCDPSession(page)
-      await session.send("Emulation.setCPUThrottlingRate", { rate: 200 / taskMs })
+      await session.send("Emulation.setCPUThrottlingRate", { rate: 20 })
+      // Chromium throttles from another thread, which a busy machine may not run during a short task. A tab measures its
+      // speed by parsing JSON (core/tab/Speed.ts), so parsing is also limited, to 4 MB a second.
+      await page.addInitScript(() => {
+        const { parse } = JSON
+        JSON.parse = (text, reviver) => {
+          for (const dueAtMs = performance.now() + String(text).length / 4_000; performance.now() < dueAtMs;);
+          return parse(text, reviver)
+        }
+      })
     })
     await entered(slow)
     await until(founder, ({ view }, seat) => view?.seats[seat]?.profile.name === "Di", await join(slow, "Di"))

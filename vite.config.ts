@@ -9,7 +9,7 @@ const target = ["chrome108", "firefox115", "safari15.5"]
 
 /** Builds the browser client. `scripts/build.js` passes the output directory, because it builds next to `dist` first. */
 export default defineConfig({
-  root: "src/browser/web/page",
+  root: "src/showcase/page",
   // Relative URLs, so that the page works under any path.
   base: "./",
   resolve: { alias: [{ find: "phaser?url", replacement: `${phaser}?url` }] },
@@ -25,7 +25,7 @@ export default defineConfig({
       onwarn: (warning, warn) => {
         if (warning.code !== "MODULE_LEVEL_DIRECTIVE") warn(warning)
       },
-      input: ["src/browser/web/page/index.html", "src/browser/web/page/relay/index.html"]
+      input: ["src/showcase/page/index.html", "src/showcase/page/relay/index.html"]
     }
   }
 })

@@ -46,7 +46,7 @@ const lostOf = Effect.fnUntraced(function*(acknowledged: ReadonlyArray<string>, 
   for (const dataDir of dataDirs) {
     const disk = yield* JournalFiles.diskAt(join(JournalFiles.within(dataDir), Gather.name))
     const segments = yield* Reading.read(disk, Gather, (yield* Reading.recordings(disk))[0]!.id)
-    const states = Array.from(Replay.folded(Gather, segments.slice(-4)), ({ before }) => before)
+    const states = Array.from(Replay.applied(Gather, segments.slice(-4)), ({ before }) => before)
     for (const { seats } of states.filter((state) => Room.contains(states.at(-1)!, state))) {
       for (const { inputHash, lastInput, seat } of seats) open.delete(`${seat} ${lastInput} ${inputHash}`)
     }

@@ -5,7 +5,7 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
-import { games } from "../src/games/index.ts"
+import { games } from "../src/entries/games.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
 import { ClusterConfig } from "../src/services/node/ClusterConfig.ts"

@@ -7,11 +7,11 @@ import { NodeStream } from "@effect/platform-node"
 import { Console, Effect } from "effect"
 import * as ExitCode from "../src/programs/cli/ExitCode.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
-import { Told } from "../src/services/node/Told.ts"
+import { DetailedError } from "../src/services/node/DetailedError.ts"
 import * as MaelstromNode from "./maelstrom/MaelstromNode.ts"
 import { defaults } from "./maelstrom/Member.ts"
 
-class InputError extends Told<InputError>()("InputError", {}) {}
+class InputError extends DetailedError<InputError>()("InputError", {}) {}
 
 const options = {
   tickMs: OptionChecks.integer("tick-ms", 5, 10_000).pipe(

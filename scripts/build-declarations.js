@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 /** Writes the library's declarations with tsc, and keeps those that the package's entry points refer to. */
 import { spawnSync } from "node:child_process"
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { createRequire } from "node:module"
 import { dirname, join, resolve } from "node:path"
-import { forwarded, forwarderOf, moduleOf } from "./entryPoints.js"
+import { moduleOf } from "./entryPoints.js"
 
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
@@ -38,9 +38,4 @@ for (const file of needed) {
 // The other build steps write to the same directory meanwhile, but only ever add to it.
 for (const path of readdirSync(outdir, { recursive: true, encoding: "utf8" })) {
   if (path.endsWith(".d.ts") && !needed.has(join(outdir, path))) rmSync(join(outdir, path))
-}
-
-for (const path of Object.keys(forwarded).filter((one) => one.endsWith("/index"))) {
-  mkdirSync(join(outdir, dirname(path)), { recursive: true })
-  writeFileSync(join(outdir, `${path}.d.ts`), forwarderOf(path))
 }

@@ -40,7 +40,7 @@ const page = Object.keys(metafile.outputs).reduce(
   readFileSync(join(root, "src/tools/inspector/index.html"), "utf8")
 )
 writeFileSync(join(outdir, "index.html"), page)
-copyFileSync(join(root, "src/browser/web/page/public/icon.svg"), join(outdir, "icon.svg"))
+copyFileSync(join(root, "src/showcase/page/public/icon.svg"), join(outdir, "icon.svg"))
 
 // Headless Tree is under the MIT licence, but its packages have no licence file.
 const packages = packagesIn(metafile).filter((directory) => !directory.includes("@headless-tree/"))

@@ -115,6 +115,6 @@ writeFileSync(
     (_, end) => `${page.find((name) => name.startsWith("main-") && name.endsWith(end))}`
   )
 )
-copyFileSync(join(root, "src/browser/web/page/public/icon.svg"), join(outdir, "icon.svg"))
+copyFileSync(join(root, "src/showcase/page/public/icon.svg"), join(outdir, "icon.svg"))
 writeFileSync(join(outdir, "licences.md"), licencesOf(root, "Third-party licences in the lab", packages))
 if (process.env.npm_lifecycle_event === "lab:build") console.log(`The lab is in ${outdir}.`)

@@ -3,7 +3,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve, sep } from "node:path"
 import { transformSync } from "rolldown/utils"
-import { forwarded, forwarderOf } from "./entryPoints.js"
 
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
@@ -34,9 +33,4 @@ for (const path of modules) {
   })
   if (errors.length > 0) throw new Error(`src/${path}: ${errors.map(({ message }) => message).join("\n")}`)
   write(path.replace(/\.tsx?$/, ".js"), code)
-}
-
-for (const [path, target] of Object.entries(forwarded)) {
-  if (!modules.includes(`${target}.ts`)) throw new Error(`dist/${path}.js needs src/${target}.ts, which is missing.`)
-  write(`${path}.js`, forwarderOf(path))
 }

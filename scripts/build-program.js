@@ -114,7 +114,7 @@ const studies = (dir) =>
       storageThreadMain: "src/layers/consensus/raft/storageThreadMain.ts"
     },
     // `feel` plays the arena template.
-    resolve: { alias: { "hostless/games": join(root, "src/games/index.ts") } }
+    resolve: { alias: { "hostless/games": join(root, "src/entries/games.ts") } }
   })
 
 /** @type {Readonly<Record<string, (dir: string) => Promise<unknown>>>} */

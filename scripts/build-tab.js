@@ -23,7 +23,7 @@ const outdir = given === undefined ? join(root, "dist/tab") : resolve(given)
 const libraries = {
   "rules-effect": "./src/games/RulesEffect.ts",
   "rules-schema": "effect/Schema",
-  "rules-games": "./src/games/index.ts"
+  "rules-games": "./src/entries/games.ts"
 }
 const copy = "?for-rules"
 
@@ -104,12 +104,12 @@ const bundle = async (folder, options, codeSplitting = true) => {
 const [chunks, qr] = await Promise.all([
   bundle("node", {
     input: {
-      shell: "src/browser/web/shell/main.ts",
-      "built-in-tick": "src/browser/worker/builtInTick.ts",
-      "built-in-committed": "src/browser/worker/builtInCommitted.ts",
-      engine: "src/browser/worker/tickEngine.ts",
-      "run-tick": "src/browser/worker/ownTick.ts",
-      "run-committed": "src/browser/worker/ownCommitted.ts",
+      shell: "src/browser/shell/main.ts",
+      "built-in-tick": "src/showcase/worker/builtInTick.ts",
+      "built-in-committed": "src/showcase/worker/builtInCommitted.ts",
+      engine: "src/worker/tickEngine.ts",
+      "run-tick": "src/worker/ownTick.ts",
+      "run-committed": "src/worker/ownCommitted.ts",
       ...libraries
     },
     plugins: [copiesForRules, pureDeclarations]
@@ -118,9 +118,9 @@ const [chunks, qr] = await Promise.all([
   bundle("qr", { input: { qrcode: "qrcode" } }),
   bundle("script", { input: { hostless: "scripts/script.js" } }, false)
 ])
-cpSync(join(root, "src/browser/web/shell/pictures"), join(outdir, "pictures"), { recursive: true })
+cpSync(join(root, "src/browser/shell/pictures"), join(outdir, "pictures"), { recursive: true })
 for (const name of ["shell.css", "loading.js"]) {
-  const source = readFileSync(join(root, "src/browser/web/shell", name))
+  const source = readFileSync(join(root, "src/browser/shell", name))
   const { code } = await transform(source, { loader: name.endsWith(".css") ? "css" : "js", minifyWhitespace: true })
   writeFileSync(join(outdir, name), code)
 }

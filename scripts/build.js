@@ -23,7 +23,7 @@ Builds dist/ from src/: the library, the program, the browser client, the Worker
 const root = join(dirname(fileURLToPath(import.meta.url)), "..")
 /** Marker files. Their modification time is when the last full build, or the last `--to-play` build, started. */
 const stamps = { all: ".built", play: ".playable" }
-const page = join(root, "src/browser/web/page/index.html")
+const page = join(root, "src/showcase/page/index.html")
 
 /**
  * A build output and how to produce it.

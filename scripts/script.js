@@ -12,5 +12,5 @@ export {
   showNetworkSliders,
   simulateNetwork
 } from "../src/browser/client/index.ts"
-export * from "../src/games/index.ts"
+export * from "../src/entries/games.ts"
 export * from "../src/games/RulesEffect.ts"

@@ -55,7 +55,7 @@ export const stage = (servers) => {
   buildGames(join(staged, "public/play"), servers)
   publish("docs/images", "images")
   publish("dist/lab", "lab")
-  publish("src/browser/web/page/public/icon.svg", "icon.svg")
+  publish("src/showcase/page/public/icon.svg", "icon.svg")
   // Using the prebuilt bundle saves build time.
   publish("site/node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js", "mermaid.js")
 }

@@ -17,7 +17,7 @@
  * Effect.runFork(Layer.launch(Node))
  * ```
  */
-export * as Games from "./games/index.ts"
-export * as Layers from "./layers/index.ts"
+export * as Games from "./entries/games.ts"
+export * as Layers from "./entries/layers.ts"
 export * as Protocol from "./protocol/index.ts"
 export * as Services from "./services/index.ts"

@@ -13,7 +13,7 @@ const program = JSON.parse(read("program/package.json"))
 
 describe("the packages", () => {
   it("export the released layers under their own paths too", () => {
-    const layers = [...read("src/layers/index.ts").matchAll(/export \* as (\w+) from "(.+)\.ts"/g)]
+    const layers = [...read("src/entries/layers.ts").matchAll(/export \* as (\w+) from "(.+)\.ts"/g)]
     const modules = layers.map(([, name, path]) => [`./layers/${name}`, `./${posix.join("dist/layers", path)}.js`])
     assert.includeDeepMembers(modules, Object.entries(library.exports).filter(([path]) => path.startsWith("./layers/")))
   })

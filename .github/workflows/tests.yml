@@ -49,4 +49,4 @@ jobs:
       - run: npm ci
       - run: npm run types
       # Only in-memory tests run on macOS (one loopback address) and Windows (no Unix sockets, permissions or signals).
-      - run: npx vitest run --project unit --project memory test/core test/protocol test/games test/showcase/games test/services test/layers/node/mesh test/browser/web
+      - run: npx vitest run --project unit --project memory test/core test/protocol test/games test/showcase/games test/services test/layers/node/mesh test/showcase/page

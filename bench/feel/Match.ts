@@ -9,7 +9,7 @@ import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
 import * as Figures from "../../src/programs/cli/Figures.ts"
 import { type InputNumber, mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/clients/GameClient.ts"
-import { Screens, type ScreensService } from "../../src/services/clients/Screens.ts"
+import { Sessions, type SessionsService } from "../../src/services/clients/Sessions.ts"
 import type { View } from "../../test/compat/releases/0.5.0/templates/arena/schemas.ts"
 import { Thread, World } from "../../test/layers/tab/evenings/World.ts"
 import * as Player from "./Player.ts"
@@ -54,10 +54,10 @@ const serve = Effect.fnUntraced(function*(game: AnyGame, truth: Truth) {
       if (input !== null) Effect.runSync(held.input([[++number as InputNumber, input]]))
     })
   }
-  return Context.get(services, Screens)
+  return Context.get(services, Sessions)
 })
 
-const endpointOf = (world: World, screens: ScreensService): Endpoint => ({
+const endpointOf = (world: World, screens: SessionsService): Endpoint => ({
   address: "server",
   probe: async () => "open",
   open: (events) => {
@@ -134,7 +134,7 @@ export const play = (
   const truth: Truth = { ships: new Map(), ticks: new Map() }
   const conditions = { delay: (path.roundTripMs - path.jitterMs) / 2, jitter: path.jitterMs, loss: path.lossPercent }
   return world.run(async () => {
-    const screens = await new Promise<ScreensService>((resolve, reject) => {
+    const screens = await new Promise<SessionsService>((resolve, reject) => {
       const served = Effect.flatMap(Scope.make(), (scope) => Scope.extend(serve(gameOf(method), truth), scope))
       world.fork(Effect.matchCause(served, { onSuccess: resolve, onFailure: reject }))
     })

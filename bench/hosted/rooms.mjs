@@ -1,5 +1,5 @@
 /** The game rules that the other servers share with hostless, so that only the hosting differs. */
-import { games } from "../../dist/games/index.js"
+import { games } from "../../dist/entries/games.js"
 
 const game = games[process.argv[2]]
 const seats = Number(process.argv[3])

@@ -66,7 +66,7 @@ export const anHour = (out: string | null) => {
 export const aMillion = () => {
   const replay = Replay.of(Gather, history(Gather, 4, 1_000_000))
   const deaf: AnyGame = { ...Gather, step: (state) => Gather.step(state, []) }
-  const end = Replay.of(Gather, Replay.folded(deaf, replay.segments.slice(-1)))
+  const end = Replay.of(Gather, Replay.applied(deaf, replay.segments.slice(-1)))
   const files = [replay, { ...end, segments: [...replay.segments.slice(0, -1), ...end.segments] }].map((one) =>
     Replay.encode(Gather, one)
   )

@@ -21,7 +21,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   barrels     "export * as" only in the index.ts of src or of a module
   public      every public name is listed: no wildcard in the exports of package.json, no plain "export *", and a
               module that is published whole exports only what public-names.txt lists
-  fibers      src/layers starts fibers only through services/node/Organs, which supervises them
+  fibers      src/layers starts fibers only through services/node/Supervisor, which supervises them
   sockets     only src/layers/network/sockets creates Node servers and sockets, because it catches exceptions in listeners
   marks       no TODO, FIXME or XXX in src or bench
   arithmetic  no ** in a game's rules: its rounding differs between engines
@@ -134,7 +134,7 @@ const checkSource = (source) => {
         /\b(?:forkScoped|forkDaemon|forkIn|runFork|makeRuntime|Effect\.fork)\b/g,
         "fibers",
         (match) =>
-          `${match[0]}: this fiber could fail unnoticed; start it as a supervised fiber with services/node/Organs`
+          `${match[0]}: this fiber could fail unnoticed; start it as a supervised fiber with services/node/Supervisor`
       )
       : []),
     ...(isCode && !source.path.startsWith("src/layers/network/sockets/") ? checkSockets(source) : []),

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { filesBelow } from "../filesBelow.js"
-import { groupAt, isShowcaseExport, moduleAt } from "./imports.js"
+import { groupAt, moduleAt } from "./imports.js"
 import { codeFile, sourceOf } from "./sources.js"
 
 const help = `Usage: node scripts/architecture/draw.js [--root DIR]
@@ -33,7 +33,7 @@ const importGraph = (sources, partOf) => {
     const taken = all.get(part) ?? new Set()
     all.set(part, taken)
     for (const { target } of source.imports) {
-      if (target === null || isShowcaseExport(source.path, target)) continue
+      if (target === null) continue
       const other = partOf(target)
       if (other !== null && other !== part) taken.add(other)
     }

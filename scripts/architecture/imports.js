@@ -17,13 +17,14 @@ const mayImport = {
   "core": ["protocol"],
   "games": ["protocol", "core"],
   "services": [...pure, "browser/webrtc"],
-  "layers": [...contracts, "server", "browser/client"],
+  "layers": [...contracts, "browser/client"],
   "browser/webrtc": [],
   "browser/client": [...pure, "browser/webrtc"],
   "browser/react": ["games", "browser/client"],
   "browser/boardgame": [...pure, "browser/webrtc", "browser/client"],
-  "browser/worker": [...engine, "browser/client", "showcase/games"],
-  "browser/web": [...contracts, "browser/client", "showcase/games"],
+  "browser/scene": pure,
+  "browser/shell": [...pure, "browser/webrtc", "browser/client"],
+  "worker": [...engine, "browser/client"],
   "server": [...pure, "services"],
   "server/attach": [...pure, "services", "layers", "server"],
   "server/postgres": ["layers"],
@@ -31,19 +32,40 @@ const mayImport = {
   "tools/transportkit": engine,
   "tools/simulation": engine,
   "tools/vite": ["protocol", "core", "layers"],
-  "tools/inspector": [...contracts, "browser/web"],
+  "tools/inspector": contracts,
   "showcase/games": pure,
   "showcase/eventrelay": engine,
-  "showcase/lab": [...engine, "tools/simulation", "browser/web", "showcase/games"],
+  "showcase/diagram": pure,
+  "showcase/page": [
+    ...pure,
+    "browser/client",
+    "browser/scene",
+    "browser/shell",
+    "tools/inspector",
+    "showcase/games",
+    "showcase/diagram"
+  ],
+  "showcase/worker": [...engine, "worker", "showcase/games"],
+  "showcase/lab": [
+    ...engine,
+    "tools/simulation",
+    "tools/inspector",
+    "showcase/games",
+    "showcase/diagram",
+    "showcase/page"
+  ],
+  "entries": [...engine, "showcase/games", "showcase/eventrelay"],
   "programs": [
     ...engine,
     "server",
     "browser/client",
-    "browser/web",
+    "browser/scene",
     "tools/simulation",
     "tools/vite",
     "showcase/games",
-    "showcase/eventrelay"
+    "showcase/eventrelay",
+    "showcase/page",
+    "entries"
   ]
 }
 
@@ -94,10 +116,6 @@ export const moduleAt = (path) => {
 /** The folder of `module` that contains a file, or null. @param {string} module @param {string} path */
 export const groupAt = (module, path) => new RegExp(`^src/${module}/([^/]+)/`).exec(path)?.[1] ?? null
 
-/** The released entry points of games and layers also export those of the showcase. @param {string} path @param {string} target */
-export const isShowcaseExport = (path, target) =>
-  /^src\/(?:games|layers)\/index\.ts$/.test(path) && target.startsWith("src/showcase/")
-
 /** @param {string} module @param {Import} imported @returns {[rule: string, text: string] | null} */
 const packageProblem = (module, { specifier, typesOnly }) => {
   if (/^hostless(?:\/|$)/.test(specifier)) {
@@ -122,13 +140,13 @@ const fileProblem = (path, module, target) => {
     const lower = groups.slice(0, groups.indexOf(group)).join(", ") || "no other group"
     return ["groups", `${module}/${group} may not import ${module}/${otherGroup}. It may import ${lower}`]
   }
-  if (path.startsWith("src/browser/web/page/") && clientInternals.test(target)) {
+  if (path.startsWith("src/showcase/page/") && clientInternals.test(target)) {
     return ["imports", `the built-in page may use only what any app can: import the client's index.ts, not ${target}`]
   }
   const other = moduleAt(target)
   if (other === null) return ["imports", `only users of the package import ${target}: import the file that defines it`]
   const allowed = mayImport[module] ?? []
-  if (other === module || allowed.includes(other) || isShowcaseExport(path, target)) return null
+  if (other === module || allowed.includes(other)) return null
   const advice = `It may import ${allowed.join(", ") || "nothing"}: move the shared code down, or the importer up`
   return ["imports", `${module} may not import ${other}. ${advice}`]
 }

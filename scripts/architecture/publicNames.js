@@ -16,7 +16,8 @@ import { lineAt } from "./sources.js"
 const list = "public-names.txt"
 
 /** @param {string} path */
-export const isIndex = (path) => path === "src/index.ts" || path === `src/${moduleAt(path)}/index.ts`
+export const isIndex = (path) =>
+  path === "src/index.ts" || moduleAt(path) === "entries" || path === `src/${moduleAt(path)}/index.ts`
 
 const declaration =
   /^export\s+(?:(?:declare|abstract|async)\s+)*(?:(?:const\s+enum|const|let|var|class|interface|type|enum|namespace|function)[\s*]+([\w$]+)|(default)\b)/gm

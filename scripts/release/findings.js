@@ -1,5 +1,5 @@
 /** Finds problems that block a release. Each is reported in a sentence that says what to do. */
-import { forwarded, moduleOf } from "../entryPoints.js"
+import { moduleOf } from "../entryPoints.js"
 
 /** @param {string} changelog @param {string} heading a version, or `Unreleased` */
 export const sectionOf = (changelog, heading) =>
@@ -36,7 +36,7 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
   /** @param {string} path */
   const isCompiled = (path) => {
     const [, module] = /^dist\/(.*?)\.(?:js|d\.ts)$/.exec(path) ?? []
-    return module !== undefined && tracked.has(`src/${forwarded[module] ?? module}.ts`)
+    return module !== undefined && tracked.has(`src/${module}.ts`)
   }
   /** @param {string} path */
   const belongs = (path) =>

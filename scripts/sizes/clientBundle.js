@@ -1,7 +1,11 @@
 import { join } from "node:path"
+import { fileURLToPath } from "node:url"
 import { build } from "vite"
 
 const root = join(import.meta.dirname, "../..")
+
+/** @param {string} entryPoint */
+const builtFileOf = (entryPoint) => fileURLToPath(import.meta.resolve(entryPoint))
 
 /**
  * Bundles the client with the arena's rules, as an app's `vite build` would.
@@ -13,7 +17,7 @@ export const bundleClient = async () => {
   const result = await build({
     configFile: false,
     logLevel: "warn",
-    resolve: { alias: [{ find: /^hostless\/(\w+)$/, replacement: join(root, "dist/$1/index.js") }] },
+    resolve: { alias: [{ find: /^hostless\/\w+$/, replacement: "$&", customResolver: builtFileOf }] },
     plugins: [{
       name: "entry",
       resolveId: (id) => id === "entry" ? id : null,

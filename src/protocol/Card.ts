@@ -1,6 +1,6 @@
 /** What each tab of a party knows about every other (see `docs/architecture/tabs.md`). */
 import { Schema } from "effect"
-import { TabState } from "./Beat.ts"
+import { TabState } from "./Heartbeat.ts"
 import { Count, PeerId } from "./Ids.ts"
 import { MatchPosition } from "./MatchPosition.ts"
 import { optional } from "./Optional.ts"

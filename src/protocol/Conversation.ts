@@ -3,14 +3,14 @@
  * message]`.
  */
 import type { Schema } from "effect"
-import { Beat } from "./Beat.ts"
 import { BullyMessage } from "./Bully.ts"
 import { GroupMessage } from "./Group.ts"
 import { HandshakeMessage } from "./Handshake.ts"
+import { Heartbeat } from "./Heartbeat.ts"
 import { InputMessage } from "./Input.ts"
 import { LeadershipMessage } from "./Leadership.ts"
 import { RaftFrame } from "./Raft.ts"
-import { RelayMessage, WaysMessage } from "./Relay.ts"
+import { RelayMessage, RoutesMessage } from "./Relay.ts"
 import { ProgressMessage, ReplicationMessage, SyncMessage } from "./Replication.ts"
 import { CallMessage, ShardMessage } from "./Shards.ts"
 
@@ -26,14 +26,14 @@ export type DeliveryClass = "control" | "replication" | "input" | "hint"
 // Without this annotation, the declaration file would repeat every schema in full.
 export const conversations: {
   readonly handshake: { readonly schema: typeof HandshakeMessage; readonly delivery: "control" }
-  readonly beat: { readonly schema: typeof Beat; readonly delivery: "hint" }
+  readonly beat: { readonly schema: typeof Heartbeat; readonly delivery: "hint" }
   readonly bully: { readonly schema: typeof BullyMessage; readonly delivery: "control" }
   readonly sync: { readonly schema: typeof SyncMessage; readonly delivery: "control" }
   readonly progress: { readonly schema: typeof ProgressMessage; readonly delivery: "control" }
   readonly replication: { readonly schema: typeof ReplicationMessage; readonly delivery: "replication" }
   readonly input: { readonly schema: typeof InputMessage; readonly delivery: "input" }
   readonly relay: { readonly schema: typeof RelayMessage; readonly delivery: "replication" }
-  readonly ways: { readonly schema: typeof WaysMessage; readonly delivery: "control" }
+  readonly ways: { readonly schema: typeof RoutesMessage; readonly delivery: "control" }
   readonly raft: { readonly schema: typeof RaftFrame; readonly delivery: "replication" }
   readonly shards: { readonly schema: typeof ShardMessage; readonly delivery: "replication" }
   readonly call: { readonly schema: typeof CallMessage; readonly delivery: "replication" }
@@ -41,14 +41,14 @@ export const conversations: {
   readonly leadership: { readonly schema: typeof LeadershipMessage; readonly delivery: "control" }
 } = {
   handshake: { schema: HandshakeMessage, delivery: "control" },
-  beat: { schema: Beat, delivery: "hint" },
+  beat: { schema: Heartbeat, delivery: "hint" },
   bully: { schema: BullyMessage, delivery: "control" },
   sync: { schema: SyncMessage, delivery: "control" },
   progress: { schema: ProgressMessage, delivery: "control" },
   replication: { schema: ReplicationMessage, delivery: "replication" },
   input: { schema: InputMessage, delivery: "input" },
   relay: { schema: RelayMessage, delivery: "replication" },
-  ways: { schema: WaysMessage, delivery: "control" },
+  ways: { schema: RoutesMessage, delivery: "control" },
   // All Raft messages share one queue, so that a vote cannot overtake the entries it refers to. Most of the traffic is
   // entries, which must not use the space reserved for control messages. Raft's own windows bound it, and Raft
   // tolerates lost messages.

@@ -18,7 +18,7 @@ import { optional } from "./Optional.ts"
 import { MatchResult, Outbox, salt, Settlement } from "./Outbox.ts"
 import { Pause, Placement } from "./Placement.ts"
 import { bytesUpTo } from "./PlainData.ts"
-import { Fillings, MatchRequest } from "./QuickMatch.ts"
+import { MatchRequest, OpenRooms } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { RoomTime } from "./RoomTime.ts"
 import { RulesId, Stranded, Undo } from "./RulesId.ts"
@@ -379,7 +379,7 @@ export const RoomSnapshot = Schema.Struct({
   outbox: optional(Outbox),
   ...announcedFields(),
   /** The rooms that quick match is filling. */
-  fillings: optional(Fillings),
+  fillings: optional(OpenRooms),
   /** Set if the game has a lifetime or deadlines. */
   time: optional(RoomTime),
   /** Set once the room has been given up to this version of the game. */

@@ -6,7 +6,7 @@ import { Schema } from "effect"
 import { Count, RoomId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
 
-export const fillingMax = 1_024
+export const openRoomsMax = 1_024
 
 /** The start of the hash that names the player's seat. It is the same at every node, so a repeat is recognised. */
 export const RequestId = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{16}$/))
@@ -23,15 +23,15 @@ const occupancy = {
 }
 
 /** Times are milliseconds since 1970, by the clock of the node that sent the request. */
-export const Filling = Schema.Struct({
+export const OpenRoom = Schema.Struct({
   ...occupancy,
   reserved: perSeat(Schema.Struct({ id: RequestId, untilMs: Count })),
   untilMs: Count
 })
-export type Filling = typeof Filling.Type
+export type OpenRoom = typeof OpenRoom.Type
 
 /** Oldest first. */
-export const Fillings = Schema.Array(Filling).pipe(Schema.maxItems(fillingMax))
+export const OpenRooms = Schema.Array(OpenRoom).pipe(Schema.maxItems(openRoomsMax))
 
 export const MatchRequest = Schema.Union(
   /** Reserves a seat in any room but `except`. If there is none to be had, the reservation is for the room `fresh`. */

@@ -46,10 +46,10 @@ export type RelayMessage = typeof RelayMessage.Type
  * The peers that the sender can reach, each with the nodes that relay its link, nearest first. Sent to all neighbours
  * on change.
  */
-export const WaysMessage = Schema.Struct({
+export const RoutesMessage = Schema.Struct({
   heard: Schema.Array(Schema.Struct({
     peerId: PeerId,
     via: Schema.Array(PeerId).pipe(Schema.maxItems(carriersMax))
   })).pipe(Schema.maxItems(membersMax))
 })
-export type WaysMessage = typeof WaysMessage.Type
+export type RoutesMessage = typeof RoutesMessage.Type

@@ -1,5 +1,5 @@
 /**
- * The protocol between a client ("screen" in this API) and the node that serves it, using the same frames as between
+ * The protocol between a client and the node that serves it, using the same frames as between
  * nodes.
  *
  * Views are conflated, so a slow client skips some. If it lacks a delta's base, it asks for a snapshot (`resync`). Each
@@ -27,6 +27,7 @@ import { OwnView, RoomView } from "./View.ts"
 export {
   AddBot,
   BotLevel,
+  ClientMessage,
   Inputs,
   Join,
   Leave,
@@ -34,7 +35,6 @@ export {
   Ping,
   Resync,
   SayAct,
-  ScreenMessage,
   SendActions
 } from "./SessionRequests.ts"
 import { optional } from "./Optional.ts"
@@ -311,7 +311,7 @@ export const Delta = Schema.TaggedStruct("delta", {
   own: optional(Schema.Unknown)
 })
 
-/** Reports a change of host once play has resumed. `interregnumMs` is the failover time. */
+/** Reports a change of host once play has resumed. */
 export const HostChanged = Schema.TaggedStruct("host-changed", {
   /** The affected room, in clusters where each room has its own host. */
   room: optional(RoomId),
@@ -319,7 +319,7 @@ export const HostChanged = Schema.TaggedStruct("host-changed", {
   cause: ReignCause,
   from: Schema.NullOr(Schema.Struct({ peerId: PeerId, name: Name })),
   to: Schema.Struct({ peerId: PeerId, name: Name, self: Schema.Boolean }),
-  interregnumMs: Schema.NullOr(Schema.Number),
+  failoverMs: Schema.NullOr(Schema.Number),
   /** True only if the node knows that nothing already shown was rolled back, here or at any other node. */
   nothingLost: Schema.Boolean
 })

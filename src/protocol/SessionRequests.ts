@@ -156,7 +156,7 @@ const Restart = Schema.TaggedStruct("restart", {})
 const ListRooms = Schema.TaggedStruct("list-rooms", { wish: Schema.Literal(true, false, "lobby") })
 export type RoomListOption = boolean | "lobby"
 
-export const ScreenMessage = Schema.Union(
+export const ClientMessage = Schema.Union(
   Inputs,
   Ping,
   Read,
@@ -172,4 +172,4 @@ export const ScreenMessage = Schema.Union(
   Restart,
   ListRooms
 )
-export type ScreenMessage = typeof ScreenMessage.Type
+export type ClientMessage = typeof ClientMessage.Type

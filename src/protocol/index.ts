@@ -10,7 +10,6 @@
  */
 export * as Action from "./Action.ts"
 export type { Announced } from "./Announced.ts"
-export * as Beat from "./Beat.ts"
 export * as Bully from "./Bully.ts"
 export * as Conversation from "./Conversation.ts"
 export type { MessageOf } from "./Conversation.ts"
@@ -19,6 +18,7 @@ export * as Event from "./Event.ts"
 export * as EventRelay from "./EventRelay.ts"
 export * as Frame from "./Frame.ts"
 export * as Handshake from "./Handshake.ts"
+export * as Heartbeat from "./Heartbeat.ts"
 export {
   Clock,
   Count,

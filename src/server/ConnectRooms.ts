@@ -3,8 +3,8 @@
 import { describe } from "../core/data/text/Thrown.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { fromJson, toJson } from "../protocol/PlainData.ts"
-import { type CallName, methodsOver, type Request, requestOf, returnsFile } from "./CallArguments.ts"
-import { type RoomsClient, RoomsFailure } from "./RoomsClient.ts"
+import { type CallName, methodsOver, type Request, requestOf, returnsFile } from "../services/backend/CallArguments.ts"
+import { type RoomsClient, RoomsFailure } from "../services/backend/RoomsClient.ts"
 
 export interface ConnectRoomsOptions {
   /** The address of a server or gateway, with its path if it has one. With several, a call that fails moves to the next. */

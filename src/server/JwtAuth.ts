@@ -2,8 +2,8 @@
 /* oxlint-disable no-restricted-globals -- this runs in the server file, on the same real clock as jose */
 import { errors, jwtVerify, type JWTVerifyOptions } from "jose"
 import { reasonOf, type Refusal, refuse } from "../core/room/Rules.ts"
+import { type Grounds, withGrounds } from "../services/backend/Grounds.ts"
 import type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
-import { type Grounds, withGrounds } from "./Grounds.ts"
 import { checkOptions, type JwtClaims, type JwtOptions } from "./JwtOptions.ts"
 import { ProviderKeys } from "./ProviderKeys.ts"
 

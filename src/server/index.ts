@@ -11,6 +11,13 @@
  */
 export { type Refusal, refuse } from "../core/room/Rules.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
+export { type RoomsClient, RoomsFailure } from "../services/backend/RoomsClient.ts"
+export {
+  defineServer,
+  type EffectContext,
+  type RoomsContext,
+  type ServerHooks
+} from "../services/backend/ServerHooks.ts"
 export type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
 export type {
   CreateRequest,
@@ -37,5 +44,3 @@ export type { Withdrawal } from "../services/host/UndoHandler.ts"
 export { connectRooms, type ConnectRoomsOptions } from "./ConnectRooms.ts"
 export { jwtAuth } from "./JwtAuth.ts"
 export type { JwtClaims, JwtOptions } from "./JwtOptions.ts"
-export { type RoomsClient, RoomsFailure } from "./RoomsClient.ts"
-export { defineServer, type EffectContext, type RoomsContext, type ServerHooks } from "./ServerHooks.ts"

@@ -2,13 +2,13 @@
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { Announcement } from "../protocol/Discovery.ts"
 import type { PeerId } from "../protocol/Ids.ts"
-import { Told } from "./node/Told.ts"
+import { DetailedError } from "./node/DetailedError.ts"
 
 /** The fields shared by all errors that report a failure to bind a socket. */
 export const unbound = { reason: Schema.Literal("port", "address", "network") }
 
 /** Discovery could not open its socket. `detail` names the port or interface and says what to do. */
-export class DiscoveryError extends Told<DiscoveryError>()("DiscoveryError", unbound) {}
+export class DiscoveryError extends DetailedError<DiscoveryError>()("DiscoveryError", unbound) {}
 
 /** A game that another cluster is playing on the same network. */
 export interface OtherGame {

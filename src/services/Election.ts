@@ -25,8 +25,8 @@ export type Role = Standing["role"]
 
 export type { Standing } from "../core/election/group/Electing.ts"
 
-/** A request (a "wish" in this API) for the game server to hand over to a peer once that peer has caught up. */
-export interface HandOverWish {
+/** A request for the game server to hand over to a peer once that peer has caught up. */
+export interface HandOverRequest {
   readonly to: PeerId
 }
 
@@ -43,7 +43,7 @@ export interface ElectionService {
   /** The same values as `changes`, delivered to an observer. */
   readonly watch: Watch<Standing>
   /** Emits when a node with a higher id has been up long enough to take over. Repeats until the handover happens. */
-  readonly wishes: Stream.Stream<HandOverWish>
+  readonly handOverRequests: Stream.Stream<HandOverRequest>
   /**
    * On the host, names a successor that has all events up to `cuts`. Returns true once this node has stopped hosting;
    * if the successor does not take over in time, this node claims a newer reign. Returns false, and changes nothing, if

@@ -10,11 +10,11 @@ import type { RulesId } from "../protocol/RulesId.ts"
 import type { SlowRules } from "../protocol/SlowRules.ts"
 import type { Counters } from "../protocol/Status.ts"
 import { type Place, unbound } from "./Discovery.ts"
-import { Told } from "./node/Told.ts"
+import { DetailedError } from "./node/DetailedError.ts"
 import type { Watch } from "./node/Watch.ts"
 
 /** The node could not listen for links. `detail` names the port or address and says what to do. */
-export class LinkError extends Told<LinkError>()("LinkError", unbound) {}
+export class LinkError extends DetailedError<LinkError>()("LinkError", unbound) {}
 
 /** A linked node, as it described itself in the handshake. */
 export interface Peer extends

@@ -33,12 +33,12 @@ export { Replays, type ReplaysService } from "./clients/Replays.ts"
 export { Rooms, type RoomsService } from "./clients/Rooms.ts"
 export { RoomsError } from "./clients/RoomsError.ts"
 export {
-  type AttachedScreen,
-  type ScreenEnd,
-  Screens,
-  type ScreenSocket,
-  type ScreensService
-} from "./clients/Screens.ts"
+  type AttachedSession,
+  type SessionEnd,
+  Sessions,
+  type SessionSocket,
+  type SessionsService
+} from "./clients/Sessions.ts"
 export { gameClient, type TypedClient } from "./clients/TypedClient.ts"
 export { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "./cluster/ClusterStorage.ts"
 export { Drain, type DrainService } from "./cluster/Drain.ts"
@@ -58,7 +58,7 @@ export {
 export { RaftStorage, RaftStorageError, type RaftStorageService, type StoredWrite } from "./consensus/RaftStorage.ts"
 export { StateMachine, type StateMachineService } from "./consensus/StateMachine.ts"
 export { Discovery, DiscoveryError, type DiscoveryService, type OtherGame, type Place, unbound } from "./Discovery.ts"
-export { type Cut, Election, type ElectionService, type HandOverWish, type Role, type Standing } from "./Election.ts"
+export { type Cut, Election, type ElectionService, type HandOverRequest, type Role, type Standing } from "./Election.ts"
 export { GameServer, refusalsMax, type Server, type ServerCounters } from "./GameServer.ts"
 export { CurrentGame } from "./host/CurrentGame.ts"
 export {
@@ -92,7 +92,7 @@ export { GatewayError, type PageHandlers, PageServer, type PageSocket } from "./
 export { SharedPage } from "./http/SharedPage.ts"
 export { type Gateway, WebGateway } from "./http/WebGateway.ts"
 export { type Envelope, MessageQueues, type Offered, type Outbox, type Queues } from "./MessageQueues.ts"
-export { BeatChannel, BeatError, type Beats, type BeatSeals } from "./network/BeatChannel.ts"
+export { BeatChannel, BeatError, type HeartbeatSeals, type HeartbeatSocket } from "./network/BeatChannel.ts"
 export { Broker, BrokerError, type BrokerService, type SubjectTaker } from "./network/Broker.ts"
 export {
   ClusterMembers,
@@ -116,14 +116,14 @@ export { ServerList, ServerListError, type Servers } from "./network/ServerList.
 export { Stalls, type StallsService } from "./network/Stalls.ts"
 export { Application, type ApplicationService } from "./node/Application.ts"
 export { ClusterConfig, type ClusterSettings, type Timeouts } from "./node/ClusterConfig.ts"
+export { DetailedError } from "./node/DetailedError.ts"
 export { type BullyView, Inspector, type InspectorService } from "./node/Inspector.ts"
 export { Invariants, type InvariantsService } from "./node/Invariants.ts"
 export { layerConfig, lenientProvider } from "./node/LayerConfig.ts"
 export * as NodeLabels from "./node/NodeLabels.ts"
 export { NodeStatus } from "./node/NodeStatus.ts"
-export { OrganError, Organs, type OrgansService } from "./node/Organs.ts"
 export { ProgramTimes, type Times } from "./node/ProgramTimes.ts"
-export { Told } from "./node/Told.ts"
+export { Supervisor, SupervisorError, type SupervisorService } from "./node/Supervisor.ts"
 export { MessageTap, type Tap, Traces, type TracesService } from "./node/Tracing.ts"
 export type { Watch } from "./node/Watch.ts"
 export {

@@ -2,7 +2,7 @@ import { assert, describe, it } from "vitest"
 import { bytes } from "../../bench/computing/Bytes.ts"
 import * as Network from "../../bench/computing/Network.ts"
 import * as Played from "../../bench/computing/Played.ts"
-import { games } from "../../src/games/index.ts"
+import { games } from "../../src/entries/games.ts"
 
 const calm = { lagMs: 10, jitterMs: 0, loss: 0 }
 const periodMs = 1_000 / 60

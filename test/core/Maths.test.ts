@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { Maths, Random } from "../../src/games/index.ts"
+import { Maths, Random } from "../../src/entries/games.ts"
 import { digests, functions, names, pairs } from "./mathsSamples.ts"
 
 describe("Maths", () => {

@@ -95,7 +95,7 @@ describe("two simultaneous candidates", () => {
 
   it("a claim from a node that now follows a newer reign is treated as stale", () => {
     const node = follower(1, 2, [2, 3])
-    node.beats(3, refOf(5, 4))
+    node.heartbeats(3, refOf(5, 4))
     same(node.hears(3, coordinator(reignOf(3, 3))), [])
     same(node.accepted, "1.2")
   })
@@ -161,7 +161,7 @@ describe("a claimant that cannot see a live host", () => {
     node.hears(2, refused(refOf(1, 3), reignOf(1, 4), true))
     same(node.phase, "waiting")
     same(node.hears(1, accepted(refOf(1, 3))), ["1: withdrawn 1.3"])
-    same(node.beats(1, refOf(1, 3)), ["1: withdrawn 1.3"])
+    same(node.heartbeats(1, refOf(1, 3)), ["1: withdrawn 1.3"])
   })
 
   it("has its pending claim accepted when the host's link closes", () => {
@@ -344,7 +344,7 @@ it("a host announces itself to every peer until that peer follows it", () => {
   same(node.timeout("repeat"), [])
   // Its heartbeats show that it follows another reign.
   node.now += defaults.repeatMs
-  same(node.beats(2, refOf(1, 1)), ["2: coordinator 1.3 (start)"])
+  same(node.heartbeats(2, refOf(1, 1)), ["2: coordinator 1.3 (start)"])
 })
 
 it("a host announces itself to a restarted peer that connected while it was verifying its reign", () => {
@@ -352,7 +352,7 @@ it("a host announces itself to a restarted peer that connected while it was veri
     const node = hostOf(3, [1])
     node.stalled()
     same(node.up(2), [])
-    node.beats(2, refOf(1, 3))
+    node.heartbeats(2, refOf(1, 3))
     const answer = { _tag: "reign-answer", nonce: node.state.nonce, reign: node.state.accepted } as const
     same(isAnswered ? node.hears(1, answer) : node.timeout(), ["2: coordinator 1.3 (start)"])
   }

@@ -290,7 +290,7 @@ describe("a host that becomes reachable again", () => {
   it("is not followed if it now follows another node", () => {
     const node = follower(2, 3, [1, 3, 4])
     node.silent(3)
-    node.beats(3, refOf(2, 4))
+    node.heartbeats(3, refOf(2, 4))
     same(node.recovered(3), [])
     same(node.phase, "awaiting")
   })
@@ -308,13 +308,13 @@ describe("a host that becomes reachable again", () => {
 describe("a follower whose host's heartbeats show another reign", () => {
   it("asks the host whom it follows, and follows that node too", () => {
     const node = follower(1, 2, [2, 3])
-    same(node.beats(2, refOf(2, 3)), ["2: reign-query"])
+    same(node.heartbeats(2, refOf(2, 3)), ["2: reign-query"])
     same(node.hears(2, { _tag: "reign-answer", nonce: 1, reign: reignOf(2, 3) }), ["accepts 2.3", "3: accepted 2.3"])
   })
 
   it("leaves the old host even if it cannot reach the new one", () => {
     const node = follower(1, 2, [2])
-    node.beats(2, refOf(2, 3))
+    node.heartbeats(2, refOf(2, 3))
     node.hears(2, { _tag: "reign-answer", nonce: 1, reign: reignOf(2, 3) })
     same(node.phase, "waiting")
   })
@@ -339,6 +339,6 @@ it("a restarted guest returns to its host even if that host never announces itse
   const node = new Script(3, { guest: true, acceptedBefore: reignOf(1, 2) })
   same(node.timeout(), [])
   node.up(2)
-  node.beats(2, refOf(1, 2))
+  node.heartbeats(2, refOf(1, 2))
   same(node.timeout(), ["accepts 1.2", "2: accepted 1.2"])
 })

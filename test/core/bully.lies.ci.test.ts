@@ -34,7 +34,7 @@ describe("an epoch reported by a peer", () => {
     node.down(3)
     same(node.hears(2, coordinator(reignOf(epoch, 2))), [])
     node.up(4)
-    node.beats(4, refOf(epoch, 2))
+    node.heartbeats(4, refOf(epoch, 2))
     same(node.hears(2, coordinator(reignOf(epoch, 2))), [`accepts ${epoch}.2`, `2: accepted ${epoch}.2`])
   })
 
@@ -51,7 +51,7 @@ describe("an epoch reported by a peer", () => {
   it("in a heartbeat alone changes nothing", () => {
     const node = new Script(2, { peers: [1] })
     node.timeout()
-    node.beats(1, refOf(1_000, 1))
+    node.heartbeats(1, refOf(1_000, 1))
     assert.isBelow(node.state.highest, 1_000)
   })
 

@@ -90,7 +90,7 @@ describe("a claim", () => {
     const other = { ...reignOf(9, 4, [3, 4]), root: refOf(8, 4) }
     const node = new Script(2, { quorum, acceptedBefore: reignOf(3, 3, [2, 3]), peers: [3, 4] })
     same(node.hears(4, coordinator(other, { after: refOf(9, 4) })), ["4: refused 9.4 for old 3.3"])
-    node.beats(3, refOf(9, 4))
+    node.heartbeats(3, refOf(9, 4))
     same(node.hears(4, coordinator(other, { after: refOf(9, 4) })).slice(0, 2), ["accepts 9.4", "4: accepted 9.4"])
   })
 
@@ -101,7 +101,7 @@ describe("a claim", () => {
     node.timeout()
     node.timeout()
     // The heartbeat overtakes a refusal that node 3 sent while it still hosted. It is reported only once.
-    node.beats(3, refOf(9, 1))
+    node.heartbeats(3, refOf(9, 1))
     node.hears(3, refused(refOf(4, 2), mine, true))
     node.hears(3, withdrawn(refOf(3, 3)))
     same(node.hears(1, claim), ["1: refused 9.1 for old 3.3"])

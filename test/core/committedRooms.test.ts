@@ -17,7 +17,7 @@ const fold = (rooms: CommittedRooms, ...wishes: ReadonlyArray<unknown>) =>
 const make = () => {
   const ended: Array<string> = []
   const rooms = new CommittedRooms({ ...tally, step }, () => true, {
-    folded: () => {},
+    applied: () => {},
     reigned: () => {},
     ended: ({ why }) => ended.push(why)
   })

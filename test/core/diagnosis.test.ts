@@ -1,5 +1,4 @@
 import { assert, describe, it } from "vitest"
-import { ofCluster } from "../../src/browser/web/page/play/Halt.ts"
 import { judge, type Measured, type MeetingResult, type NetworkResult } from "../../src/core/diagnosis/Checkup.ts"
 import { diagnose, type Evidence, patienceMs, type Stranded, unreportedMs } from "../../src/core/diagnosis/Diagnose.ts"
 import { english } from "../../src/core/diagnosis/English.ts"
@@ -8,6 +7,7 @@ import { wordingFor } from "../../src/core/diagnosis/Languages.ts"
 import { type Mapping, natOf } from "../../src/core/diagnosis/Network.ts"
 import { Epoch } from "../../src/protocol/Ids.ts"
 import type { NetworkReport } from "../../src/protocol/NetworkReport.ts"
+import { ofCluster } from "../../src/showcase/page/play/Halt.ts"
 
 const mapping = (port: number, more: Partial<Mapping> = {}): Mapping => ({
   socket: "a",

@@ -21,8 +21,8 @@ describe("a heartbeat that announces a shutdown", () => {
     up()
     tick()
     const hear = (number: number, echo: number, leaving: boolean) => {
-      const beat = { number, echo, echoAgeMs: 0, passed: 0, reign: null, ...(leaving && { leaving }) }
-      const outputs = step(state, { _tag: "heard", now: 0, from: peerId, beat, way: "datagram" })
+      const heartbeat = { number, echo, echoAgeMs: 0, passed: 0, reign: null, ...(leaving && { leaving }) }
+      const outputs = step(state, { _tag: "heard", now: 0, from: peerId, heartbeat, way: "datagram" })
       return [outputs.some(({ _tag }) => _tag === "leaving"), state.peers.get(peerId)!.leaving]
     }
     return hear

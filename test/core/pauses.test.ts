@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import { setDeadline } from "../../src/games/index.ts"
+import { setDeadline } from "../../src/entries/games.ts"
 import { note, type Notes, seated } from "./faults/supervised.ts"
 
 /** A match of two, whose deadline is 5 s away. */

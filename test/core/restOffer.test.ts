@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
 import { restingOf } from "../../src/core/client/session/RestOffer.ts"
-import { define, games, Schema } from "../../src/games/index.ts"
+import { define, games, Schema } from "../../src/entries/games.ts"
 
 const match = {
   Options: Schema.Struct({}),

@@ -108,9 +108,9 @@ describe("the ladder", () => {
 
   it("copies to one spare path while heartbeats are missing", () => {
     const [ladder, chosen, , turn] = ladderOf(["player", 20], ["player", 30], ["turn", 20], ["meet", 20])
-    for (const now of [50, 100]) ladder.beat(now)
+    for (const now of [50, 100]) ladder.heartbeat(now)
     assert.deepEqual(ladder.targets(100), [chosen])
-    ladder.beat(150)
+    ladder.heartbeat(150)
     assert.deepEqual(ladder.targets(150), [chosen, turn])
   })
 })

@@ -59,7 +59,7 @@ it("a committed game holds back an away seat's input, on a runner as in a Raft l
   runner.sequencer.offer(runner, node, { seat: 1, inputs: [[1, { note: 1 }]] } as never)
   assert.deepStrictEqual(runner.sequencer.tick(runner, 0), [])
 
-  const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
+  const log = new CommittedRooms(game, () => true, { applied: () => {}, reigned: () => {}, ended: () => {} })
   log.restore({ reign, rooms: [runner.state] })
   const wish = { _tag: "inputs", room: mainRoom, inputs: [[1, 1, { note: 1 }]] }
   assert.deepStrictEqual(log.apply({ node, wishes: [wish] as never }), ["nothing"])
@@ -69,7 +69,7 @@ it.each([[[1], true], [[2], false], [[2, 1], false]])(
   "after stored requests of formats %j, a token's hash is enough to move its seat: %s",
   (formats, moves) => {
     const [game, other] = [notebook("committed"), "another"]
-    const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
+    const log = new CommittedRooms(game, () => true, { applied: () => {}, reigned: () => {}, ended: () => {} })
     log.restore({ reign, rooms: [hosted(game).state] })
     const wishes = [{ ...taker, _tag: "take", room: mainRoom, node: other }]
     for (const format of formats) log.apply({ format, node: other, wishes } as never)
@@ -116,7 +116,7 @@ describe("a newcomer to a full room", () => {
     const game = { ...notebook("committed"), seats }
     const room = hosted(game)
     room.request(away)
-    const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
+    const log = new CommittedRooms(game, () => true, { applied: () => {}, reigned: () => {}, ended: () => {} })
     log.restore({ reign, rooms: [room.state] })
     assert.deepStrictEqual(log.apply({ node, wishes: [{ ...newcomer, _tag: "take", room: mainRoom }] }), ["done"])
   })

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { shapeHash } from "../../src/core/data/Shape.ts"
-import { games } from "../../src/games/index.ts"
+import { games } from "../../src/entries/games.ts"
 
 const of = (schema: Schema.Schema.All): number => shapeHash([schema])
 const Point = Schema.Struct({ x: Schema.Number, y: Schema.Number })

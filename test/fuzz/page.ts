@@ -6,7 +6,7 @@ import { setTimeout as after } from "node:timers/promises"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
-import { ScreenMessage } from "../../src/protocol/Session.ts"
+import { ClientMessage } from "../../src/protocol/Session.ts"
 import * as GatewayHouse from "../layers/http/page/gatewayHouse.ts"
 import { listenForFaults } from "./faults.ts"
 import { valuesOf } from "./messages.ts"
@@ -64,7 +64,7 @@ export const page: Target = {
         request("POST", path, [...key, "Content-Type: application/json", `Content-Length: ${body.length}`], body)
       )
     )
-    const screens = valuesOf(ScreenMessage, 40).map((message) => encodeBody(message, "msgpack"))
+    const screens = valuesOf(ClientMessage, 40).map((message) => encodeBody(message, "msgpack"))
     return [
       ...paths.flatMap((path) => [request("GET", path), request("GET", path, key)]).map((one) => streamOf([one])),
       ...posts.map((one) => streamOf([one])),

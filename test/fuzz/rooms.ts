@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { Unreadable } from "../../src/core/data/codec/Bits.ts"
 import { logsCodec } from "../../src/core/data/codec/Logs.ts"
 import { CommittedRooms } from "../../src/core/replication/committed/CommittedRooms.ts"
-import { Folding, type Observer } from "../../src/core/replication/replica/Folding.ts"
+import { LogApplier, type Observer } from "../../src/core/replication/replica/LogApplier.ts"
 import { RecordFeed, RecordReader } from "../../src/core/replication/updates/RecordFeed.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import { wear, wornMax } from "../../src/core/room/Wear.ts"
@@ -51,7 +51,7 @@ const [isInput, isState] = [guard(Gather.Input), guard(Gather.State)]
 const seeing = (): Observer => {
   let previous: Parameters<typeof Room.view>[2]
   return {
-    folded: () => {},
+    applied: () => {},
     shown: (state) => previous = { state, view: Room.view(Gather, state, previous) },
     lost: () => {},
     ended: () => {}
@@ -69,7 +69,12 @@ const unpacked = (message: ReplicationMessage | null) => {
 export const followed: Target = {
   name: "rooms of a follower",
   seeds: () => {
-    const host = new Folding(Gather, isInput, { folded: () => {}, shown: () => {}, lost: () => {}, ended: () => {} })
+    const host = new LogApplier(Gather, isInput, {
+      applied: () => {},
+      shown: () => {},
+      lost: () => {},
+      ended: () => {}
+    })
     const said = played.map((draft, i) => {
       const reign = reignOf(i < 7 ? 1 : 2)
       const events: ReadonlyArray<Event> = host.append(mainRoom, [draft], reign)
@@ -97,18 +102,18 @@ export const followed: Target = {
     return [stream(events), stream(packed), stream(records), ...joined, ...streamsOf(ReplicationMessage)]
   },
   run: (input) => {
-    const folding = new Folding(Gather, isInput, seeing())
-    const [{ rooms }, reader] = [folding, new RecordReader()]
-    const opaque = new Folding(Gather, isInput, seeing(), undefined, () => false)
+    const logApplier = new LogApplier(Gather, isInput, seeing())
+    const [{ rooms }, reader] = [logApplier, new RecordReader()]
+    const opaque = new LogApplier(Gather, isInput, seeing(), undefined, () => false)
     for (const body of bodiesOf(input)) {
       const message = unpacked(readReplication(body))
       if (message === null || message._tag === "blocked") continue
       if (message._tag === "events") {
         for (const log of message.logs) {
-          if (folding.follow(message.reign, log) !== "held") continue
+          if (logApplier.follow(message.reign, log) !== "held") continue
           const state = rooms.get(log.room)?.state
           if (state !== undefined) Room.hash(state)
-          folding.show(log.room, log.shown)
+          logApplier.show(log.room, log.shown)
         }
       } else if (message._tag === "records") {
         for (const { room, shown, ...record } of message.records) {
@@ -116,9 +121,9 @@ export const followed: Target = {
           if (state !== null && opaque.adopt(state, message.reign)) opaque.show(room, shown)
         }
       } else if (message._tag === "shown") {
-        for (const { room, seq } of message.logs) folding.show(room, seq)
+        for (const { room, seq } of message.logs) logApplier.show(room, seq)
       } else if (isState(message.snapshot.game) && wear(message.snapshot) <= wornMax) {
-        if (folding.adopt(message.snapshot, message.reign)) folding.show(message.snapshot.room, message.shown)
+        if (logApplier.adopt(message.snapshot, message.reign)) logApplier.show(message.snapshot.room, message.shown)
       }
     }
     assert.ok(rooms.ids().length <= roomsMax && rooms.heads().length <= roomsMax)
@@ -153,7 +158,7 @@ export const committed: Target = {
   },
   run: (input) => {
     const seen = {
-      folded: (state: Room.RoomState) => void Room.view(Raftian, state),
+      applied: (state: Room.RoomState) => void Room.view(Raftian, state),
       reigned: () => {},
       ended: () => {}
     }

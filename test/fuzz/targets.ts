@@ -32,13 +32,12 @@ import { Refusal } from "../../src/layers/consensus/raft/StorageRefusal.ts"
 import { configurationOf, entryOf, type Row, snapshotOf } from "../../src/layers/consensus/raft/StorageRows.ts"
 import { stateOf } from "../../src/layers/consensus/raft/StorageState.ts"
 import * as DiscoveryTable from "../../src/layers/network/discovery/DiscoveryTable.ts"
-import * as BeatIntake from "../../src/layers/network/health/BeatIntake.ts"
+import * as HeartbeatIntake from "../../src/layers/network/health/HeartbeatIntake.ts"
 import * as NodeIdentityFixed from "../../src/layers/network/identity/NodeIdentityFixed.ts"
 import type { LinkEnd, Wire } from "../../src/layers/network/links/Link.ts"
 import { LinkMesh } from "../../src/layers/network/links/LinkMesh.ts"
 import { decodeMessage } from "../../src/layers/network/links/LinkProtocol.ts"
 import * as MessageQueuesBounded from "../../src/layers/network/queues/MessageQueuesBounded.ts"
-import { Beat } from "../../src/protocol/Beat.ts"
 import { BullyMessage } from "../../src/protocol/Bully.ts"
 import { Command, Outcomes } from "../../src/protocol/Committed.ts"
 import { conversations } from "../../src/protocol/Conversation.ts"
@@ -46,11 +45,12 @@ import { Announcement, protocolVersion, Prove, Seek } from "../../src/protocol/D
 import { type ClientId, Hello, lineBytesMax, Send } from "../../src/protocol/EventRelay.ts"
 import { decodeBody, encodeFrame, FrameError } from "../../src/protocol/Frame.ts"
 import type { HandshakeMessage } from "../../src/protocol/Handshake.ts"
+import { Heartbeat } from "../../src/protocol/Heartbeat.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { LineSplitter, tooLong } from "../../src/protocol/LineSplitter.ts"
 import { RaftMessage } from "../../src/protocol/Raft.ts"
 import { bodyReader } from "../../src/protocol/Reading.ts"
-import { NodeMessage, ScreenMessage } from "../../src/protocol/Session.ts"
+import { ClientMessage, NodeMessage } from "../../src/protocol/Session.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { RoomView } from "../../src/protocol/View.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
@@ -211,7 +211,7 @@ const discovery: Target = {
 }
 
 const intake = Effect.runSync(
-  BeatIntake.make.pipe(
+  HeartbeatIntake.make.pipe(
     Effect.provide(Layer.merge(NodeIdentityFixed.layer({ peerId: idOf(1) }), ClusterConfig.layer({ cluster: "test" })))
   )
 )
@@ -219,21 +219,21 @@ const intake = Effect.runSync(
 const beats: Target = {
   name: "beats",
   seeds: () =>
-    streamsOf(Beat, (beat) => ({ ...beat as object, hostless: protocolVersion, cluster: "test", to: idOf(1) })),
+    streamsOf(Heartbeat, (beat) => ({ ...beat as object, hostless: protocolVersion, cluster: "test", to: idOf(1) })),
   run: (input) => {
     intake.receive(input)
-    for (const body of bodiesOf(input)) intake.receive(BeatIntake.sealed(body))
+    for (const body of bodiesOf(input)) intake.receive(HeartbeatIntake.sealed(body))
   }
 }
 
 // --------------------------------------------------------------------------------------------------------- sessions
 
-const readScreen = bodyReader(ScreenMessage)
+const readScreen = bodyReader(ClientMessage)
 const isView = guard(RoomView)
 
 const sessions: Target = {
   name: "sessions",
-  seeds: () => [...streamsOf(ScreenMessage), ...streamsOf(NodeMessage), viewStream()],
+  seeds: () => [...streamsOf(ClientMessage), ...streamsOf(NodeMessage), viewStream()],
   run: (input) => {
     let state = Screen.initial({ version: protocolVersion, isView })
     let ms = 0

@@ -1,6 +1,6 @@
 /** Runs games with a bot in each seat. Inputs arrive some time after the view they respond to, as on a network. */
 import * as Random from "../../src/core/data/Random.ts"
-import type { Game, SeatInput } from "../../src/games/index.ts"
+import type { Game, SeatInput } from "../../src/entries/games.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 
 export interface Playing<State, Input> {

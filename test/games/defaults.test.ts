@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { type AnyGame, define, Pong, Schema } from "../../src/games/index.ts"
+import { type AnyGame, define, Pong, Schema } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 
 const State = Schema.Struct({ total: Schema.Int, phase: Schema.Literal("idle", "busy") })

@@ -1,7 +1,7 @@
 /** Invalid game definitions are rejected when they are defined. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { type AnyGame, define, games, Pong } from "../../src/games/index.ts"
+import { type AnyGame, define, games, Pong } from "../../src/entries/games.ts"
 
 const refusals: ReadonlyArray<readonly [what: string, change: Partial<AnyGame>, says: RegExp]> = [
   ["matches in a committed log", { ordering: "committed" }, /matches.*clock.*committed/],

@@ -17,7 +17,7 @@ import { WithEffect, WithValibot, WithZod } from "../../docs/fragments/schemas.t
 import { Shop } from "../../docs/fragments/server-effects.ts"
 import lowest from "../../docs/fragments/simultaneous.ts"
 import Sticks from "../../docs/fragments/turns.ts"
-import { game, move } from "../../src/games/index.ts"
+import { game, move } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 
 const players = ["Ada", "Bo"]

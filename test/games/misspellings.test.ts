@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { type AnyGame, define, Gather, Pong, Raftian, Schema } from "../../src/games/index.ts"
+import { type AnyGame, define, Gather, Pong, Raftian, Schema } from "../../src/entries/games.ts"
 import { misspellings } from "../../src/games/Misspellings.ts"
 
 it.each([

@@ -1,7 +1,7 @@
 /** The Rapier recipe of docs/real-time.md. */
 import { assert, beforeAll, it } from "vitest"
 import { Balls } from "../../docs/fragments/physics.ts"
-import { prepare } from "../../src/games/index.ts"
+import { prepare } from "../../src/entries/games.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"

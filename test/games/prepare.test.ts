@@ -1,6 +1,6 @@
 import { Effect } from "effect"
 import { assert, describe, expect, it } from "vitest"
-import { type AnyGame, define, prepare } from "../../src/games/index.ts"
+import { type AnyGame, define, prepare } from "../../src/entries/games.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { tallyOf } from "../layers/node/mesh/tally.ts"
 import { answerModule } from "./answerModule.ts"

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
-import { announce, type AnyGame, define, Gather, Maths, Pong } from "../../src/games/index.ts"
+import { announce, type AnyGame, define, Gather, Maths, Pong } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 
 afterEach(() => vi.restoreAllMocks())

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
 import { stateOf } from "../../src/core/room/Commands.ts"
-import { announce, define, Random, Schema, Spatial } from "../../src/games/index.ts"
+import { announce, define, Random, Schema, Spatial } from "../../src/entries/games.ts"
 import { fc } from "../setup/chance.ts"
 
 const origin = { x: 0, y: 0 }

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, expect, it } from "vitest"
-import { define, Gather, Pong, setDeadline } from "../../src/games/index.ts"
+import { define, Gather, Pong, setDeadline } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { notebook, scribbling } from "../layers/host/actions/notebook.ts"
 

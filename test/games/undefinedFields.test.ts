@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
 import { asStored } from "../../src/core/data/StoredForm.ts"
-import { type AnyGame, emit } from "../../src/games/index.ts"
+import { type AnyGame, emit } from "../../src/entries/games.ts"
 import { load } from "../../src/games/Load.ts"
 import { migrate } from "../../src/games/Migrate.ts"
 import { checked } from "../../src/tools/simulation/oracles/Rules.ts"

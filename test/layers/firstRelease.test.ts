@@ -1,7 +1,7 @@
 /** Programs written for the first release use members and forms that have been superseded since. */
 import { Context, Deferred, Effect, Layer, Struct } from "effect"
 import { assert, describe, it } from "vitest"
-import { games } from "../../src/games/index.ts"
+import { games } from "../../src/entries/games.ts"
 import * as GameClientLocal from "../../src/layers/clients/GameClientLocal.ts"
 import { GroupDisk } from "../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import * as ReplicaFolding from "../../src/layers/host/ticking/ReplicaFolding.ts"

@@ -1,7 +1,7 @@
 /** The game and the steps that the stories about a backend share. */
 import { Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
-import { type AnyGame, define, emit, refuse } from "../../src/games/index.ts"
+import { type AnyGame, define, emit, refuse } from "../../src/entries/games.ts"
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { roomOf } from "../layers/host/backend/api/ids.ts"

@@ -1,6 +1,6 @@
 /** The ledger's game with a bug in every rule. A move whose `note` names a rule arms that rule's bug in its room. */
 import { commandsOf, stateOf } from "../../src/core/room/Commands.ts"
-import { type AnyGame, emit } from "../../src/games/index.ts"
+import { type AnyGame, emit } from "../../src/entries/games.ts"
 import type { RuleFailure } from "../../src/server/index.ts"
 import { type Action, type Rules, rulesFor, type State } from "./ledger/game.ts"
 import type { Mode } from "./modes.ts"

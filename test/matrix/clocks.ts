@@ -1,6 +1,6 @@
 /** Stories in which a wrong clock expires a room. */
 import { deepStrictEqual } from "node:assert"
-import { emit } from "../../src/games/index.ts"
+import { emit } from "../../src/entries/games.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { type Rules, rulesFor, type State } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"

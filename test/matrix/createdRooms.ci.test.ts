@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
 import type { ClientError } from "../../src/browser/client/index.ts"
-import { type AnyGame, closeRoom } from "../../src/games/index.ts"
+import { type AnyGame, closeRoom } from "../../src/entries/games.ts"
 import { gameWith } from "./game.ts"
 import { story } from "./ways.ts"
 

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { assert, it } from "vitest"
-import { type AnyGame, define } from "../../src/games/index.ts"
+import { type AnyGame, define } from "../../src/entries/games.ts"
 import { rollOf, world as collections } from "../core/codec/worlds.ts"
 import { testSeed } from "../setup/chance.ts"
 import { story } from "./ways.ts"

@@ -1,6 +1,6 @@
 /** Erasing one account harms nobody else, and leaves nothing behind. */
 import { describe, it } from "vitest"
-import { type AnyGame, game, move, Schema } from "../../src/games/index.ts"
+import { type AnyGame, game, move, Schema } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { ada, bo, canSleep, check, dayMs, id, reasonOf, run, shopFor, type State, type Steps } from "./backendGame.ts"
 import { contains } from "./backendTraces.ts"

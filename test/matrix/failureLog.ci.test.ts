@@ -1,6 +1,6 @@
 import assert from "node:assert/strict"
 import { it } from "vitest"
-import { define, Schema } from "../../src/games/index.ts"
+import { define, Schema } from "../../src/entries/games.ts"
 import { story } from "./ways.ts"
 
 it.each([false, true])("the log names a failure's recording, and quotes no input (secrets: %s)", (hasSecrets) => {

@@ -1,6 +1,6 @@
 /** One small game, to which any of the features can be added. */
 import { Schema } from "effect"
-import { announce, type AnyGame, define, emit, refuse, SecretRandom, setDeadline } from "../../src/games/index.ts"
+import { announce, type AnyGame, define, emit, refuse, SecretRandom, setDeadline } from "../../src/entries/games.ts"
 
 export type Feature =
   | "matches"

@@ -2,7 +2,7 @@
 import { Layer } from "effect"
 import type { ClientError, Room } from "../../src/browser/client/index.ts"
 import { listIn, type ListOptions } from "../../src/browser/client/listOwnRooms.ts"
-import type { AnyGame } from "../../src/games/index.ts"
+import type { AnyGame } from "../../src/entries/games.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { Thread, type World } from "../layers/tab/evenings/World.ts"

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { announce, type AnyGame, define, Pong, Raftian, refuse } from "../../src/games/index.ts"
+import { announce, type AnyGame, define, Pong, Raftian, refuse } from "../../src/entries/games.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Running } from "./harness/Running.ts"

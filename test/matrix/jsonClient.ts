@@ -119,7 +119,7 @@ export class JsonClient {
     server.onExit.add(killed)
     const failed = (thrown: unknown) => world.log(`Node stopped: ${(thrown as Error).stack}`)
     const player: JsonPlayer = new JsonPlayer(
-      { screens: server.screens, game: running.release.game, clock: server.thread.clock, failed },
+      { sessions: server.screens, game: running.release.game, clock: server.thread.clock, failed },
       {
         isOpen: () => isServerOpen,
         bufferedBytes: () => 0,

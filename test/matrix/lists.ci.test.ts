@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { it } from "vitest"
-import { define } from "../../src/games/index.ts"
+import { define } from "../../src/entries/games.ts"
 import { pageOfReplays } from "../../src/layers/http/page/PageReplays.ts"
 import type { Recording } from "../../src/protocol/Journal.ts"
 import { roomOf } from "../layers/host/backend/api/ids.ts"

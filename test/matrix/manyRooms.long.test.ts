@@ -1,7 +1,7 @@
 /** More than 1,024 awake rooms, which a process of 0.5.0 could not list. */
 import { Effect, Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
-import { define } from "../../src/games/index.ts"
+import { define } from "../../src/entries/games.ts"
 import * as OwnIntroduction from "../../src/layers/network/links/OwnIntroduction.ts"
 import { story } from "./ways.ts"
 

@@ -1,6 +1,6 @@
 /** Bugs in the rules that only a game of matches has, and in `onWake`, while nodes are killed and added. */
 import { assert, describe, it } from "vitest"
-import type { AnyGame } from "../../src/games/index.ts"
+import type { AnyGame } from "../../src/entries/games.ts"
 import { failures } from "./bugs.ts"
 import { gameWith, type View } from "./game.ts"
 import { story } from "./ways.ts"

@@ -1,7 +1,7 @@
 /** For each cell of docs/features.md that is not a plain `yes`, what a user does, and the message that it returns. */
 import { join } from "node:path"
 import { assert } from "vitest"
-import { game, Schema } from "../../src/games/index.ts"
+import { game, Schema } from "../../src/entries/games.ts"
 import { type Feature, gameWith } from "./game.ts"
 
 type Message = () => string | Promise<string>

@@ -1,7 +1,7 @@
 /** A player on a weak link joins, sees the present, and slows nobody else. */
 import { assert, describe, it } from "vitest"
 import type { Download, Room } from "../../src/browser/client/index.ts"
-import { announce, type AnyGame, define, Schema } from "../../src/games/index.ts"
+import { announce, type AnyGame, define, Schema } from "../../src/entries/games.ts"
 import { viewBytesMax } from "../../src/protocol/Limits.ts"
 import { bytesOf, Freshness, type Heavy, heavy } from "../layers/tab/light/heavy.ts"
 import type { Running } from "./harness/Running.ts"

@@ -1,7 +1,7 @@
 /** A node of 0.5.0 applies the same log, but would keep a field that a rule has set to `undefined`. */
 import { Effect, Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
-import { define } from "../../src/games/index.ts"
+import { define } from "../../src/entries/games.ts"
 import * as OwnIntroduction from "../../src/layers/network/links/OwnIntroduction.ts"
 import { failureOf } from "./guests.ts"
 import { modes } from "./modes.ts"

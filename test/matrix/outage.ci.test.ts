@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
-import { define } from "../../src/games/index.ts"
+import { define } from "../../src/entries/games.ts"
 import { ClientSession } from "../../src/layers/clients/sessions/ClientSession.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
 import { story } from "./ways.ts"

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
-import { type AnyGame, define } from "../../src/games/index.ts"
+import { type AnyGame, define } from "../../src/entries/games.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 

@@ -1,7 +1,7 @@
 /** Every failure is a file, which fails under the rules that recorded it and passes under the corrected ones. */
 import { assert, it } from "vitest"
 import { getRecording, listRecordings } from "../../src/browser/client/recordings.ts"
-import type { AnyGame } from "../../src/games/index.ts"
+import type { AnyGame } from "../../src/entries/games.ts"
 import type { Recording } from "../../src/protocol/Recording.ts"
 import { readRecording } from "../../src/protocol/RecordingFile.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"

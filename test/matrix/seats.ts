@@ -1,7 +1,7 @@
 /** Stories about seats whose players change devices, sign in, send a code or pause a match. */
 import { strict as assert } from "node:assert"
 import type { ClientError, Room } from "../../src/browser/client/index.ts"
-import { type AnyGame, removePlayer } from "../../src/games/index.ts"
+import { type AnyGame, removePlayer } from "../../src/entries/games.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { WebStorage } from "../layers/tab/evenings/Browser.ts"
 import type { World } from "../layers/tab/evenings/World.ts"

@@ -5,7 +5,7 @@ import type { Scenario } from "./syncStories.ts"
 const [policy, journal] = ["core/room/Durability.ts", "layers/storage/journal/JournalWriter.ts"]
 const engine = "layers/cluster/runner/RunnerEngine.ts"
 
-const unheld = edit(journal, "background.written(this.writing)", "background.written([])")
+const unheld = edit(journal, "syncer.written(this.writing)", "background.written([])")
 
 const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
   lacks: `syncing ${what}`,
@@ -73,7 +73,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         journal,
-        "Effect.suspend(() => {\n      background.written([...this.writing, ...this.waitingMoves()])",
+        "Effect.suspend(() => {\n      syncer.written([...this.writing, ...this.waitingMoves()])",
         "Effect.suspend(() => {"
       )
     ],

@@ -1,6 +1,6 @@
 /** The nodes of a committed game agree, although its rules fail on only some of them. */
 import { assert, describe, it } from "vitest"
-import type { AnyGame } from "../../src/games/index.ts"
+import type { AnyGame } from "../../src/entries/games.ts"
 import { buggy, empty, failures, found, statusIs } from "./bugs.ts"
 import type { Action, State } from "./ledger/game.ts"
 import { audited, type Stage } from "./ways.ts"

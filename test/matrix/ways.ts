@@ -1,5 +1,5 @@
 /** Runs a story in one of the modes, in virtual time and behind the public client. */
-import type { AnyGame } from "../../src/games/index.ts"
+import type { AnyGame } from "../../src/entries/games.ts"
 import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { Substitutes } from "../../src/tools/simulation/Substitutes.ts"

@@ -1,6 +1,6 @@
 import { Effect, Logger, Option } from "effect"
 import { assert, it } from "vitest"
-import { Pong } from "../../src/games/index.ts"
+import { Pong } from "../../src/entries/games.ts"
 import { logfmt } from "../../src/programs/cli/Logging.ts"
 import { failoverLine } from "../../src/programs/node/Commentary.ts"
 import { check } from "../../src/programs/node/NodeProgram.ts"
@@ -15,7 +15,7 @@ it("a log line has one message, and its details as fields", () => {
 it("a failover claims only what the node knows", () => {
   const [a, b] = ["A", "B"].map((name) => ({ peerId: name, name, self: false }))
   const told = (cause: string, from: unknown) =>
-    failoverLine({ cause, from, to: a, interregnumMs: null, nothingLost: true } as never)
+    failoverLine({ cause, from, to: a, failoverMs: null, nothingLost: true } as never)
   assert.equal(told("silence", a), "A is still the host after it stopped responding. Nothing was lost.")
   assert.equal(told("heal", b), "A is now the host after the network reconnected. Nothing was lost on this node.")
 })

@@ -1,12 +1,12 @@
 /** The terminal client's rendering, keys and texts. */
 import { assert, describe, it } from "vitest"
-import type { MatchShown } from "../../src/browser/web/page/play/MatchShown.ts"
 import { Cells, depthOf, paletteIndex, type Rgb, rgb } from "../../src/programs/play/terminal/Cells.ts"
 import { Direction, type Key, parse } from "../../src/programs/play/terminal/Keys.ts"
 import { cardOf, draw } from "../../src/programs/play/terminal/Layout.ts"
 import { Painting } from "../../src/programs/play/terminal/Painting.ts"
 import { sceneOf } from "../../src/programs/play/terminal/TerminalScene.ts"
 import { Pong } from "../../src/showcase/games/pong/Pong.ts"
+import type { MatchShown } from "../../src/showcase/page/play/MatchShown.ts"
 
 const red: Rgb = [255, 0, 0]
 const black: Rgb = [0, 0, 0]

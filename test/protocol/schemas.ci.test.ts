@@ -1,8 +1,7 @@
 /** Every message round-trips in both formats, however the stream is split. */
 import { assert, describe, it } from "@effect/vitest"
 import { Arbitrary, Either, Schema } from "effect"
-import * as BeatIntake from "../../src/layers/network/health/BeatIntake.ts"
-import { type Beat, beatBytesMax } from "../../src/protocol/Beat.ts"
+import * as HeartbeatIntake from "../../src/layers/network/health/HeartbeatIntake.ts"
 import { conversations } from "../../src/protocol/Conversation.ts"
 import { Announcement, announcementBytesMax, protocolVersion } from "../../src/protocol/Discovery.ts"
 import {
@@ -13,8 +12,9 @@ import {
   type Format,
   FrameSplitter
 } from "../../src/protocol/Frame.ts"
+import { type Heartbeat, heartbeatBytesMax } from "../../src/protocol/Heartbeat.ts"
 import { countMax, Epoch, PeerId } from "../../src/protocol/Ids.ts"
-import { NodeMessage, ScreenMessage } from "../../src/protocol/Session.ts"
+import { ClientMessage, NodeMessage } from "../../src/protocol/Session.ts"
 import { Status } from "../../src/protocol/Status.ts"
 import { FastCheck } from "../setup/chance.ts"
 import { plain } from "./plain.ts"
@@ -22,7 +22,7 @@ import { plain } from "./plain.ts"
 const schemas: Readonly<Record<string, Schema.Schema.AnyNoContext>> = {
   ...Object.fromEntries(Object.entries(conversations).map(([name, { schema }]) => [name, schema])),
   announcement: Announcement,
-  screen: ScreenMessage,
+  screen: ClientMessage,
   node: NodeMessage,
   status: Status
 }
@@ -77,7 +77,7 @@ describe("datagrams", () => {
   const longest = "\u{1f600}".repeat(48)
 
   it("the largest heartbeat fits", () => {
-    const beat: Beat = {
+    const beat: Heartbeat = {
       hostless: protocolVersion,
       cluster: longest,
       from: id,
@@ -89,7 +89,7 @@ describe("datagrams", () => {
       reign: { epoch: Epoch.make(countMax), host: id },
       mac: "f".repeat(64)
     }
-    assert.isAtMost(BeatIntake.encode(beat).length, beatBytesMax)
+    assert.isAtMost(HeartbeatIntake.encode(beat).length, heartbeatBytesMax)
   })
 
   it("the largest announcement fits", () => {

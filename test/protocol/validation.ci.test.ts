@@ -1,18 +1,18 @@
 /** Validators compiled from schemas agree with the schemas. */
 import { Arbitrary, Either, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { Gather, Pong } from "../../src/games/index.ts"
-import { Beat } from "../../src/protocol/Beat.ts"
+import { Gather, Pong } from "../../src/entries/games.ts"
 import { conversations } from "../../src/protocol/Conversation.ts"
-import { NodeMessage, ScreenMessage } from "../../src/protocol/Session.ts"
+import { Heartbeat } from "../../src/protocol/Heartbeat.ts"
+import { ClientMessage, NodeMessage } from "../../src/protocol/Session.ts"
 import { decoder, guard } from "../../src/protocol/Validation.ts"
 import { FastCheck } from "../setup/chance.ts"
 import { plain } from "./plain.ts"
 
 const schemas: Readonly<Record<string, Schema.Schema.AnyNoContext>> = {
   ...Object.fromEntries(Object.entries(conversations).map(([name, { schema }]) => [name, schema])),
-  beat: Beat,
-  screen: ScreenMessage,
+  beat: Heartbeat,
+  screen: ClientMessage,
   node: NodeMessage,
   "an input of Gather": Gather.Input,
   "an input of Pong": Pong.Input

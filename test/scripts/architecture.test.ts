@@ -45,7 +45,7 @@ describe("import rules", () => {
   const order = ["protocol", "core", "games", "services", "layers", "programs"]
   /** Use a folder from the lowest group of src/layers. */
   const folderOf = (module: string): string =>
-    ({ core: "core/data", layers: "layers/network", web: "browser/web" })[module] ?? `${module}/any`
+    ({ core: "core/data", layers: "layers/network", web: "browser/shell" })[module] ?? `${module}/any`
   const each = Object.fromEntries(
     [...order, "web"].map((module) => [`src/${folderOf(module)}/A.ts`, "export const a = 1\n"])
   )
@@ -68,9 +68,9 @@ describe("import rules", () => {
     expectViolations({
       ...each,
       "src/index.ts": all.map((module) => `export * from "./${folderOf(module)}/A.ts"\n`).join(""),
-      "src/browser/web/B.tsx": all.map((module) => `import { a } from "../../${folderOf(module)}/A.ts"\n`).join(""),
-      "src/layers/network/C.ts": "import { a } from \"../../browser/web/A.ts\"\n"
-    }, ["src/browser/web/B.tsx:5 imports", "src/browser/web/B.tsx:6 imports", "src/layers/network/C.ts:1 imports"])
+      "src/browser/shell/B.tsx": all.map((module) => `import { a } from "../../${folderOf(module)}/A.ts"\n`).join(""),
+      "src/layers/network/C.ts": "import { a } from \"../../browser/shell/A.ts\"\n"
+    }, ["src/browser/shell/B.tsx:5 imports", "src/browser/shell/B.tsx:6 imports", "src/layers/network/C.ts:1 imports"])
   })
 
   it("the built-in page may import the public client, but none of its internals", () => {
@@ -83,13 +83,13 @@ describe("import rules", () => {
     ]
     expectViolations({
       ...Object.fromEntries(modules.map((name) => [`src/${name}.ts`, "export const a = 1\n"])),
-      "src/browser/web/page/B.tsx": modules.map((name) => `import type { a } from "../../../${name}.ts"\n`).join("")
-    }, [2, 3, 4, 5].map((line) => `src/browser/web/page/B.tsx:${line} imports`))
+      "src/showcase/page/B.tsx": modules.map((name) => `import type { a } from "../../../${name}.ts"\n`).join("")
+    }, [2, 3, 4, 5].map((line) => `src/showcase/page/B.tsx:${line} imports`))
   })
 
   it("layers import only lower levels, and every folder has a level", () => {
     expectViolations({
-      "src/layers/index.ts": "export * as A from \"./node/A.ts\"\n",
+      "src/entries/layers.ts": "export * as A from \"./node/A.ts\"\n",
       "src/layers/storage/A.ts": [
         "import { a } from \"../network/udp/A.ts\"",
         "import { b } from \"./B.ts\"",
@@ -117,7 +117,7 @@ describe("import rules", () => {
 
   it("the engine does not import the showcase, although two entry points export it", () => {
     const game = "export { a } from \"../showcase/games/A.ts\"\n"
-    expectViolations({ "src/games/index.ts": game, "src/games/A.ts": game, "src/core/index.ts": game }, [
+    expectViolations({ "src/entries/games.ts": game, "src/games/A.ts": game, "src/core/index.ts": game }, [
       "src/core/index.ts:1 imports",
       "src/games/A.ts:1 imports"
     ])
@@ -309,12 +309,12 @@ it("no marks of unfinished work", () => {
   const marks = ["TODO", "FIXME", "XXX"]
   expectViolations({
     "src/core/data/A.ts": marks.map((mark) => `// ${mark}: later\n`).join(""),
-    "src/browser/web/page/style.css": `/* ${marks[0]} */`,
+    "src/showcase/page/style.css": `/* ${marks[0]} */`,
     "bench/A.ts": `// ${marks[0]}`,
     "test/A.ts": `// ${marks[0]}`
   }, [
     "bench/A.ts:1 marks",
-    "src/browser/web/page/style.css:1 marks",
+    "src/showcase/page/style.css:1 marks",
     "src/core/data/A.ts:1 marks",
     "src/core/data/A.ts:2 marks",
     "src/core/data/A.ts:3 marks"
@@ -323,7 +323,7 @@ it("no marks of unfinished work", () => {
 
 it("games use multiplication instead of the power operator", () => {
   const text = "/** x ** 2 */\nexport const square = (x: number) => x ** 2\n"
-  expectViolations({ "src/games/A.ts": text, "src/browser/web/A.ts": text }, ["src/games/A.ts:2 arithmetic"])
+  expectViolations({ "src/games/A.ts": text, "src/browser/shell/A.ts": text }, ["src/games/A.ts:2 arithmetic"])
 })
 
 it("disabling a lint or type rule needs a reason", () => {
@@ -488,7 +488,7 @@ describe("documents", () => {
         "# Modules\n\n<!-- drawn: modules -->\n<!-- end -->\n\n<!-- drawn: layers -->\nold\n<!-- end -->\n\nEnd.\n",
       "src/protocol/A.ts": "",
       "src/core/data/A.ts": "import type { A } from \"../../protocol/A.ts\"\n",
-      "src/layers/index.ts": "export * as A from \"./network/A.ts\"\n",
+      "src/entries/layers.ts": "export * as A from \"./network/A.ts\"\n",
       "src/layers/network/A.ts":
         "import { a } from \"../../core/data/A.ts\"\nimport { b } from \"../../protocol/A.ts\"\n",
       "src/layers/storage/A.ts": "import { a } from \"../network/A.ts\"\n// import \"../host/A.ts\"\n",

@@ -17,7 +17,7 @@ export const rulesIn = async (from: string, edit: Edit = (source) => source): Pr
   for (const file of readdirSync(from).filter((file) => /\.[jt]s$/.test(file))) {
     const source = readFileSync(join(from, file), "utf8").replaceAll(/(?<=from "\.\/\w+\.)js"/g, "ts\"")
     const edited = file === "game.ts" ? edit(source) : source
-    writeFileSync(join(to, file.replace(/js$/, "ts")), edited.replaceAll("hostless/games", at("src/games/index.ts")))
+    writeFileSync(join(to, file.replace(/js$/, "ts")), edited.replaceAll("hostless/games", at("src/entries/games.ts")))
   }
   return (await import(join(to, "game.ts")) as { default: AnyGame }).default
 }

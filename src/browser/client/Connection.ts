@@ -7,7 +7,7 @@ import * as NodeLink from "../../core/client/session/NodeLink.ts"
 import { PieceReader } from "../../core/client/session/PieceReader.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { readPiece } from "../../protocol/Pieces.ts"
-import type { ScreenMessage } from "../../protocol/Session.ts"
+import type { ClientMessage } from "../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../protocol/ViewBits.ts"
 import { type Clock, repeat, sleep } from "../webrtc/Clock.ts"
 import type { Endpoint, Socket } from "./Transport.ts"
@@ -96,7 +96,7 @@ export class Connection {
   }
 
   /** Returns false if there is no open connection. */
-  readonly send = (message: ScreenMessage): boolean => {
+  readonly send = (message: ClientMessage): boolean => {
     const { socket } = this
     if (socket === null) return false
     this.isUnanswered = true
@@ -104,7 +104,7 @@ export class Connection {
     return true
   }
 
-  private write(socket: Socket, message: ScreenMessage): void {
+  private write(socket: Socket, message: ClientMessage): void {
     const body = encodeBody(message, "msgpack")
     this.cable("up", body.length, () => socket.send(body))
   }

@@ -1,7 +1,7 @@
 /** Turns an app's `JoinOptions` into a room, with the node's help where they ask for a code or a match. */
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
+import type { ClientMessage, NodeMessage } from "../../protocol/Session.ts"
 import { parseCode, roomOfCode } from "../../protocol/Unlisted.ts"
 import type { Client } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
@@ -9,7 +9,7 @@ import { isPassing, QuickSearch, replaced } from "./QuickSearch.ts"
 import type { JoinOptions } from "./Room.ts"
 import { invalid, type Role, roomOf, type Seating } from "./Seating.ts"
 
-type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
+type Find = Extract<ClientMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>
 type Found = Exclude<Result["result"], { readonly reason: string }>
 

@@ -2,14 +2,14 @@
 import { isOpen } from "../../core/room/Match.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import type { ScreenMessage } from "../../protocol/Session.ts"
+import type { ClientMessage } from "../../protocol/Session.ts"
 import { avoidedMax, isQuickRoom } from "../../protocol/Unlisted.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import type { JoinOptions } from "./Room.ts"
 import type { Seating } from "./Seating.ts"
 
-type Wanted = Extract<ScreenMessage, { readonly _tag: "find" }>["wanted"]
+type Wanted = Extract<ClientMessage, { readonly _tag: "find" }>["wanted"]
 
 export const replaced = (): ClientError =>
   new ClientError("cancelled", "A later join() or watch() has replaced this one.")

@@ -85,9 +85,9 @@ export class RoomNotices {
     else if (output._tag === "viewed") this.viewed(output.shown)
     else if (output._tag === "passed" && output.message._tag === "host-changed") {
       this.lastChange = output.message
-      const { cause, epoch, interregnumMs, room = this.seen?.room, to } = output.message
+      const { cause, epoch, failoverMs, room = this.seen?.room, to } = output.message
       if (cause !== "start" && this.seen !== null && room === this.seen.room) {
-        this.changed(epoch, to.name, interregnumMs)
+        this.changed(epoch, to.name, failoverMs)
       }
     }
   }

@@ -1,7 +1,7 @@
 /** Presents the app's token to a node that has accounts: on each connection, for each room, and before it expires. */
 import type { RoomId } from "../../protocol/Ids.ts"
 import { tokenLengthMax } from "../../protocol/Limits.ts"
-import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
+import type { ClientMessage, NodeMessage } from "../../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 
@@ -9,7 +9,7 @@ import { ClientError } from "./ClientError.ts"
 export type Token = string | null | (() => string | null | Promise<string | null>)
 
 export interface SignInEvents {
-  readonly send: (message: ScreenMessage) => void
+  readonly send: (message: ClientMessage) => void
   /** The node has admitted the client after dropping its requests, so they must be repeated. */
   readonly resumed: () => void
   readonly refused: (error: ClientError) => void
@@ -76,7 +76,7 @@ export class SignIn {
     this.present()
   }
 
-  send(message: ScreenMessage): void {
+  send(message: ClientMessage): void {
     const { line } = this
     if (line === null || !/^(?:join|open|find|leave)$/.test(message._tag)) return this.events.send(message)
     if ("room" in message) this.enter(message.room)

@@ -11,10 +11,10 @@
  * Work, or a missed heartbeat, ends all three at once, and the next heartbeat ends the peers' patience. Timeouts then
  * count from that moment. A release that predates this announces nothing, so its peers never become patient.
  */
-import type { Beat } from "../../protocol/Beat.ts"
+import type { Heartbeat } from "../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 
-export type IdleStep = NonNullable<Beat["idle"]>
+export type IdleStep = NonNullable<Heartbeat["idle"]>
 
 export const slowEveryMs = 250
 export const slowBeatEveryMs = 1_000

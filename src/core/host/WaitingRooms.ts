@@ -5,7 +5,7 @@
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { OwnRoom } from "../../protocol/Listing.ts"
-import type { Filling } from "../../protocol/QuickMatch.ts"
+import type { OpenRoom } from "../../protocol/QuickMatch.ts"
 import { isQuickRoom } from "../../protocol/Unlisted.ts"
 import * as Match from "../room/Match.ts"
 import { areEqual, reservedForMs } from "../room/QuickMatch.ts"
@@ -64,7 +64,7 @@ export const mayDisband = ({ match, moderation, suspended }: RoomState): boolean
 /** The partly filled rooms are ranked fullest first, then oldest first, and players move up to the room before theirs. */
 export const moveOf = (
   rules: Seats.SeatedRules,
-  fillings: ReadonlyArray<Filling>,
+  fillings: ReadonlyArray<OpenRoom>,
   state: RoomState,
   { avoided, seat }: { readonly seat: SeatId; readonly avoided: ReadonlyArray<RoomId> },
   atMs: number
@@ -74,9 +74,9 @@ export const moveOf = (
   const turn = present.findIndex((one) => one.seat === seat)
   if (turn < 0 || present.length >= seatsMax) return null
   const id = idOf(present[turn]!.tokenHash)
-  const vacancies = ({ reserved, seated }: Filling): number =>
+  const vacancies = ({ reserved, seated }: OpenRoom): number =>
     seatsMax - seated.length - reserved.filter(({ untilMs }) => atMs < untilMs - reservedForMs + arrivalMs).length
-  const isCandidate = ({ isOpen, options, room, seated, untilMs }: Filling): boolean =>
+  const isCandidate = ({ isOpen, options, room, seated, untilMs }: OpenRoom): boolean =>
     untilMs > atMs && isOpen && seated.length > 0 && seated.length < seatsMax &&
     areEqual(options, state.options ?? {}) &&
     (room === state.room || !(avoided.includes(room) || seated.includes(id)))

@@ -139,7 +139,7 @@ export class RoomStore {
     event: Event,
     reign: ReignRef,
     after: RoomState | ((state: RoomState | null) => RoomState | Room.Refusal | "failed") = (state) =>
-      Room.fold(this.rules, state, event, reign, () => {})
+      Room.applyUntried(this.rules, state, event, reign, () => {})
   ): RoomState | Room.Refusal | "failed" | "too-many-rooms" {
     const entry = this.rooms.get(room)
     if (entry === undefined && this.rooms.size >= this.limit) return "too-many-rooms"

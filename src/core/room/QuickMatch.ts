@@ -5,39 +5,39 @@
  */
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import { type Filling, fillingMax, type MatchRequest } from "../../protocol/QuickMatch.ts"
+import { type MatchRequest, type OpenRoom, openRoomsMax } from "../../protocol/QuickMatch.ts"
 import * as Seats from "./Seats.ts"
 
 /** How long a reservation lasts, and a room about which no node reports. */
 export const reservedForMs = 10_000
 
-type Fillings = ReadonlyArray<Filling>
+type OpenRooms = ReadonlyArray<OpenRoom>
 type RequestOf<Tag> = Extract<MatchRequest, { readonly _tag: Tag }>
 
 export const areEqual = (a: RoomOptions, b: RoomOptions): boolean =>
   Object.keys({ ...a, ...b }).every((name) => a[name] === b[name])
 
-const current = (fillings: Fillings, atMs: number): Fillings =>
+const current = (fillings: OpenRooms, atMs: number): OpenRooms =>
   fillings.filter(({ untilMs }) => untilMs > atMs)
     .map((one) => ({ ...one, reserved: one.reserved.filter(({ untilMs }) => untilMs > atMs) }))
 
-const hasVacancy = (rules: Seats.SeatedRules, one: Pick<Filling, "isOpen" | "options" | "seated">, reserved = 0) =>
+const hasVacancy = (rules: Seats.SeatedRules, one: Pick<OpenRoom, "isOpen" | "options" | "seated">, reserved = 0) =>
   one.isOpen && one.seated.length + reserved < Seats.limit(rules, one.options)
 
 /** The room in which this request has a reservation or a seat, or null. */
-export const roomOf = (fillings: Fillings, { atMs, except, id, options }: RequestOf<"reserve">): RoomId | null =>
+export const roomOf = (fillings: OpenRooms, { atMs, except, id, options }: RequestOf<"reserve">): RoomId | null =>
   fillings.find((one) =>
     one.untilMs > atMs && one.room !== except && areEqual(one.options, options)
     && (one.seated.includes(id) || one.reserved.some((held) => held.id === id && held.untilMs > atMs))
   )?.room ?? null
 
 /** Rooms without a vacancy are only kept to recognise repeats, so they make way first. */
-const adding = (rules: Seats.SeatedRules, fillings: Fillings, added: Filling): Fillings => {
-  const spare = fillings.length < fillingMax ? null : fillings.find((one) => !hasVacancy(rules, one)) ?? fillings[0]
+const adding = (rules: Seats.SeatedRules, fillings: OpenRooms, added: OpenRoom): OpenRooms => {
+  const spare = fillings.length < openRoomsMax ? null : fillings.find((one) => !hasVacancy(rules, one)) ?? fillings[0]
   return [...fillings.filter((one) => one !== spare), added]
 }
 
-const reserve = (rules: Seats.SeatedRules, before: Fillings, request: RequestOf<"reserve">): Fillings => {
+const reserve = (rules: Seats.SeatedRules, before: OpenRooms, request: RequestOf<"reserve">): OpenRooms => {
   const { atMs, except, fresh, id, options } = request
   const untilMs = atMs + reservedForMs
   const fillings = before.map((one) => ({ ...one, reserved: one.reserved.filter((held) => held.id !== id) }))
@@ -53,7 +53,7 @@ const reserve = (rules: Seats.SeatedRules, before: Fillings, request: RequestOf<
   return adding(rules, fillings.filter(({ room }) => room !== fresh), opened)
 }
 
-const report = (rules: Seats.SeatedRules, fillings: Fillings, request: RequestOf<"report">): Fillings => {
+const report = (rules: Seats.SeatedRules, fillings: OpenRooms, request: RequestOf<"report">): OpenRooms => {
   const { atMs, isOpen, options, room, seated, seq } = request
   const known = fillings.find((one) => one.room === room)
   const reserved = known?.reserved.filter(({ id }) => !seated.includes(id)) ?? []
@@ -62,7 +62,7 @@ const report = (rules: Seats.SeatedRules, fillings: Fillings, request: RequestOf
 }
 
 /** Whether the request would change anything. Nodes repeat their requests, and several report on the same room. */
-export const matters = (rules: Seats.SeatedRules, fillings: Fillings, request: MatchRequest): boolean => {
+export const matters = (rules: Seats.SeatedRules, fillings: OpenRooms, request: MatchRequest): boolean => {
   if (request._tag === "reserve") return roomOf(fillings, request) === null
   const { atMs, isOpen, options, room, seated, seq } = request
   const known = fillings.find((one) => one.room === room && one.untilMs > atMs)
@@ -72,7 +72,7 @@ export const matters = (rules: Seats.SeatedRules, fillings: Fillings, request: M
   return seq >= known.seq && (!isSame || (isWaiting && known.untilMs - atMs < reservedForMs / 2))
 }
 
-export const after = (rules: Seats.SeatedRules, fillings: Fillings, request: MatchRequest): Fillings =>
+export const after = (rules: Seats.SeatedRules, fillings: OpenRooms, request: MatchRequest): OpenRooms =>
   request._tag === "reserve"
     ? reserve(rules, current(fillings, request.atMs), request)
     : report(rules, current(fillings, request.atMs), request)

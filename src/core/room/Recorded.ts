@@ -31,7 +31,7 @@ export const printOf = ({ game }: Room.RoomState): number => hash(game) & 0xff
  * seq.
  */
 export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event): Room.RoomState => {
-  const next = Room.fold(game, state, event, state.reign, () => {})
+  const next = Room.applyUntried(game, state, event, state.reign, () => {})
   return typeof next === "string" ? { ...state, seq: event.seq } : next
 }
 

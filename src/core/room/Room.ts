@@ -218,7 +218,7 @@ const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, Even
  * Like `apply`, for events that no host has tried. If the game's rules throw, the room ends at this event, identically
  * on all nodes. If they throw while opening the room, it is not created.
  */
-export const fold = (
+export const applyUntried = (
   rules: AnyRules,
   state: RoomState | null,
   event: Event,

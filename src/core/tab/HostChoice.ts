@@ -1,5 +1,5 @@
 /** Decides when a hosting tab hands over, and to which node. */
-import type { TabState } from "../../protocol/Beat.ts"
+import type { TabState } from "../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 
 export interface Candidate {

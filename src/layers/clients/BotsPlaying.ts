@@ -18,15 +18,15 @@ import type { BotLevel } from "../../protocol/Session.ts"
 import type { GameClient, HeldSeat, SeatError, ShownView } from "../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Complete from "../../services/node/Complete.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { every, repeatedly } from "../../services/node/Organs.ts"
-import { Told } from "../../services/node/Told.ts"
+import { every, repeatedly } from "../../services/node/Supervisor.ts"
 import { freshToken, tokenFor, tokensInMemory } from "./Tokens.ts"
 
 export { freshToken, tokenFor }
 
 /** The game does not define a bot. */
-export class NoBotError extends Told<NoBotError>()("NoBotError", {
+export class NoBotError extends DetailedError<NoBotError>()("NoBotError", {
   /** The game's name. */
   game: Schema.optionalWith(Schema.String, { default: () => "" })
 }) {
@@ -39,7 +39,7 @@ export class NoBotError extends Told<NoBotError>()("NoBotError", {
 }
 
 /** The game's `bot.think` threw an exception, or returned an invalid input or action. */
-export class BotFailedError extends Told<BotFailedError>()("BotFailedError", { thrown: Schema.Unknown }) {}
+export class BotFailedError extends DetailedError<BotFailedError>()("BotFailedError", { thrown: Schema.Unknown }) {}
 
 /** An entry in the record of a bot's inputs and their acknowledgements. */
 export type BotRecord =

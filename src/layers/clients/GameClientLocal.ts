@@ -8,7 +8,7 @@ import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Complete from "../../services/node/Complete.ts"
-import { every, organ } from "../../services/node/Organs.ts"
+import { every, supervised } from "../../services/node/Supervisor.ts"
 import { inline } from "../network/queues/Subscribers.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
@@ -101,9 +101,9 @@ export const layer = Layer.scoped(
       rules = JSON.stringify(replica.update())
       if (rules !== before) changed.unsafeOpen()
     }
-    yield* organ("deploy watcher", every(rulesEveryMs, Effect.map(deploying.await, checkRules)))
-    yield* organ("cluster view timer", paced(clusterEveryMs, idleMs, changed.open))
-    yield* organ(
+    yield* supervised("deploy watcher", every(rulesEveryMs, Effect.map(deploying.await, checkRules)))
+    yield* supervised("cluster view timer", paced(clusterEveryMs, idleMs, changed.open))
+    yield* supervised(
       "cluster view",
       Effect.forever(Effect.gen(function*() {
         yield* changed.await

@@ -22,7 +22,7 @@ import {
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { SecureRandom } from "../../services/network/SecureRandom.ts"
 import { ServerList, ServerListError } from "../../services/network/ServerList.ts"
-import { organ, runner } from "../../services/node/Organs.ts"
+import { runner, supervised } from "../../services/node/Supervisor.ts"
 import type * as UdpEndpoint from "../network/udp/UdpEndpoint.ts"
 import * as ServerConnection from "./ServerConnection.ts"
 import { type Holder, SessionDriver } from "./SessionDriver.ts"
@@ -210,7 +210,7 @@ const make = Effect.fnUntraced(function*(
     learn: (places) => void run(servers.learn(places))
   }, { foresees, sender })
   yield* Effect.addFinalizer(() => Effect.sync(() => driver.put({ _tag: "close" })))
-  yield* organ("server connection", ServerConnection.maintain(endpoint, driver))
+  yield* supervised("server connection", ServerConnection.maintain(endpoint, driver))
   const game = yield* Deferred.await(playing)
   driver.put({ _tag: "reads", codec: viewCodec(game) })
   return { client: clientOverSession(driver, game), game }

@@ -18,7 +18,7 @@ import {
 import { Replays, type ReplaysService } from "../../services/clients/Replays.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { organ, repeatedly } from "../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../services/node/Supervisor.ts"
 
 const showingsMax = 4
 /** The interval between replay frames, and the most that one frame may advance, in milliseconds. */
@@ -47,7 +47,7 @@ const seatIn = (playback: Playback, sequel: Sequel): HeldSeat => ({
   seats: Stream.concat(Stream.make(sequel.seat), Stream.never),
   within: () => playback.sequel === sequel ? sequel.seat : null,
   input: (inputs) => Effect.sync(() => sequel.offer(inputs)),
-  act: (act, ballot) => Effect.sync(() => sequel.fold({ _tag: "acted", seat: sequel.seat, act, ballot })),
+  act: (act, ballot) => Effect.sync(() => sequel.append({ _tag: "acted", seat: sequel.seat, act, ballot })),
   present: () => Effect.void,
   leave: Effect.void
 })
@@ -75,7 +75,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       })
     }
   })
-  yield* organ("replay playback", repeatedly(isWatched.whenOpen(Effect.delay(frame, frameMs))))
+  yield* supervised("replay playback", repeatedly(isWatched.whenOpen(Effect.delay(frame, frameMs))))
 
   const follow: Client["follow"] = (room, listener, onFault) =>
     !isShowing(room) ? live.follow(room, listener, onFault) : Effect.suspend(() => {

@@ -12,7 +12,7 @@ import type { ReignRef } from "../../protocol/Reign.ts"
 import { ActionError, type Client, type RelayedBatch } from "../../services/clients/GameClient.ts"
 import type { ReplicaService } from "../../services/host/Replica.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { errand } from "../../services/node/Organs.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import { PendingActions } from "./PendingActions.ts"
 import { freshToken, hashToken } from "./Tokens.ts"
 
@@ -103,7 +103,7 @@ export class LocalActions {
         shown.state = state
         this.settleFrom(state, sender)
       })
-      yield* errand(
+      yield* background(
         "barred room watcher",
         Effect.map(
           this.deps.replica.barred?.(this.room) ?? Effect.never,

@@ -1,9 +1,9 @@
 /** All of `GameClient` except the cluster view. Views come from a replica, and requests go to the host. */
 import { Duration, Effect, Option, Stream, Struct } from "effect"
 import type { Fault } from "../../core/client/session/State.ts"
-import type { Supervisor } from "../../core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../core/host/faults/RuleRunner.ts"
 import { Failed } from "../../core/host/faults/TimeLimit.ts"
-import type { Shown } from "../../core/replication/replica/Folding.ts"
+import type { Shown } from "../../core/replication/replica/LogApplier.ts"
 import { isMissed } from "../../core/replication/replica/Missed.ts"
 import * as Actions from "../../core/room/Actions.ts"
 import { refusalOf } from "../../core/room/Moderation.ts"
@@ -21,7 +21,7 @@ import { Moderator } from "../../services/clients/Moderator.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import { runner } from "../../services/node/Organs.ts"
+import { runner } from "../../services/node/Supervisor.ts"
 import * as Supervision from "../host/faults/Supervision.ts"
 import { LocalActions, requestOf } from "./LocalActions.ts"
 import * as Moderating from "./Moderating.ts"
@@ -57,7 +57,7 @@ const firstViewWithinMs = 1_500
 /** Maps states to views. While the game's own view fails, its last one stays, so that moves are still acknowledged. */
 const viewing = (
   game: Room.AnyRules,
-  { allowsRestart, views }: Supervisor,
+  { allowsRestart, views }: RuleRunner,
   onFault?: (fault: Fault | null) => void
 ) => {
   let previous: LocalView | undefined
@@ -122,13 +122,13 @@ export const make = Effect.fnUntraced(
     const disputes = { count: 0 }
 
     const supervision = yield* Supervision.ofNode
-    const { supervisor } = supervision
+    const { ruleRunner } = supervision
     supervision.submit = (say) => server.submit(say)
     const watching = (room: RoomId) =>
-      Effect.acquireRelease(Effect.sync(() => supervisor.views.watch(room)), Effect.sync)
+      Effect.acquireRelease(Effect.sync(() => ruleRunner.views.watch(room)), Effect.sync)
 
     const viewer: NonNullable<Client["viewer"]> = (token, renewal) => {
-      const ownIn = Secrets.viewer(game, new Claim(token, renewal), () => {}, supervisor.views.own)
+      const ownIn = Secrets.viewer(game, new Claim(token, renewal), () => {}, ruleRunner.views.own)
       return (shown) => {
         const state = LocalView.stateOf(shown)
         return state === undefined ? null : ownIn(state)
@@ -162,7 +162,7 @@ export const make = Effect.fnUntraced(
       watch: (room) =>
         Stream.unwrapScoped(
           Effect.map(watching(room), () =>
-            Stream.filterMap(replica.shown(room), Option.liftNullable(viewing(game, supervisor))))
+            Stream.filterMap(replica.shown(room), Option.liftNullable(viewing(game, ruleRunner))))
         ),
       follow: (room, listener, onFault) =>
         Effect.gen(function*() {
@@ -170,9 +170,9 @@ export const make = Effect.fnUntraced(
           let needsView = true
           yield* Effect.addFinalizer(() => Effect.sync(() => needsView = false))
           const checkForView = Effect.map(Effect.delay(replica.state(room), firstViewWithinMs), (state) => {
-            if (needsView && state !== null) supervisor.unviewable(state)
+            if (needsView && state !== null) ruleRunner.unviewable(state)
           })
-          const viewOf = viewing(game, supervisor, (fault) => {
+          const viewOf = viewing(game, ruleRunner, (fault) => {
             if (needsView && fault?.kind === "view") acting.run(checkForView)
             onFault?.(fault)
           })
@@ -195,7 +195,7 @@ export const make = Effect.fnUntraced(
       seatFinder,
       placement: LocalView.stateOf,
       reigns,
-      viewFailed: (shown, rule, error) => supervisor.viewFailed(LocalView.stateOf(shown)!, rule, error),
+      viewFailed: (shown, rule, error) => ruleRunner.viewFailed(LocalView.stateOf(shown)!, rule, error),
       admitted: (shown) => LocalView.stateOf(shown)?.backend?.admitted,
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       ...(Secrets.hasSecrets(game) && { viewer }),

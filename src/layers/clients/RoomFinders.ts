@@ -17,7 +17,7 @@ import { GameServer } from "../../services/GameServer.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
 import * as Complete from "../../services/node/Complete.ts"
-import { errand, runner } from "../../services/node/Organs.ts"
+import { background, runner } from "../../services/node/Supervisor.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
 import { Rooms as CommittedRooms } from "../host/committed/Rooms.ts"
 import * as Supervision from "../host/faults/Supervision.ts"
@@ -53,7 +53,7 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
   let shown: RoomState | null = null
   let isReporting = false
   let askedAtMs = -Infinity
-  const { views } = (yield* Supervision.ofNode).supervisor
+  const { views } = (yield* Supervision.ofNode).ruleRunner
   let unviewable = { rooms: views.failing([]), atMs: -Infinity }
   const quickRooms = select(replica, ({ room }) => isQuickRoom(room) || undefined)
   const joinable = select(
@@ -203,7 +203,7 @@ export const layer = Layer.scoped(
       exists,
       isTaken: (room) => Effect.sync(() => isThere(room)),
       open: client.open,
-      keepOpen: (room) => errand("room keeper", Effect.repeat(askFor(room), Schedule.spaced(emptyRoomMs / 4)))
+      keepOpen: (room) => background("room keeper", Effect.repeat(askFor(room), Schedule.spaced(emptyRoomMs / 4)))
     })
   })
 )

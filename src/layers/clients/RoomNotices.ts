@@ -5,7 +5,7 @@
 import { Effect, type Fiber, FiberId, Stream } from "effect"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import { endOf, SeatError } from "../../services/clients/GameClient.ts"
-import { organ, runner } from "../../services/node/Organs.ts"
+import { runner, supervised } from "../../services/node/Supervisor.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 
 type Listener = (error: SeatError) => void
@@ -75,7 +75,7 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: RequestT
   const refusals = new Listeners()
   const ends = new Listeners()
   const bars = replica.barred && new Bars(replica.barred, yield* runner("barred room watcher"))
-  yield* organ(
+  yield* supervised(
     "seat refusal router",
     Stream.runForEach(
       server.refusals,
@@ -90,7 +90,7 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: RequestT
       if (notice._tag === "ended") ends.notify(notice.room, () => endOf(notice.why))
     }))
   // The notices of a custom replica may end.
-  yield* organ("room end router", Effect.zipRight(routeEnds, Effect.never))
+  yield* supervised("room end router", Effect.zipRight(routeEnds, Effect.never))
   return {
     onRefused: (room, tokenHash, listener) => {
       const stops = [refusals.add(keyOf(room, tokenHash), listener), ends.add(room, listener)]

@@ -2,7 +2,7 @@
 import { Deferred, Effect, FiberId, Mailbox, Stream } from "effect"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { HeldSeat, SeatError } from "../../services/clients/GameClient.ts"
-import { errand } from "../../services/node/Organs.ts"
+import { background } from "../../services/node/Supervisor.ts"
 
 type Listener = (seat: SeatId) => void
 
@@ -32,7 +32,7 @@ export class SeatNumbers {
   readonly stream: HeldSeat["seats"] = Stream.unwrapScoped(
     Effect.flatMap(Mailbox.make<SeatId, SeatError>(), (mailbox) => {
       const forwarding = Mailbox.into(this.listen((seat) => mailbox.unsafeOffer(seat)), mailbox)
-      return Effect.as(errand("seat numbers", Effect.interruptible(forwarding)), Mailbox.toStream(mailbox))
+      return Effect.as(background("seat numbers", Effect.interruptible(forwarding)), Mailbox.toStream(mailbox))
     })
   )
 

@@ -25,7 +25,7 @@ import type { Replica } from "../../services/host/Replica.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import { errand, organ } from "../../services/node/Organs.ts"
+import { background, supervised } from "../../services/node/Supervisor.ts"
 import { shortcutOf, withShortcut } from "../network/queues/Shortcuts.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
@@ -66,7 +66,7 @@ class Leaving {
     // A gateway follows a room only while somebody watches it.
     const watching = Effect.zipRight(Stream.runDrain(this.replica.shown(room)), Effect.never)
     const both = Effect.interruptible(Effect.raceFirst(repeats, watching))
-    return Effect.zipRight(request, Scope.extend(errand("repeated leave", both), this.scope))
+    return Effect.zipRight(request, Scope.extend(background("repeated leave", both), this.scope))
   }
 
   /** The player has asked for the seat again. */
@@ -207,7 +207,7 @@ const countHolder = (
       : state === null || (state.match === null && !isHandedOver())
       ? quit
       : Scope.extend(
-        errand(
+        background(
           "delayed seat release",
           Effect.zipRight(Effect.sleep(Duration.millis(config.freezeAfterMs)), unlessBack)
         ),
@@ -222,7 +222,7 @@ const countHolder = (
   // A moving seat still counts as held, so that it is not taken for an orphan.
   const awaitMove = (withinMs: number) =>
     Scope.extend(
-      errand("moving seat", Effect.interruptible(Effect.delay(Effect.zipRight(release, unlessBack), withinMs))),
+      background("moving seat", Effect.interruptible(Effect.delay(Effect.zipRight(release, unlessBack), withinMs))),
       layerScope
     )
   return Effect.acquireRelease(
@@ -416,7 +416,10 @@ export const make = Effect.fnUntraced(
     const changed = replica.track()
 
     const monitor = new SeatMonitor((room) => replica.now(room), replica.track())
-    yield* organ("seat monitor", paced(config.repeatMs, idleMs, Effect.zipRight(monitor.look, monitor.isNeeded.await)))
+    yield* supervised(
+      "seat monitor",
+      paced(config.repeatMs, idleMs, Effect.zipRight(monitor.look, monitor.isNeeded.await))
+    )
 
     /**
      * Releases seats that have no player. A player's departure is sent only once, so it can be lost in a failover or

@@ -5,7 +5,7 @@ import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { RoomSummary, Welcome } from "../../protocol/Session.ts"
 import { SecureRandom } from "../../services/network/SecureRandom.ts"
 import type { ServerList, ServerListError } from "../../services/network/ServerList.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import * as ServerConnection from "./ServerConnection.ts"
 import { SessionDriver } from "./SessionDriver.ts"
 
@@ -35,7 +35,7 @@ export const ask = (address: string, playerKey?: PlayerKey): Effect.Effect<Serve
       inputRefused: ignore,
       learn: ignore
     }, {})
-    yield* organ("server connection", ServerConnection.maintain(endpoint, driver))
+    yield* supervised("server connection", ServerConnection.maintain(endpoint, driver))
     const { accounts, game } = yield* welcome
     if (accounts === true) return { game, rooms: null }
     while (driver.cluster.host === null) yield* Effect.sleep(checkEveryMs)

@@ -5,7 +5,7 @@
 import { Effect } from "effect"
 import * as KeepAlive from "../../core/client/session/KeepAlive.ts"
 import { bodyBytesMax, encodeBody, encodeFrame, FrameSplitter } from "../../protocol/Frame.ts"
-import type { ScreenMessage } from "../../protocol/Session.ts"
+import type { ClientMessage } from "../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../protocol/ViewBits.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { UdpConnection } from "../network/udp/UdpConnection.ts"
@@ -18,7 +18,7 @@ const times: KeepAlive.Times = { openMsMax: 700, silentMsMax: 400, pingEveryMs: 
 
 /** An open connection. */
 export interface ServerSession {
-  readonly send: (message: ScreenMessage) => void
+  readonly send: (message: ClientMessage) => void
   /** Stops or resumes pings. Without them, the server treats the player as absent. */
   readonly hush: (isQuiet: boolean) => void
   /** Abandons the connection. */
@@ -54,7 +54,7 @@ export const run = (
       const decoded = readFromNode(body)
       if (decoded !== null) message(decoded)
     }
-    const send = (said: ScreenMessage): void => {
+    const send = (said: ClientMessage): void => {
       if (connection === null) return
       // Each inputs message repeats all unacknowledged inputs, so only the newest matters.
       if (said._tag === "inputs" && connection.post(inputsKey, encodeBody(said, "msgpack"))) return

@@ -8,7 +8,7 @@ import { confirm, renewing, type TokenStore } from "../../core/client/session/To
 import type { AnyGame } from "../../games/Game.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
-import type { Cluster, Lost, ScreenMessage, Welcome } from "../../protocol/Session.ts"
+import type { ClientMessage, Cluster, Lost, Welcome } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
 import {
@@ -84,7 +84,7 @@ export class SessionDriver {
     this.session = Session.initial({ version: protocolVersion, versionOf, isView, ...options })
   }
 
-  send(message: ScreenMessage): void {
+  send(message: ClientMessage): void {
     this.server?.send(message)
   }
 

@@ -7,7 +7,7 @@ import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/cluster/Idlen
 import { alignedPauseMs } from "../../core/cluster/WakeUps.ts"
 import { Activity, type ActivityService } from "../../services/node/Activity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { organ, repeatedly } from "../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../services/node/Supervisor.ts"
 
 /** A timer may fire this much too early by the wall clock. */
 const earlyMs = 5
@@ -56,7 +56,7 @@ export const make = Effect.fnUntraced(function*({ beatEveryMs, isTab }: Options)
     resume(({ periodMs, since }) => Math.floor(atMs / periodMs) !== since)
     if (resting.size === 0) anyResting.unsafeClose()
   })
-  yield* organ("idle timer", repeatedly(Effect.zipRight(anyResting.whenOpen(untilWakeUp), wakeUp)))
+  yield* supervised("idle timer", repeatedly(Effect.zipRight(anyResting.whenOpen(untilWakeUp), wakeUp)))
 
   const aligned = (pauseMs: number): Effect.Effect<void> | null => {
     // A browser may coarsen its wall clock.

@@ -27,7 +27,7 @@ const metrics = {
   passivations: counter("passivations", "Idle rooms unloaded to the journal."),
   desyncs: counter("desyncs", "Times that a room's state here differed from its owner's."),
   received: counter("gateway_received_bytes", "Bytes that this gateway received from runners."),
-  interregna: Metric.histogram(
+  failovers: Metric.histogram(
     "hostless_room_interregnum_seconds",
     seconds,
     "Failover time seen by this gateway, by cause: from a room's last tick in one epoch to its first in the next."

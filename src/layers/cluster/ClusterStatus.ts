@@ -58,7 +58,7 @@ const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
 
 export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?: RoomList.Answering) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
-  const { supervisor } = yield* Supervision.ofNode
+  const { ruleRunner } = yield* Supervision.ofNode
   const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
   const knownVoters = yield* KnownVoters
   const otherProtocols = yield* OtherProtocols.ofNode
@@ -104,7 +104,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
         const { rttMs = null, state = "up" } = health.get(peerId) ?? {}
         return { peerId, name, address, state, rttMs, behind: null, via: carriersOf(peer)[0] ?? null }
       }),
-      players: playersIn(game, supervisor, rooms),
+      players: playersIn(game, ruleRunner, rooms),
       rooms: rooms.map((state) => roomOf(game, state, new Map())),
       counters: { ...zeros, ...frames, framesRejected: frames.framesRejected + inputsInvalid, ...counted },
       sharding: {

@@ -13,7 +13,7 @@ import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import * as NodeLabels from "../../services/node/NodeLabels.ts"
 import { NodeStatus } from "../../services/node/NodeStatus.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import { Routes } from "./Routes.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
@@ -121,7 +121,7 @@ export const cluster = (role: Role) =>
       set("tolerated", status.survives)
     }
     look()
-    yield* organ("cluster monitor", paced(checkEveryMs, idleMs, Effect.sync(look)))
+    yield* supervised("cluster monitor", paced(checkEveryMs, idleMs, Effect.sync(look)))
   }))
 
 /** Reports whether the process is ready, and why not. */
@@ -142,5 +142,5 @@ export const readiness = (role: Role) =>
       log({ level: "info", text: "ready", notes: { role } })
     })
     yield* look
-    yield* organ("readiness monitor", paced(checkEveryMs, idleMs, look))
+    yield* supervised("readiness monitor", paced(checkEveryMs, idleMs, look))
   }))

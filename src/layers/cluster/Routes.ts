@@ -9,9 +9,9 @@ import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
-import * as LinkWays from "../network/links/LinkWays.ts"
+import * as LinkRoutes from "../network/links/LinkRoutes.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
 const checkEveryMs = 250
@@ -19,9 +19,9 @@ const checkEveryMs = 250
 const make = Effect.gen(function*() {
   const [known, links, detector, self] = yield* Effect.all([KnownRegistry, PeerLinks, FailureDetector, NodeIdentity])
   const clock = yield* Effect.clock
-  const ways = yield* LinkWays.make
+  const routeFinder = yield* LinkRoutes.make
   // Routes to gateways are not offered: a gateway dials the runners itself, and needs no link to another gateway.
-  const offer = (): void => ways.offerOnly(known.now.members.map(({ peerId }) => peerId))
+  const offer = (): void => routeFinder.offerOnly(known.now.members.map(({ peerId }) => peerId))
   offer()
   known.watch(offer)
 
@@ -39,7 +39,7 @@ const make = Effect.gen(function*() {
     const changes = cuts.look(sightings, Monotonic.nowMs(clock), clock.unsafeCurrentTimeMillis())
     for (const change of changes) for (const listener of listeners) listener(change)
   })
-  yield* organ("cut detection", paced(checkEveryMs, idleMs, look))
+  yield* supervised("cut detection", paced(checkEveryMs, idleMs, look))
 
   return {
     /** The peers that this process cannot reach directly. */

@@ -8,7 +8,7 @@ import { usualPorts } from "../../protocol/Ports.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"
 import { DiscoveryError, type Place } from "../../services/Discovery.ts"
 import { paced } from "../../services/node/Activity.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
 import { addressesOf, withPort } from "../network/sockets/Networks.ts"
 
@@ -66,7 +66,7 @@ export const watch = Effect.fnUntraced(function*(list: ReadonlyArray<string>) {
       set(found.find(({ address }) => address === place?.address) ?? found[0] ?? place)
     })
     if (isName) {
-      yield* organ("name resolver", Effect.zipRight(update, paced(resolveEveryMs, resolveIdleEveryMs, update)))
+      yield* supervised("name resolver", Effect.zipRight(update, paced(resolveEveryMs, resolveIdleEveryMs, update)))
     }
   }
   return (): ReadonlyArray<Entry> => [...entries.values()]

@@ -4,7 +4,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { Rejections } from "../../services/clients/Rejections.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Application } from "../../services/node/Application.ts"
-import { Organs } from "../../services/node/Organs.ts"
+import { Supervisor } from "../../services/node/Supervisor.ts"
 import * as FailureDetectorBeats from "../network/health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../network/health/StallsWatch.ts"
 import { Calls } from "../network/links/Calls.ts"
@@ -27,7 +27,7 @@ export const below = (game: AnyGame) =>
     KnownVoters.layer,
     MessageQueuesBounded.layer,
     Rejections.layer,
-    Layer.provideMerge(ClusterActivity.layer, Organs.layer)
+    Layer.provideMerge(ClusterActivity.layer, Supervisor.layer)
   )
 
 /** Layers that depend on the links. */

@@ -4,7 +4,7 @@ import { Rejections } from "../../services/clients/Rejections.ts"
 import { ClusterMembers, type MembersService } from "../../services/network/ClusterMembers.ts"
 import * as FailureDetectorBeats from "../network/health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../network/health/StallsWatch.ts"
-import * as LinkWays from "../network/links/LinkWays.ts"
+import * as LinkRoutes from "../network/links/LinkRoutes.ts"
 import * as MembersLinks from "../network/links/MembersLinks.ts"
 import * as HostPlacement from "./HostPlacement.ts"
 import * as Observation from "./Observation.ts"
@@ -20,7 +20,7 @@ const members = Layer.unwrapEffect(
 )
 
 /** Admission of peers and their failure detection, routing of relayed links, and detection of this node's own stalls. */
-export const health = LinkWays.layer.pipe(
+export const health = LinkRoutes.layer.pipe(
   Layer.provideMerge(FailureDetectorBeats.layer),
   Layer.provideMerge(StallsWatch.layer),
   Layer.provideMerge(members),

@@ -2,7 +2,7 @@
 import { Effect, Layer } from "effect"
 import { Placement } from "../../core/election/health/Placement.ts"
 import { type Candidate, isAsFit } from "../../core/tab/HostChoice.ts"
-import type { Reach } from "../../protocol/Beat.ts"
+import type { Reach } from "../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
@@ -10,7 +10,7 @@ import { idleMs, paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
 
 const checkEveryMs = 1_000
@@ -50,7 +50,7 @@ export const run = Effect.gen(function*() {
       new_worst_rtt_ms: followers.get(to)?.worstMs
     })
   })
-  yield* organ("host placement", paced(checkEveryMs, idleMs, look))
+  yield* supervised("host placement", paced(checkEveryMs, idleMs, look))
 })
 
 export const layer = Layer.scopedDiscard(run)

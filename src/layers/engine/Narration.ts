@@ -7,7 +7,7 @@ import { Election, type Standing } from "../../services/Election.ts"
 import { Replica } from "../../services/host/Replica.ts"
 import { FailureDetector, type HealthChange } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
-import { errand } from "../../services/node/Organs.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import { inline } from "../network/queues/Subscribers.ts"
 
 type Words = Omit<Note, "atMs" | "kind">
@@ -70,7 +70,7 @@ export const narrate = Effect.fnUntraced(function*(nameOf: NameOf, note: (note: 
     ticked = epoch
     say({ label: "first tick", detail: `${self} shows tick ${clock}, its first of epoch ${epoch}.` })
   })
-  yield* errand(
+  yield* background(
     "trace loss notes",
     Stream.runForEach(replica.notices, (notice) =>
       Effect.sync(() =>

@@ -24,8 +24,8 @@ import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { NodeStatus } from "../../services/node/NodeStatus.ts"
-import { errand } from "../../services/node/Organs.ts"
 import { ProgramTimes } from "../../services/node/ProgramTimes.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import { carriersOf, type Peer } from "../../services/PeerLinks.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
 import * as NodeStates from "../consensus/election/NodeStates.ts"
@@ -131,10 +131,10 @@ export const layer = Layer.scoped(
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
     const rules = rulesOf(game)
-    const { supervisor } = yield* Supervision.ofNode
+    const { ruleRunner } = yield* Supervision.ofNode
     const identity = yield* NodeIdentity
     const discovery = yield* Discovery
-    const beats = yield* BeatChannel
+    const heartbeats = yield* BeatChannel
     const { counters: linkCounters, routes: linkRoutes, unanswered } = yield* Complete.PeerLinks
     const otherProtocols = yield* OtherProtocols.ofNode
     const detector = yield* FailureDetector
@@ -156,7 +156,7 @@ export const layer = Layer.scoped(
     const startedAt = nowMs()
 
     let firstViewMs: number | null = null
-    yield* errand(
+    yield* background(
       "first view timer",
       Stream.runForEach(Stream.take(replica.shown(mainRoom), 1), () =>
         Effect.sync(() => {
@@ -176,7 +176,7 @@ export const layer = Layer.scoped(
       const main = rooms.find((state) => state.room === mainRoom) ?? rooms[0]
       const { framesIn, framesOut, framesRejected } = yield* linkCounters
       const { inputsInvalid, ...serverCounters } = yield* server.counters
-      const rejected = framesRejected + (yield* discovery.rejected) + (yield* beats.rejected)
+      const rejected = framesRejected + (yield* discovery.rejected) + (yield* heartbeats.rejected)
         + (yield* rejections.count) + inputsInvalid
       const linked = yield* linkRoutes
       const routes = linked && Struct.omit(linked, "diagnoses")
@@ -219,7 +219,7 @@ export const layer = Layer.scoped(
         loadMs: times.loadMs,
         peers: listPeers(states, health, routes),
         ...(routes && { routes }),
-        players: playersIn(game, supervisor, rooms),
+        players: playersIn(game, ruleRunner, rooms),
         rooms: yield* Effect.forEach(
           [...rooms, ...update.opaque?.() ?? []],
           (state) => Effect.map(server.lag(state.room), (lag) => roomOf(game, state, lag))

@@ -28,7 +28,7 @@ import { MessageQueues } from "../../services/MessageQueues.ts"
 import { FailureDetector, type HealthChange } from "../../services/network/FailureDetector.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import * as NodeLabels from "../../services/node/NodeLabels.ts"
-import { errand, organ } from "../../services/node/Organs.ts"
+import { background, supervised } from "../../services/node/Supervisor.ts"
 import * as NoHostReason from "../consensus/election/NoHostReason.ts"
 import * as StateAudit from "../host/ticking/StateAudit.ts"
 import { select } from "../network/queues/Select.ts"
@@ -50,7 +50,7 @@ const conflicts = Metric.gauge("hostless_cluster_conflicts", {
 const suspicions = counter("hostless_suspicions_total", "Times that a peer was suspected after missing heartbeats.")
 const reigns = counter("hostless_reigns_total", "Host changes, by cause.")
 const losses = counter("hostless_losses_total", "Times that play was rolled back here when a network split healed.")
-const interregnum = Metric.histogram(
+const failoverSeconds = Metric.histogram(
   "hostless_interregnum_seconds",
   MetricBoundaries.fromIterable([0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 5]),
   "Failover time: how long there was no host."
@@ -176,11 +176,11 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const onNotice = (notice: Notice, nowNs: bigint): Effect.Effect<void> => {
     switch (notice._tag) {
       case "host-changed": {
-        const { interregnumMs, nothingLost } = notice.change
+        const { failoverMs, nothingLost } = notice.change
         takeover.over(nowNs)
-        if (interregnumMs === null) return Effect.void
-        interregnum.unsafeUpdate(interregnumMs / 1_000, tags)
-        return log("play resumed", { interregnumMs: Math.round(interregnumMs), nothingLost })
+        if (failoverMs === null) return Effect.void
+        failoverSeconds.unsafeUpdate(failoverMs / 1_000, tags)
+        return log("play resumed", { failoverMs: Math.round(failoverMs), nothingLost })
       }
       case "lost":
         losses.unsafeUpdate(1, tags)
@@ -195,7 +195,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const report = (happened: Iterable<Effect.Effect<void>>) =>
     Effect.forEach(happened, (note) => note, { discard: true })
   yield* Effect.addFinalizer(() => Effect.flatMap(notes.clear, report))
-  yield* organ(
+  yield* supervised(
     "event logger",
     Effect.forever(
       Effect.flatMap(notes.takeAll, ([happened]) => Effect.ensuring(Effect.sleep(reportAfter), report(happened)))
@@ -207,11 +207,11 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   }
   yield* detector.watch(inline((change) => note(() => heard(change))))
   yield* election.watch(inline((standing) => note((nowNs) => onStanding(standing, nowNs))))
-  yield* errand(
+  yield* background(
     "replica notice logger",
     Stream.runForEach(replica.notices, (notice) => Effect.sync(() => note((nowNs) => onNotice(notice, nowNs))))
   )
-  yield* organ(
+  yield* supervised(
     "gauge updates",
     Effect.repeat(Effect.zipRight(yield* makeGauges, yield* makeAudit), Schedule.spaced(lookEvery))
   )

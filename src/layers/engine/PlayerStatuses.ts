@@ -1,5 +1,5 @@
 /** The players in a node's status. */
-import type { Supervisor } from "../../core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../core/host/faults/RuleRunner.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Contract.ts"
 import type { Status } from "../../protocol/Status.ts"
@@ -7,8 +7,8 @@ import { hasSecrets } from "../../protocol/View.ts"
 
 type Standings = ReturnType<AnyGame["outcome"]>["standings"]
 
-export const playersIn = (game: AnyGame, supervisor: Supervisor, rooms: ReadonlyArray<RoomState>): Status["players"] =>
-  supervisor.outcomes(rooms).flatMap((outcome, at) =>
+export const playersIn = (game: AnyGame, ruleRunner: RuleRunner, rooms: ReadonlyArray<RoomState>): Status["players"] =>
+  ruleRunner.outcomes(rooms).flatMap((outcome, at) =>
     playersWith(game, rooms[at]!, outcome?.standings as Standings ?? [])
   )
 

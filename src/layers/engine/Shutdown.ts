@@ -1,7 +1,7 @@
 /** Graceful shutdown: a host hands over its rooms before any of its services stop. */
 import { Duration, Effect, Layer } from "effect"
 import { GameServer } from "../../services/GameServer.ts"
-import { apart, Organs } from "../../services/node/Organs.ts"
+import { apart, Supervisor } from "../../services/node/Supervisor.ts"
 
 /**
  * The time allowed for the handover after a supervised fiber has failed, since the handover may depend on that fiber.
@@ -13,7 +13,7 @@ const quietMs = 100
 /** Hands over hosting, if the node still can. Safe to run in an uninterruptible region such as a finalizer. */
 export const handOver = Effect.gen(function*() {
   const { retire } = yield* GameServer
-  const { failure } = yield* Organs
+  const { failure } = yield* Supervisor
   const broken = Effect.ignore(failure).pipe(Effect.zipRight(Effect.sleep(brokenRetireMs)))
   yield* apart(Effect.raceFirst(Effect.disconnect(retire), broken))
 })

@@ -4,7 +4,7 @@
  */
 import type { Duplex } from "node:stream"
 import type { WebSocket } from "ws"
-import type { ScreenSocket } from "../../services/clients/Screens.ts"
+import type { SessionSocket } from "../../services/clients/Sessions.ts"
 
 /** The longest payload whose length fits in the frame's second byte (RFC 6455, 5.2). */
 const shortBytesMax = 125
@@ -27,7 +27,7 @@ const frameOf = (body: Uint8Array): Buffer => {
 }
 
 /** `duplex` is the connection beneath `ws`, which must not compress. */
-export const make = (ws: WebSocket, duplex: Duplex): Required<Pick<ScreenSocket, "send" | "sendBoth">> => {
+export const make = (ws: WebSocket, duplex: Duplex): Required<Pick<SessionSocket, "send" | "sendBoth">> => {
   const write = (frames: Buffer): void => {
     if (ws.readyState === ws.OPEN) duplex.write(frames)
   }

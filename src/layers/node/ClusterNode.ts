@@ -17,11 +17,11 @@ import { PageServer } from "../../services/http/PageServer.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { labelled } from "../../services/node/NodeLabels.ts"
-import { errand } from "../../services/node/Organs.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as DiskHealth from "../../services/storage/DiskHealth.ts"
 import * as ClientGatewayUdp from "../clients/sessions/ClientGatewayUdp.ts"
-import * as ScreensServed from "../clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../clients/sessions/SessionsServed.ts"
 import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import * as GatewayEngine from "../cluster/gateway/GatewayEngine.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
@@ -229,7 +229,7 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
 export const gatewayLayer = (options: GatewayOptions) =>
   WebGatewayHttp.layer.pipe(
     Layer.provide([VoterRequests.gatewayLayer, warnIfAlone(options)]),
-    Layer.provideMerge(ScreensServed.layer),
+    Layer.provideMerge(SessionsServed.layer),
     Layer.provide(Monitoring.readiness("gateway")),
     Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(GatewayEngine.layer),
@@ -250,7 +250,7 @@ const warnIfAlone = ({ peers }: GatewayOptions) =>
       Effect.logWarning("No runner has answered. If these runners were replaced, pass a current one with --peer."),
       { peers: peers.join(",") }
     )
-    yield* errand("first link check", Effect.delay(Effect.when(warn, () => health.size === 0), reachWithinMs))
+    yield* background("first link check", Effect.delay(Effect.when(warn, () => health.size === 0), reachWithinMs))
   }))
 
 /** A gateway is exposed to players and trusts its links, so it only dials out and accepts no incoming links. */

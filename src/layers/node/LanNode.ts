@@ -10,13 +10,13 @@ import { Deployment } from "../../services/host/RuleErrors.ts"
 import { ClusterConfig, type ClusterSettings, type Timeouts } from "../../services/node/ClusterConfig.ts"
 import { layerConfig } from "../../services/node/LayerConfig.ts"
 import { labelled } from "../../services/node/NodeLabels.ts"
-import { Organs } from "../../services/node/Organs.ts"
+import { Supervisor } from "../../services/node/Supervisor.ts"
 import { MessageTap } from "../../services/node/Tracing.ts"
 import * as DiskHealth from "../../services/storage/DiskHealth.ts"
 import { Journal, noJournal } from "../../services/storage/Journal.ts"
 import * as GameClientReplay from "../clients/GameClientReplay.ts"
 import * as ClientGatewayUdp from "../clients/sessions/ClientGatewayUdp.ts"
-import * as ScreensServed from "../clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../clients/sessions/SessionsServed.ts"
 import * as AsideRetention from "../consensus/group/AsideRetention.ts"
 import * as MajorityMark from "../consensus/group/MajorityMark.ts"
 import * as RaftGroupStorageKept from "../consensus/group/RaftGroupStorageKept.ts"
@@ -273,7 +273,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
         Layer.succeed(Deployment, { hasOperator: capacity === ofServer, isStored: options.dataDir !== undefined })
       ),
       // Each node in a process needs its own supervisor.
-      Layer.fresh(Organs.layer),
+      Layer.fresh(Supervisor.layer),
       options.dataDir === undefined
         ? NodeIdentityFresh.layer({ name: options.name })
         : NodeIdentityKept.layer({ directory: options.dataDir, name: options.name })
@@ -290,7 +290,7 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
   Shutdown.layer.pipe(
     Layer.merge(rehearsalOf(options)),
     Layer.provideMerge(gateways),
-    Layer.provideMerge(ScreensServed.layer),
+    Layer.provideMerge(SessionsServed.layer),
     Layer.provideMerge(GameClientReplay.layer),
     Layer.provide(options.trace === false ? Layer.empty : Layer.fresh(TraceKept.layer)),
     Layer.provideMerge(RoomsOverPort.layer),

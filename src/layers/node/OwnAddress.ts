@@ -1,11 +1,11 @@
 /** The address that a node listens on: all of this machine's addresses, unless one is given. */
 import { Effect } from "effect"
 import { isIP } from "node:net"
-import { Told } from "../../services/node/Told.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
 import { everywhere, isLoopback, ownAddresses } from "../network/sockets/Networks.ts"
 
 /** The requested address does not belong to this machine. */
-export class AddressError extends Told<AddressError>()("AddressError", {}) {}
+export class AddressError extends DetailedError<AddressError>()("AddressError", {}) {}
 
 /** `given` is `--ip` or `GAME_IP`. */
 export const find = (given: string | undefined): Effect.Effect<string, AddressError> => {

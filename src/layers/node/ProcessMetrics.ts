@@ -6,7 +6,7 @@
  */
 import { Effect, Layer, Metric, MetricKey, MetricState, Schedule } from "effect"
 import { existsSync, readdirSync } from "node:fs"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 
 const collectEveryMs = 2_500
 const openFiles = "/proc/self/fd"
@@ -63,5 +63,5 @@ const collect = (): void => {
 export const layer: Layer.Layer<never> = Layer.scopedDiscard(Effect.suspend(() =>
   globalThis.gc === undefined
     ? Effect.sync(() => gauges.forEach(computeOnRead))
-    : organ("process metrics", Effect.repeat(Effect.sync(collect), Schedule.spaced(collectEveryMs)))
+    : supervised("process metrics", Effect.repeat(Effect.sync(collect), Schedule.spaced(collectEveryMs)))
 ))

@@ -15,7 +15,7 @@ import { EffectHandler } from "../../services/host/EffectHandler.ts"
 import { Replica } from "../../services/host/Replica.ts"
 import { ErrorHandler } from "../../services/host/RuleErrors.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import { errand } from "../../services/node/Organs.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import { MessageTap } from "../../services/node/Tracing.ts"
 import { Journal } from "../../services/storage/Journal.ts"
 import * as VirtualLan from "./virtual/VirtualLan.ts"
@@ -68,7 +68,7 @@ export const rehearse = Effect.scoped(Effect.gen(function*() {
     const node = yield* Effect.delay(VirtualNode.start(lan, { rank, game, settings }), pause)
     nodes.push(node)
     // If the rules throw, the seat is refused. That must not stop the node, whose own room reports the error.
-    yield* errand("warm-up player", Effect.ignore(node.run(seat(`rehearsal ${rank}`))))
+    yield* background("warm-up player", Effect.ignore(node.run(seat(`rehearsal ${rank}`))))
     yield* playsUnder(node, nodes[0]!)
   }
   if (quorum) yield* hasAllMembers(nodes.at(-1)!)
@@ -98,7 +98,7 @@ const startDelay = Effect.flatMap(
 )
 
 export const layer = Layer.scopedDiscard(
-  errand(
+  background(
     "failover warm-up",
     startDelay.pipe(
       Effect.zipRight(rehearse),

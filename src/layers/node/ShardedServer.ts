@@ -1,7 +1,7 @@
 /** A runner and a gateway in one process, as `serve --storage` and `attach` run them. */
 import { Context, Effect, Layer } from "effect"
 import type { Drain } from "../../services/cluster/Drain.ts"
-import { type OrganError, Organs } from "../../services/node/Organs.ts"
+import { Supervisor, type SupervisorError } from "../../services/node/Supervisor.ts"
 import * as OwnRunner from "../cluster/gateway/OwnRunner.ts"
 import { everywhere, withPort } from "../network/sockets/Networks.ts"
 import * as ClusterNode from "./ClusterNode.ts"
@@ -13,12 +13,12 @@ const localAddressOf = ({ address, linkPort }: ClusterNode.RunnerOptions): strin
 export const run = <Services, GatewayError, E, R>(
   runner: ClusterNode.RunnerOptions,
   gatewayOf: (peers: ReadonlyArray<string>) => Layer.Layer<Services, GatewayError>,
-  use: (runnerFailure: Effect.Effect<never, OrganError>) => Effect.Effect<void, E, R>
+  use: (runnerFailure: Effect.Effect<never, SupervisorError>) => Effect.Effect<void, E, R>
 ) =>
   Effect.scoped(Effect.flatMap(
     Layer.build(ClusterNode.runnerLayer(runner)),
     (services) =>
-      use(Context.get(services, Organs).failure).pipe(
+      use(Context.get(services, Supervisor).failure).pipe(
         Effect.provide(gatewayOf([localAddressOf(runner)])),
         Effect.provide(OwnRunner.from(services) as Context.Context<Drain>)
       )

@@ -1,13 +1,13 @@
 /** The checks that the commands and `attach` make before a server starts. */
 import { Effect } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
-import type { ServerHooks } from "../../server/ServerHooks.ts"
-import { Told } from "../../services/node/Told.ts"
+import type { ServerHooks } from "../../services/backend/ServerHooks.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
 import { isLoopback } from "../network/sockets/Networks.ts"
 import type * as LanNode from "./LanNode.ts"
 
 /** The program cannot start as requested. `detail` says why, and what to do. */
-export class StartError extends Told<StartError>()("StartError", {}) {}
+export class StartError extends DetailedError<StartError>()("StartError", {}) {}
 
 /** Why the hooks do not fit the game, or null. */
 export const hooksProblem = (

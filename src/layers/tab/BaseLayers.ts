@@ -1,6 +1,6 @@
 /** The layers that a tab runs above its links in either role. Nothing here may import the engine's code. */
 import { Effect, Layer } from "effect"
-import { errand } from "../../services/node/Organs.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import { PageThread } from "../../services/tab/PageThread.ts"
 import * as MembersLinks from "../network/links/MembersLinks.ts"
 import * as CheckpointLinks from "./CheckpointLinks.ts"
@@ -29,7 +29,7 @@ const checkSpeed = Effect.gen(function*() {
 
 /** Marks the card of a slow tab. The device may only have been busy, so the check is repeated until it passes. */
 const speedCheck: Layer.Layer<never, never, Directory.Directory> = Layer.scopedDiscard(
-  errand("speed check", checkSpeed)
+  background("speed check", checkSpeed)
 )
 
 export const layer = Roles.layer.pipe(

@@ -17,7 +17,7 @@ import type { RulesId } from "../../protocol/RulesId.ts"
 import { Election } from "../../services/Election.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/host/RoomOrdering.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { organ, runner } from "../../services/node/Organs.ts"
+import { runner, supervised } from "../../services/node/Supervisor.ts"
 import type { JournalService } from "../../services/storage/Journal.ts"
 import { CheckpointLinks, type Subscriber } from "./CheckpointLinks.ts"
 import { Company } from "./Company.ts"
@@ -145,7 +145,7 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
       for (const part of partsOf(checkpoint)) channel.broadcast(clients, part)
     })
   )
-  yield* organ("checkpoint sender", Effect.forever(serveNext))
+  yield* supervised("checkpoint sender", Effect.forever(serveNext))
 })
 
 /** For one run of the engine. Every change of a room passes its journal, so `observe` that, and put `layer` above it. */

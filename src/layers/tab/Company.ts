@@ -14,7 +14,7 @@ import { PeerId } from "../../protocol/Ids.ts"
 import type { MatchPosition } from "../../protocol/MatchPosition.ts"
 import { Meeting } from "../../services/network/Meeting.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { every, organ } from "../../services/node/Organs.ts"
+import { every, supervised } from "../../services/node/Supervisor.ts"
 import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { inline } from "../network/queues/Subscribers.ts"
 import { presenceAt } from "../network/webrtc/Presence.ts"
@@ -166,7 +166,7 @@ const make = Effect.gen(function*() {
     listeners.push(look)
     yield* directory.watch(look)
     yield* heard.watch(inline(() => look()))
-    yield* organ("company", every(checkEveryMs, Effect.sync(() => listeners.forEach((listener) => listener()))))
+    yield* supervised("company", every(checkEveryMs, Effect.sync(() => listeners.forEach((listener) => listener()))))
   }
 
   return Company.of({

@@ -13,7 +13,7 @@ import { paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import { heldRooms } from "../clients/RoomAccess.ts"
 import { queued } from "../network/queues/HandleEach.ts"
 import { inline } from "../network/queues/Subscribers.ts"
@@ -85,5 +85,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const lookSoon = (): void => submit(look)
   yield* directory.watch(lookSoon)
   yield* election.watch(inline(lookSoon))
-  yield* organ("roles", paced(checkEveryMs.busy, checkEveryMs.idle, Effect.sync(lookSoon)))
+  yield* supervised("roles", paced(checkEveryMs.busy, checkEveryMs.idle, Effect.sync(lookSoon)))
 }))

@@ -12,7 +12,7 @@ import { Subscribers } from "../network/queues/Subscribers.ts"
 const changesMax = 16_384
 
 export class EngineLinks {
-  /** See `Beat` for `restarts`. */
+  /** See `Heartbeat` for `restarts`. */
   private readonly peers = new Map<PeerId, { readonly peer: Peer; readonly restarts: number }>()
   private readonly changes = new Subscribers<LinkChange>("engine links", changesMax, "dying")
   private readonly inboxes: ReadonlyArray<Inbox>

@@ -21,7 +21,7 @@ interface TabRecordings {
 
 const makeRecordings = Effect.map(
   Effect.all([Replica, Supervision.ofNode]),
-  ([{ now }, { supervisor: { recorder } }]): TabRecordings => ({
+  ([{ now }, { ruleRunner: { recorder } }]): TabRecordings => ({
     list: (room) => listOf(suspensionOf(now(room)), recorder.failures.find({ room })),
     file: (room, key) => {
       const state = now(room)

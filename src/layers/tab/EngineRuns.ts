@@ -1,6 +1,6 @@
 /** Implements `TabRole`: loads the engine's code, and runs one engine at a time in a scope of its own. */
 import { Context, Effect, Exit, Layer, Scope } from "effect"
-import { organ, repeatedly } from "../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../services/node/Supervisor.ts"
 import { Subscribers } from "../network/queues/Subscribers.ts"
 import type { EngineLinks } from "./EngineLinks.ts"
 import type { EngineServices, EngineStart, Phase, TabRole } from "./TabRole.ts"
@@ -60,7 +60,7 @@ export class EngineRuns<R> {
     const pause = Effect.suspend(() =>
       this.wanted !== null && this.code === null ? Effect.sleep(loadAgainMs) : this.changed.await
     )
-    yield* organ("the engine", repeatedly(Effect.zipRight(pause, this.step)))
+    yield* supervised("the engine", repeatedly(Effect.zipRight(pause, this.step)))
   })
 
   private readonly step: Task<R> = Effect.suspend(() => {

@@ -9,7 +9,7 @@ import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Complete from "../../services/node/Complete.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
 
@@ -63,5 +63,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       yield* Effect.sleep(offerAgainMs)
     }
   })
-  yield* organ("host preference", paced(checkEveryMs, idleMs, look))
+  yield* supervised("host preference", paced(checkEveryMs, idleMs, look))
 }))

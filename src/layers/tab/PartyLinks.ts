@@ -17,7 +17,7 @@ import {
 } from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
-import { organ, repeatedly, runner } from "../../services/node/Organs.ts"
+import { repeatedly, runner, supervised } from "../../services/node/Supervisor.ts"
 import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { Calls } from "../network/links/Calls.ts"
 import { Directory } from "./Directory.ts"
@@ -49,7 +49,7 @@ const loadPlayers = Effect.fnUntraced(function*(store: Store) {
     saved = text
     return Effect.catchAll(store.write([put(playersKey, stored)], false), Effect.logError)
   })
-  yield* organ("player records", repeatedly(changed.whenOpen(write)))
+  yield* supervised("player records", repeatedly(changed.whenOpen(write)))
   return { players, save: (): void => changed.unsafeOpen() }
 })
 
@@ -157,7 +157,7 @@ const make = Effect.gen(function*() {
   yield* members.onChange(() => changed.unsafeOpen())
   writeCard()
   const nextChange = Effect.suspend(() => Effect.timeoutOption(changed.await, members.steadyForMs()))
-  yield* organ("party", repeatedly(Effect.map(nextChange, update)))
+  yield* supervised("party", repeatedly(Effect.map(nextChange, update)))
 
   return PartyLinks.of({
     introduce: (news) => {

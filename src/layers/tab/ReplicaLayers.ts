@@ -7,7 +7,7 @@ import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { moderatedMax } from "../../protocol/Party.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
 import { GameClient } from "../../services/clients/GameClient.ts"
-import { Screens } from "../../services/clients/Screens.ts"
+import { Sessions } from "../../services/clients/Sessions.ts"
 import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Replica } from "../../services/host/Replica.ts"
@@ -18,7 +18,7 @@ import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { Activity, tabIdleMs } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"
-import { errand, organ, repeatedly } from "../../services/node/Organs.ts"
+import { background, repeatedly, supervised } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Journal, noJournal } from "../../services/storage/Journal.ts"
 import { heldRooms } from "../clients/RoomAccess.ts"
@@ -153,8 +153,8 @@ const partyRoomsReporter = Layer.scopedDiscard(Effect.gen(function*() {
   yield* Effect.addFinalizer(() => Effect.sync(() => party.setRooms(null)))
   // A new seat shows on its player's card before the next cluster view.
   yield* directory.watch(() => changed.unsafeOpen())
-  yield* errand("party's cluster views", Stream.runForEach(cluster, () => changed.open))
-  yield* organ("party's rooms", repeatedly(changed.whenOpen(report)))
+  yield* background("party's cluster views", Stream.runForEach(cluster, () => changed.open))
+  yield* supervised("party's rooms", repeatedly(changed.whenOpen(report)))
 }))
 
 /** The node has no bots of its own, because each tab brings its own along. */
@@ -165,22 +165,22 @@ const perTab: PerAddress = { ...usual, seats: 64, rooms: 32 }
 
 /** The engine's side of `Tunnels`. */
 const sessionsLayer = Layer.scoped(
-  Screens,
+  Sessions,
   Effect.gen(function*() {
     const [{ cluster }, { peerId }, replica, tunnels] = yield* Effect.all([GameClient, NodeIdentity, Replica, Tunnels])
-    const screens = yield* SessionServer.make(noGate).pipe(
+    const sessions = yield* SessionServer.make(noGate).pipe(
       Effect.provideService(PageStore, noBots),
       Effect.provideService(AddressLimits, perTab)
     )
     yield* tunnels.serveWith({
       cluster,
-      tabs: new ServedTabs(screens, peerId, moveMsOf(yield* ClusterConfig), tunnels.toTab),
+      tabs: new ServedTabs(sessions, peerId, moveMsOf(yield* ClusterConfig), tunnels.toTab),
       hasSeats: Effect.map(
         replica.rooms,
         (rooms) => rooms.some(({ seats }) => seats.some(({ awaySince, node }) => node === peerId && awaySince === null))
       )
     })
-    return screens
+    return sessions
   })
 )
 

@@ -15,7 +15,7 @@ import { paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import { HeldBack } from "../consensus/election/HeldBack.ts"
 import { LightClients } from "../consensus/election/LightClients.ts"
 import { Awaited } from "../network/health/Awaited.ts"
@@ -117,7 +117,7 @@ export const make = Effect.gen(function*() {
       // Starting an engine can stall a slow device, which is no freeze.
       if (!isPromoted) lastSeen.suspectAfterMs = suspectAfterMs
     })
-    yield* organ("returning", paced(checkEveryMs, idleCheckEveryMs, look))
+    yield* supervised("returning", paced(checkEveryMs, idleCheckEveryMs, look))
   })
 
   return {

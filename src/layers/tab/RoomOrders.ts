@@ -7,7 +7,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { answerBytesMax, AnswerPiece, OrderCall, pieceBytesMax, type RoomOrder } from "../../protocol/RoomOrders.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
-import { runner } from "../../services/node/Organs.ts"
+import { runner } from "../../services/node/Supervisor.ts"
 import { Calls } from "../network/links/Calls.ts"
 import { Tunnels } from "./Tunnels.ts"
 

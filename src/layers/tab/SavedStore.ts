@@ -4,7 +4,7 @@
  * opened again and rewritten whole. If that fails too, the tab plays on unsaved and keeps trying.
  */
 import { Effect, Option } from "effect"
-import { errand } from "../../services/node/Organs.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import { type Change, inMemory, put, removeAll, type Store } from "./Store.ts"
 
 /** One connection to a database. */
@@ -67,6 +67,6 @@ export const make = Effect.fnUntraced(function*({ discard, onOutdated, open }: O
 
   if (discard.length > 0) yield* Effect.orDie(write(discard, true))
   const check = alone(Effect.unless(repair, () => isSaved && database!.isOpen()))
-  yield* errand("storage repair", Effect.forever(Effect.delay(check, retryEveryMs)))
+  yield* background("storage repair", Effect.forever(Effect.delay(check, retryEveryMs)))
   return { read: memory.read, write, isSaved: () => isSaved } satisfies SavedStore as SavedStore
 })

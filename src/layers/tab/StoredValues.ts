@@ -1,6 +1,6 @@
 /** Entries of a `Store` that synchronous code replaces without waiting. A slow database skips all but the latest value. */
 import { Effect } from "effect"
-import { organ } from "../../services/node/Organs.ts"
+import { supervised } from "../../services/node/Supervisor.ts"
 import { type Change, put, type Store } from "./Store.ts"
 
 export const make = Effect.fnUntraced(function*(store: Store, name: string) {
@@ -13,7 +13,7 @@ export const make = Effect.fnUntraced(function*(store: Store, name: string) {
     return changes.length === 0 ? Effect.void : Effect.ignore(store.write(changes, false))
   }).pipe(Effect.uninterruptible)
   yield* Effect.addFinalizer(() => save)
-  yield* organ(name, Effect.forever(changed.whenOpen(save)))
+  yield* supervised(name, Effect.forever(changed.whenOpen(save)))
   return {
     /** Undefined if there is no such entry. */
     read: (key: string): Effect.Effect<unknown, Error> =>

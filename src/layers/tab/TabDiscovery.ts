@@ -7,7 +7,7 @@ import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { DiscoveryService } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/network/Meeting.ts"
-import { errand, organ, repeatedly } from "../../services/node/Organs.ts"
+import { background, repeatedly, supervised } from "../../services/node/Supervisor.ts"
 import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { announce } from "../network/links/LinkPlace.ts"
 import { inline, Subscribers } from "../network/queues/Subscribers.ts"
@@ -41,7 +41,7 @@ export class TabDiscovery {
   readonly wrap = (inner: DiscoveryService): Effect.Effect<DiscoveryService, never, Scope.Scope> => {
     this.inner = inner
     const listen = Stream.runForEach(inner.announcements, (one) => Effect.sync(() => this.hear(one)))
-    return Effect.as(errand("tab discovery", listen), {
+    return Effect.as(background("tab discovery", listen), {
       ...inner,
       announce: () => Effect.void,
       announcements: this.announcements.stream(() => this.announcementsOf(this.table.entries.keys())),
@@ -99,7 +99,7 @@ export class TabDiscovery {
       const waitMs = Math.min(table.dueAtMs, steps?.dueAtMs ?? Infinity) - nowMs()
       yield* waitMs === Infinity ? changed.await : Effect.timeoutOption(changed.await, Math.max(1, Math.ceil(waitMs)))
     })
-    yield* organ("replica search", repeatedly(step))
+    yield* supervised("replica search", repeatedly(step))
   })
 
   private become(isReplica: boolean): void {

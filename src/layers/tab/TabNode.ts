@@ -18,7 +18,7 @@ import { IdentityError, NodeIdentity } from "../../services/network/NodeIdentity
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { labelled } from "../../services/node/NodeLabels.ts"
-import { Organs } from "../../services/node/Organs.ts"
+import { Supervisor } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import type { Needs } from "../network/discovery/DiscoveryCore.ts"
 import { ServedRules } from "../network/discovery/ServedRules.ts"
@@ -117,7 +117,7 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
       Layer.succeed(TabRole, runs.service),
       Layer.succeed(TabSetup, setup),
       membersIn(store),
-      Layer.fresh(Organs.layer)
+      Layer.fresh(Supervisor.layer)
     )
     return Layer.scopedDiscard(Effect.zipRight(runs.run, discovery.run)).pipe(
       Layer.provideMerge(labelled(BaseLayers.layer)),

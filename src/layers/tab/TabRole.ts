@@ -1,12 +1,12 @@
 /** Starts and stops a tab's engine, which makes the tab a replica or a light client. */
 import { Context, type Effect, type Layer } from "effect"
-import type { Screens } from "../../services/clients/Screens.ts"
+import type { Sessions } from "../../services/clients/Sessions.ts"
 import type { Watch } from "../../services/node/Watch.ts"
 import type { TabEngine } from "./TabEngines.ts"
 
 export type EngineServices =
   | Layer.Layer.Success<ReturnType<TabEngine>>
-  | Screens
+  | Sessions
 
 /** Peers see a replica from the end of `starting` to the end of `stopping`, in which a host hands over. */
 export type Phase = "light" | "starting" | "replica" | "stopping"

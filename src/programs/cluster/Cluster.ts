@@ -1,9 +1,9 @@
 /** `hostless runner`, `gateway` and `drain`: rooms spread over many machines (docs/run-a-cluster.md). */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option, Struct } from "effect"
-import { games } from "../../games/index.ts"
 import { warnIfKeyChanges } from "../../layers/node/StartChecks.ts"
 import type { Status } from "../../protocol/Status.ts"
+import { games } from "../../showcase/games/BuiltIn.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as LogFile from "../cli/LogFile.ts"
 import * as Logging from "../cli/Logging.ts"

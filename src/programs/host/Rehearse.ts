@@ -14,7 +14,7 @@ import type { Disk, FileInfo } from "../../layers/storage/journal/Disk.ts"
 import * as JournalFiles from "../../layers/storage/journal/JournalFiles.ts"
 import * as Owner from "../../layers/storage/journal/Owner.ts"
 import * as Recovery from "../../layers/storage/journal/Recovery.ts"
-import { Told } from "../../services/node/Told.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
 import { JournalError } from "../../services/storage/Journal.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as Figures from "../cli/Figures.ts"
@@ -93,7 +93,7 @@ export const rehearseTickingRooms = Effect.fnUntraced(function*(
   ]
 }, Logger.withMinimumLogLevel(LogLevel.None))
 
-class RehearsalError extends Told<RehearsalError>()("RehearsalError", {}) {}
+class RehearsalError extends DetailedError<RehearsalError>()("RehearsalError", {}) {}
 
 const options = {
   game: Options.text("game").pipe(

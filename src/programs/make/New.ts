@@ -4,13 +4,13 @@ import { Console, Effect, Option } from "effect"
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { basename, join, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
-import { games } from "../../games/index.ts"
-import { Told } from "../../services/node/Told.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
+import { games } from "../../showcase/games/BuiltIn.ts"
 import { ownFile } from "../cli/ChildNode.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 
 /** The project cannot be created. `detail` gives the reason and what to do. */
-export class NewGameError extends Told<NewGameError>()("NewGameError", {}) {}
+export class NewGameError extends DetailedError<NewGameError>()("NewGameError", {}) {}
 
 /** Each is a directory of `program/templates`. */
 const templates = {

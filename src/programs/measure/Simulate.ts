@@ -6,8 +6,8 @@ import { Command, Options } from "@effect/cli"
 import { Clock, Console, Duration, Effect, Option, Random, type Scope } from "effect"
 import { availableParallelism } from "node:os"
 import type { AnyGame } from "../../games/Game.ts"
-import { games } from "../../games/index.ts"
-import { Told } from "../../services/node/Told.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
+import { games } from "../../showcase/games/BuiltIn.ts"
 import { type FaultKind, faultKinds } from "../../tools/simulation/faults/Fault.ts"
 import { strictSchemasOf } from "../../tools/simulation/moves/GeneratedBot.ts"
 import * as Rollout from "../../tools/simulation/Rollout.ts"
@@ -239,7 +239,7 @@ const seedByChance = Effect.map(
 )
 
 /** A failure of the simulator itself, not of the code under test. */
-class Broken extends Told<Broken>()("Broken", {}) {}
+class Broken extends DetailedError<Broken>()("Broken", {}) {}
 
 const run = (
   given: Given,

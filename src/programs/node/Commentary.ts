@@ -64,13 +64,13 @@ const causes: Readonly<Record<ReignCause, (previous: string) => string>> = {
   heal: () => "after the network reconnected"
 }
 
-export const failoverLine = ({ cause, from, interregnumMs, nothingLost, room, to }: HostChanged): string =>
+export const failoverLine = ({ cause, from, failoverMs, nothingLost, room, to }: HostChanged): string =>
   [
     `${nameOf(to.name, to.self)} is ${from?.peerId === to.peerId ? "still" : "now"} the host${
       room === undefined ? "" : ` of room ${room}`
     }`,
     ` ${causes[cause](from?.peerId === to.peerId ? "it" : from?.name ?? "the previous host")}.`,
-    interregnumMs === null ? "" : ` Failover time: ${Math.round(interregnumMs)} ms.`,
+    failoverMs === null ? "" : ` Failover time: ${Math.round(failoverMs)} ms.`,
     // After a split, the other side may have lost play.
     nothingLost ? ` Nothing was lost${cause === "heal" ? " on this node" : ""}.` : ""
   ].join("")

@@ -2,9 +2,9 @@
 import { AsyncLocalStorage } from "node:async_hooks"
 import { setBounded } from "../../core/data/BoundedMap.ts"
 import type { Hook } from "../../layers/host/backend/HookErrors.ts"
-import { invoke, methodsOver } from "../../server/CallArguments.ts"
-import type { RoomsClient } from "../../server/RoomsClient.ts"
-import type { RoomsContext, ServerHooks } from "../../server/ServerHooks.ts"
+import { invoke, methodsOver } from "../../services/backend/CallArguments.ts"
+import type { RoomsClient } from "../../services/backend/RoomsClient.ts"
+import type { RoomsContext, ServerHooks } from "../../services/backend/ServerHooks.ts"
 
 export interface Origin {
   readonly hook: Hook

@@ -11,10 +11,10 @@ import * as Invitation from "../../protocol/Invitation.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import { plainUrl } from "../../protocol/Pasted.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
-import { Told } from "../../services/node/Told.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
 import * as SecretOption from "../cli/SecretOption.ts"
 
-class InvitationError extends Told<InvitationError>()("InvitationError", {}) {}
+class InvitationError extends DetailedError<InvitationError>()("InvitationError", {}) {}
 
 export const fileName = "invitation.json"
 

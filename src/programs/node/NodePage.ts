@@ -13,13 +13,13 @@ import { MemberList } from "../../protocol/Members.ts"
 import { plainUrl } from "../../protocol/Pasted.ts"
 import { RoomList } from "../../protocol/RoomList.ts"
 import { Status } from "../../protocol/Status.ts"
-import { Told } from "../../services/node/Told.ts"
+import { DetailedError } from "../../services/node/DetailedError.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as OperatorToken from "./OperatorToken.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 
 /** The node did not answer, or not as expected. `detail` says what happened and what to do. */
-export class NodePageError extends Told<NodePageError>()("NodePageError", {}) {}
+export class NodePageError extends DetailedError<NodePageError>()("NodePageError", {}) {}
 
 /** The page of the first node on a machine, whichever user runs it. */
 const usualUrl = "http://127.0.0.1:8080"

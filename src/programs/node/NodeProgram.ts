@@ -16,7 +16,7 @@ import { PageServer } from "../../services/http/PageServer.ts"
 import { WebGateway } from "../../services/http/WebGateway.ts"
 import { ClusterMembers } from "../../services/network/ClusterMembers.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
-import { Organs } from "../../services/node/Organs.ts"
+import { Supervisor } from "../../services/node/Supervisor.ts"
 import type { Given } from "./NodeOptions.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Uncaught from "./Uncaught.ts"
@@ -160,12 +160,12 @@ const announceHandover = Effect.gen(function*() {
 })
 
 /**
- * Runs `begin`, then waits until it is interrupted, a supervised fiber of the node ends (OrganError) or the node is shut
+ * Runs `begin`, then waits until it is interrupted, a supervised fiber of the node ends (SupervisorError) or the node is shut
  * out of its cluster (MembersError).
  */
 export const untilInterrupted = <E, R>(begin: Effect.Effect<void, E, R>) =>
   Effect.gen(function*() {
-    const { ended, failure } = yield* Organs
+    const { ended, failure } = yield* Supervisor
     // An uncaught error counts as a failed supervised fiber, so that the node hands over before it stops.
     yield* Uncaught.handle((thrown) => ended("the program", Cause.die(thrown)))
     const excluded = Option.getOrNull(yield* Effect.serviceOption(ClusterMembers))?.excluded ?? Effect.never

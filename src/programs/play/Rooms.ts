@@ -1,11 +1,11 @@
 /** `hostless rooms`: the rooms of a cluster of servers or runners. */
 import { Command, Options } from "@effect/cli"
 import { Console, Duration, Effect, Option } from "effect"
-import { games } from "../../games/index.ts"
 import * as ServerRooms from "../../layers/clients/ServerRooms.ts"
 import type { RoomList } from "../../protocol/RoomList.ts"
 import type { RoomSummary } from "../../protocol/Session.ts"
 import type { Status } from "../../protocol/Status.ts"
+import { games } from "../../showcase/games/BuiltIn.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as Ink from "../cli/Ink.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"

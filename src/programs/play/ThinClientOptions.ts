@@ -1,10 +1,10 @@
 /** Shared by the commands that connect to a cluster's servers as a thin client: their options, and the client. */
 import { type Command, Options } from "@effect/cli"
 import { Effect, Either, Layer } from "effect"
-import { games } from "../../games/index.ts"
 import * as GameClientRemote from "../../layers/clients/GameClientRemote.ts"
 import * as ServerListUdp from "../../layers/network/discovery/ServerListUdp.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
+import { games } from "../../showcase/games/BuiltIn.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as SecretOption from "../cli/SecretOption.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"

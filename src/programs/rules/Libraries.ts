@@ -5,7 +5,7 @@
 import { ModuleVersion, Schema } from "effect"
 import module from "node:module"
 import { pathToFileURL } from "node:url"
-import * as games from "../../games/index.ts"
+import * as games from "../../entries/games.ts"
 import * as effect from "../../games/RulesEffect.ts"
 import { ownFile } from "../cli/ChildNode.ts"
 

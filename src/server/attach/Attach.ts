@@ -18,13 +18,13 @@ import { placed } from "../../layers/node/Placement.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
 import { StartError, warnIfKeyChanges, warnIfOpen } from "../../layers/node/StartChecks.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
+import { invoke, methodsOver } from "../../services/backend/CallArguments.ts"
+import { type RoomsClient, RoomsFailure } from "../../services/backend/RoomsClient.ts"
 import { Rooms } from "../../services/clients/Rooms.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
 import { lenientProvider } from "../../services/node/LayerConfig.ts"
 import { NodeStatus } from "../../services/node/NodeStatus.ts"
-import { Organs } from "../../services/node/Organs.ts"
-import { invoke, methodsOver } from "../CallArguments.ts"
-import { type RoomsClient, RoomsFailure } from "../RoomsClient.ts"
+import { Supervisor } from "../../services/node/Supervisor.ts"
 import type { AttachOptions } from "./AttachOptions.ts"
 import { errorOf, loggerOf } from "./Messages.ts"
 import { type Settings, settingsOf } from "./Settings.ts"
@@ -103,7 +103,7 @@ const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort
         (runnerFailure) =>
           Effect.zipRight(warnIfOpen(node), serve(onStart)).pipe(
             Effect.raceFirst(runnerFailure),
-            Effect.raceFirst(Effect.flatMap(Organs, ({ failure }) => failure))
+            Effect.raceFirst(Effect.flatMap(Supervisor, ({ failure }) => failure))
           )
       ).pipe(Effect.provideService(Mount, nowhere()), Effect.provide(hooks))
     }

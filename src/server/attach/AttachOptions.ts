@@ -1,7 +1,7 @@
 /** The options of `attach`. Most are those of `hostless serve`, and fall back to the same environment variables. */
 import type { AnyGame } from "../../games/Game.ts"
+import type { HooksWith, RoomsContext } from "../../services/backend/ServerHooks.ts"
 import type { PerAddress } from "../../services/clients/AddressLimits.ts"
-import type { HooksWith, RoomsContext } from "../ServerHooks.ts"
 
 export interface LogEntry {
   /** The name of a method of `console`, and of most loggers. */

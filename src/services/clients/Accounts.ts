@@ -1,13 +1,15 @@
 /** Decides who may play. The node or gateway that serves a client asks it, before the client gets a view or a seat. */
 import { Context, type Effect, Schema } from "effect"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * A client was not admitted.
  * - `refused`: the token is not good enough. The client gets `detail` and gives up.
  * - `failed`: the token could not be checked. `detail` is logged, and a client that was playing tries again.
  */
-export class AuthError extends Told<AuthError>()("AuthError", { reason: Schema.Literal("refused", "failed") }) {}
+export class AuthError
+  extends DetailedError<AuthError>()("AuthError", { reason: Schema.Literal("refused", "failed") })
+{}
 
 export interface AuthRequest {
   /** What the client has passed to `connect`, or null. */

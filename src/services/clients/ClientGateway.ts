@@ -1,10 +1,10 @@
 /** The endpoint for thin clients: programs, such as the terminal client, that play without being nodes. */
 import { Context, type Effect } from "effect"
 import { type Place, unbound } from "../Discovery.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /** The gateway could not start listening. `detail` names the port or address and says what to do. */
-export class ClientGatewayError extends Told<ClientGatewayError>()("ClientGatewayError", unbound) {}
+export class ClientGatewayError extends DetailedError<ClientGatewayError>()("ClientGatewayError", unbound) {}
 
 export interface ThinClients {
   readonly place: Place

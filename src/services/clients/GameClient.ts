@@ -16,7 +16,7 @@ import type { ReignMarks } from "../../protocol/ReignMarks.ts"
 import type { Grant, Renewal } from "../../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Lost } from "../../protocol/Session.ts"
 import type { OwnView } from "../../protocol/View.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * A player could not get or keep a seat. `reason` is the host's `SeatRefusal` or one of these:
@@ -66,7 +66,7 @@ export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
  * - `cancelled`: it was not applied, because the seat or room was left or the game was updated.
  * - `unknown`: it was sent, but its result can no longer be found out. It was applied at most once.
  */
-export class ActionError extends Told<ActionError>()("ActionError", {
+export class ActionError extends DetailedError<ActionError>()("ActionError", {
   reason: Schema.Literal("refused", "invalid", "overflow", "cancelled", "unknown")
 }) {}
 
@@ -76,7 +76,7 @@ export interface RelayedBatch extends Action.Batch {
 }
 
 /** A moderation action had no effect. `detail` says why. */
-export class ModerationError extends Told<ModerationError>()("ModerationError", {}) {}
+export class ModerationError extends DetailedError<ModerationError>()("ModerationError", {}) {}
 
 /** The error for players of a room that ended for the given reason. */
 export const endOf = (why: EndReason): SeatError =>

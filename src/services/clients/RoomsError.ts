@@ -1,7 +1,7 @@
 /** The error of every call of a backend. */
 import { Schema } from "effect"
 import { optional } from "../../protocol/Optional.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * A call has failed.
@@ -17,7 +17,7 @@ import { Told } from "../node/Told.ts"
  * - `unreadable`: the room is stored, but is damaged or cannot be migrated.
  * - `unavailable`: the host or the storage has not answered in time. The call may have taken effect, and is safe to repeat.
  */
-export class RoomsError extends Told<RoomsError>()("RoomsError", {
+export class RoomsError extends DetailedError<RoomsError>()("RoomsError", {
   reason: Schema.Literal(
     "invalid",
     "unauthorized",

@@ -14,7 +14,7 @@ import type {
   SearchPage,
   Transfer
 } from "../../protocol/Registry.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * A storage operation failed.
@@ -22,7 +22,7 @@ import { Told } from "../node/Told.ts"
  * - `refused`: the storage will keep refusing until the problem in `detail` is fixed.
  */
 export class ClusterStorageError
-  extends Told<ClusterStorageError>()("ClusterStorageError", { reason: Schema.Literal("away", "refused") })
+  extends DetailedError<ClusterStorageError>()("ClusterStorageError", { reason: Schema.Literal("away", "refused") })
 {}
 
 /** What a storage needs for games with migrations, deadlines or a lifetime. */

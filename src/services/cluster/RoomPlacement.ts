@@ -3,7 +3,7 @@ import { Context, type Effect, Schema } from "effect"
 import { Count, PeerId, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { ReignRef } from "../../protocol/Reign.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * A room could not be placed.
@@ -14,7 +14,7 @@ import { Told } from "../node/Told.ts"
  * - `migration`: the room is stored, but cannot be loaded or migrated. `detail` says why.
  * - `no-room`: the room does not exist, or the game rejects the options.
  */
-export class PlacementError extends Told<PlacementError>()("PlacementError", {
+export class PlacementError extends DetailedError<PlacementError>()("PlacementError", {
   reason: Schema.Literal("away", "too-many-rooms", "version", "no-room", "outdated", "migration")
 }) {}
 

@@ -1,7 +1,7 @@
 /** A replicated key-value store. */
 import { Context, type Effect, Schema } from "effect"
 import type { Json } from "../../protocol/KeyValue.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 import type { RaftLogError } from "./RaftLog.ts"
 
 /**
@@ -10,7 +10,7 @@ import type { RaftLogError } from "./RaftLog.ts"
  * - `mismatch`: the key's value differs from the expected one.
  * - `full`: the store is at capacity and rejects any write that would grow it.
  */
-export class KeyValueError extends Told<KeyValueError>()("KeyValueError", {
+export class KeyValueError extends DetailedError<KeyValueError>()("KeyValueError", {
   reason: Schema.Literal("no-such-key", "mismatch", "full")
 }) {}
 

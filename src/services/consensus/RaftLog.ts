@@ -5,7 +5,7 @@
  */
 import { Context, type Effect, Schema, type Stream } from "effect"
 import { PeerId } from "../../protocol/Ids.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * A Raft operation failed. With these reasons it had no effect and never will:
@@ -20,7 +20,7 @@ import { Told } from "../node/Told.ts"
  * - `compacted`: the requested entries have been replaced by a snapshot.
  * - `stopped`: this node's storage failed or the log is closing. The outcome of pending operations is unknown.
  */
-export class RaftLogError extends Told<RaftLogError>()("RaftLogError", {
+export class RaftLogError extends DetailedError<RaftLogError>()("RaftLogError", {
   reason: Schema.Literal(
     "too-large",
     "busy",

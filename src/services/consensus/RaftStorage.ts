@@ -2,7 +2,7 @@
 import { Context, type Effect, Schema } from "effect"
 import type { Stored } from "../../core/raft/Entry.ts"
 import type { Write } from "../../core/raft/Output.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * The storage cannot be used. `detail` names the location and says what to do.
@@ -12,7 +12,7 @@ import { Told } from "../node/Told.ts"
  * - `io`: a disk operation failed.
  * - `missing`: SQLite is not installed, or the log to recover or to join was not found.
  */
-export class RaftStorageError extends Told<RaftStorageError>()("RaftStorageError", {
+export class RaftStorageError extends DetailedError<RaftStorageError>()("RaftStorageError", {
   reason: Schema.Literal("corrupt", "version", "locked", "io", "missing")
 }) {}
 

@@ -4,7 +4,7 @@
  */
 import { Context, type Effect, Schema } from "effect"
 import type { MatchResult } from "../../protocol/Outbox.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 export type { MatchResult }
 
@@ -13,7 +13,9 @@ export type { MatchResult }
  * - `failed`: it is repeated, with backoff.
  * - `refused`: the effect has failed for good. That is logged, and the rules' `onAnswer` gets `detail`.
  */
-export class EffectError extends Told<EffectError>()("EffectError", { reason: Schema.Literal("refused", "failed") }) {}
+export class EffectError
+  extends DetailedError<EffectError>()("EffectError", { reason: Schema.Literal("refused", "failed") })
+{}
 
 export interface Attempt {
   /** The idempotency key: the same for every attempt on every node, and never used for another effect. */

@@ -3,7 +3,7 @@
  * host's events, answers a new host's sync request and decides which states clients may see.
  */
 import { Context, type Effect, type Scope, type Stream } from "effect"
-import type { Shown } from "../../core/replication/replica/Folding.ts"
+import type { Shown } from "../../core/replication/replica/LogApplier.ts"
 import type { ReignChange } from "../../core/replication/replica/ReignHistory.ts"
 import type { UpdateStatus } from "../../core/replication/updates/Rollout.ts"
 import type { RoomState } from "../../core/room/Room.ts"
@@ -13,7 +13,7 @@ import type { Trouble } from "../../protocol/Journal.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import type { Counters, ReignStatus } from "../../protocol/Status.ts"
 
-export { shownAs } from "../../core/replication/replica/Folding.ts"
+export { shownAs } from "../../core/replication/replica/LogApplier.ts"
 
 /** Counts since the node started. */
 export type ReplicaCounters = Pick<Counters, "framesFenced" | "inputsApplied" | "regressions" | "lossesTold">

@@ -67,7 +67,7 @@ export interface RoomOrderingService {
    * Notifies listeners of an event that was appended directly to the store.
    * @deprecated Use `append`.
    */
-  readonly folded?: (room: RoomId, event: Event, reign: ReignRef) => void
+  readonly applied?: (room: RoomId, event: Event, reign: ReignRef) => void
   /** Replaces a room's state with a snapshot. Clients are notified if this undoes anything they have seen. */
   readonly adopt: (snapshot: RoomState, reign: ReignRef) => boolean
   /** Discards a room that a peer reports as having ended at `end`. */

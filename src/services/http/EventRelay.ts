@@ -1,10 +1,10 @@
 /** A relay that forwards each client's events to all other clients on its channel. See `protocol/EventRelay`. */
 import { Context, type Effect } from "effect"
 import { type Place, unbound } from "../Discovery.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /** The relay could not start listening. `detail` says why and what to do. */
-export class EventRelayError extends Told<EventRelayError>()("EventRelayError", unbound) {}
+export class EventRelayError extends DetailedError<EventRelayError>()("EventRelayError", unbound) {}
 
 /** The relay's current statistics. Counters start at 0 when the relay starts. */
 export interface EventRelayStanding {

@@ -2,10 +2,10 @@
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { RelayEvent, SendResult } from "../../core/network/eventrelay/ClientEvents.ts"
 import type { ClientId } from "../../protocol/EventRelay.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /** The relay is unreachable or refused this client. `detail` says why and what to do. */
-export class EventRelayConnectError extends Told<EventRelayConnectError>()("EventRelayConnectError", {
+export class EventRelayConnectError extends DetailedError<EventRelayConnectError>()("EventRelayConnectError", {
   reason: Schema.Literal("unreachable", "refused")
 }) {}
 

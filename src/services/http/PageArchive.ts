@@ -3,12 +3,12 @@
  * its files (docs/operations.md#rolling-deploys).
  */
 import { Context, Effect, Schema } from "effect"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /** How long a file is kept after it was last stored or renewed. */
 export const keptDays = 7
 
-export class PageArchiveError extends Told<PageArchiveError>()("PageArchiveError", {
+export class PageArchiveError extends DetailedError<PageArchiveError>()("PageArchiveError", {
   /** Whether another attempt may succeed at once. */
   isTransient: Schema.Boolean
 }) {}

@@ -8,9 +8,9 @@ import type { Duplex } from "node:stream"
 import type { Source } from "../../core/network/admission/Source.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { PageSession } from "../../protocol/Moving.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
-export class GatewayError extends Told<GatewayError>()("GatewayError", {
+export class GatewayError extends DetailedError<GatewayError>()("GatewayError", {
   reason: Schema.Literal("port", "address")
 }) {}
 

@@ -3,7 +3,7 @@
  * above handle loss, duplication and reordering.
  */
 import { Context, type Effect, Schema } from "effect"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * This node cannot use the broker. `detail` says what to do and never contains credentials.
@@ -13,7 +13,7 @@ import { Told } from "../node/Told.ts"
  * - `lost`: the connection to the broker was lost.
  * - `missing`: the broker's client package is not installed.
  */
-export class BrokerError extends Told<BrokerError>()("BrokerError", {
+export class BrokerError extends DetailedError<BrokerError>()("BrokerError", {
   reason: Schema.Literal("refused", "forbidden", "unreachable", "lost", "missing")
 }) {}
 

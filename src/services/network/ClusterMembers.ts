@@ -4,7 +4,7 @@
  */
 import { Context, type Effect, Schema } from "effect"
 import type { MemberList, StoredMembers } from "../../protocol/Members.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /**
  * `reason` is one of these:
@@ -13,7 +13,7 @@ import { Told } from "../node/Told.ts"
  * - `unknown`: the text names no other member, or several.
  * - `removed`, `locked`: this node may no longer take part.
  */
-export class MembersError extends Told<MembersError>()("MembersError", {
+export class MembersError extends DetailedError<MembersError>()("MembersError", {
   reason: Schema.Literal("open", "moderator", "unknown", "removed", "locked")
 }) {}
 

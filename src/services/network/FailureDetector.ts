@@ -1,6 +1,6 @@
 /** Tracks which linked peers are alive. Subscribe here rather than to `PeerLinks` to get all changes in one order. */
 import { Context, type Effect, type Stream } from "effect"
-import type { Reach, TabState } from "../../protocol/Beat.ts"
+import type { Reach, TabState } from "../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Watch } from "../node/Watch.ts"

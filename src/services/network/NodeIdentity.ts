@@ -3,10 +3,10 @@ import { Context, type Effect, Schema } from "effect"
 import type { KeyPair } from "../../core/network/noise/KeyPair.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Reign } from "../../protocol/Reign.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /** The identity could not be loaded or saved. `detail` says what to do. */
-export class IdentityError extends Told<IdentityError>()("IdentityError", {
+export class IdentityError extends DetailedError<IdentityError>()("IdentityError", {
   reason: Schema.Literal("locked", "unreadable", "unwritable", "corrupt")
 }) {}
 

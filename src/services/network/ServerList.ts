@@ -1,10 +1,10 @@
 /** A thin client's list of known servers. */
 import { Context, type Effect } from "effect"
 import type { Place } from "../Discovery.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /** The search for servers could not start. `detail` says why and what to do. */
-export class ServerListError extends Told<ServerListError>()("ServerListError", {}) {}
+export class ServerListError extends DetailedError<ServerListError>()("ServerListError", {}) {}
 
 export interface Servers {
   /** The addresses of recently seen servers and of those configured manually. */

@@ -2,7 +2,7 @@
 import { Context, Duration, Effect } from "effect"
 import type { IdleStep } from "../../core/cluster/Idleness.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { repeatedly } from "./Organs.ts"
+import { repeatedly } from "./Supervisor.ts"
 
 /** See `core/cluster/Idleness`. */
 export interface ActivityService {

@@ -27,7 +27,7 @@ import { Meeting as MeetingTag, type MeetingService } from "../network/Meeting.t
 import { Stalls as StallsTag, type StallsService } from "../network/Stalls.ts"
 import { type Links, PeerLinks as PeerLinksTag } from "../PeerLinks.ts"
 import { Journal as JournalTag, type JournalService } from "../storage/Journal.ts"
-import { errand } from "./Organs.ts"
+import { background } from "./Supervisor.ts"
 
 /** For members that are required now, but that an implementation written for the first release does not have. */
 type Lacking<Service, Name extends keyof Service> = Omit<Service, Name> & Partial<Pick<Service, Name>>
@@ -77,7 +77,7 @@ const doNothing = (): void => {}
 const followWith =
   <A>(watch: (room: RoomId) => Stream.Stream<A>) =>
   (room: RoomId, listener: (shown: A) => void): Effect.Effect<void, never, Scope.Scope> =>
-    errand("room follower", Stream.runForEach(watch(room), (shown) => Effect.sync(() => listener(shown))))
+    background("room follower", Stream.runForEach(watch(room), (shown) => Effect.sync(() => listener(shown))))
 
 /** Without `received`, `reach` takes a single carrier, so the caller of `reach` needs the original service. */
 export const ofLinks = completing<Links>()(() => ({

@@ -11,10 +11,12 @@ import type { Held } from "../../core/storage/journal/WriteAhead.ts"
 import type { Cut, Event, Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Recording, Trouble } from "../../protocol/Journal.ts"
-import { Told } from "../node/Told.ts"
+import { DetailedError } from "../node/DetailedError.ts"
 
 /** `disk`: a disk operation failed. `format`: the journal was written in another release's format. */
-export class JournalError extends Told<JournalError>()("JournalError", { reason: Schema.Literal("disk", "format") }) {}
+export class JournalError
+  extends DetailedError<JournalError>()("JournalError", { reason: Schema.Literal("disk", "format") })
+{}
 
 export interface JournalService {
   /**

@@ -1,7 +1,7 @@
 /** Calls to the page's own server, which adds the backend token. */
-import { download } from "../../browser/web/diagram/download.ts"
 import type { ControlAnswer, ControlName, ControlRequest } from "../../protocol/Inspection.ts"
 import type { LocalCalls } from "../../protocol/InspectorServer.ts"
+import { download } from "./download.ts"
 
 export class CallFailure extends Error {
   /** The reason of a `RoomsError`. */

@@ -2,7 +2,7 @@
 import { source } from "../../core/data/Random.ts"
 import { forTest } from "../../core/data/SecretRandom.ts"
 import * as Replay from "../../core/diagnosis/replay/Replay.ts"
-import type { Folded } from "../../core/replication/replica/CheckedStates.ts"
+import type { AppliedEntry } from "../../core/replication/replica/CheckedStates.ts"
 import * as Match from "../../core/room/Match.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
 import * as Room from "../../core/room/Room.ts"
@@ -19,13 +19,13 @@ const names = ["Ada", "Bo", "Cleo", "Dag", "Eve", "Finn", "Gus", "Hope"]
  * Yields each event with the states before and after it. Players send no input if the game has no bot. The host crashes
  * after two thirds of the ticks. Exceptions from the rules propagate.
  */
-export function* history(game: AnyGame, players: number, ticks: number): Generator<Folded> {
+export function* history(game: AnyGame, players: number, ticks: number): Generator<AppliedEntry> {
   const options = game.match &&
     { options: { ...game.match.defaults, ...("seats" in game.match.defaults && { seats: players }) } }
   const secret = hasSecrets(game) && { secret: forTest(seed).key }
   const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...secret, ...options } as const
   let state = Room.apply(game, null, opened, { epoch: Epoch.make(1), host }) as Room.RoomState
-  const fold = (draft: Room.Draft): Folded => {
+  const append = (draft: Room.Draft): AppliedEntry => {
     const before = state
     const event = Room.numbered(draft, state)
     state = Room.apply(game, before, event, before.reign) as Room.RoomState
@@ -33,13 +33,19 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
   }
   for (let seat = 1 as SeatId; seat <= players; seat++) {
     const profile = { name: names[(seat - 1) % names.length]!, color: playerColors[seat % playerColors.length]! }
-    yield fold({ _tag: "seated", seat, tokenHash: `${seat}`.repeat(64).slice(0, 64) as TokenHash, profile, node: host })
+    yield append({
+      _tag: "seated",
+      seat,
+      tokenHash: `${seat}`.repeat(64).slice(0, 64) as TokenHash,
+      profile,
+      node: host
+    })
   }
   const chance = source(seed)
   const memories = new Map<SeatId, unknown>()
   for (let tick = 0; tick < ticks; tick++) {
     if (tick === Math.floor(ticks * 2 / 3)) {
-      yield fold({ _tag: "reigned", reign: { epoch: Epoch.make(2), host }, cause: "crash" })
+      yield append({ _tag: "reigned", reign: { epoch: Epoch.make(2), host }, cause: "crash" })
     }
     const before = state
     const view: unknown = game.view(before.game)
@@ -47,16 +53,16 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
     let acted = false
     for (const { lastInput, seat } of state.seats) {
       const due = state.match && Match.due(state.match, seat, true)
-      if (due !== null) yield fold({ _tag: "acted", seat, ...due })
+      if (due !== null) yield append({ _tag: "acted", seat, ...due })
       if (game.bot === undefined || (state.match?.stage ?? "playing") !== "playing") continue
       const own = game.privateView && privateView(game, before, seat)
       const { action, input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance, own)
       memories.set(seat, memory)
-      if (action !== undefined) yield fold({ _tag: "actions", by: seat, actions: [action] })
+      if (action !== undefined) yield append({ _tag: "actions", by: seat, actions: [action] })
       acted ||= action !== undefined
       if (input !== null) inputs.push([seat, lastInput + 1 as InputNumber, input])
     }
-    if (game.ordering === "tick" || acted || inputs.length > 0) yield fold({ _tag: "tick", inputs })
+    if (game.ordering === "tick" || acted || inputs.length > 0) yield append({ _tag: "tick", inputs })
   }
 }
 

@@ -286,9 +286,9 @@ export class SimulatedCluster {
   }
 
   /** Interrupts one of the node's supervised fibers. Returns false if there is none. */
-  killOrgan(index: number, which: number): boolean {
+  killFiber(index: number, which: number): boolean {
     const process = this.at(index)
-    const killed = process instanceof SimulatedNode && process.killOrgan(which)
+    const killed = process instanceof SimulatedNode && process.killFiber(which)
     if (killed) this.ended.push(process)
     return killed
   }

@@ -17,7 +17,7 @@ import { Replica } from "../../services/host/Replica.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import { Organs, type OrgansService } from "../../services/node/Organs.ts"
+import { Supervisor, type SupervisorService } from "../../services/node/Supervisor.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
 import { Journal, type JournalService } from "../../services/storage/Journal.ts"
 import type { SimulatedDisk } from "./SimulatedDisk.ts"
@@ -77,7 +77,7 @@ export class SimulatedNode extends SimulatedProcess {
   handOver = (_which: number): boolean => false
   /** The main room's state when the node last made such an offer. */
   offeredAt: RoomState | null = null
-  private organs: OrgansService | null = null
+  private supervisor: SupervisorService | null = null
   private client: Client | null = null
   private detector: FailureDetector["Type"] | null = null
   private links: PeerLinks["Type"] | null = null
@@ -134,7 +134,7 @@ export class SimulatedNode extends SimulatedProcess {
       const handler = this.options.handler?.(() => this)
       const context = yield* handler === undefined ? built : Effect.provideService(built, EffectHandler, handler)
       this.awaitsUpdate = () => Context.get(context, Replica).update?.().hasRules === false
-      this.organs = Context.get(context, Organs)
+      this.supervisor = Context.get(context, Supervisor)
       this.recover = () => Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)
       this.detector = Context.get(context, FailureDetector)
@@ -192,12 +192,12 @@ export class SimulatedNode extends SimulatedProcess {
   }
 
   /** Interrupts one supervised fiber, selected by 0 ≤ `which` < 1. Returns false if there is none yet. */
-  killOrgan(which: number): boolean {
-    const living = Array.from(this.organs?.living ?? [])
-    const organ = living[Math.floor(which * living.length)]
-    if (organ === undefined) return false
+  killFiber(which: number): boolean {
+    const living = Array.from(this.supervisor?.living ?? [])
+    const supervised = living[Math.floor(which * living.length)]
+    if (supervised === undefined) return false
     this.mayEnd = this.isDoomed = true
-    organ.unsafeInterruptAsFork(FiberId.none)
+    supervised.unsafeInterruptAsFork(FiberId.none)
     return true
   }
 
@@ -230,10 +230,10 @@ export class SimulatedNode extends SimulatedProcess {
         yield* Effect.raceFirst(
           this.asksToLeave,
           Effect.catchAll(
-            (yield* Organs).failure,
-            ({ detail, organ }) =>
+            (yield* Supervisor).failure,
+            ({ detail, supervised }) =>
               Effect.sync(() =>
-                organ === twinCheck && observer.stopsAsTwin?.(this) ? this.leave() : this.breaks(detail)
+                supervised === twinCheck && observer.stopsAsTwin?.(this) ? this.leave() : this.breaks(detail)
               )
           )
         )

@@ -84,10 +84,10 @@ export const hintsAndCounters = (test: Test, describe: Describe): void => {
   describe("messages", () => {
     test("that are hints arrive in order and may be dropped, except the last", function*(world) {
       const [a, b] = yield* pair(world)
-      const beat = { hostless: protocolVersion, cluster: "test", from: a.peerId, to: b.peerId } as const
+      const heartbeat = { hostless: protocolVersion, cluster: "test", from: a.peerId, to: b.peerId } as const
       const count = 100
       for (let number = 1; number <= count; number++) {
-        const sent = { ...beat, number, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null }
+        const sent = { ...heartbeat, number, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null }
         assert.ok(yield* a.links.send(b.peerId, "beat", sent))
         if (number % 10 === 0) yield* Effect.yieldNow()
       }

@@ -10,13 +10,13 @@ import {
 } from "../../../src/browser/client/index.ts"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import { type AnyGame, define } from "../../../src/games/Game.ts"
-import * as ScreensServed from "../../../src/layers/clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsServed.ts"
 import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { Rejections } from "../../../src/services/clients/Rejections.ts"
-import { Screens } from "../../../src/services/clients/Screens.ts"
+import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { Election } from "../../../src/services/Election.ts"
-import { Organs } from "../../../src/services/node/Organs.ts"
+import { Supervisor } from "../../../src/services/node/Supervisor.ts"
 import { Pong } from "../../../src/showcase/games/pong/Pong.ts"
 import { notebook } from "../../layers/host/actions/notebook.ts"
 
@@ -49,13 +49,13 @@ const startNode = Effect.fnUntraced(function*(lan: VirtualLan.VirtualLan, played
   const peerId = VirtualNode.peerIdOf(rank)
   const own = yield* Scope.make()
   const node = Layer.provideMerge(VirtualNode.layer(lan, { peerId, game: played }), Rejections.layer)
-  const services = yield* Layer.buildWithScope(Layer.provideMerge(ScreensServed.layer, node), own)
+  const services = yield* Layer.buildWithScope(Layer.provideMerge(SessionsServed.layer, node), own)
   const kill = Effect.gen(function*() {
     if (!machine.isAlive) return
     machine.isAlive = false
     yield* lan.crash(peerId)
     // A process whose supervised fiber has failed hands nothing over.
-    yield* Context.unsafeGet(services, Organs).ended("the test", Cause.die("killed"))
+    yield* Context.unsafeGet(services, Supervisor).ended("the test", Cause.die("killed"))
     yield* Scope.close(own, Exit.void)
   })
   const machine = { peerId, services, kill, isAlive: true }
@@ -71,7 +71,7 @@ const endpointOf = (machine: Machine): Endpoint => ({
   open: (events) => {
     if (!machine.isAlive) return { send: () => {}, close: () => {} }
     setTimeout(events.opened, 1)
-    const screen = Context.unsafeGet(machine.services, Screens).attach({
+    const screen = Context.unsafeGet(machine.services, Sessions).attach({
       isOpen: () => true,
       bufferedBytes: () => 0,
       send: (body) => void setTimeout(events.message, 1, body.slice()),

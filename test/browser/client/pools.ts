@@ -4,9 +4,9 @@ import { connectIn, type ConnectOptions } from "../../../src/browser/client/conn
 import type { Endpoint } from "../../../src/browser/client/index.ts"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
-import * as ScreensServed from "../../../src/layers/clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsServed.ts"
 import { Rejections } from "../../../src/services/clients/Rejections.ts"
-import { Screens } from "../../../src/services/clients/Screens.ts"
+import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { Drain } from "../../../src/services/cluster/Drain.ts"
 import { fleet, raftOf } from "../../layers/cluster/fleet.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
@@ -22,8 +22,8 @@ const start = async (world: World) => {
 
   const pool = async (game: AnyGame) => {
     const [runner, gateway] = [await promise(machines.runner(game)), await promise(machines.gateway(game))]
-    const served = Layer.build(Layer.provide(ScreensServed.layer, Rejections.layer))
-    const screens = Context.get(await promise(gateway.run(served)), Screens)
+    const served = Layer.build(Layer.provide(SessionsServed.layer, Rejections.layer))
+    const screens = Context.get(await promise(gateway.run(served)), Sessions)
     const hangUps = new Set<() => void>()
     const endpoint: Endpoint = {
       address: gateway.peerId,

@@ -5,7 +5,7 @@ import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { readPiece } from "../../../src/protocol/Pieces.ts"
 import { bodyReader } from "../../../src/protocol/Reading.ts"
 import { NodeMessage } from "../../../src/protocol/Session.ts"
-import { Screens } from "../../../src/services/clients/Screens.ts"
+import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { notebook } from "../../layers/host/actions/notebook.ts"
 import { withGuests } from "../../matrix/guests.ts"
 
@@ -37,7 +37,7 @@ it("sends each client as much of the room list as it needs", () =>
           ask() {},
           end() {}
         }
-        const screen = guests.running.service("A", Screens).attach(socket, sourceOf("127.0.0.1"))
+        const screen = guests.running.service("A", Sessions).attach(socket, sourceOf("127.0.0.1"))
         tap.drain = screen.drained
         return { send: (body) => world.after(1, () => screen.receive(body)), close: screen.gone }
       }

@@ -1,13 +1,13 @@
 /** One room at a host, with a backend that changes it. */
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
-import type { Supervisor } from "../../../src/core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../../src/core/host/faults/RuleRunner.ts"
 import { LiveRoom } from "../../../src/core/host/LiveRoom.ts"
 import { Sequencer } from "../../../src/core/host/sequencer/Sequencer.ts"
 import { listingOf } from "../../../src/core/host/sequencer/Sleep.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { hashToken, tokenOfAccount } from "../../../src/core/room/SeatTokens.ts"
-import { type AnyGame, closeRoom, emit, refuse, setDeadline } from "../../../src/games/index.ts"
+import { type AnyGame, closeRoom, emit, refuse, setDeadline } from "../../../src/entries/games.ts"
 import { Event, RoomSnapshot } from "../../../src/protocol/Event.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { bodyReader } from "../../../src/protocol/Reading.ts"
@@ -52,7 +52,7 @@ const rules = {
 
 export class Backend {
   readonly game: AnyGame
-  readonly supervisor: Supervisor
+  readonly ruleRunner: RuleRunner
   readonly failures: Array<string> = []
   private readonly sequencer: Sequencer
   state: Room.RoomState = null as never
@@ -62,13 +62,13 @@ export class Backend {
   constructor(changes: object = {}, private readonly seed = 1) {
     const now = () => this.ms
     this.game = gameWith({ ...rules, ...changes })
-    this.supervisor = supervisorOf(this.game, {
+    this.ruleRunner = supervisorOf(this.game, {
       rules: { version: 1, oldest: 1 },
       nowMs: now,
       wallMs: now,
       failed: ({ result, rule }) => this.failures.push(`${rule} ${result}`)
     })
-    this.sequencer = new Sequencer(this.game, ClusterConfig.defaults, now, this.supervisor)
+    this.sequencer = new Sequencer(this.game, ClusterConfig.defaults, now, this.ruleRunner)
   }
 
   get notes() {
@@ -86,7 +86,7 @@ export class Backend {
   /** Also checks that a follower gets the same, valid state from the encoded events. */
   order(drafts: ReadonlyArray<Room.Draft>) {
     if (drafts.length === 0) return null
-    const verdict = this.supervisor.judge([{ room, state: this.state, drafts, reign }])[0]!
+    const verdict = this.ruleRunner.judge([{ room, state: this.state, drafts, reign }])[0]!
     const followed = verdict.events.reduce(
       (state, event) => Room.apply(this.game, state, readEvent(encodeBody(event, "msgpack"))!, reign) as never,
       this.state

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import { closeRoom, define, emit, refuse } from "../../../src/games/index.ts"
+import { closeRoom, define, emit, refuse } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { scenarios } from "./scenarios.ts"
 

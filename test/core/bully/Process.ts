@@ -154,9 +154,9 @@ export class Process implements Endpoint {
       const other = this.links.get(id)?.other(this) as Process | undefined
       if (other === undefined) continue
       const { now } = this.agenda
-      const beats = other.alive && other.asleepUntil <= now && other.links.get(this.id)?.other(other) === this
+      const heartbeats = other.alive && other.asleepUntil <= now && other.links.get(this.id)?.other(other) === this
         && !this.network.isCut(id, this.id) && !this.witness.muted(id, this.id)
-      if (beats) {
+      if (heartbeats) {
         peer.heardAt = now
         if (peer.suspect) {
           peer.suspect = false
@@ -229,7 +229,7 @@ export class Process implements Endpoint {
         return this.witness.accepted(this, output.reign)
       case "abandon":
         return this.network.disconnect(this, output.peer, false)
-      case "wish":
+      case "request-handover":
         return this.agenda.after(0, () => this.handOver(output.to))
       case "offer": {
         const ms = this.witness.takeOverAfterMs()

@@ -106,7 +106,7 @@ export class Script {
         case "offer":
           said.push(`offered ${nameOf(output.reign)}`)
           break
-        case "wish":
+        case "request-handover":
           said.push(`wishes ${numberOf(output.to)}`)
           break
         case "renew":
@@ -138,7 +138,7 @@ export class Script {
   }
 
   /** The peer's heartbeats report the reign that it has accepted. */
-  beats(peer: number, reign: ReignRef | null): ReadonlyArray<string> {
+  heartbeats(peer: number, reign: ReignRef | null): ReadonlyArray<string> {
     return this.take({ _tag: "reported", peer: idOf(peer), reign })
   }
 

@@ -21,56 +21,56 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "retrying rooms after an upgrade",
     "a room resumes when the last node of 0.5.0 has gone",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "this.retries.forget()",
     "void 0"
   ],
   [
     "reporting a slow trial",
     "the next host does not run a loop",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "this.deps.reportSlow(current, true)",
     ""
   ],
   [
     "holding a room after a loop",
     "the next host does not run a loop",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "reported.delete(current)",
     "{}"
   ],
   [
     "holding back an opening",
     "nor does it open the room",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "!verdict.isSeatRefused && this.awaitsPeer(room)",
     "false"
   ],
   [
     "releasing a room",
     "a slow rule that returns releases its room",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "this.deps.reportSlow(room, false)",
     "{}"
   ],
   [
     "ending a hold",
     "a room does not wait for ever",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "this.deps.nowMs() >= hold.untilMs",
     "false"
   ],
   [
     "waiting for a fix",
     "a room waits for broken code",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "this.retries.whileBroken(state)",
     "null"
   ],
   [
     "switching rules together",
     "a room waits until all nodes have switched",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "\"switching\"",
     "null"
   ],
@@ -84,7 +84,7 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "remembering a retry",
     "a process retries a room once",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "failures.length > 0 && state !== null",
     "false"
   ],

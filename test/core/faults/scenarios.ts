@@ -16,7 +16,7 @@ const afterSlowTrial = (ending: "returns" | "loops", then: (next: Host) => boole
   const before = seated()
   const next = new Host(gameWith(), before)
   const first = new Host(gameWith(), before, {
-    reportSlow: (...notice) => next.supervisor.onSlow("first" as never, ...notice)
+    reportSlow: (...notice) => next.ruleRunner.onSlow("first" as never, ...notice)
   })
   let runs = 0
   const uninstall = install({
@@ -57,14 +57,14 @@ const scenarios = {
   },
   "an undefined field is not sent to a node of 0.5.0": () => {
     const host = seated({ onAction: () => [{ banner: undefined }] })
-    host.supervisor.olderPeers.add("old" as never)
+    host.ruleRunner.olderPeers.add("old" as never)
     return host.act("clear")!.length === 1
   },
   "a room resumes when the last node of 0.5.0 has gone": () => {
     const host = seated({ step: () => [{ banner: undefined }] })
-    host.supervisor.olderPeers.add("old" as never)
+    host.ruleRunner.olderPeers.add("old" as never)
     const wasSuspended = host.tick(9).state.suspended !== undefined
-    host.supervisor.onUnlinked("old" as never)
+    host.ruleRunner.onUnlinked("old" as never)
     return wasSuspended && host.tick(2).state.suspended === undefined
   },
   "a suspended room keeps its seats": () => {
@@ -77,7 +77,7 @@ const scenarios = {
     afterSlowTrial("loops", (next) => {
       const { reign, room } = next.state
       const drafts = [{ _tag: "opened", room, seed: 1 } as const]
-      return next.supervisor.judge([{ room, state: null, drafts, reign }])[0]!.isUndecided
+      return next.ruleRunner.judge([{ room, state: null, drafts, reign }])[0]!.isUndecided
     }),
   "a slow rule that returns releases its room": () =>
     afterSlowTrial("returns", (next) => next.act("draw")?.length === 0),

@@ -1,13 +1,13 @@
 /** One room at a host, with a clock that the test sets. */
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
-import { type Dependencies, type Halt, Supervisor } from "../../../src/core/host/faults/Supervisor.ts"
+import { type Dependencies, type Halt, RuleRunner } from "../../../src/core/host/faults/RuleRunner.ts"
 import type { Failure } from "../../../src/core/host/faults/Trial.ts"
 import { LiveRoom } from "../../../src/core/host/LiveRoom.ts"
 import { rulesOf } from "../../../src/core/host/RulesId.ts"
 import { Sequencer } from "../../../src/core/host/sequencer/Sequencer.ts"
 import * as Room from "../../../src/core/room/Room.ts"
-import { type AnyGame, emit } from "../../../src/games/index.ts"
+import { type AnyGame, emit } from "../../../src/entries/games.ts"
 import { RoomSnapshot } from "../../../src/protocol/Event.ts"
 import { exactGuard } from "../../../src/protocol/Validation.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
@@ -18,7 +18,7 @@ const isSnapshot = exactGuard(RoomSnapshot)
 
 /** By default, any failure fails the test. */
 export const supervisorOf = (game: AnyGame, changes: Partial<Dependencies> = {}) =>
-  new Supervisor(game, {
+  new RuleRunner(game, {
     self: reign.host,
     rules: rulesOf(game),
     hasOperator: false,
@@ -36,7 +36,7 @@ export const supervisorOf = (game: AnyGame, changes: Partial<Dependencies> = {})
 export class Host {
   readonly failures: Array<Failure> = []
   readonly loops: Array<Halt> = []
-  readonly supervisor: Supervisor
+  readonly ruleRunner: RuleRunner
   private readonly sequencer: Sequencer
   private readonly live: LiveRoom
   ms: number
@@ -45,14 +45,14 @@ export class Host {
   constructor(private readonly game: AnyGame, before?: Host, changes: Partial<Dependencies> = {}) {
     const now = () => this.ms
     this.ms = before?.ms ?? 1_000_000
-    this.supervisor = supervisorOf(game, {
+    this.ruleRunner = supervisorOf(game, {
       nowMs: now,
       wallMs: now,
       failed: (failure) => this.failures.push(failure),
       requestHalt: (loop) => this.loops.push(loop),
       ...changes
     })
-    this.sequencer = new Sequencer(game, ClusterConfig.defaults, now, this.supervisor)
+    this.sequencer = new Sequencer(game, ClusterConfig.defaults, now, this.ruleRunner)
     this.live = new LiveRoom(before?.state ?? { room } as never)
     this.state = before?.state ?? null as never
     if (before === undefined) this.order({ _tag: "opened", room, seed: 1, salt: "a".repeat(32), options: {} })
@@ -68,7 +68,7 @@ export class Host {
 
   /** Also checks that a follower gets the same, valid state from the logged events. */
   order(...drafts: ReadonlyArray<object>) {
-    const verdict = this.supervisor.judge([{ room, state: this.state, drafts: drafts as never, reign }])[0]!
+    const verdict = this.ruleRunner.judge([{ room, state: this.state, drafts: drafts as never, reign }])[0]!
     const followed = verdict.events.reduce(
       (state, event) => Room.apply(this.game, state, event, reign) as never,
       this.state

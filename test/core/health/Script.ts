@@ -19,7 +19,7 @@
  * ```
  */
 import {
-  type BeatContent,
+  type HeartbeatContent,
   initial,
   invariants,
   type Linked,
@@ -48,7 +48,7 @@ class Other {
   private passed = 0
 
   /** Its reply to the heartbeat with this number, sent over the route `by`, or null if none arrives. */
-  beat(number: number, now: number, by: string | undefined): BeatContent | null {
+  heartbeat(number: number, now: number, by: string | undefined): HeartbeatContent | null {
     if (this.way === "stopped") return null
     if (this.way !== "cut" && this.way !== "deaf" && (this.way !== "linked" || by !== "datagram")) {
       this.heard = number
@@ -123,8 +123,8 @@ export class Script {
         break
       }
       case "forged": {
-        const beat = { number: Number(words[1]), echo: Number(words[2]), echoAgeMs: 0, passed: 0, reign: null }
-        this.feed({ _tag: "heard", now: this.now, from: peer, beat, way: "datagram" })
+        const heartbeat = { number: Number(words[1]), echo: Number(words[2]), echoAgeMs: 0, passed: 0, reign: null }
+        this.feed({ _tag: "heard", now: this.now, from: peer, heartbeat, way: "datagram" })
         break
       }
       case "run":
@@ -157,9 +157,9 @@ export class Script {
     this.feed({ _tag: "tick", now: this.now, held: this.held, streamed }, tells)
     this.now += answersAfterMs
     for (const [from, other] of this.others) {
-      const beat = other.beat(this.state.sent, this.now, this.ways.get(from))
+      const heartbeat = other.heartbeat(this.state.sent, this.now, this.ways.get(from))
       const way = other.way === "linked" ? "link" : "datagram"
-      if (beat !== null) this.feed({ _tag: "heard", now: this.now, from, beat, way }, tells)
+      if (heartbeat !== null) this.feed({ _tag: "heard", now: this.now, from, heartbeat, way }, tells)
     }
     this.now = due
   }
@@ -174,7 +174,7 @@ export class Script {
     const say = (what: string): unknown => this.said.push(`${this.now} ${what}`)
     switch (output._tag) {
       case "beat": {
-        const { beat: { echo, echoAgeMs, number, reign }, to: { peerId }, way } = output
+        const { heartbeat: { echo, echoAgeMs, number, reign }, to: { peerId }, way } = output
         const before = this.ways.get(peerId)
         this.ways.set(peerId, way)
         if (tells) {

@@ -15,19 +15,19 @@ const nodeWith = (peers: ReadonlyArray<PeerId>, isInternet = true) => {
   const node = {
     /** Each peer's heartbeats show this round trip, or with null do not arrive. Returns how many Bo was sent. */
     run: (ms: number, roundTripMs: number | null) => {
-      let beats = 0
+      let heartbeats = 0
       for (const end = now + ms; now < end; now += 50) {
         const outputs = step(state, { _tag: "tick", now, held: 0, streamed: () => 0 })
-        beats += outputs.filter((output) => output._tag === "beat" && output.to.peerId === bo).length
+        heartbeats += outputs.filter((output) => output._tag === "beat" && output.to.peerId === bo).length
         for (const from of roundTripMs === null ? [] : peers) {
           const { sentAt, sentNumber } = state.peers.get(from)!
           const echo = sentNumber!
           const echoAgeMs = now - sentAt[echo % 64]! - roundTripMs!
-          const beat = { number: state.sent, echo, echoAgeMs, passed: 0, reign: null }
-          step(state, { _tag: "heard", now, from, beat, way: "link" })
+          const heartbeat = { number: state.sent, echo, echoAgeMs, passed: 0, reign: null }
+          step(state, { _tag: "heard", now, from, heartbeat, way: "link" })
         }
       }
-      return beats
+      return heartbeats
     },
     down: (peerId: PeerId, hasLeft: boolean) => step(state, { _tag: "down", peerId, renewed: false, hasLeft }),
     waitsS: () => Math.round(remainingMs(state, now) / 1_000),

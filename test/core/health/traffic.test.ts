@@ -22,7 +22,7 @@ const pair = (isPeerOlder: boolean) => {
         for (const output of step(node, { _tag: "tick", now, held: 0, streamed: () => bytes[at]! })) {
           tags.push(output._tag)
           if (output._tag !== "beat" || (fault === "cut" && at === 0)) continue
-          step(nodes[1 - at]!, { _tag: "heard", now, from: peerId, beat: output.beat, way: "link" })
+          step(nodes[1 - at]!, { _tag: "heard", now, from: peerId, heartbeat: output.heartbeat, way: "link" })
         }
         expect(Health.invariants(node)).toEqual([])
       })
@@ -60,7 +60,7 @@ const suspicions = (suspectAfterMs: number, begins: ReadonlyArray<number>, lost:
       for (const output of all) {
         if (output._tag === "suspected") count++
         if (output._tag !== "beat" || tick === lost) continue
-        step(nodes[1 - at]!, { _tag: "heard", now, from: peerId, beat: output.beat, way: "link" })
+        step(nodes[1 - at]!, { _tag: "heard", now, from: peerId, heartbeat: output.heartbeat, way: "link" })
       }
     }
   }

@@ -36,7 +36,7 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "the limit of a tick's recordings",
     "rooms that fail in the same tick do not overflow its message",
-    "host/faults/Supervisor",
+    "host/faults/RuleRunner",
     "savedBytes < savedBytesMax",
     "true"
   ],

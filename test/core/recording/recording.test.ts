@@ -9,13 +9,13 @@ import { onAction, scenarios, textOf } from "./scenarios.ts"
 
 for (const [promise, scenario] of Object.entries(scenarios)) it(promise, scenario)
 
-const failureAt = ({ supervisor: { recorder: { failures } } }: Pick<Host, "supervisor">): string =>
+const failureAt = ({ ruleRunner: { recorder: { failures } } }: Pick<Host, "ruleRunner">): string =>
   textOf(failures.find({ key: failures.find({})[0]!.key })[0]!.recording)
 
 it("the cursor gives the state after any event, in any order, and stops where other rules fail", () => {
   const rules = { step: (notes: Notes) => [...notes, 0] }
   const host = seated(rules).tick(100)
-  const recording = readRecording(textOf(host.supervisor.recorder.recent(host.state))) as Recording
+  const recording = readRecording(textOf(host.ruleRunner.recorder.recent(host.state))) as Recording
   const cursor = new Cursor(gameWith(rules), recording)
   for (const count of [70, 3, 102, 33, 34, 1]) assert.lengthOf(cursor.at(count).state!.game as Notes, count - 1)
   const other = new Cursor(gameWith({ step: (notes: Notes) => notes.length < 40 ? [...notes, 0] : fail() }), recording)
@@ -30,7 +30,7 @@ it("a recording has the log's ticks, with and without inputs", () => {
   const host = seated({}, 2)
   const ticks = [[], [[1, 1, null], [2, 1, null]], [], [], [[1, 2, null]], [[2, 2, null]], []]
   const logged = ticks.flatMap((inputs) => host.order({ _tag: "tick", inputs }).events)
-  const { events } = readRecording(textOf(host.supervisor.recorder.recent(host.state))) as Recording
+  const { events } = readRecording(textOf(host.ruleRunner.recorder.recent(host.state))) as Recording
   assert.deepEqual(events.slice(-ticks.length), logged)
 })
 
@@ -41,7 +41,7 @@ it("an action fails again after the earlier ones of its batch, in a follower's f
   const host = seated(rules)
   const follower = new Host(gameWith(rules), host)
   const [event] = host.order({ _tag: "actions", by: 1, actions: ["a", "b", "c"] }).events
-  follower.supervisor.applier.apply(follower.state, event!, host.state.reign)
+  follower.ruleRunner.applier.apply(follower.state, event!, host.state.reign)
   for (const recording of [host, follower].map(failureAt)) {
     assert.throws(() => testRoom(gameWith(rules), { recording }), "a typo")
     const room = testRoom(gameWith({ onAction }), { recording: Buffer.from(recording) })
@@ -52,7 +52,7 @@ it("an action fails again after the earlier ones of its batch, in a follower's f
 
 it.each(["join", "view"])("a failing %s is a file", (rule) => {
   const host = seated({ [rule]: fail })
-  host.supervisor.views.shared(host.state)
+  host.ruleRunner.views.shared(host.state)
   assert.throws(() => testRoom(gameWith({ [rule]: fail }), { recording: failureAt(host) }), "a typo")
   assert.deepEqual(testRoom(gameWith(), { recording: failureAt(host) }).seats, [1])
 })

@@ -20,7 +20,7 @@ export const scenarios = {
   "a recording is bounded, and ends at the room's state": () => {
     const rules = { State: Schema.Unknown, onAction: (notes: Notes) => [Number(notes[0]) + 1 || 1] }
     const host = seated(rules)
-    const { recorder } = host.supervisor
+    const { recorder } = host.ruleRunner
     for (let move = 0; move < 300; move++) host.tick().act("move")
     const { events } = recorder.tapes.historyOf(host.state)
     assert.ok(events.length > 80 && weightOf(events) < 52 * 1024)
@@ -31,7 +31,7 @@ export const scenarios = {
     const host = seated({ onAction })
     host.state = { ...host.state, game: ["migrated"] }
     host.act("move")
-    const recording = textOf(host.supervisor.recorder.recent(host.state))
+    const recording = textOf(host.ruleRunner.recorder.recent(host.state))
     assert.deepEqual(testRoom(gameWith({ onAction }), { recording }).state, ["migrated", "move"])
   },
 
@@ -67,14 +67,14 @@ export const scenarios = {
   },
 
   "rooms that fail in the same tick do not overflow its message": () => {
-    const { state: first, supervisor } = seated({ initial: () => ["x".repeat(100_000)], step: fail })
+    const { state: first, ruleRunner } = seated({ initial: () => ["x".repeat(100_000)], step: fail })
     let states = Array.from(
       { length: 50 },
       (_, at) => ({ ...first, room: `r${at}`, lineage: [...first.lineage] }) as never as RoomState
     )
     for (let tick = 0; tick < 20; tick++) {
       const drafts = [{ _tag: "tick", inputs: [] }] as const
-      const verdicts = supervisor.judge(
+      const verdicts = ruleRunner.judge(
         states.map((state) => ({ room: state.room, state, drafts, reign: state.reign }))
       )
       assert.ok(weightOf(verdicts.map(({ events }) => events)) < bodyBytesMax / 4)
@@ -89,13 +89,13 @@ export const scenarios = {
         throw Object.assign(new Error(action), { stack: `    at ${action.split(" ")[0]}` })
       }
     })
-    const kept = () => host.supervisor.recorder.failures.find({})
+    const kept = () => host.ruleRunner.recorder.failures.find({})
     host.act("rare", "rare")
     for (let move = 0; move < 70; move++) host.act(`illegal ${move}`)
     assert.deepEqual([kept().length, kept()[0]!.message, kept()[0]!.count], [9, "Error: rare", 2])
     for (let move = 0; move < 70; move++) host.act(`line${move}`)
     assert.equal(kept().length, 64)
-    host.supervisor.recorder.failures.deleteMatch(host.state)
+    host.ruleRunner.recorder.failures.deleteMatch(host.state)
     assert.deepEqual(kept(), [])
   },
 

@@ -9,8 +9,8 @@ import { ReplayCursor } from "../../../src/core/diagnosis/replay/ReplayCursor.ts
 import { verify } from "../../../src/core/diagnosis/replay/Verify.ts"
 import { hashOf } from "../../../src/core/room/Recorded.ts"
 import { FrameWriter, readFrames } from "../../../src/core/storage/journal/Frames.ts"
+import { games, Gather } from "../../../src/entries/games.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
-import { games, Gather } from "../../../src/games/index.ts"
 import { type InputNumber, mainRoom, SeatId } from "../../../src/protocol/Ids.ts"
 import { history } from "../../../src/tools/simulation/BotMatch.ts"
 import { tallyOf, type TallyState } from "../../layers/node/mesh/tally.ts"
@@ -55,7 +55,7 @@ describe("verify", () => {
   it("accepts a real recording, which contains no secrets", () => {
     assert.isNull(verify(tally, file, { twice: true }))
     assert.notInclude(
-      JSON.stringify([replay.segments.map(({ from }) => from), [...Replay.folded(tally, replay.segments)][0]]),
+      JSON.stringify([replay.segments.map(({ from }) => from), [...Replay.applied(tally, replay.segments)][0]]),
       "1111"
     )
   })

@@ -1,7 +1,7 @@
 /** How nodes measure failover time. */
 import { assert, describe, it } from "vitest"
 import { CommittedReigns } from "../../../src/core/replication/replica/CommittedReigns.ts"
-import { Interregna } from "../../../src/core/replication/replica/Interregna.ts"
+import { Failovers } from "../../../src/core/replication/replica/Failovers.ts"
 import { type ReignChange, ReignHistory } from "../../../src/core/replication/replica/ReignHistory.ts"
 import { weigh } from "../../../src/core/replication/replica/Weighing.ts"
 import type { Clock, RoomId } from "../../../src/protocol/Ids.ts"
@@ -28,48 +28,48 @@ describe("the reign history", () => {
 describe("a failover", () => {
   const make = () => {
     const changes: Array<ReignChange> = []
-    const interregna = new Interregna((change) => changes.push(change))
-    interregna.reigned(reignOf(1), "start")
-    interregna.folded(room, reignOf(1), clock(1), 100)
-    interregna.reigned(reignOf(2, 2), "crash")
-    return { changes, interregna }
+    const failovers = new Failovers((change) => changes.push(change))
+    failovers.reigned(reignOf(1), "start")
+    failovers.applied(room, reignOf(1), clock(1), 100)
+    failovers.reigned(reignOf(2, 2), "crash")
+    return { changes, failovers }
   }
   const change: ReignChange = {
     epoch: reignOf(2).epoch,
     cause: "crash",
     from: reignOf(1),
     to: reignOf(2, 2),
-    interregnumMs: 50,
+    failoverMs: 50,
     nothingLost: true
   }
 
   it("lasts from one reign's last event to the next reign's first event that advances the clock", () => {
-    const { changes, interregna } = make()
-    interregna.folded(room, reignOf(1), clock(1), 130)
-    interregna.folded(room, reignOf(2, 2), clock(1), 140)
+    const { changes, failovers } = make()
+    failovers.applied(room, reignOf(1), clock(1), 130)
+    failovers.applied(room, reignOf(2, 2), clock(1), 140)
     assert.deepStrictEqual(changes, [])
-    assert.strictEqual(interregna.lastTickAt, 100)
-    interregna.folded(room, reignOf(2, 2), clock(2), 180)
+    assert.strictEqual(failovers.lastTickAt, 100)
+    failovers.applied(room, reignOf(2, 2), clock(2), 180)
     assert.deepStrictEqual(changes, [change])
-    assert.strictEqual(interregna.lastTickAt, 180)
-    assert.deepStrictEqual(interregna.statuses.map(({ interregnumMs }) => interregnumMs), [null, 50])
+    assert.strictEqual(failovers.lastTickAt, 180)
+    assert.deepStrictEqual(failovers.statuses.map(({ interregnumMs }) => interregnumMs), [null, 50])
   })
 
   it("is reported once, for the first room that resumes", () => {
-    const { changes, interregna } = make()
-    interregna.folded(other, reignOf(1), clock(5), 120)
-    interregna.folded(other, reignOf(2, 2), clock(6), 170)
-    interregna.folded(room, reignOf(2, 2), clock(2), 400)
-    interregna.reigned(reignOf(2, 2), "heal")
+    const { changes, failovers } = make()
+    failovers.applied(other, reignOf(1), clock(5), 120)
+    failovers.applied(other, reignOf(2, 2), clock(6), 170)
+    failovers.applied(room, reignOf(2, 2), clock(2), 400)
+    failovers.reigned(reignOf(2, 2), "heal")
     assert.deepStrictEqual(changes, [change])
   })
 
   it("counts as a loss if the clock went back or the log diverged", () => {
     const back = make()
-    back.interregna.folded(room, reignOf(2, 2), clock(0), 150)
+    back.failovers.applied(room, reignOf(2, 2), clock(0), 150)
     const parted = make()
-    parted.interregna.parted(room)
-    parted.interregna.folded(room, reignOf(2, 2), clock(9), 150)
+    parted.failovers.parted(room)
+    parted.failovers.applied(room, reignOf(2, 2), clock(9), 150)
     assert.deepStrictEqual([back, parted].map(({ changes }) => changes), [[{ ...change, nothingLost: false }], [{
       ...change,
       nothingLost: false
@@ -77,8 +77,8 @@ describe("a failover", () => {
   })
 
   it("is not reported for a reign that this node did not accept", () => {
-    const { changes, interregna } = make()
-    interregna.folded(room, reignOf(7), clock(9), 150)
+    const { changes, failovers } = make()
+    failovers.applied(room, reignOf(7), clock(9), 150)
     assert.deepStrictEqual(changes, [])
   })
 })
@@ -94,7 +94,7 @@ describe("a committed game's failover", () => {
       cause: "crash",
       from: reignOf(1),
       to: reignOf(2, 2),
-      interregnumMs: 150
+      failoverMs: 150
     })
     assert.isNull(reigns.began(reignOf(3), "handover", 300), "it was not missed")
     reigns.lost(400)

@@ -1,6 +1,6 @@
 /** The `cards` template of 0.5.0, and today's as its next version with the documented migration. */
 import { fileURLToPath } from "node:url"
-import type { ContextGame } from "../../../src/games/index.ts"
+import type { ContextGame } from "../../../src/entries/games.ts"
 import { rulesIn, template } from "../../setup/templates.ts"
 
 const at = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))

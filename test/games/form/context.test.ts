@@ -1,7 +1,7 @@
 // oxlint-disable no-sequences -- It keeps each small rule on one line.
 import { assert, describe, it } from "@effect/vitest"
 import { z } from "zod"
-import { game, move, timer } from "../../../src/games/index.ts"
+import { game, move, timer } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { Dice, payMs, peekMs, turnMs } from "./dice.ts"
 

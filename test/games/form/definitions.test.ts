@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as v from "valibot"
 import { z } from "zod"
-import { define, game, move, Schema } from "../../../src/games/index.ts"
+import { define, game, move, Schema } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 
 const base = { State: z.object({ n: z.int() }), setup: () => ({ n: 0 }) }

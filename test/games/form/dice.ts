@@ -1,6 +1,6 @@
 /** A game with a secret die for each player, and three timers: one that is shown, one for each seat, and one with an argument. */
 import { z } from "zod"
-import { game, move, moveForEveryone, timer } from "../../../src/games/index.ts"
+import { game, move, moveForEveryone, timer } from "../../../src/entries/games.ts"
 
 export const turnMs = 5_000
 export const peekMs = 1_500

@@ -1,8 +1,8 @@
 // oxlint-disable no-sequences -- It keeps each small rule on one line.
 import { assert, it } from "@effect/vitest"
 import { z } from "zod"
+import { game, move, withoutDraft } from "../../../src/entries/games.ts"
 import { changed } from "../../../src/games/form/Drafts.ts"
-import { game, move, withoutDraft } from "../../../src/games/index.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { fc } from "../../setup/chance.ts"
 

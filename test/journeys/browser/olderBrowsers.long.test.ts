@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
-import { Gather, Pong, Raftian } from "../../../src/games/index.ts"
+import { Gather, Pong, Raftian } from "../../../src/entries/games.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 import { browsing, comes, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"

@@ -53,7 +53,7 @@ describe.skipIf(findChromium() === null)("an app of the developer's own", () => 
 
   it("keeps its seat through a reload, a failover and a change of rules under the Vite plugin", async () => {
     const root = project()
-    const plugin = (await built<typeof Vite>("vite/index.js")).hostless({ game: "./game.ts" })
+    const plugin = (await built<typeof Vite>("tools/vite/index.js")).hostless({ game: "./game.ts" })
     const server = await createServer({
       root,
       plugins: [plugin],
@@ -70,7 +70,7 @@ describe.skipIf(findChromium() === null)("an app of the developer's own", () => 
     await sees(page, "seat 1 has 1.")
 
     const second = await plugin.api.start()
-    const { connect } = await built<typeof Client>("client/index.js")
+    const { connect } = await built<typeof Client>("browser/client/index.js")
     const game = { ...notebook("tick"), name: "totals" }
     const watcher = await connect({ game, url: second.url, spectate: true, WebSocket, timeoutMs: 90_000 })
     await new Promise<void>((resolve) => watcher.onView((view) => 1 in view && resolve()))
@@ -94,7 +94,7 @@ describe.skipIf(findChromium() === null)("an app of the developer's own", () => 
 
   it("outlives the node that served it, and is told about a wrong key or origin", async () => {
     const root = project()
-    const { hostless } = await built<typeof Vite>("vite/index.js")
+    const { hostless } = await built<typeof Vite>("tools/vite/index.js")
     const plugins = [hostless({ game: "./game.ts", rulesOutput: "rules/game.js" })]
     await build({ root, plugins, logLevel: "warn", esbuild: { jsx: "automatic" } })
     const start = async (name: string, ...args: ReadonlyArray<string>): Promise<[ChildProcess, string]> => {

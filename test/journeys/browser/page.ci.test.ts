@@ -6,7 +6,7 @@ import type { RoomId } from "../../../src/protocol/Ids.ts"
 import { isPackedView } from "../../../src/protocol/ViewBits.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
 import type { GatherState, GatherView } from "../../../src/showcase/games/gather/Schemas.ts"
-import { keyOf } from "../../layers/clients/sessions/screenClient.ts"
+import { keyOf } from "../../layers/clients/sessions/sessionClient.ts"
 import { slow } from "../../setup/slow.ts"
 import { browsing, comes, isDrawn, isNear, join, known, tokenOf, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -204,7 +204,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await until(page, ({ banner }) => banner?.startsWith("Lost the host. Choosing a new one…"))
     await page.keyboard.down("ArrowRight")
     await page.waitForTimeout(150)
-    fixture.game.succeed(nodes[1].peerId, { cause: "crash", nothingLost: true, interregnumMs: 18 }, nodes[0])
+    fixture.game.succeed(nodes[1].peerId, { cause: "crash", nothingLost: true, failoverMs: 18 }, nodes[0])
     await until(page, ({ banner }) => banner === "Ada went offline. Bo is now the host. Nothing was lost.")
     await page.keyboard.up("ArrowRight")
     await until(page, ({ inputs }) => inputs?.waiting === 0)
@@ -214,7 +214,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.isTrue(shown.gamesWon > 2 || shown.score >= 3)
     await page.locator(".host-line").getByText("Bo is the host").waitFor()
     assert.deepStrictEqual(await known(page, ({ counters }) => counters.regressions), 0)
-    fixture.game.succeed(nodes[2].peerId, { cause: "handover", nothingLost: true, interregnumMs: 0 }, nodes[1])
+    fixture.game.succeed(nodes[2].peerId, { cause: "handover", nothingLost: true, failoverMs: 0 }, nodes[1])
     await until(page, ({ banner }) => banner === "This machine took over as host without interruption.")
     fixture.game.lose("main" as RoomId, { ticks: 150, scores: [{ name: "Cleo", before: 3, after: 1 }] })
     await until(page, ({ banner }) => banner?.includes("continues from another node's state"))

@@ -1,13 +1,13 @@
 /** Every state of the built-in page, and the screens that it must fit. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert } from "vitest"
-import { english } from "../../../src/browser/web/page/words/English.ts"
 import * as Match from "../../../src/core/room/Match.ts"
-import { Pong, Raftian } from "../../../src/games/index.ts"
+import { Pong, Raftian } from "../../../src/entries/games.ts"
 import { gatherRules } from "../../../src/showcase/games/gather/Field.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
 import type { GatherState } from "../../../src/showcase/games/gather/Schemas.ts"
 import type { PongState } from "../../../src/showcase/games/pong/Schemas.ts"
+import { english } from "../../../src/showcase/page/words/English.ts"
 import { type Browsing, isDrawn, join, tokenOf, until } from "./browsing.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
 
@@ -106,7 +106,7 @@ const states: { readonly [name: string]: State } = {
     bots: 4,
     reach: async ({ game }, page) => {
       game.interrupt()
-      game.succeed(nodes[1].peerId, { cause: "crash", nothingLost: true, interregnumMs: 18 }, nodes[0])
+      game.succeed(nodes[1].peerId, { cause: "crash", nothingLost: true, failoverMs: 18 }, nodes[0])
       await seen(/Nothing was lost/)(page)
     }
   },

@@ -1,7 +1,7 @@
 /** Raftian in a real browser, on a real gateway, over an in-memory game that commits every input at once. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
-import { Raftian, type RaftianState, type RaftianView } from "../../../src/games/index.ts"
+import { Raftian, type RaftianState, type RaftianView } from "../../../src/entries/games.ts"
 import { attack, commit, fell } from "../../showcase/games/raftianScenes.ts"
 import { browsing, isDrawn, join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -85,7 +85,7 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     await page.keyboard.press("Digit3")
     await page.waitForTimeout(300)
     assert.strictEqual(state(fixture).cities[3]!.hp, 100)
-    fixture.game.succeed(nodes[1].peerId, { cause: "crash", nothingLost: true, interregnumMs: 700 }, nodes[0])
+    fixture.game.succeed(nodes[1].peerId, { cause: "crash", nothingLost: true, failoverMs: 700 }, nodes[0])
     await hp(page, 3, 70)
     await page.waitForTimeout(300)
     assert.strictEqual(room(fixture).seats.get(seat)!.lastInput, 1)

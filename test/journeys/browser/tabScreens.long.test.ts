@@ -6,8 +6,8 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { english } from "../../../src/browser/web/page/words/English.ts"
 import * as Invitation from "../../../src/protocol/Invitation.ts"
+import { english } from "../../../src/showcase/page/words/English.ts"
 import { root } from "../process/commands.ts"
 import { eventually, temporaryDirectory } from "../process/nodes.ts"
 import { barriers } from "./axe.ts"
@@ -89,7 +89,7 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
   test("an app gets a notice when a player cannot connect, and the routes in its invitation", async () => {
     const app = temporaryDirectory()
     const contents = `import { connect } from "./src/browser/client/index.ts"
-      import { Gather } from "./src/games/index.ts"
+      import { Gather } from "./src/entries/games.ts"
       connect({ game: Gather })`
     await build({ stdin: { contents, resolveDir: root }, outfile: join(app, "app.js"), bundle: true, format: "esm" })
     writeFileSync(join(app, "index.html"), `<!doctype html><script type="module" src="app.js"></script>`)

@@ -2,7 +2,7 @@
 import { Effect, Random } from "effect"
 import { assert, test } from "vitest"
 import { WebSocket } from "ws"
-import { sessionOf } from "../../layers/clients/sessions/screenClient.ts"
+import { sessionOf } from "../../layers/clients/sessions/sessionClient.ts"
 import { sendBursts } from "../../layers/host/actions/bursts.ts"
 import type { Dial } from "../../matrix/effects.ts"
 import { testSeed } from "../../setup/chance.ts"

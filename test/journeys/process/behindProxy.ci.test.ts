@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict"
 import { onTestFinished, test } from "vitest"
-import { keyOf } from "../../layers/clients/sessions/screenClient.ts"
+import { keyOf } from "../../layers/clients/sessions/sessionClient.ts"
 import * as Proxy from "../browser/fixture/proxy.ts"
 import { Lan } from "./nodes.ts"
 import { dialler, letIn, thirtyPlay } from "./pupils.ts"

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto"
 import * as Net from "node:net"
 import { shapeHash } from "../../../src/core/data/Shape.ts"
-import { sealed } from "../../../src/layers/network/health/BeatIntake.ts"
+import { sealed } from "../../../src/layers/network/health/HeartbeatIntake.ts"
 import { Handshake } from "../../../src/layers/network/links/LinkProtocol.ts"
 import { decodeMessage } from "../../../src/layers/network/links/LinkProtocol.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict"
 import { onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
-import { sessionOf } from "../../layers/clients/sessions/screenClient.ts"
+import { sessionOf } from "../../layers/clients/sessions/sessionClient.ts"
 import { LightScreen } from "./lightScreen.ts"
 import { eventually, Lan } from "./nodes.ts"
 

@@ -79,7 +79,7 @@ test("simulate warns of a move that is never accepted, in a game with a bot too"
   const { code, stdout } = await run([...simulate, file])
   assert.equal(code, 0)
   assert.match(stdout, /Warning: the move "buy" was never accepted in \d+ tries. The usual reason: Sold out\./)
-  assert.doesNotMatch(stdout, /promise|organ/)
+  assert.doesNotMatch(stdout, /promise/)
 })
 
 test("a generated move that throws fails a game with a bot only on request", async () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict"
 import { onTestFinished } from "vitest"
 import { WebSocket } from "ws"
-import { keyOf } from "../../layers/clients/sessions/screenClient.ts"
+import { keyOf } from "../../layers/clients/sessions/sessionClient.ts"
 import { LightScreen } from "./lightScreen.ts"
 import { eventually, type Lan } from "./nodes.ts"
 

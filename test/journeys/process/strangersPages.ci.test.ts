@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { createSocket } from "node:dgram"
 import { onTestFinished, test } from "vitest"
-import { ScreenClient } from "../../layers/clients/sessions/screenClient.ts"
+import { ScreenClient } from "../../layers/clients/sessions/sessionClient.ts"
 import * as Garbage from "./garbage.ts"
 import { eventually, Lan } from "./nodes.ts"
 

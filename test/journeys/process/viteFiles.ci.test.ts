@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { build } from "vite"
 import { expect, test } from "vitest"
-import { hostless } from "../../../dist/vite/index.js"
+import { hostless } from "../../../dist/tools/vite/index.js"
 import { devProject, rules } from "./devProject.ts"
 import { eventually, Lan, temporaryDirectory } from "./nodes.ts"
 

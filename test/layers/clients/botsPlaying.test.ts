@@ -1,6 +1,6 @@
 import { Effect, Logger, LogLevel, Stream, TestClock, TestContext } from "effect"
 import { assert, it } from "vitest"
-import { Pong } from "../../../src/games/index.ts"
+import { Pong } from "../../../src/entries/games.ts"
 import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { GameClient, SeatError } from "../../../src/services/clients/GameClient.ts"

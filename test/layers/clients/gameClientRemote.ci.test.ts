@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, ExecutionStrategy, Exit, Fiber, Layer, Scope, Stream } from "effect"
 import * as GameClientRemote from "../../../src/layers/clients/GameClientRemote.ts"
 import * as ClientGatewayUdp from "../../../src/layers/clients/sessions/ClientGatewayUdp.ts"
-import * as ScreensServed from "../../../src/layers/clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsServed.ts"
 import * as ServerListUdp from "../../../src/layers/network/discovery/ServerListUdp.ts"
 import type { Datagrams } from "../../../src/layers/network/udp/Datagrams.ts"
 import * as DatagramsDgram from "../../../src/layers/network/udp/DatagramsDgram.ts"
@@ -40,7 +40,7 @@ const serve = Effect.fnUntraced(function*(game: MemoryGame, address: string) {
   const context = yield* Layer.buildWithScope(
     ClientGatewayUdp.layer.pipe(
       Layer.provide(ClientGatewayUdp.endpointLayerOn(Effect.orDie(endpoint))),
-      Layer.provide(ScreensServed.layer),
+      Layer.provide(SessionsServed.layer),
       Layer.provide(game.layer),
       Layer.provide(Rejections.layer),
       Layer.orDie
@@ -201,7 +201,7 @@ describe("GameClientRemote", () => {
       yield* Effect.forkScoped(Stream.runForEach(client.notices, (one) => Effect.sync(() => void notices.push(one))))
       yield* watched(client, "garden" as RoomId)
       yield* Effect.sleep(50)
-      game.succeed(peer(2), { cause: "crash", nothingLost: true, interregnumMs: 18 }, game.nodes[0]!)
+      game.succeed(peer(2), { cause: "crash", nothingLost: true, failoverMs: 18 }, game.nodes[0]!)
       yield* eventually(() => notices.length === 1)
       const cluster = yield* Stream.runHead(Stream.filter(client.cluster, ({ host }) => host?.name === "S2"))
       assert.isTrue(cluster._tag === "Some")

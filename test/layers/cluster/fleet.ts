@@ -11,7 +11,7 @@ import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { type PeerId, RoomId } from "../../../src/protocol/Ids.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
-import { Organs } from "../../../src/services/node/Organs.ts"
+import { Supervisor } from "../../../src/services/node/Supervisor.ts"
 import { tallyOf } from "../node/mesh/tally.ts"
 
 export const game = tallyOf({ tickRate: 10 })
@@ -45,7 +45,7 @@ export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf) {
       const end = Scope.close(scope, Exit.void)
       // A runner with a dead supervised fiber stops without handing over.
       const broken = Logger.withMinimumLogLevel(
-        Context.get(services, Organs).ended("the test", Cause.die("killed")),
+        Context.get(services, Supervisor).ended("the test", Cause.die("killed")),
         LogLevel.None
       )
       const kill = Effect.all([lan.crash(peerId), broken, end])

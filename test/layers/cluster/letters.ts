@@ -1,7 +1,7 @@
 /** A word game with one move a day, in versions whose states differ. Each player's points are counted by name. */
 // oxlint-disable typescript/no-explicit-any -- each version of the game has another state
 import { Effect, Fiber, Schema, Stream } from "effect"
-import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/games/index.ts"
+import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/entries/games.ts"
 import { RoomId, SeatToken } from "../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
 

@@ -2,7 +2,7 @@
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
 import * as Room from "../../../src/core/room/Room.ts"
-import type { AnyGame } from "../../../src/games/index.ts"
+import type { AnyGame } from "../../../src/entries/games.ts"
 import { restore, snapshotRow } from "../../../src/layers/cluster/runner/RoomJournal.ts"
 import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
@@ -124,7 +124,13 @@ it(
 
 it("only a room without any rows counts as absent", () => {
   const opened = Room.numbered({ _tag: "opened", room: RoomId.make("north"), seed: 1 }, null)
-  const state = Room.fold(good, null, opened, { epoch: 1 as never, host: peerIdOf(0) }, () => {}) as Room.RoomState
+  const state = Room.applyUntried(
+    good,
+    null,
+    opened,
+    { epoch: 1 as never, host: peerIdOf(0) },
+    () => {}
+  ) as Room.RoomState
   const snapshot = snapshotRow(good, 0, state.reign.epoch, state)
   const damagedEvents = { ...snapshot, isSnapshot: false, bytes: Uint8Array.of(255) }
   const journals = [[], [snapshot], [{ ...snapshot, bytes: snapshot.bytes.slice(0, -1) }], [damagedEvents], [

@@ -1,7 +1,7 @@
 /** On runners, a room that fails, is invalid or is very large affects no other, and is never taken for absent. */
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
-import { emit } from "../../../src/games/index.ts"
+import { emit } from "../../../src/entries/games.ts"
 import { groupOf, shardOf } from "../../../src/layers/cluster/Ring.ts"
 import { restore } from "../../../src/layers/cluster/runner/RoomJournal.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"

@@ -12,7 +12,7 @@ import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import { Replica } from "../../../src/services/host/Replica.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { labelled } from "../../../src/services/node/NodeLabels.ts"
-import { Organs } from "../../../src/services/node/Organs.ts"
+import { Supervisor } from "../../../src/services/node/Supervisor.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { tallyOf } from "../node/mesh/tally.ts"
 
@@ -21,12 +21,12 @@ const nodeOn = (lan: VirtualLan.VirtualLan, rank: number, name: string) =>
   Engine.layer.pipe(
     Layer.provideMerge(labelled(lan.links)),
     Layer.provideMerge(lan.discovery),
-    Layer.provideMerge(lan.beats),
+    Layer.provideMerge(lan.heartbeats),
     Layer.provideMerge(MessageQueuesBounded.layer),
     Layer.provideMerge(NodeIdentityFixed.layer({ peerId: peerIdOf(rank), name })),
     Layer.provideMerge(ClusterConfig.layer({ cluster: "seen" })),
     Layer.provideMerge(CurrentGame.layer(tallyOf())),
-    Layer.provideMerge(Layer.fresh(Organs.layer))
+    Layer.provideMerge(Layer.fresh(Supervisor.layer))
   )
 
 describe("an operator", () => {

@@ -1,11 +1,10 @@
 /** A tab's node on a virtual LAN, with its browser's storage in memory. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
 import { assert, describe, it } from "vitest"
-import { noFacts } from "../../../src/browser/worker/Serving.ts"
 import { connectMs } from "../../../src/core/tab/Joining.ts"
 import { tabSettings } from "../../../src/core/tab/Settings.ts"
+import { Gather, Raftian } from "../../../src/entries/games.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
-import { Gather, Raftian } from "../../../src/games/index.ts"
 import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import * as MeetingOver from "../../../src/layers/network/webrtc/MeetingOver.ts"
 import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
@@ -17,7 +16,7 @@ import * as StoredIdentity from "../../../src/layers/tab/StoredIdentity.ts"
 import * as TabEngines from "../../../src/layers/tab/TabEngines.ts"
 import * as TabNode from "../../../src/layers/tab/TabNode.ts"
 import { TabRole } from "../../../src/layers/tab/TabRole.ts"
-import type { TabState } from "../../../src/protocol/Beat.ts"
+import type { TabState } from "../../../src/protocol/Heartbeat.ts"
 import { type Epoch, GroupId, mainRoom, type SeatToken } from "../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
 import { RaftStorage } from "../../../src/services/consensus/RaftStorage.ts"
@@ -26,6 +25,7 @@ import { Replica } from "../../../src/services/host/Replica.ts"
 import { NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
 import { TabPresence } from "../../../src/services/tab/TabPresence.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
+import { noFacts } from "../../../src/worker/Serving.ts"
 import { slow } from "../../setup/slow.ts"
 import { conformance } from "../consensus/raft/storageConformance.ts"
 import { invitation } from "../network/private/nodes.ts"
@@ -38,7 +38,7 @@ const openTab = Effect.fnUntraced(function*(
   const tab = { state: "visible" as TabState, isOpen: true, migrationFailure: null as string | null | undefined }
   const transport = Layer.provideMerge(
     lan.links,
-    Layer.mergeAll(lan.discovery, lan.beats, MeetingOver.layer(() => () => {}), MessageQueuesBounded.layer)
+    Layer.mergeAll(lan.discovery, lan.heartbeats, MeetingOver.layer(() => () => {}), MessageQueuesBounded.layer)
   )
   // A closed tab saves nothing more.
   const guarded: Store.Store = { ...store, write: (...all) => tab.isOpen ? store.write(...all) : Effect.void }

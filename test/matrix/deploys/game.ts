@@ -1,7 +1,7 @@
 /** Editions of the ledger's game. Each signs the moves that it applies, so no two of them reach the same state. */
 import { Schema } from "effect"
 import { withSource } from "../../../src/core/host/faults/Revision.ts"
-import type { AnyGame } from "../../../src/games/index.ts"
+import type { AnyGame } from "../../../src/entries/games.ts"
 import { type Action, type Rules, rulesFor, State } from "../ledger/game.ts"
 import type { Mode } from "../modes.ts"
 

@@ -3,7 +3,7 @@ import { Context, Effect, Exit, Layer, Scope } from "effect"
 import { connectIn } from "../../../src/browser/client/connect.ts"
 import type { Endpoint } from "../../../src/browser/client/index.ts"
 import * as ClientGatewayUdp from "../../../src/layers/clients/sessions/ClientGatewayUdp.ts"
-import * as ScreensServed from "../../../src/layers/clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsServed.ts"
 import * as ServerFile from "../../../src/layers/host/backend/ServerFile.ts"
 import * as BackupRoutes from "../../../src/layers/http/rooms/BackupRoutes.ts"
 import * as RoomsOverPort from "../../../src/layers/http/rooms/RoomsOverPort.ts"
@@ -12,12 +12,12 @@ import * as VirtualClients from "../../../src/layers/node/virtual/VirtualClients
 import type { VirtualLan } from "../../../src/layers/node/virtual/VirtualLan.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
-import { type RoomsClient, RoomsFailure } from "../../../src/server/RoomsClient.ts"
+import { type RoomsClient, RoomsFailure } from "../../../src/services/backend/RoomsClient.ts"
 import { Capacity, ofPlayer } from "../../../src/services/clients/Capacity.ts"
 import { Rejections } from "../../../src/services/clients/Rejections.ts"
 import { Rooms } from "../../../src/services/clients/Rooms.ts"
 import type { RoomsError } from "../../../src/services/clients/RoomsError.ts"
-import { Screens } from "../../../src/services/clients/Screens.ts"
+import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import { promise, Thread, type World } from "../../layers/tab/evenings/World.ts"
@@ -109,7 +109,7 @@ export class Processes {
     this.applyCuts()
     const engine = Layer.provideMerge(RoomsOverPort.layer, layerOf(thread))
     const whole = servesClients
-      ? Layer.provideMerge(ScreensServed.layer, Layer.provideMerge(engine, Rejections.layer))
+      ? Layer.provideMerge(SessionsServed.layer, Layer.provideMerge(engine, Rejections.layer))
       : engine
     const port = Layer.provide(VirtualClients.portLayer(this.lan), NodeIdentityFixed.layer({ peerId }))
     const withPort = program.hasClientPort && servesClients
@@ -154,7 +154,7 @@ export class Processes {
 
   readonly listening: Servers["listening"] = (node) => {
     const process = this.running.get(node)
-    return process?.services == null ? null : { ...process, screens: this.service(node, Screens) }
+    return process?.services == null ? null : { ...process, screens: this.service(node, Sessions) }
   }
 
   private endpoint(player: string, address: string, node: string): Endpoint {

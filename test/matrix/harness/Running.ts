@@ -1,10 +1,10 @@
 /** A running game: everything that a story can do to its nodes, its network and its players' pages. */
 import type { Context } from "effect"
 import type { ClientError, Room } from "../../../src/browser/client/index.ts"
-import type { AnyGame } from "../../../src/games/index.ts"
+import type { AnyGame } from "../../../src/entries/games.ts"
 import type { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemory.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
-import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
+import type { RoomsClient } from "../../../src/services/backend/RoomsClient.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { promise, type World } from "../../layers/tab/evenings/World.ts"
 import type { Operation } from "../ledger/History.ts"

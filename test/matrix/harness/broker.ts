@@ -40,7 +40,7 @@ export const brokerIn = (world: World, cuts: Cuts) => {
       ...lan,
       links: Layer.orDie(Layer.provide(PeerLinksBroker.layer({ address }), broker)) as VirtualLan["links"],
       discovery: Layer.orDie(Layer.provide(DiscoveryBroker.layer({ address }), broker)) as VirtualLan["discovery"],
-      beats: BeatChannelNone.layer
+      heartbeats: BeatChannelNone.layer
     }
   }
 }

@@ -1,11 +1,11 @@
 /** A client's WebSocket to one node. Like TCP, it stalls during a cut and is reset when the process ends. */
 import type { Endpoint } from "../../../src/browser/client/index.ts"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
-import type { Screens } from "../../../src/services/clients/Screens.ts"
+import type { Sessions } from "../../../src/services/clients/Sessions.ts"
 import type { Thread, World } from "../../layers/tab/evenings/World.ts"
 
 export interface Server {
-  readonly screens: Screens["Type"]
+  readonly screens: Sessions["Type"]
   readonly thread: Thread
   readonly onExit: Set<() => void>
 }

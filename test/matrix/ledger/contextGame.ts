@@ -3,7 +3,7 @@
  * one of them loses a part of the context.
  */
 import { z } from "zod"
-import { type AnyGame, type Context, game, moveForEveryone, timer } from "../../../src/games/index.ts"
+import { type AnyGame, type Context, game, moveForEveryone, timer } from "../../../src/entries/games.ts"
 import type { Mode } from "../modes.ts"
 
 const Names = z.array(z.string())

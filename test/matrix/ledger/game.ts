@@ -1,6 +1,6 @@
 /** The ledger's game lists its moves and the deadlines that have fired. Each of them emits its name as an effect. */
 import { Schema } from "effect"
-import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/games/index.ts"
+import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/entries/games.ts"
 import type { Mode } from "../modes.ts"
 import { contextRulesFor } from "./contextGame.ts"
 

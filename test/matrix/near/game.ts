@@ -1,5 +1,5 @@
 /** A world whose objects stay in their lanes, so that a drawn position between two lanes is a glide. */
-import { define, Schema, Spatial } from "../../../src/games/index.ts"
+import { define, Schema, Spatial } from "../../../src/entries/games.ts"
 
 export const sight = 100
 export const speed = 4

@@ -1,7 +1,7 @@
 /** Only the compiler reads this: the private view's type reaches `trackPrivate`, frames, hooks and scenes. */
 import { connect } from "../../../src/browser/client/index.ts"
 import { useFrame } from "../../../src/browser/react/index.ts"
-import { defineScene } from "../../../src/browser/web/Scene.ts"
+import { defineScene } from "../../../src/browser/scene/Scene.ts"
 import { lanes } from "./game.ts"
 
 // @ts-expect-error A thing has no z.

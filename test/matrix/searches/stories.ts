@@ -1,7 +1,7 @@
 /** Stories about players who wait for a quick match. */
 import assert from "node:assert/strict"
 import type { Room } from "../../../src/browser/client/index.ts"
-import type { AnyGame } from "../../../src/games/index.ts"
+import type { AnyGame } from "../../../src/entries/games.ts"
 import { market, shop } from "../../layers/host/backend/shop.ts"
 import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Play } from "../../mutation/Mutant.ts"

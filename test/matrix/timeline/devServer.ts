@@ -1,7 +1,7 @@
 /** Dev nodes in virtual time, with the inspector's calls and a way to edit their rules. */
 import { Effect, Layer } from "effect"
 import { withSource } from "../../../src/core/host/faults/Revision.ts"
-import type { AnyGame } from "../../../src/games/index.ts"
+import type { AnyGame } from "../../../src/entries/games.ts"
 import { wrapRules } from "../../../src/games/Mutations.ts"
 import { DevRooms } from "../../../src/layers/http/inspection/DevRooms.ts"
 import * as InspectorCalls from "../../../src/layers/http/inspection/InspectorCalls.ts"

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import type { Room } from "../../../src/browser/client/index.ts"
-import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/games/index.ts"
+import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/entries/games.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { devStory } from "./devServer.ts"
 

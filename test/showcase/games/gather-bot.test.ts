@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import { Gather, type GatherInput, type GatherState } from "../../../src/games/index.ts"
+import { Gather, type GatherInput, type GatherState } from "../../../src/entries/games.ts"
 import { botsPlay } from "../../games/bots.ts"
 import { slow } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"

@@ -2,7 +2,7 @@ import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as Random from "../../../src/core/data/Random.ts"
-import { Gather, type GatherInput, gatherRules, type GatherState } from "../../../src/games/index.ts"
+import { Gather, type GatherInput, gatherRules, type GatherState } from "../../../src/entries/games.ts"
 import { fc } from "../../setup/chance.ts"
 import {
   beforeWin,

@@ -8,7 +8,7 @@ import {
   type GatherScore,
   type GatherState,
   type SeatInput
-} from "../../../src/games/index.ts"
+} from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { fc } from "../../setup/chance.ts"
 

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import { Pong, type PongInput, type PongState } from "../../../src/games/index.ts"
+import { Pong, type PongInput, type PongState } from "../../../src/entries/games.ts"
 import { slow } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"
 import { begun, input, playBots, scene, seatOf, type Seats } from "./pongScenes.ts"

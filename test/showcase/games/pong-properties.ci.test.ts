@@ -2,7 +2,7 @@ import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as StateHash from "../../../src/core/data/StateHash.ts"
-import { Pong, type PongState } from "../../../src/games/index.ts"
+import { Pong, type PongState } from "../../../src/entries/games.ts"
 import { fly, speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import {
   approachTo,

@@ -2,7 +2,7 @@ import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as Delta from "../../../src/core/data/Delta.ts"
-import { games, Pong, PongOptions, type PongState } from "../../../src/games/index.ts"
+import { games, Pong, PongOptions, type PongState } from "../../../src/entries/games.ts"
 import { speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import { begun, input, profile, scene, seatOf, speedOf, steps } from "./pongScenes.ts"
 

@@ -2,8 +2,8 @@
 import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { gameShape } from "../../../src/core/data/Shape.ts"
+import { Pong, type PongState } from "../../../src/entries/games.ts"
 import { define } from "../../../src/games/Game.ts"
-import { Pong, type PongState } from "../../../src/games/index.ts"
 import * as RoomSet from "../../../src/programs/rules/RoomSet.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 

@@ -6,7 +6,7 @@ import {
   type PongPaddle,
   type PongState,
   type SeatInput
-} from "../../../src/games/index.ts"
+} from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import { boardOf, guardsOf, rangeOf, type Side, sides } from "../../../src/showcase/games/pong/Board.ts"

@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Random from "../../../src/core/data/Random.ts"
-import { Raftian, type RaftianInput, type RaftianState } from "../../../src/games/index.ts"
+import { Raftian, type RaftianInput, type RaftianState } from "../../../src/entries/games.ts"
 import { isInGame } from "../../../src/showcase/games/raftian/Schemas.ts"
 import { botsPlay } from "../../games/bots.ts"
 import { attack, commit, fell, joined, seatOf } from "./raftianScenes.ts"

@@ -1,7 +1,7 @@
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import { games, Raftian, raftianPlaces, raftianRules, tickGames } from "../../../src/games/index.ts"
+import { games, Raftian, raftianPlaces, raftianRules, tickGames } from "../../../src/entries/games.ts"
 import { again, attack, commit, fell, hpOf, joined, profileOf, seatOf, since } from "./raftianScenes.ts"
 
 describe("Raftian", () => {

@@ -5,7 +5,7 @@ import {
   type RaftianInput,
   type RaftianState,
   type SeatInput
-} from "../../../src/games/index.ts"
+} from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { fc } from "../../setup/chance.ts"
 

@@ -1,14 +1,14 @@
 /** The debug panel's translations cover its own texts and those of a real failover. */
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
-import { translatorOf } from "../../../src/browser/web/page/debug/translate.ts"
 import { describeTiming, descriptions } from "../../../src/core/diagnosis/trace/Words.ts"
+import { translatorOf } from "../../../src/showcase/page/debug/translate.ts"
 import { played, scenarioOf } from "./probes.ts"
 
 const literals = ["page/debug/DebugPanel", "page/debug/LiveDiagram", "diagram/Story", "diagram/DiagramView"].flatMap((
   file
 ) =>
-  readFileSync(`src/browser/web/${file}.tsx`, "utf8").match(/translate\([^)]*\)/g)!.flatMap((call) =>
+  readFileSync(`src/showcase/${file}.tsx`, "utf8").match(/translate\([^)]*\)/g)!.flatMap((call) =>
     call.match(/(?<=[(?:] ?\s*")[A-Z][^"]+/g) ?? []
   )
 )

@@ -1,7 +1,7 @@
 /** Whatever a guided step or its answer quotes as code must be on the screen at that step. */
 import { assert, test } from "vitest"
-import { Diagram } from "../../../src/browser/web/diagram/Diagram.ts"
-import { palettes } from "../../../src/browser/web/diagram/Palette.ts"
+import { Diagram } from "../../../src/showcase/diagram/Diagram.ts"
+import { palettes } from "../../../src/showcase/diagram/Palette.ts"
 import { cardsAt } from "../../../src/showcase/lab/Cards.ts"
 import type { Scenario } from "../../../src/showcase/lab/Scenario.ts"
 import type { Tape } from "../../../src/showcase/lab/Tape.ts"

@@ -1,6 +1,6 @@
 /** A node and a copy of its directory each give one side of a split a majority. Afterwards the cluster must be one again. */
 import { assert, describe, it } from "vitest"
-import { Gather, Raftian } from "../../../src/games/index.ts"
+import { Gather, Raftian } from "../../../src/entries/games.ts"
 import type { Script } from "../../../src/tools/simulation/faults/Script.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
 import { A, at, B, C, E } from "./mutants/scenario.ts"

@@ -34,7 +34,7 @@ const details: { readonly [Kind in FaultKind]: Omit<Extract<Fault, { readonly ki
   "clog-reign": { forMs },
   "disk": { slot: C, forMs },
   "full-disk": { slot: C, forMs },
-  "organ": { slot: C, which: 0.5, downMs },
+  "failed-task": { slot: C, which: 0.5, downMs },
   "lies": { slot: C, forMs },
   "rules": {},
   "clock-step": { slot: C, stepMs: -5_000 },

@@ -41,7 +41,7 @@ interface Finding {
 export const later: ReadonlySet<FaultKind> = new Set([
   "blocked",
   "full-disk",
-  "organ",
+  "failed-task",
   "lies",
   "rules",
   "starved",
@@ -349,7 +349,7 @@ export const findings: ReadonlyArray<Finding> = [
     ],
     seed: 610041n,
     seconds: 60,
-    knew: ["full-disk", "organ", "lies", "rules"],
+    knew: ["full-disk", "failed-task", "lies", "rules"],
     mode: "liveness",
     quorum: false
   },
@@ -363,7 +363,7 @@ export const findings: ReadonlyArray<Finding> = [
     ],
     seed: 7710013n,
     seconds: 20,
-    knew: ["blocked", "full-disk", "organ", "lies", "rules", "starved", "narrow", "sparse"],
+    knew: ["blocked", "full-disk", "failed-task", "lies", "rules", "starved", "narrow", "sparse"],
     mode: "liveness",
     quorum: false,
     cluster: true,
@@ -380,7 +380,7 @@ export const findings: ReadonlyArray<Finding> = [
     ],
     seed: 310114n,
     seconds: 60,
-    knew: ["blocked", "full-disk", "organ", "lies", "rules", "starved", "narrow", "sparse", "readdress"],
+    knew: ["blocked", "full-disk", "failed-task", "lies", "rules", "starved", "narrow", "sparse", "readdress"],
     mode: "liveness",
     quorum: false
   },

@@ -1,7 +1,7 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { z } from "zod"
-import { game } from "../../../src/games/index.ts"
+import { game } from "../../../src/entries/games.ts"
 import { handlerOf } from "../../../src/tools/simulation/SimulatedBackend.ts"
 
 it.live("the simulated backend answers with values of a foreign schema", () =>

@@ -55,7 +55,7 @@ const afterLongPlay = () => {
       oracle.played(client, null, 0, { _tag: "input", seat, number, input })
       hashes[number] = chainInput(hashes[number - 1]!, number, applied)
       const seats = [{ seat, profile: { name: "P1.1-0" }, lastInput: number, inputHash: hashes[number] }]
-      oracle.folded(knownOf(1, {}), { seed, seats } as unknown as RoomState)
+      oracle.applied(knownOf(1, {}), { seed, seats } as unknown as RoomState)
     }
   }
   play(1, [1, 400], "left")

@@ -1,6 +1,6 @@
 /** Scripted runs that strain the majority protocol, with both of the options that select it. */
 import { assert, describe, it, onTestFinished, vi } from "vitest"
-import { Gather } from "../../../src/games/index.ts"
+import { Gather } from "../../../src/entries/games.ts"
 import type { Script } from "../../../src/tools/simulation/faults/Script.ts"
 import { UndoneOracle } from "../../../src/tools/simulation/oracles/Undone.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"

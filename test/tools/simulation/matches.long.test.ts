@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { Pong } from "../../../src/games/index.ts"
+import { Pong } from "../../../src/entries/games.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
 import { settings } from "./settings.ts"
 

@@ -6,8 +6,8 @@ import { Disturbances } from "../../../src/tools/simulation/faults/Disturbances.
 import { ClientOracle } from "../../../src/tools/simulation/oracles/Clients.ts"
 import { keyOf } from "../../../src/tools/simulation/oracles/Known.ts"
 import { LogOracle } from "../../../src/tools/simulation/oracles/Logs.ts"
+import { RouteOracle } from "../../../src/tools/simulation/oracles/Routes.ts"
 import { ThinClientOracle } from "../../../src/tools/simulation/oracles/ThinClients.ts"
-import { WayOracle } from "../../../src/tools/simulation/oracles/Ways.ts"
 import type { World } from "../../../src/tools/simulation/oracles/World.ts"
 import type { SimulatedPlayer } from "../../../src/tools/simulation/SimulatedPlayer.ts"
 import { reignOf } from "../../core/logs.ts"
@@ -48,7 +48,7 @@ describe("an event after an offer", () => {
       const standing = standingIn(role, role === "host" ? first : second)
       const known = knownOf(1, { standing, state: offeredAt }, { offeredAt })
       const { broken, world } = worldOf([known])
-      new LogOracle(world).folded(known, { ...stateAfter(...ticks(1)), ended })
+      new LogOracle(world).applied(known, { ...stateAfter(...ticks(1)), ended })
       return broken
     }
     assert.isEmpty(applies("peer", true))
@@ -129,7 +129,7 @@ describe("a host that was replaced during a pause", () => {
     disturbances.happen("cables")
     const { at, broken, world } = worldOf([host, peer], { disturbances })
     nowMs = at.ms
-    new LogOracle(world).folded(host, stateAfter(...ticks(2)))
+    new LogOracle(world).applied(host, stateAfter(...ticks(2)))
     return broken
   }
 
@@ -149,7 +149,7 @@ it("a committed log may go back only on a node that has begun another group's lo
     const state = stateAfter(...ticks(5))
     const known = knownOf(1, { standing: standingIn("peer", first), state, shown: state, wasEmpty })
     const { broken, world } = worldOf([known], { quorum: true, isCommitted })
-    new LogOracle(world).folded(known, stateAfter(...ticks(2)))
+    new LogOracle(world).applied(known, stateAfter(...ticks(2)))
     return broken
   }
   assert.isEmpty(goesBack(true))
@@ -164,7 +164,7 @@ it("a node that has waited for its majority must play in time after a recovery, 
     cables: () => ({ lateMs: 0, roundTripMs: 0, unjammedForMs: Infinity, isWhole: () => true }),
     disturbances: { calmMs: () => Infinity, steadyMs: () => Infinity }
   } as unknown as Partial<World>)
-  const oracle = new WayOracle(world)
+  const oracle = new RouteOracle(world)
   const pass = (seconds: number) => {
     for (let i = 0; i < seconds; i++) {
       host.state = { ...stateAfter(), clock: at.ms += 1_000 }

@@ -1,6 +1,6 @@
 /** Runs the seeds with which the simulator found bugs. `findings.test.ts` guards their scripted tests. */
 import { assert, describe, it } from "vitest"
-import { Gather, Pong, Raftian } from "../../../src/games/index.ts"
+import { Gather, Pong, Raftian } from "../../../src/entries/games.ts"
 import { faultKinds } from "../../../src/tools/simulation/faults/Fault.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
 import { findings, later, latest } from "./findings.ts"

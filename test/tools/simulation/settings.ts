@@ -1,4 +1,4 @@
-import { Gather } from "../../../src/games/index.ts"
+import { Gather } from "../../../src/entries/games.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
 
 /** Three nodes that play Gather for ten seconds. */

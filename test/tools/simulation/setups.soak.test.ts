@@ -1,6 +1,6 @@
 /** Every way to run a cluster keeps its promises under random faults. */
 import { assert, it } from "vitest"
-import { Gather, Pong, Raftian } from "../../../src/games/index.ts"
+import { Gather, Pong, Raftian } from "../../../src/entries/games.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
 import { testSeed } from "../../setup/chance.ts"
 import { settings } from "./settings.ts"

@@ -1,6 +1,6 @@
 /** Hand-made nodes, logs and worlds, for testing an oracle without running a cluster. */
 import * as Room from "../../../src/core/room/Room.ts"
-import { Gather } from "../../../src/games/index.ts"
+import { Gather } from "../../../src/entries/games.ts"
 import type { Seq } from "../../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../../src/protocol/Reign.ts"
 import type { Standing } from "../../../src/services/Election.ts"

@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import { Cursor } from "../../../src/core/host/recording/Cursor.ts"
 import { recordedFailure } from "../../../src/core/host/recording/Failures.ts"
-import { type AnyGame, define, game, move, refuse, Schema, setDeadline } from "../../../src/games/index.ts"
+import { type AnyGame, define, game, move, refuse, Schema, setDeadline } from "../../../src/entries/games.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { findDeadEnd } from "../../../src/tools/simulation/moves/DeadEnds.ts"
 import { Referee } from "../../../src/tools/simulation/moves/Referee.ts"

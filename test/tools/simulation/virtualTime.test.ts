@@ -2,7 +2,7 @@
 import { Cause, Clock, Deferred, Effect, Exit, Fiber, Queue, Random, Ref, Schedule } from "effect"
 import crypto from "node:crypto"
 import { assert, describe, it } from "vitest"
-import { organ, Organs } from "../../../src/services/node/Organs.ts"
+import { supervised, Supervisor } from "../../../src/services/node/Supervisor.ts"
 import { Chance } from "../../../src/tools/simulation/time/Chance.ts"
 import { LeakError } from "../../../src/tools/simulation/time/Leaks.ts"
 import { MachineClock } from "../../../src/tools/simulation/time/VirtualClock.ts"
@@ -216,8 +216,8 @@ describe("a finished run", () => {
   })
 
   it("leaves no supervised fibers in the process-wide registry", () => {
-    assert.throws(() => VirtualTime.runSync(Effect.zipRight(organ("a part", Effect.never), Effect.never)))
-    assert.strictEqual(Effect.runSync(Organs).living.size, 0)
+    assert.throws(() => VirtualTime.runSync(Effect.zipRight(supervised("a part", Effect.never), Effect.never)))
+    assert.strictEqual(Effect.runSync(Supervisor).living.size, 0)
   })
 })
 

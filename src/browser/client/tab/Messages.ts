@@ -1,7 +1,7 @@
 /** The messages between a page and the Worker that runs its node. Both come from one build, so none is validated. */
 import type { Facts, OwnSeat } from "../../../core/tab/Joining.ts"
 import type { ReplicaCount } from "../../../core/tab/ReplicaCount.ts"
-import type { TabState } from "../../../protocol/Beat.ts"
+import type { TabState } from "../../../protocol/Heartbeat.ts"
 import type { Visitor } from "../../../protocol/Party.ts"
 
 /** The name of a Worker that will probably start a game, and so loads its engine at once. */

@@ -1,7 +1,7 @@
 /** Everything that a tab needs of its browser. A simulation replaces it. */
 import { reportOf } from "../../../core/diagnosis/Network.ts"
 import { isSlow } from "../../../core/tab/Speed.ts"
-import type { TabState } from "../../../protocol/Beat.ts"
+import type { TabState } from "../../../protocol/Heartbeat.ts"
 import type { NetworkReport } from "../../../protocol/NetworkReport.ts"
 import { gatherer } from "../../webrtc/BrowserProbe.ts"
 import { systemClock } from "../../webrtc/Clock.ts"

@@ -23,7 +23,7 @@ export interface Entry {
 
 export type FaultSource = Pick<Room, "connection" | "restart" | "subscribe">
 
-/** The module that shows the start screen, the invitation and the progress of joining (src/browser/web/shell). */
+/** The module that shows the start screen, the invitation and the progress of joining (src/browser/shell). */
 export interface Shell {
   /**
    * Starts the tab's node, once. With `isApp`, the shell adds an Invite button and explains waits for a majority. Without

@@ -8,7 +8,7 @@ import type { Profile, RoomId, SeatId, SeatToken } from "../../../protocol/Ids.t
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { ReignMarks } from "../../../protocol/ReignMarks.ts"
 import type { Renewal, Retry } from "../../../protocol/SeatTokens.ts"
-import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../../protocol/Session.ts"
+import type { ClientMessage, Cluster, NodeMessage, Welcome } from "../../../protocol/Session.ts"
 import type { RoomView, SharedView } from "../../../protocol/View.ts"
 import type { FromNode } from "../../../protocol/ViewBits.ts"
 import type { Codec } from "../../data/codec/Codec.ts"
@@ -203,7 +203,7 @@ type Refused = Extract<NodeMessage, { readonly _tag: "refused" }>
 export type Refusal = Refused["reason"] | NonNullable<Refused["cause"]> | "refused"
 
 export type Output =
-  | { readonly _tag: "send"; readonly message: ScreenMessage }
+  | { readonly _tag: "send"; readonly message: ClientMessage }
   | { readonly _tag: "welcomed"; readonly node: typeof Welcome.Type }
   /** The node runs a different game, so the session cannot continue there. */
   | { readonly _tag: "stranger"; readonly game: string }

@@ -1,7 +1,7 @@
 /** How a client replaces its seat's token with each move. See `protocol/SeatTokens`. */
 import type { PeerId, SeatToken } from "../../../protocol/Ids.ts"
 import { earlierMax, type TokenChain } from "../../../protocol/SeatTokens.ts"
-import type { ScreenMessage } from "../../../protocol/Session.ts"
+import type { ClientMessage } from "../../../protocol/Session.ts"
 
 /** Where a client keeps its seat's tokens. A `write` must be complete when it returns, because the move follows. */
 export interface TokenStore {
@@ -32,10 +32,10 @@ export const advanced = (known: TokenChain | null, token: SeatToken, at: string,
 /** If the message asks for a seat, stores the seat's next token and adds it. */
 export const renewing = (
   store: TokenStore,
-  message: ScreenMessage,
+  message: ClientMessage,
   node: { readonly peerId: PeerId } | null,
   randomToken: () => SeatToken
-): ScreenMessage => {
+): ClientMessage => {
   if (message._tag !== "join" || message.seat === null) return message
   const chain = advanced(store.read(), message.seat.token, `${node?.peerId} ${message.room}`, randomToken())
   store.write(chain)

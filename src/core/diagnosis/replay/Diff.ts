@@ -9,7 +9,7 @@ import { hashOf, printOf, type RecordedGame } from "../../room/Recorded.ts"
 import type { RoomState } from "../../room/Room.ts"
 import { ticksOf } from "../../room/Stepless.ts"
 import { eventsOf, hashAt, type Segment } from "../../storage/journal/Segment.ts"
-import { folded, type Replay } from "./Replay.ts"
+import { applied, type Replay } from "./Replay.ts"
 
 type Both<A> = readonly [a: A, b: A]
 
@@ -86,9 +86,9 @@ const firstOther = (game: RecordedGame, a: Replay, b: Replay): number | null => 
   return none
 }
 
-const foldedAt = (game: RecordedGame, { segments }: Replay, seq: number) => {
+const appliedAt = (game: RecordedGame, { segments }: Replay, seq: number) => {
   const start = segments.findLastIndex(({ first, from }) => from !== null && first <= seq)
-  for (const step of folded(game, segments.slice(start))) if (step.event.seq >= seq) return step
+  for (const step of applied(game, segments.slice(start))) if (step.event.seq >= seq) return step
   return undefined
 }
 
@@ -105,11 +105,11 @@ const agrees = ({ segments }: Replay, state: RoomState): boolean => {
 export const diff = (game: RecordedGame, a: Replay, b: Replay): Parting | "same" | "unrelated" => {
   const seq = a.segments[0]!.from!.seed === b.segments[0]!.from!.seed ? firstOther(game, a, b) : -1
   if (seq === null) return "same"
-  const [x, y] = seq < 0 ? [] : [foldedAt(game, a, seq), foldedAt(game, b, seq)]
+  const [x, y] = seq < 0 ? [] : [appliedAt(game, a, seq), appliedAt(game, b, seq)]
   if (x === undefined || y === undefined) return "unrelated"
   // A result that another machine computed differently cannot be reproduced here, so use that replay's next snapshot.
   const odd = !agrees(a, x.state) ? a : !agrees(b, y.state) ? b : null
   const next = odd?.segments.find(({ first, from }) => from !== null && first > seq)?.first
-  const [p, q] = next === undefined ? [] : [foldedAt(game, a, next)?.before, foldedAt(game, b, next)?.before]
+  const [p, q] = next === undefined ? [] : [appliedAt(game, a, next)?.before, appliedAt(game, b, next)?.before]
   return partingOf(x.before, [x.event, y.event], p !== undefined && q?.seq === p.seq ? [p, q] : [x.state, y.state])
 }

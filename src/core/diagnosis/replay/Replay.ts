@@ -4,7 +4,7 @@
  */
 import type { About, Desync, Trailer } from "../../../protocol/Journal.ts"
 import { isSame, rulesOf } from "../../host/RulesId.ts"
-import type { Folded } from "../../replication/replica/CheckedStates.ts"
+import type { AppliedEntry } from "../../replication/replica/CheckedStates.ts"
 import { after, hashOf, printOf, type RecordedGame, withoutSecret, withoutSecrets } from "../../room/Recorded.ts"
 import type { RoomState } from "../../room/Room.ts"
 import { EventBatch } from "../../storage/journal/EventBatch.ts"
@@ -30,7 +30,7 @@ export class NoReplay {
 }
 
 /** Applies and yields every event in order, restarting from each snapshot. */
-export function* folded(game: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Generator<Folded> {
+export function* applied(game: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Generator<AppliedEntry> {
   let state = segments[0]!.from!
   for (const segment of segments) {
     state = segment.from ?? state
@@ -64,7 +64,7 @@ export const seal = (game: RecordedGame, segments: ReadonlyArray<Segment.Segment
   let state = segments[0]!.from!
   const printed = segments.map((segment) => {
     const prints: Array<number> = []
-    for (const step of folded(game, [{ ...segment, from: segment.from ?? state }])) {
+    for (const step of applied(game, [{ ...segment, from: segment.from ?? state }])) {
       state = step.state
       if (segment.from !== null) prints.push(printOf(state))
     }
@@ -74,7 +74,7 @@ export const seal = (game: RecordedGame, segments: ReadonlyArray<Segment.Segment
 }
 
 /** Builds a replay from one or more consecutive events and the states that they produced. */
-export const of = (game: RecordedGame, history: Iterable<Folded>): Replay => {
+export const of = (game: RecordedGame, history: Iterable<AppliedEntry>): Replay => {
   const segments: Array<Segment.Segment> = []
   let stretch: EventBatch | undefined
   const prints: Array<number> = []
@@ -90,7 +90,7 @@ export const of = (game: RecordedGame, history: Iterable<Folded>): Replay => {
 }
 
 /** Builds a desync report from a node's history, up to the event at which its host's state was `theirs`. */
-export const ofDesync = (game: RecordedGame, history: ReadonlyArray<Folded>, theirs: RoomState): Replay => {
+export const ofDesync = (game: RecordedGame, history: ReadonlyArray<AppliedEntry>, theirs: RoomState): Replay => {
   const { before, event, state } = history.at(-1)!
   const states = { before: withoutSecrets(before), ours: withoutSecrets(state), theirs: withoutSecrets(theirs) }
   return { ...of(game, history), desync: { _tag: "desync", event: withoutSecret(event), ...states } }

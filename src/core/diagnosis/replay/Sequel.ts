@@ -26,10 +26,12 @@ export class Sequel {
     const { outbox: _, ...rest } = state
     this.state = rest
     this.chance = source(state.clock + 1)
-    for (const { awaySince, node, seat } of state.seats) if (awaySince !== null) this.fold({ _tag: "back", seat, node })
+    for (const { awaySince, node, seat } of state.seats) {
+      if (awaySince !== null) this.append({ _tag: "back", seat, node })
+    }
   }
 
-  fold(draft: Room.Draft): void {
+  append(draft: Room.Draft): void {
     this.state = after(this.game, this.state, Room.numbered(draft, this.state))
   }
 
@@ -45,13 +47,13 @@ export class Sequel {
     const view = this.game.view(game)
     for (const { lastInput, seat } of seats.filter((record) => record.seat !== this.seat)) {
       const due = match && Match.due(match, seat, true)
-      if (due !== null) this.fold({ _tag: "acted", seat, ...due })
+      if (due !== null) this.append({ _tag: "acted", seat, ...due })
       if (bot === undefined || (match !== null && match.stage !== "playing")) continue
       const { action, input, memory } = bot.think(view, seat, this.memories.get(seat) ?? bot.start, this.chance)
       this.memories.set(seat, memory)
-      if (action !== undefined) this.fold({ _tag: "actions", by: seat, actions: [action] })
+      if (action !== undefined) this.append({ _tag: "actions", by: seat, actions: [action] })
       if (input !== null) this.inputs.offer(seat, lastInput, [[lastInput + 1 as InputNumber, input]])
     }
-    this.fold({ _tag: "tick", inputs: this.inputs.take(inputsPerTick) })
+    this.append({ _tag: "tick", inputs: this.inputs.take(inputsPerTick) })
   }
 }

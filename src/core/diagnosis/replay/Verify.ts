@@ -8,7 +8,7 @@ import { setUp } from "../../room/Players.ts"
 import { after, hashOf, printOf, type RecordedGame } from "../../room/Recorded.ts"
 import { initialGame, type RoomState } from "../../room/Room.ts"
 import { continues, eventsOf, hashAt, type Segment } from "../../storage/journal/Segment.ts"
-import { decode, folded, NoReplay, type Replay, trailerOf } from "./Replay.ts"
+import { applied, decode, NoReplay, type Replay, trailerOf } from "./Replay.ts"
 
 /** The first problem in a replay. `detail` is a complete sentence. */
 export interface Flaw {
@@ -37,7 +37,7 @@ const flaw = (kind: Flaw["kind"], tick: number, detail: string): Flaw => ({ kind
  * (`bad`).
  */
 const parted = (game: RecordedGame, segment: Segment, good: RoomState, bad: RoomState): Flaw => {
-  for (const { state } of segment.prints.length === 0 ? [] : folded(game, [segment])) {
+  for (const { state } of segment.prints.length === 0 ? [] : applied(game, [segment])) {
     if (state.seq <= bad.seq && printOf(state) !== segment.prints[state.seq - segment.first]) {
       return flaw(
         "rules",

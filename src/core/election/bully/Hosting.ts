@@ -60,6 +60,6 @@ export const requestPreemption = (draft: Draft): void => {
     live && preempts && !departed.has(id) && draft.moment.now - upSince >= options.preemptAfterMs
   )
   const to = preemptor(self, ready.map(([id]) => id), draft.state, draft.moment)
-  if (to !== undefined && hosts(draft.state)) draft.outputs.push({ _tag: "wish", to })
+  if (to !== undefined && hosts(draft.state)) draft.outputs.push({ _tag: "request-handover", to })
   armPreemption(draft)
 }

@@ -240,7 +240,7 @@ export type Output =
   /** The peer sends heartbeats, but expected messages are missing: its stream may be stuck. */
   | { readonly _tag: "renew"; readonly peer: PeerId }
   /** The host should hand over to this peer. */
-  | { readonly _tag: "wish"; readonly to: PeerId }
+  | { readonly _tag: "request-handover"; readonly to: PeerId }
   | { readonly _tag: "offer"; readonly reign: ReignRef; readonly cuts: ReadonlyArray<Cut> }
 
 export const initial = (self: PeerId, options: Options, acceptedBefore: Reign | null): State => ({

@@ -3,7 +3,7 @@
  * from the host to any member, which is what the unluckiest player feels. A handover pauses the game, so the gain must be
  * large and must last. Times are monotonic milliseconds.
  */
-import type { Reach } from "../../../protocol/Beat.ts"
+import type { Reach } from "../../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 
 /** A follower must cut the longest round trip by both this fraction and this time. */

@@ -14,15 +14,15 @@ const peersMin = 6
 /** A resting peer gets one in this many heartbeats. */
 const restingEvery = 20
 /** The number of heartbeat intervals after which the host, or a resting peer, counts as missed. */
-const hostBeats = 2.5
-const peerBeats = 1.5 * restingEvery
+const hostHeartbeats = 2.5
+const peerHeartbeats = 1.5 * restingEvery
 
 /** Whether this node can do without frequent heartbeats from other followers. */
 export const mayRest = <P extends Linked>(state: State<P>, now: number): boolean => {
   const { eventsBehind, leaving, options, peers, reign } = state
   const host = reign === null || peers.size < peersMin ? undefined : peers.get(reign.host)
   if (host === undefined || leaving || eventsBehind !== null) return false
-  return isWell(state, host) && now - host.echoedAt < hostBeats * options.beatEveryMs
+  return isWell(state, host) && now - host.echoedAt < hostHeartbeats * options.beatEveryMs
 }
 
 const isWell = <P extends Linked>(state: State<P>, { leaving, peer, reign, suspect }: Watched<P>): boolean =>
@@ -31,8 +31,8 @@ const isWell = <P extends Linked>(state: State<P>, { leaving, peer, reign, suspe
 /** Whether to offer rest to this peer, which requires that each has recently heard the other. */
 export const offersRest = <P extends Linked>(state: State<P>, entry: Watched<P>, now: number): boolean =>
   isWell(state, entry) && entry.peer.peerId !== state.reign?.host
-  && now - entry.heardNumberAt < peerBeats * state.options.beatEveryMs
-  && state.sent - entry.echoed < restingEvery + peerBeats
+  && now - entry.heardNumberAt < peerHeartbeats * state.options.beatEveryMs
+  && state.sent - entry.echoed < restingEvery + peerHeartbeats
 
 /**
  * Whether a resting peer gets this heartbeat: either it is its turn, or it has not yet acknowledged the offer to rest.

@@ -8,7 +8,7 @@
  * All times are milliseconds of this node's running time (`RunningTime`), so its own pauses never make it suspect a
  * peer.
  */
-import type { Beat, Reach, TabState } from "../../../protocol/Beat.ts"
+import type { Heartbeat, Reach, TabState } from "../../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import { type AdaptiveTimeout, mostMs } from "./AdaptiveTimeout.ts"
@@ -168,15 +168,15 @@ export type Input<P extends Linked> =
     readonly _tag: "heard"
     readonly now: number
     readonly from: PeerId
-    readonly beat: BeatContent
+    readonly heartbeat: HeartbeatContent
     readonly way: "datagram" | "link"
   }
   /** Time to send heartbeats and check for silent peers. */
   | ({ readonly _tag: "tick" } & Sight)
 
 /** A heartbeat without its addressing fields. */
-export type BeatContent = Pick<
-  Beat,
+export type HeartbeatContent = Pick<
+  Heartbeat,
   | "number"
   | "echo"
   | "echoAgeMs"
@@ -203,7 +203,7 @@ export type Output<P extends Linked> =
   | {
     readonly _tag: "beat"
     readonly to: P
-    readonly beat: BeatContent
+    readonly heartbeat: HeartbeatContent
     readonly way: "datagram" | "both"
   }
   /** `deafMs` is how long the peer has not heard this node, if that is the reason for suspecting it, otherwise null. */

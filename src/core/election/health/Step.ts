@@ -1,5 +1,5 @@
 /** The failure detector's step function, which takes an input and returns actions. It has no clock or I/O. */
-import type { Reach } from "../../../protocol/Beat.ts"
+import type { Reach } from "../../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { equals } from "../../../protocol/Reign.ts"
 import * as AdaptiveTimeout from "./AdaptiveTimeout.ts"
@@ -9,8 +9,8 @@ import * as Path from "./Path.ts"
 import * as Resting from "./Resting.ts"
 import { look } from "./Stalled.ts"
 import {
-  type BeatContent,
   deafFactor,
+  type HeartbeatContent,
   type Input,
   isAtRest,
   isDeaf,
@@ -30,11 +30,11 @@ import * as Traffic from "./Traffic.ts"
  * peer's echo and this node's next check each add up to one interval. Anything older means that datagrams may be
  * blocked.
  */
-const passingBeats = 2.5
+const passingHeartbeats = 2.5
 /** This many consecutive lost heartbeats in either direction indicate an outage. Random loss rarely drops as many. */
 const cutBeats = 10
 /** Reordering never delays a heartbeat by more than this many numbers. */
-const lateBeats = 20
+const lateHeartbeats = 20
 /** How often to dial a relayed peer directly while datagrams reach it. */
 const dialEveryMs = 250
 /** The weight of a new sample in the smoothed round-trip time (alpha in RFC 6298). */
@@ -58,9 +58,9 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
       const entry = state.peers.get(input.from)
       if (entry === undefined) return nothing
       if (state.isPatient) resetTimeouts(entry, input.now)
-      if (input.way === "datagram") entry.direct = input.beat.number
+      if (input.way === "datagram") entry.direct = input.heartbeat.number
       return [
-        ...onHeard(state, entry, input.from, input.beat, input.now),
+        ...onHeard(state, entry, input.from, input.heartbeat, input.now),
         ...dialDirectly(state, entry, input.from, input.now)
       ]
     }
@@ -129,27 +129,27 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: 
 // -------------------------------------------------------------------- incoming heartbeats
 
 /** Stores what the peer says about itself. */
-const noteReports = <P extends Linked>(entry: Watched<P>, beat: BeatContent): void => {
-  entry.rests = beat.rests === true
-  entry.flows = beat.flows === true
-  entry.isCongested = beat.congested === true
-  entry.stores = beat.stores
-  entry.tab = beat.tab
-  entry.awaits = beat.awaits
-  entry.reach = beat.reach
+const noteReports = <P extends Linked>(entry: Watched<P>, heartbeat: HeartbeatContent): void => {
+  entry.rests = heartbeat.rests === true
+  entry.flows = heartbeat.flows === true
+  entry.isCongested = heartbeat.congested === true
+  entry.stores = heartbeat.stores
+  entry.tab = heartbeat.tab
+  entry.awaits = heartbeat.awaits
+  entry.reach = heartbeat.reach
 }
 
 const onHeard = <P extends Linked>(
   state: State<P>,
   entry: Watched<P>,
   from: PeerId,
-  said: BeatContent,
+  said: HeartbeatContent,
   now: number
 ): ReadonlyArray<Output<P>> => {
   // Ignore an echo of a heartbeat that this node never sent.
-  const beat = said.echo > state.sent ? { ...said, echo: 0 } : said
+  const heartbeat = said.echo > state.sent ? { ...said, echo: 0 } : said
   let outputs: Array<Output<P>> | undefined
-  const hears = beat.echo > entry.echoed
+  const hears = heartbeat.echo > entry.echoed
   const silentMs = now - entry.heardAt - entry.slackMs
   const deafMs = (now - Math.max(entry.echoedAt, entry.patience.backAt)) / deafFactor - entry.slackMs
   AdaptiveTimeout.learn(
@@ -162,38 +162,38 @@ const onHeard = <P extends Linked>(
   if (entry.slackMs > 0) AdaptiveTimeout.raiseAfterStall(entry.patience, silentMs, state.options.suspectAfterMs)
   entry.heardAt = now
   if (hears) entry.echoedAt = now
-  if (beat.passed <= state.sent) entry.passed = Math.max(entry.passed, beat.passed)
+  if (heartbeat.passed <= state.sent) entry.passed = Math.max(entry.passed, heartbeat.passed)
   if (entry.suspect && !isDeaf(entry, now)) {
     entry.suspect = false
     // Report its current reign first, since the one from before its silence is stale.
-    if (beat.number > entry.heardNumber) entry.reign = beat.reign
+    if (heartbeat.number > entry.heardNumber) entry.reign = heartbeat.reign
     outputs = [
       { _tag: "reported", peerId: from, reign: entry.reign },
       { _tag: "recovered", peerId: from }
     ]
   }
-  if (beat.number <= entry.heardNumber && !isTrueCount(entry, beat.number)) return outputs ?? nothing
+  if (heartbeat.number <= entry.heardNumber && !isTrueCount(entry, heartbeat.number)) return outputs ?? nothing
   // A congested path drops and skips heartbeats too, and a new link would only add to its queue.
   const hasGaps = entry.rests || entry.flows || state.congestion?.get(from)?.isCongested === true
-  if (endsCut(entry, beat) && !hasGaps) (outputs ??= []).push({ _tag: "renew", peerId: from })
-  entry.heardNumber = beat.number
+  if (endsCut(entry, heartbeat) && !hasGaps) (outputs ??= []).push({ _tag: "renew", peerId: from })
+  entry.heardNumber = heartbeat.number
   entry.heardNumberAt = now
-  noteReports(entry, beat)
-  entry.echoed = Math.max(entry.echoed, beat.echo)
-  measure(state, entry, beat, hears, now)
-  entry.held = beat.held ?? 0
-  const { behind = null } = beat
+  noteReports(entry, heartbeat)
+  entry.echoed = Math.max(entry.echoed, heartbeat.echo)
+  measure(state, entry, heartbeat, hears, now)
+  entry.held = heartbeat.held ?? 0
+  const { behind = null } = heartbeat
   if ((behind === null) !== (entry.eventsBehind === null)) {
     ;(outputs ??= []).push({ _tag: "stalled", peerId: from, behind })
   }
   entry.eventsBehind = behind
   // A late heartbeat of the peer's previous process says nothing about this one.
-  const isLeaving = beat.leaving === true && beat.echo > (entry.linkedAfter ?? 0)
+  const isLeaving = heartbeat.leaving === true && heartbeat.echo > (entry.linkedAfter ?? 0)
   if (isLeaving && !entry.leaving) (outputs ??= []).push({ _tag: "leaving", peerId: from })
   entry.leaving = isLeaving
-  if (!equals(beat.reign, entry.reign)) {
-    entry.reign = beat.reign
-    ;(outputs ??= []).push({ _tag: "reported", peerId: from, reign: beat.reign })
+  if (!equals(heartbeat.reign, entry.reign)) {
+    entry.reign = heartbeat.reign
+    ;(outputs ??= []).push({ _tag: "reported", peerId: from, reign: heartbeat.reign })
   }
   return outputs ?? nothing
 }
@@ -203,7 +203,7 @@ const onHeard = <P extends Linked>(
  * not make all later heartbeats look old.
  */
 const isTrueCount = <P extends Linked>(entry: Watched<P>, number: number): boolean => {
-  if (entry.heardNumber - number <= lateBeats) return false
+  if (entry.heardNumber - number <= lateHeartbeats) return false
   const isAdvancing = entry.behind > 0 && number > entry.behind
   entry.behind = isAdvancing ? 0 : number
   return isAdvancing
@@ -214,10 +214,10 @@ const isTrueCount = <P extends Linked>(entry: Watched<P>, number: number): boole
  * this node's were. A paused process does not count. If this node was paused, the echo stalls but does not jump. If the
  * peer was, it sent no stale echoes before the jump.
  */
-const endsCut = <P extends Linked>(entry: Watched<P>, beat: BeatContent): boolean => {
-  const lost = entry.heardNumber > 0 && beat.number - entry.heardNumber > cutBeats
-  const unheard = beat.echo - entry.echoed > cutBeats && entry.unechoing >= cutBeats
-  entry.unechoing = beat.echo > entry.echoed ? 0 : entry.unechoing + 1
+const endsCut = <P extends Linked>(entry: Watched<P>, heartbeat: HeartbeatContent): boolean => {
+  const lost = entry.heardNumber > 0 && heartbeat.number - entry.heardNumber > cutBeats
+  const unheard = heartbeat.echo - entry.echoed > cutBeats && entry.unechoing >= cutBeats
+  entry.unechoing = heartbeat.echo > entry.echoed ? 0 : entry.unechoing + 1
   return lost || unheard
 }
 
@@ -225,16 +225,16 @@ const endsCut = <P extends Linked>(entry: Watched<P>, beat: BeatContent): boolea
 const measure = <P extends Linked>(
   state: State<P>,
   entry: Watched<P>,
-  beat: BeatContent,
+  heartbeat: HeartbeatContent,
   isNewEcho: boolean,
   now: number
 ): void => {
   const { sent } = state
-  const sentAt = sent - beat.echo < rememberedBeats ? entry.sentAt[beat.echo % rememberedBeats] : undefined
-  if (beat.echo === 0) return
+  const sentAt = sent - heartbeat.echo < rememberedBeats ? entry.sentAt[heartbeat.echo % rememberedBeats] : undefined
+  if (heartbeat.echo === 0) return
   // The send time of an older heartbeat is forgotten, but on a narrow link it may really have taken that long.
-  const ageMs = sentAt === undefined ? (sent - beat.echo) * state.options.beatEveryMs : now - sentAt
-  const sample = Math.max(0, ageMs - beat.echoAgeMs)
+  const ageMs = sentAt === undefined ? (sent - heartbeat.echo) * state.options.beatEveryMs : now - sentAt
+  const sample = Math.max(0, ageMs - heartbeat.echoAgeMs)
   const congestion = state.congestion?.get(entry.peer.peerId)
   if (sentAt !== undefined || isNewEcho) congestion?.sample(sample, now)
   const queueSlackMs = congestion?.slackMs ?? 0
@@ -266,8 +266,8 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
   state.lookedAt = now
   const reach = reachOf(state)
   for (const entry of peers.values()) {
-    if (Traffic.replacesBeat(state, entry) || mustPause(state, entry)) continue
-    if (!isAtRest(entry) || Resting.isDue(state, entry)) outputs.push(beatTo(state, entry, reach, now))
+    if (Traffic.replacesHeartbeat(state, entry) || mustPause(state, entry)) continue
+    if (!isAtRest(entry) || Resting.isDue(state, entry)) outputs.push(heartbeatTo(state, entry, reach, now))
   }
   for (const [peerId, entry] of peers) {
     if (entry.suspect) {
@@ -318,7 +318,7 @@ const pass = <P extends Linked>({ options, sent }: State<P>, entry: Watched<P>, 
   const { beatEveryMs, suspectAfterMs } = options
   const { passed, rttMs, sentAt, slackMs } = entry
   if (passed === 0 || rttMs === null || sent - passed >= rememberedBeats) return false
-  const patienceMs = rttMs + passingBeats * beatEveryMs
+  const patienceMs = rttMs + passingHeartbeats * beatEveryMs
   return patienceMs + beatEveryMs < suspectAfterMs + slackMs && now - sentAt[passed % rememberedBeats]! <= patienceMs
 }
 
@@ -335,7 +335,12 @@ export const reachOf = <P extends Linked>({ peers }: State<P>): Reach | null => 
 const isAllCongested = <P extends Linked>({ congestion, peers }: State<P>): boolean =>
   Array.from(peers).every(([peerId, { suspect }]) => suspect || congestion?.get(peerId)?.wasRecentlyCongested)
 
-const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, reach: Reach | null, now: number): Output<P> => {
+const heartbeatTo = <P extends Linked>(
+  state: State<P>,
+  entry: Watched<P>,
+  reach: Reach | null,
+  now: number
+): Output<P> => {
   const { eventsBehind, held, leaving, reign, sent } = state
   const { direct, heardNumber, heardNumberAt, peer, sentAt } = entry
   const way = peer.via.length === 0 && (isAtRest(entry) ? entry.passed >= entry.echoed : pass(state, entry, now))
@@ -346,7 +351,7 @@ const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, reach: Rea
   return {
     _tag: "beat",
     to: peer,
-    beat: {
+    heartbeat: {
       number: sent,
       echo: heardNumber,
       echoAgeMs: heardNumber === 0 ? 0 : Math.min(now - heardNumberAt, echoAgeMsMax),

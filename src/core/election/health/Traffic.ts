@@ -30,7 +30,7 @@ export const look = <P extends Linked>(state: State<P>, entry: Watched<P>, { str
 }
 
 /** Whether the peer can do without this heartbeat. It counts traffic only once it has heard this node's report. */
-export const replacesBeat = <P extends Linked>({ leaving, sent }: State<P>, entry: Watched<P>): boolean => {
+export const replacesHeartbeat = <P extends Linked>({ leaving, sent }: State<P>, entry: Watched<P>): boolean => {
   const firstReport = sent - ((entry.fedLooks ?? 0) - steadyLooks)
   return isMutual(entry) && entry.echoed >= firstReport && !leaving && sent % sparseEvery !== 0
 }

@@ -16,7 +16,7 @@ import { indexOfSeat } from "../../room/Seats.ts"
 import { mayIdle } from "../../room/Stepless.ts"
 import * as Changes from "../backend/Changes.ts"
 import { answering, busy, type Plan, rejected, type Vacancy } from "../backend/Plan.ts"
-import type { Supervisor } from "../faults/Supervisor.ts"
+import type { RuleRunner } from "../faults/RuleRunner.ts"
 import type { LiveRoom } from "../LiveRoom.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
@@ -64,7 +64,7 @@ export class Sequencer {
     private readonly settings: SequencerSettings,
     /** Milliseconds since 1970. */
     private readonly wallMs: () => number,
-    private readonly supervisor: Supervisor,
+    private readonly ruleRunner: RuleRunner,
     readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 },
     isResting: IdleRooms["isResting"] = null,
     schedule?: TickSchedule
@@ -105,7 +105,7 @@ export class Sequencer {
 
   /** The event for the time that has passed without ticks, whether ordered or skipped. */
   private timed(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
-    if (state.time === undefined || !phaseOf(state).plays || this.supervisor.isHeld(state)) return none
+    if (state.time === undefined || !phaseOf(state).plays || this.ruleRunner.isHeld(state)) return none
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
     const countsPauses = Pauses.areCounted(this.game)
@@ -132,12 +132,12 @@ export class Sequencer {
   }
 
   private decided({ inputs, state }: LiveRoom, from: PeerId, request: Request | FaultRequest): Decision {
-    if (state.sealed !== undefined || this.supervisor.stop.isOn) return []
-    if (request._tag === "halt") return this.supervisor.onHalt(state, request)
-    if (request._tag === "restart") return this.supervisor.onRestart(state, request)
-    if (this.supervisor.isHeld(state) && request._tag !== "quit-seat") return []
+    if (state.sealed !== undefined || this.ruleRunner.stop.isOn) return []
+    if (request._tag === "halt") return this.ruleRunner.onHalt(state, request)
+    if (request._tag === "restart") return this.ruleRunner.onRestart(state, request)
+    if (this.ruleRunner.isHeld(state) && request._tag !== "quit-seat") return []
     // The first move after a deploy must not be refused because it has arrived before the retry.
-    const retry = state.suspended !== undefined && request._tag === "actions" ? this.supervisor.due(state) : []
+    const retry = state.suspended !== undefined && request._tag === "actions" ? this.ruleRunner.due(state) : []
     if (retry.length > 0) return retry
     // A deadline that has passed comes before a move. The client repeats its request, unless it is leaving.
     const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.timed(state)
@@ -155,22 +155,22 @@ export class Sequencer {
 
   /** Decides on a backend's change to a room that is awake, or to a name that no room has. */
   change(target: Room.RoomState | Vacancy, change: RoomChange): Plan {
-    const { game, supervisor } = this
+    const { game, ruleRunner } = this
     const state = "seeds" in target ? null : target
-    if (supervisor.stop.isOn) return answering(stopped)
+    if (ruleRunner.stop.isOn) return answering(stopped)
     if (state?.paused !== undefined) return answering(paused)
     if (state?.stranded !== undefined) return answering(stranded)
-    if (state !== null && (state.sealed !== undefined || supervisor.isHeld(state))) return answering(busy)
+    if (state !== null && (state.sealed !== undefined || ruleRunner.isHeld(state))) return answering(busy)
     if (state?.ended === false) {
       // As with an action, the retry after a deploy and a deadline that has passed come first.
       const first = state.suspended !== undefined && change._tag !== "resume"
-        ? supervisor.due(state)
+        ? ruleRunner.due(state)
         : this.afterSkipped(state, this.timed(state))
       if (first.length > 0) {
         return { drafts: first, answer: (verdict) => verdict?.events.length || verdict?.failures.length ? null : busy }
       }
     }
-    const decided = Changes.decide(game, target, change, supervisor.policy().atMs)
+    const decided = Changes.decide(game, target, change, ruleRunner.policy().atMs)
     // The next tick ends the room, and the copy from before its expiry would lack the change.
     const isExpiring = state !== null && !state.ended && isExpired(game, state)
     if (isExpiring && (!("_tag" in decided) || change._tag === "resume")) return answering(busy)
@@ -212,9 +212,9 @@ export class Sequencer {
     if (state.paused !== undefined) {
       return [...this.absences.due(room, nowMs, true), { _tag: "tick", inputs: this.nextInputs(room) }]
     }
-    const due = this.supervisor.due(state)
+    const due = this.ruleRunner.due(state)
     if (due.length > 0) return due
-    if (this.supervisor.isHeld(state)) return none
+    if (this.ruleRunner.isHeld(state)) return none
     let rule = "absence"
     try {
       const timed = this.timed(state, 1)
@@ -230,7 +230,7 @@ export class Sequencer {
       // The inputs come first, because they were given while their seats were still present.
       return inputs.length === 0 ? drafts : [{ _tag: "tick", inputs }, ...drafts]
     } catch (thrown) {
-      return this.supervisor.halt(state, rule, thrown)
+      return this.ruleRunner.halt(state, rule, thrown)
     }
   }
 

@@ -164,7 +164,7 @@ export class Ladder<P extends Path> {
   }
 
   /** Call before sending a heartbeat. Frequent heartbeats are mutual, so silence then means trouble. */
-  beat(now: number): void {
+  heartbeat(now: number): void {
     const isFrequent = now - this.heartbeatAt < quietMs
     this.heartbeatAt = now
     if (!isFrequent) this.frequentAt = now

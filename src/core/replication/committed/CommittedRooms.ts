@@ -16,7 +16,7 @@ import { compare, type ReignRef } from "../../../protocol/Reign.ts"
 import { setBounded } from "../../data/BoundedMap.ts"
 import type { OrderedRules } from "../../host/sequencer/Requests.ts"
 import * as Room from "../../room/Room.ts"
-import type { End } from "../replica/Folding.ts"
+import type { End } from "../replica/LogApplier.ts"
 import { draftsOf, endOf } from "./Drafts.ts"
 
 /** From the first command of this format on, moving a seat needs its token. */
@@ -30,7 +30,7 @@ export interface Unreadable {
 
 /** Notified of the changes that a command makes, in order. */
 export interface Observer {
-  readonly folded: (state: Room.RoomState) => void
+  readonly applied: (state: Room.RoomState) => void
   readonly reigned: (reign: ReignRef, cause: CommittedRequestOf<"reigns">["cause"]) => void
   readonly ended: (end: End) => void
   /** A node has asked to open a room that exists. */
@@ -122,7 +122,7 @@ export class CommittedRooms {
     let now = slot.state
     for (const draft of drafts) {
       const event = Room.numbered(draft, now ?? slot.end)
-      const next = Room.fold(rules, now, event, reign, (thrown) => {
+      const next = Room.applyUntried(rules, now, event, reign, (thrown) => {
         if (now !== null) this.observer.ended({ room, why: "rules", fault: { event, thrown } })
       })
       if (typeof next === "string") break
@@ -137,6 +137,6 @@ export class CommittedRooms {
       this.rooms.delete(state.room)
       setBounded(this.ends, state.room, endOf(state), roomsMax)
     } else this.rooms.set(state.room, state)
-    this.observer.folded(state)
+    this.observer.applied(state)
   }
 }

@@ -104,7 +104,7 @@ export interface RecordObserver extends Observer {
   readonly answered: (request: Logged, outcome: Outcome) => void
   /** Other rules are in force from here on. */
   readonly ruled: () => void
-  /** The rooms have changed in a way that `folded` cannot report. */
+  /** The rooms have changed in a way that `applied` cannot report. */
   readonly restored: () => void
 }
 
@@ -239,6 +239,6 @@ export class RecordedRooms {
     if (logged) this.observer.logged?.(before ?? null, logged, state)
     const { why } = state
     if (why !== before?.why && (why === "rules" || why === "expired")) this.observer.ended({ room, why, fault: null })
-    this.observer.folded(state)
+    this.observer.applied(state)
   }
 }

@@ -11,7 +11,7 @@ import type { HeldRooms } from "../RoomStore.ts"
 const keptMax = 11
 
 /** An event with the states before and after it. */
-export interface Folded {
+export interface AppliedEntry {
   readonly before: Room.RoomState
   readonly event: Event
   readonly state: Room.RoomState
@@ -34,7 +34,7 @@ export class CheckedStates {
    * The events after `since` and up to `upTo` that are still in memory. Compared states are returned as they were at
    * the time.
    */
-  history(room: RoomId, since: number, upTo: number): ReadonlyArray<Folded> {
+  history(room: RoomId, since: number, upTo: number): ReadonlyArray<AppliedEntry> {
     const recent = this.rooms.get(room)?.recent
     const known = this.states.get(room)?.filter((state) => recent?.has(state)) ?? []
     const first = known.findLast(({ seq }) => seq <= since) ?? known[0]

@@ -19,10 +19,10 @@ export class CommittedReigns extends ReignHistory {
   /** Records a committed reign. Returns the notice for clients, or null if this node is only replaying old entries. */
   began(reign: ReignRef, cause: ReignCause, nowMs: number): Omit<ReignChange, "nothingLost"> | null {
     const last = this.newest
-    const interregnumMs = last === undefined || this.lostAtMs === null ? null : nowMs - this.lostAtMs
-    this.add(reign, cause, interregnumMs)
+    const failoverMs = last === undefined || this.lostAtMs === null ? null : nowMs - this.lostAtMs
+    this.add(reign, cause, failoverMs)
     this.lostAtMs = null
-    if (last === undefined || interregnumMs === null) return null
-    return { epoch: reign.epoch, cause, from: { epoch: last.epoch, host: last.host }, to: reign, interregnumMs }
+    if (last === undefined || failoverMs === null) return null
+    return { epoch: reign.epoch, cause, from: { epoch: last.epoch, host: last.host }, to: reign, failoverMs }
   }
 }

@@ -15,9 +15,9 @@ export interface ReignChange extends Omit<HostChanged, "_tag" | "from" | "to"> {
 export class ReignHistory {
   private readonly all: Array<ReignStatus> = []
 
-  /** `interregnumMs` is the failover time, or null if it is unknown so far. */
-  add({ epoch, host }: ReignRef, cause: ReignCause, interregnumMs: number | null): void {
-    this.all.push({ epoch, host, interregnumMs, cause })
+  /** `failoverMs` is null if it is unknown so far. */
+  add({ epoch, host }: ReignRef, cause: ReignCause, failoverMs: number | null): void {
+    this.all.push({ epoch, host, interregnumMs: failoverMs, cause })
     if (this.all.length > reignsMax) this.all.shift()
   }
 
@@ -26,9 +26,9 @@ export class ReignHistory {
   }
 
   /** Records the failover time that preceded the reign. */
-  measured(reign: ReignRef, interregnumMs: number): void {
+  measured(reign: ReignRef, failoverMs: number): void {
     const at = this.all.findLastIndex((entry) => equals(entry, reign))
-    if (at >= 0) this.all[at] = { ...this.all[at]!, interregnumMs }
+    if (at >= 0) this.all[at] = { ...this.all[at]!, interregnumMs: failoverMs }
   }
 
   get newest(): ReignStatus | undefined {

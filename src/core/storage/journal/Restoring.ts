@@ -8,7 +8,7 @@ import type { RulesId } from "../../../protocol/RulesId.ts"
 import type { Run } from "../../data/codec/Logs.ts"
 import { attemptEach, Failed, RuleTimeout } from "../../host/faults/TimeLimit.ts"
 import { isSame, mayRun, rulesOf, withRules } from "../../host/RulesId.ts"
-import type { Folded } from "../../replication/replica/CheckedStates.ts"
+import type { AppliedEntry } from "../../replication/replica/CheckedStates.ts"
 import { after, type RecordedGame } from "../../room/Recorded.ts"
 import * as Room from "../../room/Room.ts"
 import type { RoomState } from "../../room/Room.ts"
@@ -33,7 +33,7 @@ export class Reapplying {
   private loops = 0
 
   /** Applies consecutive events, until the room ends or its rules fail. */
-  apply(game: Room.AnyRules, from: Room.RoomState, events: ReadonlyArray<Event>): ReadonlyArray<Folded> {
+  apply(game: Room.AnyRules, from: Room.RoomState, events: ReadonlyArray<Event>): ReadonlyArray<AppliedEntry> {
     const states = [from]
     const tasks = events.map((event, at) => () => {
       if (states[at]?.ended === false) states[at + 1] = next(game, states[at], event)

@@ -32,13 +32,13 @@ import { checkJson, fromJson } from "../../../protocol/PlainData.ts"
 import { schemaProblem } from "../../../protocol/SchemaProblem.ts"
 import type { Elsewhere } from "../../../protocol/Session.ts"
 import type { RoomView } from "../../../protocol/View.ts"
-import type { ScreensService } from "../../../services/clients/Screens.ts"
+import type { SessionsService } from "../../../services/clients/Sessions.ts"
 import { messagesAtOnce, messagesPerSecond } from "../sessions/ClientSession.ts"
 import { JsonStates, readTicket } from "./JsonStates.ts"
 import { type JsonSocket, JsonWire } from "./JsonWire.ts"
 
 export interface JsonNode {
-  readonly screens: ScreensService
+  readonly sessions: SessionsService
   readonly game: AnyGame
   readonly clock: Clock
   /** Receives an exception of this module, after which the connection is closed. */
@@ -110,9 +110,9 @@ export class JsonPlayer {
   private isOver = false
 
   constructor(private readonly node: JsonNode, socket: JsonSocket, source: Source, version: string) {
-    const { clock, game, screens } = node
+    const { clock, game, sessions } = node
     this.allowance = new TokenBucket(messagesPerSecond, messagesAtOnce, clock.nowMs())
-    this.wire = new JsonWire(socket, screens, source, clock, this.soon, () => {
+    this.wire = new JsonWire(socket, sessions, source, clock, this.soon, () => {
       const { error, isClosed } = this.playing!.room
       // A room that has closed reports why.
       if (!isClosed) this.move(error?.message)

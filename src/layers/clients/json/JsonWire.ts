@@ -12,15 +12,15 @@ import type { Source } from "../../../core/network/admission/Source.ts"
 import { SendWindow } from "../../../core/network/SendWindow.ts"
 import type { JsonMessage } from "../../../protocol/JsonSession.ts"
 import { toJson } from "../../../protocol/PlainData.ts"
-import type { AttachedScreen, ScreenEnd, ScreenSocket, ScreensService } from "../../../services/clients/Screens.ts"
+import type { AttachedSession, SessionEnd, SessionSocket, SessionsService } from "../../../services/clients/Sessions.ts"
 
-export interface JsonSocket extends Pick<ScreenSocket, "bufferedBytes" | "hasUnread" | "isNearby" | "isOpen"> {
+export interface JsonSocket extends Pick<SessionSocket, "bufferedBytes" | "hasUnread" | "isNearby" | "isOpen"> {
   /** Sends a fragment of a text message. */
   readonly write: (bytes: Uint8Array, isLast: boolean) => void
   /** Sends a WebSocket ping whose payload is this byte. */
   readonly ping: (number: number) => void
   /** `over` follows the message `end`. After `moving`, the client should try another server. */
-  readonly end: (why: ScreenEnd | "over" | "moving") => void
+  readonly end: (why: SessionEnd | "over" | "moving") => void
 }
 
 /** A sign of life vouches for the messages of this long after it. */
@@ -31,7 +31,7 @@ const heldMax = 64
 const utf8 = new TextEncoder()
 
 export class JsonWire {
-  readonly session: AttachedScreen
+  readonly session: AttachedSession
   /** The node's messages, until the stand-in connects. */
   private early: Array<Uint8Array> = []
   private standIn: SocketEvents | null = null
@@ -41,7 +41,7 @@ export class JsonWire {
 
   constructor(
     readonly socket: JsonSocket,
-    screens: ScreensService,
+    sessions: SessionsService,
     source: Source,
     private readonly clock: Clock,
     /** Runs a task after the current one, so that neither side is called back from within its own call. */
@@ -50,7 +50,7 @@ export class JsonWire {
     private readonly abandoned: () => void
   ) {
     this.window = new SendWindow(clock.nowMs)
-    this.session = screens.attach({
+    this.session = sessions.attach({
       ...socket,
       send: (body) => soon(() => this.standIn === null ? this.early.push(body) : this.standIn.message(body)),
       sendNewest: null,

@@ -9,7 +9,7 @@ import type { RoomSummary } from "../../../protocol/Session.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { Sleeping } from "../../../services/storage/Sleeping.ts"
 import * as ClientAllowances from "./ClientAllowances.ts"
 

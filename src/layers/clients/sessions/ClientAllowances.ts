@@ -9,7 +9,7 @@ import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { AddressLimits, type PerAddress, usual } from "../../../services/clients/AddressLimits.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 
 /** The minimum capacity for clients on this machine, however low the limit for remote ones. */
 const ownLeast = 2_048

@@ -12,7 +12,7 @@ import { AddressLimits } from "../../../services/clients/AddressLimits.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
 import { ClientGateway, ClientGatewayError } from "../../../services/clients/ClientGateway.ts"
 import { ClientPort } from "../../../services/clients/ClientPort.ts"
-import { Screens } from "../../../services/clients/Screens.ts"
+import { Sessions } from "../../../services/clients/Sessions.ts"
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import { linkError } from "../../network/links/LinkPlace.ts"
 import * as Warnings from "../../network/sockets/Warnings.ts"
@@ -74,7 +74,7 @@ export const endpointLayerOn = (
 
 const make = Effect.gen(function*() {
   const endpoint = yield* ClientEndpoint
-  const screens = yield* Screens
+  const screens = yield* Sessions
   if (screens.invitation !== undefined) endpoint.seal(PlayerKeys.ofServer(screens.invitation, yield* SecureRandom))
   let count = 0
 
@@ -139,7 +139,7 @@ const make = Effect.gen(function*() {
 })
 
 /**
- * Provides `ClientGateway`, which attaches each connection of the `ClientEndpoint` to `Screens`. In a private cluster,
+ * Provides `ClientGateway`, which attaches each connection of the `ClientEndpoint` to `Sessions`. In a private cluster,
  * connections need the player key and are encrypted.
  */
-export const layer: Layer.Layer<ClientGateway, never, ClientEndpoint | Screens> = Layer.scoped(ClientGateway, make)
+export const layer: Layer.Layer<ClientGateway, never, ClientEndpoint | Sessions> = Layer.scoped(ClientGateway, make)

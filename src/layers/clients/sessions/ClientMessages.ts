@@ -24,12 +24,12 @@ import type { RoomOptions } from "../../../protocol/Match.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { isShowing } from "../../../protocol/RoomName.ts"
 import { schemaProblem, withoutValue } from "../../../protocol/SchemaProblem.ts"
-import { type Inputs, type Ping, ScreenMessage, type SendActions } from "../../../protocol/Session.ts"
+import { ClientMessage, type Inputs, type Ping, type SendActions } from "../../../protocol/Session.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { Rejections } from "../../../services/clients/Rejections.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { queued } from "../../network/queues/HandleEach.ts"
 import { shortcutOf } from "../../network/queues/Shortcuts.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
@@ -196,11 +196,11 @@ const costs: ReadonlyMap<string, number> = new Map(Object.entries({
   actions: 2
 }))
 
-const decode = bodyReader(ScreenMessage)
+const decode = bodyReader(ClientMessage)
 
 const problemOf = (body: Uint8Array): string => {
   try {
-    return withoutValue(schemaProblem(ScreenMessage, decodeBody(body)) ?? "malformed body")
+    return withoutValue(schemaProblem(ClientMessage, decodeBody(body)) ?? "malformed body")
   } catch (error) {
     return error instanceof FrameError ? error.message : "malformed body"
   }
@@ -289,7 +289,7 @@ export const make = Effect.fnUntraced(function*(
     else seats.take(session, { ...join, seat: { ...seat, ...chosen } })
   }
 
-  const handle = (session: ClientSession, message: ScreenMessage): void => {
+  const handle = (session: ClientSession, message: ClientMessage): void => {
     switch (message._tag) {
       case "inputs":
         if (message.at !== undefined) session.pongLater(message.at)

@@ -6,18 +6,18 @@ import { Effect, Fiber } from "effect"
 import type { Player } from "../../../core/client/session/State.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
-import type { ScreenMessage } from "../../../protocol/Session.ts"
+import type { ClientMessage } from "../../../protocol/Session.ts"
 import { isUnlisted } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { forEachSeat } from "../SeatNumbers.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { type ClientSession, encode, refuse } from "./ClientSession.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
-export type Join = Extract<ScreenMessage, { readonly _tag: "join" }>
+export type Join = Extract<ClientMessage, { readonly _tag: "join" }>
 export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player }
 
 /** These are reported separately, to players and spectators alike. */

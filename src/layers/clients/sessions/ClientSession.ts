@@ -22,7 +22,7 @@ import { isBackendRoom } from "../../../protocol/Unlisted.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { heartbeatMs } from "../../../protocol/ViewBits.ts"
 import type { SeatError, ShownView } from "../../../services/clients/GameClient.ts"
-import type { ScreenEnd, ScreenSocket } from "../../../services/clients/Screens.ts"
+import type { SessionEnd, SessionSocket } from "../../../services/clients/Sessions.ts"
 import type * as Complete from "../../../services/node/Complete.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { SeatAudit } from "./SeatAudit.ts"
@@ -54,7 +54,7 @@ export const messagesPerSecond = 240
 export const messagesAtOnce = 480
 
 /** Reasons for which a connection is closed immediately, without flushing or a closing handshake. */
-export const atOnce: ReadonlySet<ScreenEnd> = new Set(["slow", "silent"])
+export const atOnce: ReadonlySet<SessionEnd> = new Set(["slow", "silent"])
 
 export const encode = (message: NodeMessage): Uint8Array => encodeBody(message, "msgpack")
 
@@ -153,7 +153,7 @@ export class ClientSession implements Watcher {
   private auditedHash: number | undefined
 
   constructor(
-    private readonly socket: ScreenSocket,
+    private readonly socket: SessionSocket,
     readonly source: Source,
     private readonly metrics: GatewayMetrics,
     private readonly owner: SessionOwner
@@ -174,7 +174,7 @@ export class ClientSession implements Watcher {
     return this.socket.hasUnread?.() === true
   }
 
-  get bots(): ScreenSocket["bots"] {
+  get bots(): SessionSocket["bots"] {
     return this.socket.bots
   }
 
@@ -422,7 +422,7 @@ export class ClientSession implements Watcher {
     return (this.socket.isNearby ?? this.source.isHere) ? 0 : Path.allowanceMs(this.path)
   }
 
-  end(why: ScreenEnd): void {
+  end(why: SessionEnd): void {
     if (!atOnce.has(why) && this.isOpen) this.flow?.finish()
     this.socket.end(why)
   }

@@ -12,7 +12,7 @@ import type { Client } from "../../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Activity, type ActivityService, paced, tabIdleMs } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import * as DeadlineTimer from "../../network/queues/DeadlineTimer.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 
@@ -186,7 +186,7 @@ export const make = Effect.fnUntraced(
       for (const session of sessions) check(session, 0)
     })
     const timer = tab === null ? yield* DeadlineTimer.make("client timeouts", stepMs, checkAndPlan) : null
-    if (tab !== null) yield* organ("client timeouts", paced(stepMs, tabIdleMs, checkAll))
+    if (tab !== null) yield* supervised("client timeouts", paced(stepMs, tabIdleMs, checkAll))
 
     const remind = (session: ClientSession, delayMs: number): void => {
       if (sessions.has(session)) timer?.advance(session, delayMs)

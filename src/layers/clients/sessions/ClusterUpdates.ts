@@ -13,7 +13,7 @@ import type { RoomListOption } from "../../../protocol/SessionRequests.ts"
 import { isUnlisted } from "../../../protocol/Unlisted.ts"
 import type { ClusterView } from "../../../services/clients/GameClient.ts"
 import { NearbyPages } from "../../../services/http/NearbyPages.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 
 /** What one client is shown. */

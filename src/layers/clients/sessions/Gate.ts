@@ -1,6 +1,6 @@
 /** What stands between clients' messages and their handler: `Reception` on a server, and nothing in a tab. */
 import { Effect, type Scope } from "effect"
-import type { ScreenMessage, Welcome } from "../../../protocol/Session.ts"
+import type { ClientMessage, Welcome } from "../../../protocol/Session.ts"
 import type { GameClient } from "../../../services/clients/GameClient.ts"
 import type { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
@@ -11,8 +11,8 @@ export interface Gate {
   /** Calls `handle` now, later or never. */
   readonly pass: (
     session: ClientSession,
-    message: ScreenMessage,
-    handle: (session: ClientSession, message: ScreenMessage) => void
+    message: ClientMessage,
+    handle: (session: ClientSession, message: ClientMessage) => void
   ) => void
   readonly arrived?: (session: ClientSession) => void
   /** The cluster has changed, which may take these clients' access away. */

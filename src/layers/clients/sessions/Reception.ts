@@ -4,12 +4,12 @@
  */
 import { Effect, type Fiber, FiberId, Option } from "effect"
 import type { RoomId } from "../../../protocol/Ids.ts"
-import type { ScreenMessage } from "../../../protocol/Session.ts"
+import type { ClientMessage } from "../../../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../../../protocol/Unlisted.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { GameClient, SeatError } from "../../../services/clients/GameClient.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { type Join, playerOf } from "./ClientSeats.ts"
 import { type ClientSession, encode, refuse } from "./ClientSession.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
@@ -23,7 +23,7 @@ type Task = "step" | "find" | "keep"
 const waitingMax = 32
 
 /** Other messages have no effect without a room or a seat. */
-const requests: ReadonlySet<ScreenMessage["_tag"]> = new Set(["sign-in", "find", "open", "join", "leave"])
+const requests: ReadonlySet<ClientMessage["_tag"]> = new Set(["sign-in", "find", "open", "join", "leave"])
 
 const lacksOnAuth = new SeatError({
   reason: "auth",
@@ -31,7 +31,7 @@ const lacksOnAuth = new SeatError({
 })
 
 interface Visitor {
-  readonly waiting: Array<ScreenMessage>
+  readonly waiting: Array<ClientMessage>
   /** `step` holds up the waiting requests. `find` and `keep` run beside them. */
   readonly tasks: Map<Task, Fiber.RuntimeFiber<void>>
   hasSignedIn: boolean
@@ -60,7 +60,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
   const isShut = (): boolean => runners?.needAccounts() === true
 
   /** A client that was refused has been told so already. */
-  const isAdmitted = (session: ClientSession, message: ScreenMessage): boolean => {
+  const isAdmitted = (session: ClientSession, message: ClientMessage): boolean => {
     const { access } = session
     const hasAccess = access !== null && (!("room" in message) || message.room === access.room)
     if (signIns === null ? !isShut() : hasAccess) return true
@@ -82,7 +82,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
   }
 
   /** Handles a request, or returns the step that does. */
-  const stepOf = (session: ClientSession, message: ScreenMessage, handle: Handle): Effect.Effect<void> | void => {
+  const stepOf = (session: ClientSession, message: ClientMessage, handle: Handle): Effect.Effect<void> | void => {
     if (message._tag === "sign-in") {
       visitorOf(session).hasSignedIn = true
       return signIns?.signIn(session, message)

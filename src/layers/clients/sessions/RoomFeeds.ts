@@ -13,7 +13,7 @@ import type { RoomId } from "../../../protocol/Ids.ts"
 import { SeatError, type ShownView } from "../../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { organ, repeatedly, runner, watched } from "../../../services/node/Organs.ts"
+import { repeatedly, runner, supervised, watched } from "../../../services/node/Supervisor.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 
@@ -137,7 +137,7 @@ export const make = Effect.fnUntraced(
       unsent.drain(show)
       metrics.flushViews()
     }
-    yield* organ("view sender", repeatedly(Effect.map(unsent.work.await, showAll)))
+    yield* supervised("view sender", repeatedly(Effect.map(unsent.work.await, showAll)))
 
     /** What the room's clients have been told, and what the rules alone would have given them. */
     const faults = new WeakMap<RoomFeed, Fault | null>()

@@ -8,7 +8,7 @@ import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
 import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { OwnRoomCursor } from "../../../protocol/OwnRoomOrder.ts"
-import type { NodeMessage, ScreenMessage } from "../../../protocol/Session.ts"
+import type { ClientMessage, NodeMessage } from "../../../protocol/Session.ts"
 import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { OwnRooms } from "../../../services/clients/OwnRooms.ts"
@@ -20,7 +20,7 @@ import { retry } from "../../network/queues/Retry.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 
-type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
+type Find = Extract<ClientMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]
 type Problem = Extract<Result, { readonly reason: string }>
 

@@ -1,5 +1,5 @@
 /**
- * Implements `Screens`, the service that serves clients (browser pages and thin clients), on top of `GameClient`. All
+ * Implements `Sessions`, the service that serves clients (browser pages and thin clients), on top of `GameClient`. All
  * clients of a room share one subscription, and each view is encoded once. Invalid messages are counted, and a client
  * that keeps sending them is disconnected.
  */
@@ -11,7 +11,7 @@ import type { Deploy } from "../../../protocol/Deploy.ts"
 import { protocolVersion } from "../../../protocol/Discovery.ts"
 import { encodeBody, withNumber } from "../../../protocol/Frame.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
-import type { ScreenMessage } from "../../../protocol/Session.ts"
+import type { ClientMessage } from "../../../protocol/Session.ts"
 import {
   type Client,
   type ClusterView,
@@ -19,13 +19,13 @@ import {
   type Notice,
   type SeatError
 } from "../../../services/clients/GameClient.ts"
-import { type AttachedScreen, Screens, type ScreenSocket } from "../../../services/clients/Screens.ts"
+import { type AttachedSession, Sessions, type SessionSocket } from "../../../services/clients/Sessions.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Activity } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { errand, runner } from "../../../services/node/Organs.ts"
+import { background, runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { DevHooks } from "../../host/ticking/DevHooks.ts"
@@ -42,7 +42,7 @@ import { PageStore } from "./PageStore.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import * as TabBots from "./TabBots.ts"
 
-const needingRules: ReadonlySet<ScreenMessage["_tag"]> = new Set(["find", "open", "join"])
+const needingRules: ReadonlySet<ClientMessage["_tag"]> = new Set(["find", "open", "join"])
 
 /** Clients of 0.4.0 know only `gameVersion`. One that is older than theirs makes them try another node. */
 const noVersion = 0
@@ -97,7 +97,7 @@ const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["o
     greet: (session: ClientSession): void =>
       send(session, deploy === undefined ? version : deploy.inForce ?? noVersion),
     /** Whether the request is dropped, because the node lacks the rules in force. */
-    turnsAway: (session: ClientSession, { _tag }: ScreenMessage): boolean => {
+    turnsAway: (session: ClientSession, { _tag }: ClientMessage): boolean => {
       if (deploy?.lacksRules !== true || !needingRules.has(_tag)) return false
       if (!turnedAway.has(session)) send(session, noVersion)
       turnedAway.add(session)
@@ -191,7 +191,7 @@ const forwardNotices = Effect.fnUntraced(
       storedLosses.hold(notice.room, now(), (session) => session.isTunnelled || notify([session], notice))
       for (const session of sessionsIn(notice.room)) session.moved()
     }
-    yield* errand(
+    yield* background(
       "notice sender",
       Stream.runForEach(gameClient.notices, (notice) => Effect.sync(() => forwardOne(notice)))
     )
@@ -220,7 +220,7 @@ interface Handlers extends Pick<ClientTimeouts.ClientTimeouts, "hear"> {
   readonly gone: (session: ClientSession) => void
 }
 
-const callbacksOf = (session: ClientSession, { broke, gone, hear, now, receive }: Handlers): AttachedScreen => {
+const callbacksOf = (session: ClientSession, { broke, gone, hear, now, receive }: Handlers): AttachedSession => {
   let isGone = false
   return {
     receive: (body) => {
@@ -329,7 +329,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const owner: SessionOwner = { now, remind: timeouts.remind, disputed: disputing(gameClient, run) }
   const activity = yield* Activity
   const unnamedSource = unnamedSources()
-  const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
+  const attach = (socket: SessionSocket, source: Source = unnamedSource()): AttachedSession => {
     if (activity?.isTab) activity.stir()
     const session = new ClientSession(socket, quotas.connect(source), metrics, owner)
     session.isQuiet = session.isTunnelled && mayIdle(game)
@@ -343,7 +343,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     return callbacksOf(session, handlers)
   }
 
-  yield* errand(
+  yield* background(
     "cluster view sender",
     Stream.runForEach(gameClient.cluster, (view) => {
       quotas.look(view.rooms)
@@ -356,7 +356,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   )
   yield* Effect.addFinalizer(() => Effect.sync(() => sessions.forEach((session) => session.end("leaving"))))
 
-  return Screens.of({
+  return Sessions.of({
     invitation,
     isFull: (source = unnamedSource()) => quotas.isFull(source),
     attach,

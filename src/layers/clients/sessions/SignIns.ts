@@ -4,17 +4,17 @@ import { loggable } from "../../../core/data/text/Thrown.ts"
 import { lacksData, renewInMs, verified } from "../../../core/host/SignIn.ts"
 import type { Holder } from "../../../core/network/admission/Allowances.ts"
 import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
-import type { ScreenMessage } from "../../../protocol/Session.ts"
-import { groundsIn, withGrounds } from "../../../server/Grounds.ts"
+import type { ClientMessage } from "../../../protocol/Session.ts"
+import { groundsIn, withGrounds } from "../../../services/backend/Grounds.ts"
 import { type AccountsService, AuthError } from "../../../services/clients/Accounts.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { paced } from "../../../services/node/Activity.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import * as HookErrors from "../../host/backend/HookErrors.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GateContext } from "./Gate.ts"
 
-type SignIn = Extract<ScreenMessage, { readonly _tag: "sign-in" }>
+type SignIn = Extract<ClientMessage, { readonly _tag: "sign-in" }>
 
 const answerWithinMs = 10_000
 const signsInWithinMs = 30_000
@@ -131,7 +131,7 @@ export const make = Effect.fnUntraced(
         }
       }
     }
-    yield* organ("token expiry", paced(expiryCheckEveryMs, expiryCheckEveryMs, Effect.sync(expire)))
+    yield* supervised("token expiry", paced(expiryCheckEveryMs, expiryCheckEveryMs, Effect.sync(expire)))
 
     return {
       arrived: (session: ClientSession): void => void deadlines.set(session, now() + signsInWithinMs),

@@ -10,7 +10,7 @@ import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { Deadlines } from "../../../core/data/Deadlines.ts"
 import type { Applier } from "../../../core/host/faults/Applier.ts"
 import { rulesOf } from "../../../core/host/RulesId.ts"
-import { Folding, type Observer } from "../../../core/replication/replica/Folding.ts"
+import { LogApplier, type Observer } from "../../../core/replication/replica/LogApplier.ts"
 import type { ReignChange } from "../../../core/replication/replica/ReignHistory.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
 import { matchesDigest } from "../../../core/room/Digests.ts"
@@ -56,7 +56,7 @@ export interface Attached {
   last: { reign: ReignRef; clock: number; atMs: number; isLost: boolean } | null
 }
 
-interface Dependencies extends Omit<Observer, "folded"> {
+interface Dependencies extends Omit<Observer, "applied"> {
   readonly game: AnyGame
   readonly applier: Applier
   readonly group: string
@@ -73,10 +73,10 @@ interface Dependencies extends Omit<Observer, "folded"> {
 
 export class AttachedRooms {
   readonly all = new Map<RoomId, Attached>()
-  readonly folding: Folding
+  readonly logApplier: LogApplier
   /** The events that have arrived but are not applied yet. */
   readonly batch: LogBatch = new LogBatch(
-    (logs) => this.folding.prepare(logs),
+    (logs) => this.logApplier.prepare(logs),
     (logs) => areOrderedBy(this.rules, logs, this.stateOf)
   )
   /** When each subscription next needs a check. */
@@ -92,10 +92,10 @@ export class AttachedRooms {
       if (last !== null) last.isLost = true
       deps.lost(room, what, seen)
     }
-    this.folding = new Folding(game, guard(game.Input), { folded: () => {}, shown, ended, lost }, deps.applier)
+    this.logApplier = new LogApplier(game, guard(game.Input), { applied: () => {}, shown, ended, lost }, deps.applier)
   }
 
-  readonly stateOf = (room: RoomId): Room.RoomState | null => this.folding.rooms.get(room)?.state ?? null
+  readonly stateOf = (room: RoomId): Room.RoomState | null => this.logApplier.rooms.get(room)?.state ?? null
 
   /** Subscribes to the room. The subscription lasts until `lingerMs` after the last call or user. */
   want(room: RoomId): Attached {
@@ -163,8 +163,8 @@ export class AttachedRooms {
     if (this.stateOf(held.room) !== held) return
     this.records.forget(held.room)
     const end = { ...held, seq: held.seq + 1 as Seq, ended: true, why: "closed" } as const
-    this.folding.adopt(end, end.reign)
-    this.folding.show(end.room, end.seq)
+    this.logApplier.adopt(end, end.reign)
+    this.logApplier.show(end.room, end.seq)
   }
 
   /** Call when the room's owner should have something to send. */
@@ -218,7 +218,7 @@ export class AttachedRooms {
     if (load(this.deps.game, state)._tag !== "ready" || wear(state) > wornMax) return this.deps.refused(state)
     const before = this.stateOf(state.room)
     if (before !== null && Room.compareHeads(state, before) < 0) return
-    if (this.folding.adopt(state, state.reign)) this.show(state, this.deps.post.nowMs())
+    if (this.logApplier.adopt(state, state.reign)) this.show(state, this.deps.post.nowMs())
   }
 
   /** The owner's code differs, but its version and schemas do not, so its states can be shown here. */
@@ -237,7 +237,7 @@ export class AttachedRooms {
     if (users === 0 && nowMs - usedAtMs > lingerMs) {
       this.all.delete(room)
       this.checks.delete(room)
-      this.folding.forget(room)
+      this.logApplier.forget(room)
       this.records.forget(room)
       if (reign !== null) post.send(reign.host, { _tag: "unwatch", room })
       return
@@ -272,7 +272,7 @@ export class AttachedRooms {
     // accident.
     if (before === null || (before.reign.epoch !== epoch && !events.some(({ _tag }) => _tag === "reigned"))) return
     const fresh = events[0]!.seq > before.seq ? log : { ...log, events: events.filter(({ seq }) => seq > before.seq) }
-    const followed = this.folding.follow(before.reign, fresh)
+    const followed = this.logApplier.follow(before.reign, fresh)
     if (followed === "failed") this.watch(room, null)
     if (followed !== "held") return this.expect(room)
     const state = this.stateOf(room)!
@@ -288,18 +288,18 @@ export class AttachedRooms {
     attached.expectedAtMs = -Infinity
     attached.options = undefined
     if (sealed !== undefined) this.checks.advance(room, nowMs + againMs)
-    this.folding.show(room, seq)
+    this.logApplier.show(room, seq)
     if (last?.clock === clock) return
     attached.last = { reign, clock, atMs: nowMs, isLost: false }
     if (last === null || last.reign.epoch === reign.epoch || this.deps.game.ordering === "committed") return
     const cause: ReignCause = this.lockOf(attached)!.cause
-    const interregnumMs = Math.max(0, nowMs - Math.max(last.atMs, this.deps.idleUntilMs(last.reign.host)))
-    this.deps.measure("interregna", interregnumMs / 1_000, cause)
+    const failoverMs = Math.max(0, nowMs - Math.max(last.atMs, this.deps.idleUntilMs(last.reign.host)))
+    this.deps.measure("failovers", failoverMs / 1_000, cause)
     // Players are not notified of a planned move.
     if (cause === "handover") return
     // After a start from the journal, another gateway may have shown more than this one.
     const nothingLost = !last.isLost && cause !== "start"
-    const change = { room, epoch: reign.epoch, from: last.reign, to: reign, interregnumMs, nothingLost }
+    const change = { room, epoch: reign.epoch, from: last.reign, to: reign, failoverMs, nothingLost }
     this.deps.hostChanged({ ...change, cause: cause === "start" ? "crash" : cause })
   }
 }

@@ -15,7 +15,7 @@ import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import { NodeStatus } from "../../../services/node/NodeStatus.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import { summaryOf } from "../../clients/ClusterPicture.ts"
 import * as OverReplica from "../../clients/OverReplica.ts"
 import type { RequestTarget, Rooms } from "../../clients/RoomAccess.ts"
@@ -172,11 +172,11 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     for (const { from, message } of all) handle(from, message)
     rooms.batch.flush()
   })
-  yield* organ("room subscriptions", paced(checkEveryMs, idleMs, Effect.sync(() => rooms.lookAtDue())))
+  yield* supervised("room subscriptions", paced(checkEveryMs, idleMs, Effect.sync(() => rooms.lookAtDue())))
 
   const cluster = yield* SubscriptionRef.make(yield* view.current)
   const countBytes = byteCounter(links, post, measure)
-  yield* organ(
+  yield* supervised(
     "cluster view",
     paced(
       clusterEveryMs,
@@ -200,7 +200,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       problems.every((one) => one === "unreachable" || one === "paused")
     return {
       rooms: states,
-      counters: { ...rooms.folding.counters, inputsDisputed },
+      counters: { ...rooms.logApplier.counters, inputsDisputed },
       role: isLinked ? "peer" : "electing",
       waitsFor: isLinked
         ? null

@@ -16,7 +16,7 @@ import { refusalsMax } from "../../../services/GameServer.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import type { RequestTarget, Rooms } from "../../clients/RoomAccess.ts"
 import * as Supervision from "../../host/faults/Supervision.ts"
@@ -90,7 +90,7 @@ const requestsFor = Effect.fnUntraced(function*(
         if (message._tag !== "open-room") rooms.expect(message.room)
         if (state !== null) return links.send(state.reign.host, "input", { ...message, reign: state.reign })
         if (message._tag !== "take-seat" && message._tag !== "open-room") return Effect.void
-        if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= rooms.folding.limit) {
+        if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= rooms.logApplier.limit) {
           return Effect.void
         }
         const attached = rooms.want(message.room)
@@ -154,7 +154,7 @@ export const make = Effect.fnUntraced(
     const shownRooms: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
     const logRefusal = StateAudit.refusals(game)
     const keepUndone = yield* UndoneRooms.sender(group)
-    const { applier, recorder } = (yield* Supervision.ofNode).supervisor
+    const { applier, recorder } = (yield* Supervision.ofNode).ruleRunner
     recorder.isOn = false
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({
@@ -181,7 +181,7 @@ export const make = Effect.fnUntraced(
         barred.refused(rooms.all.get(state.room)!, unloadable)
       }
     })
-    rooms.folding.limit = roomsMax
+    rooms.logApplier.limit = roomsMax
     yield* handleEach(
       "refusals",
       (yield* MessageQueues).take("input"),
@@ -225,12 +225,12 @@ export const make = Effect.fnUntraced(
         Effect.sync(() => rooms.want(room).users++),
         () => Effect.sync(() => rooms.want(room).users--)
       )
-    const states = () => rooms.folding.rooms.ids().map((room) => rooms.stateOf(room)!)
+    const states = () => rooms.logApplier.rooms.ids().map((room) => rooms.stateOf(room)!)
     const replica: Rooms = {
       rooms: Effect.sync(states),
       state: (room) => Effect.sync(() => rooms.stateOf(room)),
       now: rooms.stateOf,
-      track: () => trackerOf(rooms.folding.rooms),
+      track: () => trackerOf(rooms.logApplier.rooms),
       shown: (room) => Stream.unwrapScoped(Effect.as(use(room), shownRooms.stream(room))),
       follow: (room, listener) => Effect.zipRight(use(room), shownRooms.follow(room, listener)),
       notices: Stream.merge(Stream.fromPubSub(notices), Stream.fromPubSub(changes)),

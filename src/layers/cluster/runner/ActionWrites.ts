@@ -1,6 +1,6 @@
 /** Writes the rooms whose actions or backend calls wait for the journal. Those that arrive during one write share the next. */
 import { Effect } from "effect"
-import { repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly } from "../../../services/node/Supervisor.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { Shards } from "./Shards.ts"
 

@@ -32,9 +32,9 @@ export interface Parts {
 type Answered = Effect.fn.Return<ChangeAnswer, PlacementError | ArchiveError>
 
 export const make = (context: RunnerContext, shards: Shards, storing: Storing, { expired, versions, wake }: Parts) => {
-  const { config, counters, game, group, nowMs, supervisor, wallMs } = context
+  const { config, counters, game, group, nowMs, ruleRunner, wallMs } = context
   const planFor = (vacancy: Vacancy, change: RoomChange): Plan =>
-    new Sequencer(game, config, wallMs, supervisor, counters).change(vacancy, change)
+    new Sequencer(game, config, wallMs, ruleRunner, counters).change(vacancy, change)
 
   const mayOrder = (room: HostedRoom): boolean =>
     shards.rooms.get(room.state.room) === room && !room.state.ended && !room.isPaused &&
@@ -71,7 +71,7 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, {
         return yield* away
       }
       const { answer, drafts } = planFor({ room, seeds, before: end ?? undefined, expired: copy }, change)
-      const verdict = drafts.length === 0 ? null : supervisor.judge([{ room, state: null, end, drafts, reign }])[0]!
+      const verdict = drafts.length === 0 ? null : ruleRunner.judge([{ room, state: null, end, drafts, reign }])[0]!
       first.answer = answer(verdict)
       first.state = first.answer?._tag === "applied" ? verdict!.state : null
       return first.state ?? (yield* away)

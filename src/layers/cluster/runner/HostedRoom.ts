@@ -4,7 +4,7 @@ import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { RecordStream } from "../../../core/cluster/RecordStream.ts"
 import type { Plan } from "../../../core/host/backend/Plan.ts"
 import { isExpiring } from "../../../core/host/Expiry.ts"
-import type { Supervisor } from "../../../core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import type { Proposal, Verdict } from "../../../core/host/faults/Trial.ts"
 import { LiveRoom } from "../../../core/host/LiveRoom.ts"
 import type { Missing } from "../../../core/host/sequencer/Absences.ts"
@@ -38,7 +38,7 @@ export interface RoomContext {
   readonly membership?: { readonly isAwaited: (nowMs: number) => boolean }
   /** When the last gateway went away. @internal */
   readonly outage?: { atMs: number }
-  readonly supervisor: Supervisor
+  readonly ruleRunner: RuleRunner
   readonly counters: InputCounters & { inputsApplied: number }
   /** @internal */
   readonly actionWrites?: {
@@ -90,7 +90,7 @@ export class HostedRoom extends LiveRoom {
     this.moves = [lastMove]
     const { config, counters, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
-    this.sequencer = new Sequencer(game, config, context.wallMs, context.supervisor, counters, null, schedule)
+    this.sequencer = new Sequencer(game, config, context.wallMs, context.ruleRunner, counters, null, schedule)
     this.usedAtMs = this.hostedAtMs = nowMs()
   }
 
@@ -147,7 +147,7 @@ export class HostedRoom extends LiveRoom {
   rests(nowMs: number): boolean {
     const { audience, context: { game, wallMs }, state } = this
     if (!this.phase.takesEvents) return true
-    if (this.context.supervisor.retries.due(state) !== null) return false
+    if (this.context.ruleRunner.retries.due(state) !== null) return false
     const sleeps = game.lifetime !== undefined
     const hasEffects = pendingIn(state).length > 0
     const isUsed = audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))
@@ -185,7 +185,7 @@ export class HostedRoom extends LiveRoom {
 
   /** Tries the events, and appends them as one step of the shard. */
   order(drafts: ReadonlyArray<Room.Draft>): Verdict {
-    const verdict = this.context.supervisor.judge([this.proposalOf(drafts)])[0]!
+    const verdict = this.context.ruleRunner.judge([this.proposalOf(drafts)])[0]!
     this.append(verdict, this.context.nowMs())
     return verdict
   }

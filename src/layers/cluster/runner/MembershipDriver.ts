@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { slowBeatEveryMs } from "../../../core/cluster/Idleness.ts"
 import type { Command } from "../../../protocol/Registry.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
-import { organ, runner } from "../../../services/node/Organs.ts"
+import { runner, supervised } from "../../../services/node/Supervisor.ts"
 import * as TwinCheck from "../../network/links/TwinCheck.ts"
 import { withPort } from "../../network/sockets/Networks.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -22,7 +22,7 @@ const logWaiting = Effect.annotateLogs(Effect.logWarning("waiting for a handover
 })
 
 export const make = Effect.fnUntraced(function*(context: RunnerContext, storing: Storing) {
-  const { gateways, membership, post, supervisor } = context
+  const { gateways, membership, post, ruleRunner } = context
   const clock = yield* Effect.clock
   const run = yield* runner("membership commits")
   const inFlight = new Set<Command["_tag"]>()
@@ -41,7 +41,7 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
     if (command === null || inFlight.has(command._tag)) return
     if (post.nowMs() - changedAtMs < (calmMs[command._tag] ?? 0)) return
     // Rooms may have been deleted while this runner was not a member.
-    if (command._tag === "join") supervisor.recorder.failures.find({ deletes: true })
+    if (command._tag === "join") ruleRunner.recorder.failures.find({ deletes: true })
     inFlight.add(command._tag)
     run(storing.commit(command)).addObserver(() => inFlight.delete(command._tag))
   }
@@ -70,10 +70,10 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
       look()
     },
     start: Effect.all([
-      organ(TwinCheck.twinCheck, paced(renewEveryMs, idleMs, refuseIfTwin)),
+      supervised(TwinCheck.twinCheck, paced(renewEveryMs, idleMs, refuseIfTwin)),
       // A storage that fails wakes an idle cluster, which leaves time for fresh echoes before the lease ends.
-      organ("runner heartbeats", paced(renewEveryMs, slowBeatEveryMs, Effect.sync(pulse))),
-      organ("lease renewal", paced(renewEveryMs, renewEveryMs, Effect.sync(() => run(read))))
+      supervised("runner heartbeats", paced(renewEveryMs, slowBeatEveryMs, Effect.sync(pulse))),
+      supervised("lease renewal", paced(renewEveryMs, renewEveryMs, Effect.sync(() => run(read))))
     ], { discard: true })
   }
 })

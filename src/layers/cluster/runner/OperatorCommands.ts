@@ -90,7 +90,7 @@ export const make = Effect.fnUntraced(function*(
   return Effect.fnUntraced(function*(operation: Operation): Answered<Outcome> {
     switch (operation._tag) {
       case "stop":
-        return { _tag: "stop", isStopped: yield* stopHere(context.supervisor, operation) }
+        return { _tag: "stop", isStopped: yield* stopHere(context.ruleRunner, operation) }
       case "space":
         return { _tag: "space", rooms: null, bytes: storage?.bytesMax ?? null }
       case "restore":

@@ -93,7 +93,7 @@ export const make = Effect.fnUntraced(
     storing: Storing,
     parts: BackendChanges.Parts & RoomDeletion.Parts
   ) {
-    const { game, group, post, supervisor } = context
+    const { game, group, post, ruleRunner } = context
     const { archive, versions } = parts
     const change = BackendChanges.make(context, shards, storing, parts)
     const purge = yield* RoomDeletion.make(context, shards, storing, parts)
@@ -131,10 +131,10 @@ export const make = Effect.fnUntraced(
     const answer = Effect.fnUntraced(function*(call: PortCall): Answered {
       if (call._tag === "awake") return { _tag: "awake", rooms: yield* pages.awakeHere(call.stores) }
       if (call._tag === "read") return yield* read(call.room)
-      if (call._tag === "failures") return { _tag: "failures", found: supervisor.recorder.failures.find(call.query) }
+      if (call._tag === "failures") return { _tag: "failures", found: ruleRunner.recorder.failures.find(call.query) }
       if (call._tag === "recent") {
         const hosted = shards.rooms.get(call.room)
-        return { _tag: "recent", recording: hosted === undefined ? null : supervisor.recorder.recent(hosted.state) }
+        return { _tag: "recent", recording: hosted === undefined ? null : ruleRunner.recorder.recent(hosted.state) }
       }
       if (call._tag === "change") {
         return yield* change(call.room, call.change).pipe(

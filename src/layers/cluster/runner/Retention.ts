@@ -9,7 +9,7 @@ import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import { duePerPage, type DueRoom, type JournalRow } from "../../../protocol/Registry.ts"
 import { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
-import { every, organ } from "../../../services/node/Organs.ts"
+import { every, supervised } from "../../../services/node/Supervisor.ts"
 import { shardOf } from "../Ring.ts"
 import { type ExpiredRows, rowOf } from "./ExpiredRows.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -28,7 +28,7 @@ export const start = Effect.fnUntraced(function*(
   shards: Shards,
   { expired, versions, wake }: { readonly expired: ExpiredRows; readonly versions: Versions; readonly wake: Wake }
 ) {
-  yield* organ("copies of expiring rooms", paced(copyEveryMs, idleMs, expired.keepAll))
+  yield* supervised("copies of expiring rooms", paced(copyEveryMs, idleMs, expired.keepAll))
   // Not through `Storing`: a slow search for old rooms is no storage problem.
   const { rooms: storage } = yield* ClusterStorage
   if (storage === undefined) return
@@ -124,8 +124,8 @@ export const start = Effect.fnUntraced(function*(
   })
 
   if (keepsTime(game)) {
-    yield* organ("return of expired rooms", paced(lookEveryMs, lookEveryMs, Effect.ignore(restoreAll)))
+    yield* supervised("return of expired rooms", paced(lookEveryMs, lookEveryMs, Effect.ignore(restoreAll)))
   }
   const hourly = keepsTime(game) ? [deleteOld] : [deleteOld, restoreAll, endSuspensions]
-  yield* organ("removal of expired rooms", every(Expiry.checkEveryMs, Effect.forEach(hourly, Effect.ignore)))
+  yield* supervised("removal of expired rooms", every(Expiry.checkEveryMs, Effect.forEach(hourly, Effect.ignore)))
 })

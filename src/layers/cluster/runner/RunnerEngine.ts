@@ -26,7 +26,7 @@ import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { NodeStatus } from "../../../services/node/NodeStatus.ts"
-import { apart, organ, Organs } from "../../../services/node/Organs.ts"
+import { apart, supervised, Supervisor } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { hidePrivate } from "../../engine/PrivateServices.ts"
 import * as Delivery from "../../host/backend/Delivery.ts"
@@ -81,7 +81,7 @@ const makeGatewayGuard = Effect.fnUntraced(function*(post: Post.Post) {
 const isRoom = Schema.is(RoomId)
 
 /** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
-const entityLayer = ({ group, supervisor }: RunnerContext, shards: Shards, wake: Wake) =>
+const entityLayer = ({ group, ruleRunner }: RunnerContext, shards: Shards, wake: Wake) =>
   RoomEntity.toLayer(Effect.gen(function*() {
     const known = yield* KnownRegistry
     const capacity = yield* Capacity
@@ -89,7 +89,7 @@ const entityLayer = ({ group, supervisor }: RunnerContext, shards: Shards, wake:
 
     const status = Effect.suspend((): Effect.Effect<Placement, PlacementError> => {
       const shard = isRoom(room) ? shards.owned.get(shardOf(group, room)) : undefined
-      const limit = shardedLimit(capacity.rooms, supervisor.olderPeers.size > 0)
+      const limit = shardedLimit(capacity.rooms, ruleRunner.olderPeers.size > 0)
       shards.flush()
       return shard === undefined ? away : Effect.succeed({
         reign: shards.reignOf(shard),
@@ -241,7 +241,7 @@ const makeContext = Effect.fnUntraced(
         if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
         else if (phaseOf(state).takesEvents) measure("passivations", 1)
       },
-      supervisor: yield* Supervision.ofHost
+      ruleRunner: yield* Supervision.ofHost
     } satisfies RunnerContext as RunnerContext
   }
 )
@@ -330,12 +330,12 @@ const listen = Effect.fnUntraced(
       for (const { from, message } of all) shards.handleRequest(from, message)
       shards.flush()
     })
-    yield* organ(
+    yield* supervised(
       "membership check",
       paced(checkEveryMs, idleMs, Effect.sync(membershipDriver.look))
     )
-    yield* organ("lobby publisher", paced(1_000, 1_000, lobby.publish))
-    yield* organ("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(context, shards)))
+    yield* supervised("lobby publisher", paced(1_000, 1_000, lobby.publish))
+    yield* supervised("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(context, shards)))
     yield* membershipDriver.start
   }
 )
@@ -391,7 +391,7 @@ export const layer = (options: Options = {}) =>
     const placing = yield* Placing.make(context, shards, storing)
     context.post.activity.busyWhile(() => shards.rooms.size > 0 || !placing.isReady() || storing.trouble() !== null)
     yield* listen(context, shards, placing, storing)
-    yield* organ("room ticker", PeriodicTasks.ticking(context, shards, placing.look))
+    yield* supervised("room ticker", PeriodicTasks.ticking(context, shards, placing.look))
     const index = yield* startEffectDelivery(context, shards, storing)
     const stored = yield* StoredRooms.start(context, shards, storing, index)
     const isRelieved = () => placing.isRelieved() && stored.isDone()
@@ -401,8 +401,8 @@ export const layer = (options: Options = {}) =>
       ? journalSync
       : usualWriteMs
     const write = (rooms: ReadonlyArray<HostedRoom>) => PeriodicTasks.journaling(context, shards, storing, index, rooms)
-    yield* organ("journal writer", paced(writeEveryMs, idleMs, actionWrites.includeAll))
-    yield* organ("action writer", actionWrites.run(shards, write))
+    yield* supervised("journal writer", paced(writeEveryMs, idleMs, actionWrites.includeAll))
+    yield* supervised("action writer", actionWrites.run(shards, write))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
         Layer.provide(entityLayer(context, shards, stored.wake)),
@@ -411,7 +411,7 @@ export const layer = (options: Options = {}) =>
       )
     )
     // After an internal failure, skip draining: a takeover by the standbys is faster.
-    const { failure } = yield* Organs
+    const { failure } = yield* Supervisor
     yield* Effect.addFinalizer(() => apart(Effect.raceFirst(failure, retire(context, shards, isRelieved, storing))))
 
     const status = yield* ClusterStatus.make(

@@ -146,17 +146,17 @@ export class Shards {
 
   /** The runner's periodic tick. */
   tickAll(): void {
-    const { isThere, supervisor, wallMs } = this.context
+    const { isThere, ruleRunner, wallMs } = this.context
     this.schedule.begin(wallMs(), (gateway) => !isThere(gateway))
     const rooms = this.awake()
-    supervisor.survey(() => rooms.map(({ state }) => state))
+    ruleRunner.survey(() => rooms.map(({ state }) => state))
     this.tick(rooms)
     for (const room of rooms) if (this.rooms.has(room.id)) room.rest()
   }
 
   tick(rooms: Iterable<HostedRoom>): void {
     const nowMs = this.context.nowMs()
-    const { supervisor } = this.context
+    const { ruleRunner } = this.context
     const proposals: Array<Proposal> = []
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
@@ -169,7 +169,7 @@ export class Shards {
         this.context.unloaded(state)
       }
     }
-    for (const verdict of supervisor.judge(proposals)) this.rooms.get(verdict.proposal.room)!.append(verdict, nowMs)
+    for (const verdict of ruleRunner.judge(proposals)) this.rooms.get(verdict.proposal.room)!.append(verdict, nowMs)
     for (const shard of this.owned.values()) if (shard.isWaiting) this.touch(shard)
   }
 

@@ -20,7 +20,7 @@ export class Standby {
   private readonly unconfirmed = new Set<number>()
 
   constructor(private readonly context: RunnerContext, private readonly locks: ShardLocks) {
-    const { game, group, rules, supervisor: { applier } } = context
+    const { game, group, rules, ruleRunner: { applier } } = context
     const stateOf = (room: RoomId): RoomState | undefined =>
       this.copies.byShard.get(shardOf(group, room))?.rooms.get(room)
     this.copies = new Copies(game, applier)

@@ -9,7 +9,7 @@ import type { ListedRoom } from "../../../protocol/Registry.ts"
 import type { PortCall, RoomAnswer, RoomCallOf } from "../../../protocol/RoomCalls.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import { later } from "../RoomCalling.ts"
 import type { Answering } from "../RoomList.ts"
@@ -116,12 +116,12 @@ export const start = Effect.fnUntraced(
     const versions = yield* Versions.make(context, storing)
     const transfers = Transfers.make(context, shards, storing, { index, versions })
     const fetch = yield* MigrationReceiver.make(context, shards, versions, transfers)
-    yield* organ("rooms that cannot be hosted", paced(sendEveryMs, idleMs, storeUnhosted(shards, transfers)))
+    yield* supervised("rooms that cannot be hosted", paced(sendEveryMs, idleMs, storeUnhosted(shards, transfers)))
     const expired = ExpiredRows.make(context, shards, storing, transfers)
     const wake = yield* Waking.make(context, shards, storing, { expired, fetch, transfers })
     yield* Retention.start(context, shards, { expired, versions, wake })
     const sweeping = yield* StoredRoomSweep.make(context, shards, storing, { fetch, transfers, versions })
-    yield* organ("room sweep", paced(StoredRoomSweep.everyMs, StoredRoomSweep.everyMs, sweeping.look))
+    yield* supervised("room sweep", paced(StoredRoomSweep.everyMs, StoredRoomSweep.everyMs, sweeping.look))
     const migrationSender = yield* MigrationSender.make(context, shards, storing, { index, versions, wake })
     const keepUndone = UndoneRows.make(context, shards, storing, versions)
     shards.onDeposed = yield* UndoneRooms.sender(group, keepUndone)
@@ -136,7 +136,7 @@ export const start = Effect.fnUntraced(
     })
 
     if (index !== null) {
-      yield* organ(
+      yield* supervised(
         "outbox index",
         paced(
           indexEveryMs,
@@ -146,7 +146,7 @@ export const start = Effect.fnUntraced(
       )
     }
     if (keepsTime(game) || index !== null) {
-      yield* organ(
+      yield* supervised(
         "room alarms",
         paced(Alarms.everyMs, Alarms.everyMs, Alarms.make(context, shards, storing, { index, versions, wake }))
       )
@@ -155,7 +155,7 @@ export const start = Effect.fnUntraced(
     ;(yield* KnownRegistry).watch((registry) =>
       isRetiring(registry, group) ? retiring.unsafeOpen() : retiring.unsafeClose()
     )
-    yield* organ(
+    yield* supervised(
       "room departures",
       repeatedly(retiring.whenOpen(Effect.zipRight(migrationSender.sendAll, Effect.sleep(sendEveryMs))))
     )

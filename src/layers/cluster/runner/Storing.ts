@@ -16,7 +16,7 @@ import type { Command, JournalRow, Registry } from "../../../protocol/Registry.t
 import { ClusterStorage, ClusterStorageError, type StoredRooms } from "../../../services/cluster/ClusterStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { paced } from "../../../services/node/Activity.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import * as SharedTimeout from "../../network/queues/SharedTimeout.ts"
 import * as ClusterActivity from "../ClusterActivity.ts"
 import type { Measure } from "../ClusterMetrics.ts"
@@ -118,7 +118,7 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
     const hasWritten = health.answeredAtMs("write") > probedAtMs
     return hasWritten ? Effect.void : ask("append", storage.append(groupOf(game), []))
   }).pipe(Effect.map(() => probedAtMs = nowMs()))
-  yield* organ("storage probe", paced(probeEveryMs, probeEveryMs, probe))
+  yield* supervised("storage probe", paced(probeEveryMs, probeEveryMs, probe))
 
   return {
     problems: (): StorageProblems => ({ read: health.problem("read"), write: health.problem("write") }),

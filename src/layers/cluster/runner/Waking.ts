@@ -74,7 +74,7 @@ interface Parts {
 type End = Pick<Head, "seed" | "seq" | "why">
 
 const opened = (
-  { game, supervisor }: RunnerContext,
+  { game, ruleRunner }: RunnerContext,
   { end, reign, room }: Place,
   seeds: Seeds,
   given: RoomOptions | Opener | null
@@ -84,7 +84,7 @@ const opened = (
   const options = optionRules && Boundary.options(game, given ?? optionRules.defaults)
   if (options === null) return refuse("no-room")
   const drafts = [opening(room, seeds, options, null, end ?? undefined)]
-  const { isUndecided, state } = supervisor.judge([{ room, state: null, end, drafts, reign }])[0]!
+  const { isUndecided, state } = ruleRunner.judge([{ room, state: null, end, drafts, reign }])[0]!
   return state !== null ? Effect.succeed(state) : isUndecided ? away : failedOpening
 }
 
@@ -99,7 +99,7 @@ export const make = Effect.fnUntraced(
     /** Ask again after every wait. */
     const admit = (shard: OwnedShard, room: RoomId, demand: Demand): Effect.Effect<void, PlacementError> => {
       if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return away
-      const hasOlderPeers = context.supervisor.olderPeers.size > 0
+      const hasOlderPeers = context.ruleRunner.olderPeers.size > 0
       const openRooms = shards.rooms.size + claiming.size
       const limit = shardedLimit(capacity.rooms, hasOlderPeers)
       if (claiming.has(room) || hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, limit)) {

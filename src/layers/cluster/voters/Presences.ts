@@ -6,7 +6,7 @@ import { bodyReader } from "../../../protocol/Reading.ts"
 import { type Presence, VotersMessage } from "../../../protocol/Voters.ts"
 import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import { paced } from "../../../services/node/Activity.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { Calls } from "../../network/links/Calls.ts"
 import { queued } from "../../network/queues/HandleEach.ts"
@@ -80,10 +80,10 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     missed.clear()
     peers.forEach(exchange)
   })
-  yield* organ("presence retry", paced(checkEveryMs, checkEveryMs, retry))
+  yield* supervised("presence retry", paced(checkEveryMs, checkEveryMs, retry))
 
   // A node without a log has nothing to lose: if its cluster has been founded again, it must restart to join that one.
-  yield* organ(
+  yield* supervised(
     "cluster check",
     paced(
       checkEveryMs,

@@ -15,7 +15,7 @@ import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import * as Command from "../../consensus/raft/Command.ts"
 import type * as RaftLogLinks from "../../consensus/raft/RaftLogLinks.ts"
@@ -210,7 +210,7 @@ export const make = Effect.fnUntraced(
     if (stored === null) report()
     else yield* start(stored)
     known.watch(() => running?.log.relink())
-    yield* organ("voter membership", paced(stepEveryMs, idleMs, step))
+    yield* supervised("voter membership", paced(stepEveryMs, idleMs, step))
     return { log: (): VoterLog.VoterLog | null => running?.log ?? null, obstacle }
   }
 )

@@ -12,7 +12,7 @@ import { type LogReport, Roster, type VoterChange } from "../../../protocol/Vote
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import type { Notes } from "../../consensus/raft/Applied.ts"
 import * as RaftLogLinks from "../../consensus/raft/RaftLogLinks.ts"

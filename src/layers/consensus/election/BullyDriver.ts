@@ -20,7 +20,7 @@ import * as Complete from "../../../services/node/Complete.ts"
 import { Inspector } from "../../../services/node/Inspector.ts"
 import { Invariants } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { errand, organ } from "../../../services/node/Organs.ts"
+import { background, supervised } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import { HeldBack, waking } from "./HeldBack.ts"
@@ -171,7 +171,7 @@ export const layer = Layer.scoped(
     const standings = new Standings(standingOf(state))
     const mailbox = yield* Mailbox.make<Mail>()
     const post = (input: Bully.Input) => mailbox.offer({ input })
-    const wishes = yield* PubSub.sliding<{ readonly to: PeerId }>(1)
+    const handOverRequests = yield* PubSub.sliding<{ readonly to: PeerId }>(1)
     const offers = yield* PubSub.sliding<Stream.Stream.Success<ElectionService["offers"]>>(4)
     const timers = yield* Timers.make<Bully.TimerName>(
       (name, setting) => mailbox.offer({ input: { _tag: "timer", name }, setting }),
@@ -199,8 +199,8 @@ export const layer = Layer.scoped(
           return links.disconnect(output.peer, "abandoned")
         case "renew":
           return links.renew(output.peer)
-        case "wish":
-          return PubSub.publish(wishes, { to: output.to })
+        case "request-handover":
+          return PubSub.publish(handOverRequests, { to: output.to })
         case "offer":
           return PubSub.publish(offers, { reign: output.reign, cuts: output.cuts })
       }
@@ -232,7 +232,7 @@ export const layer = Layer.scoped(
     const lastStall = Effect.zipRight(medium.there, stalls.lastEnd)
     const stalled = Effect.zipRight(woken.stalled, advance({ _tag: "stalled" }))
     const { hasNoticed, run } = takeEach(mailbox, -Infinity, lastStall, stalled, take)
-    yield* organ("the election", run)
+    yield* supervised("the election", run)
     const hear = (envelopes: ReadonlyArray<Envelope<"bully">>) => mailbox.offerAll(envelopes.map(received))
     yield* detector.watch((change) => {
       backlog.note(change)
@@ -240,8 +240,8 @@ export const layer = Layer.scoped(
       // Deliver a peer's remaining messages before reporting that it is down.
       return change._tag === "down" ? Effect.zipRight(Effect.flatMap(queues.drain("bully"), hear), posted) : posted
     })
-    yield* organ("election messages", Effect.forever(Effect.flatMap(queues.take("bully"), hear)))
-    yield* errand(
+    yield* supervised("election messages", Effect.forever(Effect.flatMap(queues.take("bully"), hear)))
+    yield* background(
       "election stall watcher",
       Stream.runForEach(stalls.changes, () => mailbox.offer({ input: null }))
     )
@@ -250,7 +250,7 @@ export const layer = Layer.scoped(
     return {
       ...standings.service,
       hasNoticed,
-      wishes: Stream.fromPubSub(wishes),
+      handOverRequests: Stream.fromPubSub(handOverRequests),
       offers: Stream.fromPubSub(offers),
       handOver: Effect.fnUntraced(function*(to, cuts) {
         const read = yield* Deferred.make<void>()

@@ -9,7 +9,7 @@ import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 
 /** A node is shown as waiting only after this long, so that a normal failover does not flicker. */
 const waitingAfterMs = 750
@@ -61,6 +61,6 @@ export const make = Effect.gen(function*() {
     return states
   })
   const rest = Effect.suspend(() => detector.restWhileAlone() ?? Effect.void)
-  yield* organ("node state poller", paced(checkEveryMs, idleMs, Effect.zipRight(look, rest)))
+  yield* supervised("node state poller", paced(checkEveryMs, idleMs, Effect.zipRight(look, rest)))
   return look
 })

@@ -18,7 +18,7 @@ import {
   RaftGroup,
   type RaftGroupService
 } from "../../../services/consensus/RaftGroup.ts"
-import type { ElectionService, HandOverWish } from "../../../services/Election.ts"
+import type { ElectionService, HandOverRequest } from "../../../services/Election.ts"
 import { type Envelope, MessageQueues } from "../../../services/MessageQueues.ts"
 import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
@@ -26,7 +26,7 @@ import { Stalls } from "../../../services/network/Stalls.ts"
 import { idleMs, paced, tabIdleMs } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { errand, organ, watched } from "../../../services/node/Organs.ts"
+import { background, supervised, watched } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { inline } from "../../network/queues/Subscribers.ts"
 import * as ReignNotes from "../group/ReignNotes.ts"
@@ -42,7 +42,7 @@ const handoverTargets = Effect.fnUntraced(function*(election: Pick<ElectionServi
   const { preemptAfterMs, repeatMs } = yield* ClusterConfig
   const detector = yield* FailureDetector
   const nowMs = yield* Monotonic.reader
-  const targets = yield* PubSub.sliding<HandOverWish>(1)
+  const targets = yield* PubSub.sliding<HandOverRequest>(1)
   /** Since when each peer that preempts has been up. */
   const upSince = new Map<PeerId, number>()
   const restart = (peer: PeerId): void => void (upSince.has(peer) && upSince.set(peer, nowMs()))
@@ -68,7 +68,7 @@ const handoverTargets = Effect.fnUntraced(function*(election: Pick<ElectionServi
     const to = preemptor(standing.reign.host, ready, standing, { tooSlow, well })
     if (to !== undefined) yield* PubSub.publish(targets, { to })
   })
-  yield* organ("preemption", paced(repeatMs, idleMs, look))
+  yield* supervised("preemption", paced(repeatMs, idleMs, look))
   return Stream.fromPubSub(targets)
 })
 
@@ -190,7 +190,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   })
 
   const { hasNoticed, run } = takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take)
-  yield* organ("the election", run)
+  yield* supervised("the election", run)
   yield* group.watch(() => post({ _tag: "look" }))
   const received = (envelopes: ReadonlyArray<Envelope<"leadership">>) => post({ _tag: "received", envelopes })
   yield* detector.watch((change) => {
@@ -201,18 +201,18 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
       post({ _tag: "down", peer: change.peerId })
     )
   })
-  yield* organ(
+  yield* supervised(
     "election messages",
     Effect.forever(Effect.flatMap(queues.take("leadership"), received))
   )
-  yield* errand(
+  yield* background(
     "election stall watcher",
     Stream.runForEach(stalls.changes, () => post({ _tag: "look" }))
   )
-  yield* organ("election timer", paced(config.repeatMs, tabIdleMs, post({ _tag: "look" })))
+  yield* supervised("election timer", paced(config.repeatMs, tabIdleMs, post({ _tag: "look" })))
 
-  const wishes = by === "bully" && config.preempt ? yield* handoverTargets(standings.service) : Stream.empty
-  const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost, hasNoticed }
+  const handOverRequests = by === "bully" && config.preempt ? yield* handoverTargets(standings.service) : Stream.empty
+  const own = { handOverRequests, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost, hasNoticed }
   return serviceOf(post, standings, own, group, callbacks, peerId, by)
 })
 
@@ -292,7 +292,7 @@ const guardOf = (
 const serviceOf = (
   post: (mail: Mail) => Effect.Effect<unknown>,
   standings: Standings,
-  own: Pick<ElectionService, "awaitsHost" | "hasNoticed" | "offers" | "wishes">,
+  own: Pick<ElectionService, "awaitsHost" | "hasNoticed" | "offers" | "handOverRequests">,
   group: RaftGroupService,
   callbacks: Callbacks,
   self: PeerId,

@@ -5,7 +5,7 @@
 import { Effect } from "effect"
 import { Stalls } from "../../../services/network/Stalls.ts"
 import { idleMs, whileIdle } from "../../../services/node/Activity.ts"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 
 /**
  * The longest sleep, in milliseconds; a shorter timer may take this long to fire. One fiber serves all timers, because
@@ -46,7 +46,7 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
       yield* over(name, setting)
     }
   })
-  yield* organ("election timers", repeatedly(next))
+  yield* supervised("election timers", repeatedly(next))
 
   return {
     set: (name: Name, ms: number): Effect.Effect<void> =>

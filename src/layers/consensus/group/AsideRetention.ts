@@ -12,7 +12,7 @@ import { join } from "node:path"
 import type { AnyGame } from "../../../games/Game.ts"
 import { migratesFrom } from "../../../games/Migrate.ts"
 import type { RaftStorageError } from "../../../services/consensus/RaftStorage.ts"
-import { errand, every } from "../../../services/node/Organs.ts"
+import { background, every } from "../../../services/node/Supervisor.ts"
 import { syncDirectory } from "../../network/identity/WholeFile.ts"
 import type { Keep } from "../../storage/journal/Archive.ts"
 import { attempt } from "../raft/RaftStorageSqlite.ts"
@@ -109,5 +109,5 @@ const expire = Effect.fnUntraced(function*(directory: string, keep: Keep, runnin
 /** Applies `keep` now, and then every hour until the scope closes. A failure is logged and does not stop the node. */
 export const retain = (directory: string, keep: Keep, running?: AnyGame): Effect.Effect<void, never, Scope.Scope> => {
   const once = Effect.catchAll(expire(directory, keep, running), ({ detail }) => Effect.logWarning(detail))
-  return Effect.zipRight(once, errand("retention of logs set aside", every(hourMs, once)))
+  return Effect.zipRight(once, background("retention of logs set aside", every(hourMs, once)))
 }

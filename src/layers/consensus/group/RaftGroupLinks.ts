@@ -14,7 +14,7 @@ import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { every, organ } from "../../../services/node/Organs.ts"
+import { every, supervised } from "../../../services/node/Supervisor.ts"
 import { Subscribers } from "../../network/queues/Subscribers.ts"
 import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
 import * as GroupFollowing from "./GroupFollowing.ts"
@@ -154,10 +154,10 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     // Send a new peer this node's presence straight away.
     if (change._tag === "up") yield* links.send(change.peer.peerId, "group", state.presence())
   }))
-  yield* organ("group messages", Effect.forever(Effect.map(queues.take("group"), hear)))
-  yield* organ("group timer", paced(checkEveryMs, idleMs, Effect.sync(look)))
-  yield* organ("group reports", every(reportEveryMs, reports.log))
-  yield* organ("group membership", Effect.orDie(run))
+  yield* supervised("group messages", Effect.forever(Effect.map(queues.take("group"), hear)))
+  yield* supervised("group timer", paced(checkEveryMs, idleMs, Effect.sync(look)))
+  yield* supervised("group reports", every(reportEveryMs, reports.log))
+  yield* supervised("group membership", Effect.orDie(run))
 
   return {
     now: () => standing,

@@ -18,7 +18,7 @@ import { type Envelope, MessageQueues } from "../../../services/MessageQueues.ts
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Activity, paced } from "../../../services/node/Activity.ts"
 import { Invariants } from "../../../services/node/Invariants.ts"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { type Links, PeerLinks } from "../../../services/PeerLinks.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { inOrder } from "../../network/queues/HandleEach.ts"
@@ -280,7 +280,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
 
   /** After a storage failure the node cannot know what it has promised, so it stops. The others continue without it. */
   const orStop = (effect: Effect.Effect<never, RaftStorageError>) =>
-    organ(
+    supervised(
       "Raft log",
       Effect.tapErrorCause(effect, () =>
         Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node's Raft log has failed" }))))

@@ -8,7 +8,7 @@ import {
   type RaftStorageService,
   type StoredWrite
 } from "../../../services/consensus/RaftStorage.ts"
-import { apart, organ } from "../../../services/node/Organs.ts"
+import { apart, supervised } from "../../../services/node/Supervisor.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
 import * as OwnDirectory from "../../network/identity/OwnDirectory.ts"
@@ -95,7 +95,7 @@ const start = (directory: string, script: string): Effect.Effect<(request: Reque
       )
     )
     // Report a failure even when no write is pending.
-    yield* organ("storage thread", Deferred.await(over))
+    yield* supervised("storage thread", Deferred.await(over))
     return (request) => Effect.uninterruptible(ask(request))
   })
 

@@ -20,7 +20,7 @@ import {
 } from "../../../services/host/EffectHandler.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import * as NodeLabels from "../../../services/node/NodeLabels.ts"
-import { organ, runner } from "../../../services/node/Organs.ts"
+import { runner, supervised } from "../../../services/node/Supervisor.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import * as HookErrors from "./HookErrors.ts"
 import * as Slots from "./Slots.ts"
@@ -182,7 +182,7 @@ export const start = Effect.fnUntraced(
       metrics.paused.unsafeUpdate(paused.size, labels)
     }
 
-    yield* organ("effect queue", paced(checkEveryMs, idleMs, Effect.map(source.hosted, look)))
+    yield* supervised("effect queue", paced(checkEveryMs, idleMs, Effect.map(source.hosted, look)))
     const logAbandoned = Effect.suspend(() =>
       Effect.forEach(
         hosted.flatMap((state) => Outbox.pendingIn(state).map((pending) => described(state.room, pending))),

@@ -2,7 +2,7 @@
 import { Cause, Clock, Effect, Metric, MetricLabel } from "effect"
 import { describe, loggable } from "../../../core/data/text/Thrown.ts"
 import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
-import type { ServerHooks } from "../../../server/ServerHooks.ts"
+import type { ServerHooks } from "../../../services/backend/ServerHooks.ts"
 import * as NodeLabels from "../../../services/node/NodeLabels.ts"
 
 export interface Failure {

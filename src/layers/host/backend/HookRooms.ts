@@ -1,8 +1,8 @@
 /** Gives the hooks of a server file, and other Promise code in a node's process, a client of the node's `Rooms`. */
 import { Cause, Context, type Deferred, Effect, Exit, Runtime } from "effect"
 import type { AnyGame } from "../../../games/Game.ts"
-import { invoke, methodsOver } from "../../../server/CallArguments.ts"
-import { type RoomsClient, RoomsFailure } from "../../../server/RoomsClient.ts"
+import { invoke, methodsOver } from "../../../services/backend/CallArguments.ts"
+import { type RoomsClient, RoomsFailure } from "../../../services/backend/RoomsClient.ts"
 import type { RoomsService } from "../../../services/clients/Rooms.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 

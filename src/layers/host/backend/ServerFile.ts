@@ -5,10 +5,15 @@ import { reasonOf } from "../../../core/room/Rules.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { Account } from "../../../protocol/Account.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
-import { invoke, methodsOver } from "../../../server/CallArguments.ts"
-import { groundsIn, withGrounds } from "../../../server/Grounds.ts"
-import { type RoomsClient, RoomsFailure } from "../../../server/RoomsClient.ts"
-import { defineServer, type EffectContext, type HooksWith, type RoomsContext } from "../../../server/ServerHooks.ts"
+import { invoke, methodsOver } from "../../../services/backend/CallArguments.ts"
+import { groundsIn, withGrounds } from "../../../services/backend/Grounds.ts"
+import { type RoomsClient, RoomsFailure } from "../../../services/backend/RoomsClient.ts"
+import {
+  defineServer,
+  type EffectContext,
+  type HooksWith,
+  type RoomsContext
+} from "../../../services/backend/ServerHooks.ts"
 import { Accounts, AuthError, type SignedIn } from "../../../services/clients/Accounts.ts"
 import { LoggedAccounts } from "../../../services/clients/LoggedAccounts.ts"
 import { type Attempt, EffectError, EffectHandler } from "../../../services/host/EffectHandler.ts"

@@ -7,7 +7,7 @@ import type { Change } from "../../../games/Change.ts"
 import { roomsMax } from "../../../protocol/Event.ts"
 import { EffectError } from "../../../services/host/EffectHandler.ts"
 import { UndoHandler } from "../../../services/host/UndoHandler.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import * as HookErrors from "./HookErrors.ts"
 

@@ -1,5 +1,5 @@
 /** Turns the requests of this node's clients into operations for the log of a committed game. Synchronous. */
-import type { Supervisor } from "../../../core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import * as Inputs from "../../../core/host/sequencer/Inputs.ts"
 import { hasSlot, suspendedIn } from "../../../core/host/sequencer/Lifecycle.ts"
@@ -29,7 +29,7 @@ export class ClientRequests {
     private readonly rooms: RoomsService,
     private readonly queue: ProposalQueue,
     private readonly game: AnyGame,
-    private readonly supervisor: Supervisor,
+    private readonly ruleRunner: RuleRunner,
     private readonly roomsMax: number,
     private readonly refused: (refusal: SeatRefused) => void
   ) {}
@@ -103,10 +103,10 @@ export class ClientRequests {
   }
 
   private fault(message: MessageOf<"halt" | "restart">): void {
-    const { supervisor } = this
+    const { ruleRunner } = this
     const state = this.rooms.present().get(message.room)
     if (state === undefined) return
-    const drafts = message._tag === "halt" ? supervisor.onHalt(state, message) : supervisor.onRestart(state, message)
+    const drafts = message._tag === "halt" ? ruleRunner.onHalt(state, message) : ruleRunner.onRestart(state, message)
     for (const request of faultsOf(state, drafts)) this.queue.add(request)
   }
 

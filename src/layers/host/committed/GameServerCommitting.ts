@@ -17,7 +17,7 @@ import { Activity, idleMs, paced } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { errand, organ, repeatedly, runner } from "../../../services/node/Organs.ts"
+import { background, repeatedly, runner, supervised } from "../../../services/node/Supervisor.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { report } from "../ticking/ChangeReport.ts"
 import { DevHooks } from "../ticking/DevHooks.ts"
@@ -70,7 +70,7 @@ const startProposer = Effect.fnUntraced(function*(queue: ProposalQueue) {
     if (Either.isRight(result) || gathered.waiting.length > 0) yield* work.open
   })
 
-  yield* organ(
+  yield* supervised(
     "Raft proposer",
     Effect.forever(Effect.gen(function*() {
       yield* work.await
@@ -124,8 +124,8 @@ const startHousekeeping = Effect.fnUntraced(
       for (const request of wanted) queue.add(request)
       if (wanted.length > 0) yield* work.open
     })
-    yield* organ("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, queueDue])))
-    yield* organ(
+    yield* supervised("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, queueDue])))
+    yield* supervised(
       "housekeeping timer",
       paced(
         config.repeatMs,
@@ -145,7 +145,7 @@ const startHousekeeping = Effect.fnUntraced(
 
 const makeVetting = Effect.fnUntraced(function*(nowMs: () => number) {
   const [game, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, Rooms, NodeIdentity])
-  const supervisor = yield* Supervision.ofHost
+  const ruleRunner = yield* Supervision.ofHost
   const election = yield* Election
   const run = yield* runner("rule changes")
   const isLeader = (): boolean => election.now().role === "host"
@@ -153,7 +153,7 @@ const makeVetting = Effect.fnUntraced(function*(nowMs: () => number) {
     { self, isLeader, changed: (change) => run(report(change, rooms.rules, null)) },
     game,
     rooms,
-    supervisor,
+    ruleRunner,
     nowMs
   )
 })
@@ -182,7 +182,7 @@ export const layer = Layer.scoped(
       rooms,
       queue,
       game,
-      vetting.supervisor,
+      vetting.ruleRunner,
       roomsMax,
       (refusal) => void refusals.unsafeOffer(refusal)
     )
@@ -196,7 +196,7 @@ export const layer = Layer.scoped(
         housekeeping.rulesChanged(nowMs())
       },
       reigned: () => work.unsafeOpen(),
-      applied: () => vetting.isNeeded && work.unsafeOpen(),
+      commandApplied: () => vetting.isNeeded && work.unsafeOpen(),
       answered: (request, outcome) => queue.answer(request, outcome),
       restored: () => work.unsafeOpen(),
       wanted: (room) => housekeeping.keepOpen(room)
@@ -213,7 +213,7 @@ export const layer = Layer.scoped(
         return work.open
       })
 
-    yield* errand("handover offers", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
+    yield* background("handover offers", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
 
     /** Lag only matters for speed here: Raft never elects a node that lacks a committed entry. */
     const lag = Effect.suspend((): Effect.Effect<ReadonlyMap<PeerId, number>> =>

@@ -14,7 +14,7 @@ import {
 } from "../../../services/consensus/RaftGroupStorage.ts"
 import type { RaftStorageService, StoredWrite } from "../../../services/consensus/RaftStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
 import { Rooms } from "./Rooms.ts"

@@ -18,7 +18,7 @@ import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Replica, type ReplicaService } from "../../../services/host/Replica.ts"
 import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
@@ -112,7 +112,7 @@ export const layer = Layer.scoped(
     yield* reportRoomProblems(nowMs)
     rooms.watch({
       ended: reportEnd,
-      folded: (state) => {
+      applied: (state) => {
         counters.inputsApplied += inputsSince(shown.get(state.room), state)
         show(state)
       },

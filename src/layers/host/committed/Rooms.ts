@@ -41,10 +41,10 @@ const ignore = (): void => {}
 /** What a watcher does with the changes that it does not name. */
 const ignoring: Required<RoomsWatcher> = {
   answered: ignore,
-  applied: ignore,
+  commandApplied: ignore,
   begun: ignore,
   ended: ignore,
-  folded: ignore,
+  applied: ignore,
   hidden: ignore,
   judged: ignore,
   logged: ignore,

@@ -23,12 +23,12 @@ import type { StateMachineService } from "../../../services/consensus/StateMachi
 import { readCommand } from "./Commands.ts"
 import { type EarlierObserver, EarlierRooms, type Origin } from "./EarlierRooms.ts"
 
-/** Receives changes to the rooms, synchronously and in order. `folded` is only for those that this node may run. */
+/** Receives changes to the rooms, synchronously and in order. `applied` is only for those that this node may run. */
 export interface RoomsWatcher extends RecordObserver, EarlierObserver {
   /** This node has switched to another log and has not applied any of it yet. */
   readonly begun: () => void
   /** A whole command has been applied. */
-  readonly applied: () => void
+  readonly commandApplied: () => void
   /** The room has a new state, which this node may not run. */
   readonly hidden: (room: RoomId) => void
 }
@@ -55,9 +55,9 @@ export class RoomsMachine implements StateMachineService {
   private readonly isState: (state: unknown) => boolean
 
   private readonly observer: RecordObserver & EarlierObserver = {
-    folded: (state) => {
+    applied: (state) => {
       const isShown = this.sort(state)
-      this.notify((watcher) => isShown ? watcher.folded(state) : watcher.hidden(state.room))
+      this.notify((watcher) => isShown ? watcher.applied(state) : watcher.hidden(state.room))
     },
     reigned: (reign, cause) => {
       this.incomplete.clear()
@@ -104,7 +104,7 @@ export class RoomsMachine implements StateMachineService {
 
   apply(bytes: Uint8Array): Uint8Array {
     const outcomes = this.run(bytes)
-    this.notify((watcher) => watcher.applied())
+    this.notify((watcher) => watcher.commandApplied())
     return encodeBody(outcomes, "msgpack")
   }
 

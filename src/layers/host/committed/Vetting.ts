@@ -5,7 +5,7 @@
  */
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import { revisionOf } from "../../../core/host/faults/Revision.ts"
-import type { Supervisor } from "../../../core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import { type Proposal, Trial, Verdict } from "../../../core/host/faults/Trial.ts"
 import { storedWith } from "../../../core/host/recording/Recorder.ts"
 import { smallBytesMax } from "../../../core/host/recording/Stored.ts"
@@ -120,21 +120,21 @@ export class Vetting {
     private readonly group: Membership,
     private readonly game: AnyGame,
     private readonly rooms: RoomsService,
-    readonly supervisor: Supervisor,
+    readonly ruleRunner: RuleRunner,
     private readonly nowMs: () => number
   ) {
-    this.started = { revision: revisionOf(game), atMs: supervisor.policy().atMs }
-    this.trial = new Trial(game, Infinity, supervisor.recorder, supervisor.olderPeers)
+    this.started = { revision: revisionOf(game), atMs: ruleRunner.policy().atMs }
+    this.trial = new Trial(game, Infinity, ruleRunner.recorder, ruleRunner.olderPeers)
     this.renewals = new Renewals(game, rooms.rules)
     this.isInput = guard(game.Input)
     rooms.watch({
-      folded: (state) => this.awayTimes.update(state, nowMs()),
-      logged: (before, events, after) => supervisor.recorder.logged(before, events, after),
+      applied: (state) => this.awayTimes.update(state, nowMs()),
+      logged: (before, events, after) => ruleRunner.recorder.logged(before, events, after),
       judged: (room, node) => {
         const decision = this.unreported.get(room)
         if (node !== group.self || decision === undefined) return
         this.unreported.delete(room)
-        for (const trial of decision.trials) supervisor.record(trial)
+        for (const trial of decision.trials) ruleRunner.record(trial)
         decision.order?.committed(decision.trials[0]!)
         if (decision.change !== null) group.changed(decision.change)
       }
@@ -211,20 +211,20 @@ export class Vetting {
 
   /** Every node runs the rules, so each retries the rooms that were suspended before it started. */
   due(): ReadonlyArray<CommittedRequestOf<"fault">> {
-    const { game, supervisor } = this
+    const { game, ruleRunner } = this
     const isLeader = this.group.isLeader()
     const states = [...this.rooms.present().values()]
     const revision = revisionOf(game)
     if (this.rooms.log()?.records == null) return []
-    if (revision !== this.started.revision) this.started = { revision, atMs: supervisor.policy().atMs }
-    supervisor.survey(() => states)
+    if (revision !== this.started.revision) this.started = { revision, atMs: ruleRunner.policy().atMs }
+    ruleRunner.survey(() => states)
     return states.flatMap((state) => this.dueIn(state, isLeader))
   }
 
   private dueIn(state: RoomState, mayEnd: boolean): ReadonlyArray<CommittedRequestOf<"fault">> {
-    if ((state.suspended?.atMs ?? 0) > this.started.atMs) this.supervisor.retries.record(state)
+    if ((state.suspended?.atMs ?? 0) > this.started.atMs) this.ruleRunner.retries.record(state)
     if (!mayEnd && state.suspended === undefined) return []
-    return faultsOf(state, this.supervisor.due(state).filter(({ _tag }) => mayEnd || _tag === "resumed"))
+    return faultsOf(state, this.ruleRunner.due(state).filter(({ _tag }) => mayEnd || _tag === "resumed"))
   }
 
   private isHost({ reign }: RecordedRooms): boolean {
@@ -249,7 +249,7 @@ export class Vetting {
     this.orders!.delete(room)
     const slot = log.slotOf(room)
     if (slot.state?.seq !== order.seq) return null
-    const trial = this.trial.decide({ ...slot, drafts: order.drafts, reign: log.reign! }, this.supervisor.policy())
+    const trial = this.trial.decide({ ...slot, drafts: order.drafts, reign: log.reign! }, this.ruleRunner.policy())
     return { change: null, events: trial.events, order, outcomes: [], state: trial.state, trials: [trial] }
   }
 
@@ -259,7 +259,7 @@ export class Vetting {
     const slot = log.slotOf(room)
     const waiting = log.backlog.of(room)
     const renewal = log.behind.has(room)
-      ? this.renewals.of(slot.state!, log.epoch!, this.supervisor.policy().atMs)
+      ? this.renewals.of(slot.state!, log.epoch!, this.ruleRunner.policy().atMs)
       : null
     const { change = null, state = slot.state } = renewal ?? {}
     if (change === null ? this.rooms.log()!.blocked.has(room) : change._tag === "stranded" || change._tag === "aside") {
@@ -284,28 +284,28 @@ export class Vetting {
       ? []
       : this.dueIn(renewal.state, false).map((request) => ({ node: this.group.self, wish: request }))
     const first = renewal === null ? [] : [renewal.event]
-    if (change === null) this.supervisor.recorder.tapes.branch(slot.state, first, state)
+    if (change === null) this.ruleRunner.recorder.tapes.branch(slot.state, first, state)
     const judgement = judge(context, { ...slot, state }, [...retries, ...toJudge], (one) => this.decide(one))
     const events = change === null ? [...first, ...judgement.trials.flatMap((trial) => trial.events)] : []
     return { change, events, ...judgement, outcomes: judgement.outcomes.slice(retries.length) }
   }
 
   private decide(proposal: Proposal): Verdict | null {
-    const { game, supervisor } = this
+    const { game, ruleRunner } = this
     const { drafts, room, state } = proposal
     if (state === null && this.unopenable.get(room) === revisionOf(game)) {
       return Object.assign(new Verdict(proposal), { isSeatRefused: true })
     }
     if (drafts[0]!._tag === "resumed" && state?.suspended?.loopsIn === revisionOf(game)) return null
-    const isHeld = state === null ? supervisor.awaitsPeer(room) : supervisor.isHeld(state)
+    const isHeld = state === null ? ruleRunner.awaitsPeer(room) : ruleRunner.isHeld(state)
     // A room that is held for another node's loop is waiting for that node's suspension, which runs no rule.
     if (isHeld && drafts[0]!._tag !== "suspended") return null
     const named = drafts.map((draft) => draft._tag === "opened" ? { ...draft, rules: this.rooms.rules } : draft)
-    const verdict = supervisor.reporting((enter) => {
+    const verdict = ruleRunner.reporting((enter) => {
       enter(room)
-      return this.trial.decide({ ...proposal, drafts: named }, supervisor.policy())
+      return this.trial.decide({ ...proposal, drafts: named }, ruleRunner.policy())
     })
-    supervisor.recorder.tapes.branch(state, verdict.events, verdict.state)
+    ruleRunner.recorder.tapes.branch(state, verdict.events, verdict.state)
     return verdict
   }
 
@@ -315,8 +315,8 @@ export class Vetting {
     const { room, state } = trial.proposal
     if (loop === undefined) return null
     const loopsIn = revisionOf(this.game)
-    const { atMs } = this.supervisor.policy()
-    this.supervisor.record(trial)
+    const { atMs } = this.ruleRunner.policy()
+    this.ruleRunner.record(trial)
     if (state === null) setBounded(this.unopenable, room, loopsIn, roomsMax)
     const attempt = state === null ? { seed: -1, restarts: 0 } : attemptOf(state)
     const saved = storedWith(loop.recording, state, smallBytesMax)

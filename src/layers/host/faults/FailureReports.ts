@@ -2,7 +2,7 @@
 import { Effect, Metric, MetricLabel, Queue, Struct } from "effect"
 import { describe, loggable } from "../../../core/data/text/Thrown.ts"
 import { developmentOf } from "../../../core/host/faults/Development.ts"
-import type { Dependencies } from "../../../core/host/faults/Supervisor.ts"
+import type { Dependencies } from "../../../core/host/faults/RuleRunner.ts"
 import type { Failure } from "../../../core/host/faults/Trial.ts"
 import { arrivalsIn } from "../../../core/host/recording/Failures.ts"
 import { summaryOf } from "../../../core/host/recording/SavedFailures.ts"
@@ -13,7 +13,7 @@ import { accountsIn, LoggedAccounts } from "../../../services/clients/LoggedAcco
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { ErrorHandler, type RuleFailure } from "../../../services/host/RuleErrors.ts"
 import * as NodeLabels from "../../../services/node/NodeLabels.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
 
 /** The rule's own line may be below several frames of a library. */
@@ -63,7 +63,7 @@ const startHandler = Effect.gen(function*() {
       Effect.timeoutFail({ duration: callWithinMs, onTimeout: () => "it did not finish within 10 s" }),
       Effect.catchAll((detail) => report("onError", detail))
     ))
-  yield* Effect.replicateEffect(organ("error reports", Effect.forever(next)), callsAtOnce)
+  yield* Effect.replicateEffect(supervised("error reports", Effect.forever(next)), callsAtOnce)
   return (failure: Failure): void => {
     const { result, room, rule, thrown } = failure
     const size = waiting.unsafeSize()

@@ -1,10 +1,10 @@
 /** Applies a step of `hostless backup --stop` to this process, and logs it. */
 import { Effect } from "effect"
 import { stopMessages } from "../../../core/host/backend/PlayStop.ts"
-import type { Supervisor } from "../../../core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import type { Stop } from "../../../protocol/Operation.ts"
 
-export const stopHere = ({ stop }: Supervisor, request: Stop): Effect.Effect<boolean> =>
+export const stopHere = ({ stop }: RuleRunner, request: Stop): Effect.Effect<boolean> =>
   Effect.suspend(() => {
     const isStopped = stop.take(request)
     const message = stopMessages[request.step]

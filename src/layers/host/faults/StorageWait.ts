@@ -12,7 +12,7 @@ import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import * as NodeLabels from "../../../services/node/NodeLabels.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import { DiskHealth, storageUp } from "../../../services/storage/DiskHealth.ts"
 import { Journal, noJournal } from "../../../services/storage/Journal.ts"
 
@@ -75,5 +75,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     if (to === undefined || !(yield* server.handOver(to))) return
     yield* Effect.annotateLogs(Effect.logWarning("handing over to a server that can store"), { to: to.slice(0, 8) })
   })
-  yield* organ("storage watcher", paced(checkEveryMs, idleMs, look))
+  yield* supervised("storage watcher", paced(checkEveryMs, idleMs, look))
 }))

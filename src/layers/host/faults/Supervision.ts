@@ -1,6 +1,6 @@
-/** Connects a node's `Supervisor` to its clock, its log and its peers. */
+/** Connects a node's `RuleRunner` to its clock, its log and its peers. */
 import { Effect, Schedule } from "effect"
-import { type Halt, Supervisor } from "../../../core/host/faults/Supervisor.ts"
+import { type Halt, RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import { rulesOf } from "../../../core/host/RulesId.ts"
 import type { InputMessage } from "../../../protocol/Input.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
@@ -9,12 +9,12 @@ import { Deployment } from "../../../services/host/RuleErrors.ts"
 import { type Identity, NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { inline } from "../../network/queues/Subscribers.ts"
 import * as FailureReports from "./FailureReports.ts"
 
 export interface Supervision {
-  readonly supervisor: Supervisor
+  readonly ruleRunner: RuleRunner
   /** Sends a request to the room's host. The layer that knows how sets it. */
   submit: (say: (reign: ReignRef) => InputMessage, halt: Halt) => Effect.Effect<unknown>
   /** The layer that orders events sets it. */
@@ -43,7 +43,7 @@ export const ofNode = Effect.gen(function*() {
   const supervision: Supervision = {
     submit: () => Effect.void,
     reportSlow: () => {},
-    supervisor: new Supervisor(yield* CurrentGame, {
+    ruleRunner: new RuleRunner(yield* CurrentGame, {
       ...yield* Deployment,
       ...yield* FailureReports.make(run, nowMs),
       self: identity.peerId,
@@ -62,13 +62,13 @@ export const ofNode = Effect.gen(function*() {
 /** For the layer that orders events. */
 export const ofHost = Effect.gen(function*() {
   const supervision = yield* ofNode
-  const { supervisor } = supervision
+  const { ruleRunner } = supervision
   const links = yield* Complete.PeerLinks
   yield* links.watch(inline((change) => {
-    if (change._tag === "down") supervisor.onUnlinked(change.peerId)
-    else if (change.peer.eventFormat !== undefined) supervisor.olderPeers.add(change.peer.peerId)
+    if (change._tag === "down") ruleRunner.onUnlinked(change.peerId)
+    else if (change.peer.eventFormat !== undefined) ruleRunner.olderPeers.add(change.peer.peerId)
   }))
   supervision.reportSlow = links.reportSlow
-  links.onSlow((from, { isRunning, room }) => supervisor.onSlow(from, room, isRunning))
-  return supervisor
+  links.onSlow((from, { isRunning, room }) => ruleRunner.onSlow(from, room, isRunning))
+  return ruleRunner
 })

@@ -36,7 +36,7 @@ const fromArchive = Effect.mapError(({ detail, reason }: ArchiveError) =>
 
 export const make = (parts: Parts, deletionExchange: DeletionExchange, roomDeletion: RoomDeletion) => {
   const { calls, context, deletions, stored } = parts
-  const { recorder } = context.supervisor
+  const { recorder } = context.ruleRunner
   const { game, rooms, store } = context
   const archive = stored && ArchiveFiles.make(stored)
 

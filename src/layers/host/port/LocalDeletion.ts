@@ -111,7 +111,7 @@ export const make = (parts: Parts, places: ReadonlyArray<Remains>) => {
   const begin = (news: ReadonlyArray<Deletion>): ReadonlyArray<Deletion> => {
     for (const deletion of news) {
       drop(parts, deletion)
-      parts.context.supervisor.recorder.failures.deleteMatch(deletion)
+      parts.context.ruleRunner.recorder.failures.deleteMatch(deletion)
       undropped.add(deletion)
     }
     if (!isSweeping && news.length > 0) {

@@ -133,7 +133,7 @@ const stopAll = (
     calls.call(peer, hosting.reign, { _tag: "own-stop", stop })
   )
   return Effect.map(
-    Effect.all([stopHere(context.supervisor, stop), ...theirs], { concurrency: "unbounded" }),
+    Effect.all([stopHere(context.ruleRunner, stop), ...theirs], { concurrency: "unbounded" }),
     (all): Outcome => ({ _tag: "stop", isStopped: !all.includes(false) })
   )
 }

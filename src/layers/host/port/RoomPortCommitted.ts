@@ -21,7 +21,7 @@ export const layer = Layer.scoped(
   RoomPort,
   Effect.map(
     Effect.all([CurrentGame, Election, Rooms, Supervision.ofNode]),
-    ([game, election, rooms, { supervisor }]): RoomPortService => {
+    ([game, election, rooms, { ruleRunner }]): RoomPortService => {
       const current = Effect.gen(function*() {
         const { reign, role } = election.now()
         const log = rooms.log()
@@ -47,9 +47,9 @@ export const layer = Layer.scoped(
         recent: (room) =>
           Effect.map(
             current,
-            ({ present }) => present.has(room) ? supervisor.recorder.recent(present.get(room)!) : null
+            ({ present }) => present.has(room) ? ruleRunner.recorder.recent(present.get(room)!) : null
           ),
-        failures: (query) => Effect.sync(() => supervisor.recorder.failures.find(query)),
+        failures: (query) => Effect.sync(() => ruleRunner.recorder.failures.find(query)),
         change: refuse,
         purge: refuse,
         purgeHistory: refuse,

@@ -17,7 +17,7 @@ import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { Election, type ElectionService } from "../../../services/Election.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { DesyncReports } from "../../../services/storage/DesyncReports.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
 import { storageOf } from "../../storage/journal/Storage.ts"
@@ -103,9 +103,9 @@ const handlersOf = (
     "recent": asHost((_, { room }) => recent(room)),
     "failures": asHost((hosting, { query }) => failures(hosting, query)),
     "operate": asHost((hosting, { operation }) => OperatorCommands.asHost(parts, deletionExchange, hosting, operation)),
-    "own-stop": ({ stop }, reign, from) => Effect.zipRight(fence(reign, from), stopHere(context.supervisor, stop)),
+    "own-stop": ({ stop }, reign, from) => Effect.zipRight(fence(reign, from), stopHere(context.ruleRunner, stop)),
     "own-failures": ({ query }, reign, from) =>
-      Effect.map(fence(reign, from), () => context.supervisor.recorder.failures.find(query)),
+      Effect.map(fence(reign, from), () => context.ruleRunner.recorder.failures.find(query)),
     "confirm": (_, reign, from) => fence(reign, from),
     "search": ({ search }, reign, from) => Effect.zipRight(fence(reign, from), localDeletion.find(search)),
     "forget": ({ account, matches }, reign, from) =>

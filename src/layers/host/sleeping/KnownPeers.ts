@@ -5,7 +5,7 @@
 import { Effect, Schema } from "effect"
 import { PeerId } from "../../../protocol/Ids.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 import { appendSynced, type Disk } from "../../storage/journal/Disk.ts"
 
 const ending = ".peer"
@@ -33,7 +33,7 @@ export const make = Effect.fnUntraced(function*(disk: Disk, names: ReadonlyArray
       if (!seen.has(peer) && known.delete(peer)) yield* Effect.ignore(disk.remove(peer + ending))
     }
   })
-  yield* errand("wait for known peers", Effect.delay(giveUp, seatKeptAfterRestartMs))
+  yield* background("wait for known peers", Effect.delay(giveUp, seatKeptAfterRestartMs))
 
   return {
     /** Whether a missing node may have newer rooms. */

@@ -18,7 +18,7 @@ import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Replica, type ReplicaService } from "../../../services/host/Replica.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { errand, every, organ, runner } from "../../../services/node/Organs.ts"
+import { background, every, runner, supervised } from "../../../services/node/Supervisor.ts"
 import { Journal, type JournalService } from "../../../services/storage/Journal.ts"
 import { Sleeping } from "../../../services/storage/Sleeping.ts"
 import { retry } from "../../network/queues/Retry.ts"
@@ -162,11 +162,11 @@ const newDamage = ({ index: { damaged } }: SleepStore): () => boolean => {
 
 /** Starts the background work on a node's sleeping rooms. */
 const startUpkeep = Effect.fnUntraced(function*(stored: SleepStore, isStored: boolean, repair: Effect.Effect<void>) {
-  yield* organ("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(checkEveryMs)))
+  yield* supervised("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(checkEveryMs)))
   if (!isStored) return
-  yield* organ("repair of sleeping rooms", every(repairEveryMs, Effect.when(repair, newDamage(stored))))
-  yield* organ("index of sleeping rooms", saveIndex(stored))
-  yield* errand("check of sleeping rooms", Effect.delay(verify(stored), verifyAfterMs))
+  yield* supervised("repair of sleeping rooms", every(repairEveryMs, Effect.when(repair, newDamage(stored))))
+  yield* supervised("index of sleeping rooms", saveIndex(stored))
+  yield* background("check of sleeping rooms", Effect.delay(verify(stored), verifyAfterMs))
 })
 
 /** A room that can be opened is awake by then, so its file is rarely read twice. */
@@ -270,7 +270,7 @@ const hooksOf = Effect.fnUntraced(
     yield* startUpkeep(stored, parts.isStored, repair)
     watchers.rules = context
     watchers.added = (room) => void run(Effect.suspend(() => announce([room])))
-    yield* organ(
+    yield* supervised(
       "watched rooms",
       every(
         announceEveryMs,

@@ -13,7 +13,7 @@ const recentMs = 10_000
 export interface Host {
   readonly nowMs: () => number
   readonly wallMs: () => number
-  readonly supervisor: { readonly retries: Pick<Retries, "asleepUntilMs"> }
+  readonly ruleRunner: { readonly retries: Pick<Retries, "asleepUntilMs"> }
 }
 
 export interface Options {
@@ -26,7 +26,7 @@ export interface Options {
 /** Returns one look at the archive. Run it periodically, one at a time. */
 export const make = (
   archive: Pick<RoomArchive, "due">,
-  { nowMs, supervisor, wallMs }: Host,
+  { nowMs, ruleRunner, wallMs }: Host,
   { aheadMs, wake }: Options
 ): Effect.Effect<void> => {
   /** Where the last look stopped, so that rooms which cannot wake do not hide those behind them. */
@@ -36,7 +36,7 @@ export const make = (
 
   const wakePage = (page: ReadonlyArray<DueRoom>, sinceMs: number): Effect.Effect<boolean> =>
     wake(
-      page.filter(({ room, wakeAtMs }) => supervisor.retries.asleepUntilMs(room, wakeAtMs) <= wallMs())
+      page.filter(({ room, wakeAtMs }) => ruleRunner.retries.asleepUntilMs(room, wakeAtMs) <= wallMs())
         .sort((a, b) => Number(a.wakeAtMs < sinceMs) - Number(b.wakeAtMs < sinceMs)).map(({ room }) => room)
     )
 

@@ -1,7 +1,7 @@
 /** Connects a node's `BlockedRooms` to its journal, its log and its clients. */
 import { Effect, Layer } from "effect"
 import { BlockedRooms, staysClosed } from "../../../core/replication/replica/BlockedRooms.ts"
-import type { Folding } from "../../../core/replication/replica/Folding.ts"
+import type { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
 import { whyReserved } from "../../../core/replication/updates/Namesakes.ts"
 import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import { type Client, SeatError } from "../../../services/clients/GameClient.ts"
@@ -10,7 +10,7 @@ import { Replica, type ReplicaService } from "../../../services/host/Replica.ts"
 import { RoomOrdering } from "../../../services/host/RoomOrdering.ts"
 import { Deployment } from "../../../services/host/RuleErrors.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
 import { BackendHooks } from "./BackendHooks.ts"
 
@@ -42,7 +42,7 @@ type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
 /** A peer may be about to supply the room. This outlasts a restarted node's wait for its peers. */
 const refuseAfterMs = 3_000
 
-export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boolean) {
+export const make = Effect.fnUntraced(function*(logApplier: LogApplier, hasQuorum: boolean) {
   const journal = yield* Complete.Journal
   const run = yield* runner("blocked rooms")
   const rooms = new BlockedRooms(hasQuorum)
@@ -52,7 +52,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boo
   const keep = (room: RoomId): Effect.Effect<void> =>
     staysClosed(room, hasQuorum) ? journal.keepBlocked(room, () => rooms.get(room)) : Effect.void
 
-  const reservations = yield* makeReservations((room) => folding.rooms.get(room) !== undefined)
+  const reservations = yield* makeReservations((room) => logApplier.rooms.get(room) !== undefined)
 
   return {
     rooms,
@@ -61,8 +61,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boo
       const { room } = head
       const isFirst = rooms.get(room) === undefined
       if (backend?.deleted.has(head) || !rooms.add(head)) return
-      const own = folding.rooms.get(room)?.state
-      if (own !== undefined && rooms.outranks(own)) folding.evict(room)
+      const own = logApplier.rooms.get(room)?.state
+      if (own !== undefined && rooms.outranks(own)) logApplier.evict(room)
       if (isFirst) {
         const message = `Room "${room}" is blocked on this node, because ${reason}. The other rooms continue. `
           + "Fix the rules or the schema, and restart the nodes."

@@ -5,7 +5,7 @@
 import { Effect, Option } from "effect"
 import { firstDifferences } from "../../../core/data/StateHash.ts"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
-import { CheckedStates, type Folded } from "../../../core/replication/replica/CheckedStates.ts"
+import { type AppliedEntry, CheckedStates } from "../../../core/replication/replica/CheckedStates.ts"
 import type { HeldRooms } from "../../../core/replication/RoomStore.ts"
 import * as Room from "../../../core/room/Room.ts"
 import { readable } from "../../../protocol/Ids.ts"
@@ -13,7 +13,7 @@ import type { Trouble } from "../../../protocol/Journal.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { DesyncReports } from "../../../services/storage/DesyncReports.ts"
 
 /** Rules that diverge once diverge every second, so reports are rate-limited. */
@@ -31,11 +31,11 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
   const nowMs = yield* Monotonic.reader
   const compared = new CheckedStates(game, rooms)
   /** Kept until the host answers. */
-  let history: ReadonlyArray<Folded> = []
+  let history: ReadonlyArray<AppliedEntry> = []
   let reportedAtMs = -Infinity
   let detail = ""
 
-  const report = Effect.fnUntraced(function*(upToIt: ReadonlyArray<Folded>, theirs: Room.RoomState) {
+  const report = Effect.fnUntraced(function*(upToIt: ReadonlyArray<AppliedEntry>, theirs: Room.RoomState) {
     const { state } = upToIt.at(-1)!
     const fields = readable(firstDifferences(state, theirs, 5).map(({ path }) => path).join(", "))
     reportedAtMs = nowMs()
@@ -55,7 +55,7 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
       if (nowMs() - reportedAtMs < reportEveryMs) return {}
       compared.add(state)
       history = compared.history(state.room, 0, state.seq)
-      return { hashes: history.slice(-2 * digestEvery).map((folded) => Room.hash(folded.state)) }
+      return { hashes: history.slice(-2 * digestEvery).map((applied) => Room.hash(applied.state)) }
     }),
     answered: (theirs: Room.RoomState): Effect.Effect<void> =>
       Effect.sync(() => {

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { Unreadable } from "../../../core/data/codec/Bits.ts"
 import { logsCodec, packHeld } from "../../../core/data/codec/Logs.ts"
-import type { Folding } from "../../../core/replication/replica/Folding.ts"
+import type { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
 import { RecordReader } from "../../../core/replication/updates/RecordFeed.ts"
 import { matchesDigest } from "../../../core/room/Digests.ts"
@@ -28,7 +28,7 @@ export interface Dependencies {
   readonly game: AnyGame
   readonly election: Complete.Election
   readonly links: Links
-  readonly folding: Folding
+  readonly logApplier: LogApplier
   readonly stored: ReplicaJournal
   readonly desyncs: Desyncs
   readonly deploying: Deploying
@@ -44,7 +44,7 @@ const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: Readonly
     : { _tag, reign, logs: held.map(({ room, seq }) => ({ room, seq })) }
 
 /** A follower's answers about rooms that it lacks. */
-const lacking = ({ folding: { rooms }, links, stored: { blocking, vouch } }: Dependencies) => ({
+const lacking = ({ logApplier: { rooms }, links, stored: { blocking, vouch } }: Dependencies) => ({
   reportMissing: Effect.fnUntraced(function*(from: PeerId, reign: ReignRef, room: RoomId, needsSnapshot = false) {
     if (!blocking.rooms.takeTurn(room, Monotonic.nowMs(yield* Effect.clock))) return
     const state = rooms.get(room)?.state
@@ -62,15 +62,15 @@ const lacking = ({ folding: { rooms }, links, stored: { blocking, vouch } }: Dep
 
 /** Stores the rooms of a host that has other rules. */
 const recording = (deps: Dependencies) => {
-  const { folding, links, restored, stored: { adopt, followed, show, vouch } } = deps
+  const { logApplier, links, restored, stored: { adopt, followed, show, vouch } } = deps
   const reader = new RecordReader()
   const { reportMissing } = lacking(deps)
   return Effect.fnUntraced(function*(from: PeerId, { records, reign }: MessageOf<"records">) {
     const held: Array<Cut & { readonly shown: Seq }> = []
     for (const { room, shown, ...record } of records) {
-      const state = reader.read(folding.rooms.get(room)?.state, record)
+      const state = reader.read(logApplier.rooms.get(room)?.state, record)
       // A state that these rules would run has to be validated, as a snapshot is.
-      if (state?.room !== room || wear(state) > wornMax || folding.mayRun(state)) {
+      if (state?.room !== room || wear(state) > wornMax || logApplier.mayRun(state)) {
         yield* reportMissing(from, reign, room, true)
       } else if (adopt(state, reign)) {
         followed()
@@ -85,8 +85,9 @@ const recording = (deps: Dependencies) => {
 
 /** Returns the handler for the host's messages. */
 export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
-  const { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch, vouchFor }, links, restored } = deps
-  const { rooms } = folding
+  const { desyncs, election, fenced, logApplier, game, stored: { adopt, show, vouch, vouchFor }, links, restored } =
+    deps
+  const { rooms } = logApplier
   const codec = logsCodec(game.Input)
   const { decline, reportMissing } = lacking(deps)
   const onRecords = recording(deps)
@@ -94,12 +95,12 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
   const onEvents = Effect.fnUntraced(
     function*(from: PeerId, reign: ReignRef, logs: ReadonlyArray<LogEvents>, answer: "held" | "holds" | null) {
       const held: Array<{ readonly room: RoomId; readonly seq: Seq; readonly shown: Seq }> = []
-      folding.prepare(logs)
+      logApplier.prepare(logs)
       for (const log of logs) {
         const { digest, room, shown } = log
         // A deletion has its own queue, and may overtake the room's first event.
         if (log.events[0]?._tag === "opened" && deps.stored.deleted?.has(log.events[0])) continue
-        const followed = folding.follow(reign, log)
+        const followed = logApplier.follow(reign, log)
         if (followed === "missing") yield* reportMissing(from, reign, room)
         else if (followed === "failed") yield* reportMissing(from, reign, room, true)
         else if (followed === "invalid") yield* links.reject(from, "an input does not match the game's schema")
@@ -129,7 +130,7 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
   ) {
     const snapshot = received(deps.deploying, from, sent)
     if (wear(snapshot) > wornMax) return yield* links.reject(from, "invalid room state")
-    const loaded = folding.mayRun(snapshot) ? load(game, snapshot) : null
+    const loaded = logApplier.mayRun(snapshot) ? load(game, snapshot) : null
     if (loaded?._tag === "blocked") return yield* decline(from, reign, [headOf(snapshot)], loaded.reason)
     const { room, seq } = snapshot
     if (compared !== undefined) yield* desyncs.answered(compared)

@@ -15,7 +15,7 @@ import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { Medium } from "../../../services/network/Medium.ts"
 import { Stalls } from "../../../services/network/Stalls.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
-import { errand, organ, repeatedly } from "../../../services/node/Organs.ts"
+import { background, repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { inOrder } from "../../network/queues/HandleEach.ts"
 import { withShortcut } from "../../network/queues/Shortcuts.ts"
 import * as StorageWait from "../faults/StorageWait.ts"
@@ -96,7 +96,7 @@ const handleMessages = Effect.fnUntraced(function*(
   alone: <A>(effect: Effect.Effect<A>) => Effect.Effect<A>
 ) {
   const queues = yield* MessageQueues
-  const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, repeatedly(effect))
+  const always = (name: string, effect: Effect.Effect<unknown>) => supervised(name, repeatedly(effect))
   /** Works in batches, so that a tick waits for one batch at most. */
   const inTurn = <A>(all: ReadonlyArray<A>, one: (each: A) => Effect.Effect<unknown>) =>
     inOrder(Arr.chunksOf(all, atATime), (some) => alone(Effect.suspend(() => inOrder(some, one))))
@@ -168,9 +168,9 @@ export const layer = Layer.scoped(
     )
     if (config.quorum) context.journal.watch(syncing.onKept)
     yield* election.watch((standing) => alone(onStanding(standing)))
-    yield* errand(
+    yield* background(
       "handover requests",
-      Stream.runForEach(election.wishes, ({ to }) => alone(handOverTo(to)))
+      Stream.runForEach(election.handOverRequests, ({ to }) => alone(handOverTo(to)))
     )
     yield* HandingOver.acceptOffers(context, election)
     yield* detector.watch((change) => {
@@ -190,12 +190,12 @@ export const layer = Layer.scoped(
     })
     const rest = Effect.suspend(() => (context.hosting?.running ? detector.restWhileAlone() : null) ?? Effect.void)
     const askAgain = Effect.zipRight(alone(syncing.askAgain), rest)
-    yield* organ(
+    yield* supervised(
       "sync retries",
       paced(config.repeatMs, idleMs, Effect.suspend(() => context.hosting === null ? Effect.void : askAgain))
     )
     yield* handleMessages(syncing, seating, alone)
-    yield* organ(
+    yield* supervised(
       "tick loop",
       TickLoop.make(context, { doze, election, medium, lock, ordering, running, stalls, takeHeld: seating.takeHeld })
     )

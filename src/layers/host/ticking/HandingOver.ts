@@ -2,7 +2,7 @@
 import { Duration, Effect, Stream } from "effect"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { ElectionService } from "../../../services/Election.ts"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 import { successors } from "./ChangingRules.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
@@ -83,7 +83,7 @@ export const handOverTo = (
 /** Accepts a host's offer once this node has all of its events, unless that takes too long. */
 export const acceptOffers = (context: HostContext, election: ElectionService) => {
   const { config, detector, rooms } = context
-  return errand(
+  return background(
     "handover offers",
     Stream.runForEach(election.offers, (offer) =>
       Effect.gen(function*() {

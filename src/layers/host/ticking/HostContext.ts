@@ -1,6 +1,6 @@
 /** The services and the mutable host state that the parts of the game server share. */
 import { Clock, Effect } from "effect"
-import type { Supervisor } from "../../../core/host/faults/Supervisor.ts"
+import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import type { LiveRoom } from "../../../core/host/LiveRoom.ts"
 import { mayRun } from "../../../core/host/RulesId.ts"
 import { type Demand, hasSlot, suspendedIn } from "../../../core/host/sequencer/Lifecycle.ts"
@@ -105,10 +105,10 @@ export class HostContext {
     /** Milliseconds since 1970. */
     readonly wallMs: () => number,
     readonly deploying: Deploying.Deploying,
-    readonly supervisor: Supervisor
+    readonly ruleRunner: RuleRunner
   ) {
     const isResting = activity && ((): boolean => activity.slowMs() > 0)
-    this.sequencer = new Sequencer(game, config, wallMs, supervisor, undefined, isResting)
+    this.sequencer = new Sequencer(game, config, wallMs, ruleRunner, undefined, isResting)
   }
 
   get store(): HeldRooms {

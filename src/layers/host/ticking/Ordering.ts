@@ -67,7 +67,7 @@ export class Ordering {
     const rooms = context.beginTick((node) => missingOf(node) !== null)
     context.sequencer.absences.watch(rooms, missingOf, context.nowMs(), longestOf(health))
     const proposals = this.propose(hosting, rooms)
-    const verdicts = context.supervisor.judge(proposals)
+    const verdicts = context.ruleRunner.judge(proposals)
     const logs = this.append(hosting, verdicts)
     const show = (): void => {
       // A lone host may also have withheld the last events of a room that has since ended or come to rest.
@@ -83,10 +83,10 @@ export class Ordering {
   /** Tries the events, appends them to the room's log and replicates them. Returns null if there are none. */
   readonly order = (hosting: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<Verdict | null> =>
     Effect.suspend(() => {
-      const { context, context: { store, supervisor } } = this
+      const { context, context: { store, ruleRunner } } = this
       if (drafts.length === 0 || context.isOpaque(room)) return Effect.succeed(null)
       const state = store.get(room)?.state ?? null
-      const verdicts = supervisor.judge([{ room, state, end: store.head(room) ?? null, drafts, reign: hosting.reign }])
+      const verdicts = ruleRunner.judge([{ room, state, end: store.head(room) ?? null, drafts, reign: hosting.reign }])
       const logs = this.append(hosting, verdicts)
       if (logs.length === 0) return Effect.succeed(verdicts[0]!)
       return Effect.map(this.replicate(hosting, logs, false), () => {
@@ -106,9 +106,9 @@ export class Ordering {
   private propose(hosting: Hosting, rooms: ReadonlyArray<LiveRoom>): ReadonlyArray<Proposal> {
     const { context } = this
     const nowMs = context.nowMs()
-    const { config, deploying: { deploy }, game, rules, sequencer, supervisor } = context
+    const { config, deploying: { deploy }, game, rules, sequencer, ruleRunner } = context
     sequencer.absences.isSuperseded = deploy.isMixed
-    supervisor.survey(() => rooms.map(({ state }) => state).filter((state) => mayRun(rules, state)))
+    ruleRunner.survey(() => rooms.map(({ state }) => state).filter((state) => mayRun(rules, state)))
 
     const wait = context.storageWait()
     // A room that nobody can see must not play on.
@@ -122,7 +122,7 @@ export class Ordering {
       if (this.hasStayedEmpty(room, nowMs)) {
         return { room: id, state, drafts: [{ _tag: "ended" }], reign: hosting.reign }
       }
-      if (supervisor.retries.due(state) === null && context.sleep?.rests(hosting, state)) return this.leaveAsleep(state)
+      if (ruleRunner.retries.due(state) === null && context.sleep?.rests(hosting, state)) return this.leaveAsleep(state)
       const drafts = sequencer.tick(room, nowMs, keepsSeats, takesInputs)
       return drafts.length === 0 ? null : { room: id, state, drafts, reign: hosting.reign }
     })

@@ -7,8 +7,8 @@ import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { mayRun, rulesOf } from "../../../core/host/RulesId.ts"
 import { hasPlayers } from "../../../core/host/sequencer/Lifecycle.ts"
 import { isLossless } from "../../../core/replication/replica/Continuity.ts"
-import { Folding } from "../../../core/replication/replica/Folding.ts"
-import { Interregna } from "../../../core/replication/replica/Interregna.ts"
+import { Failovers } from "../../../core/replication/replica/Failovers.ts"
+import { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
 import type { ReignChange } from "../../../core/replication/replica/ReignHistory.ts"
 import { weigh } from "../../../core/replication/replica/Weighing.ts"
 import { type HeldRooms, invariants, trackerOf } from "../../../core/replication/RoomStore.ts"
@@ -47,7 +47,7 @@ const rememberedMax = 8
 const recentMs = 100
 
 /**
- * Checks a notice's claim that nothing was lost, which `Interregna` bases on one room of one node.
+ * Checks a notice's claim that nothing was lost, which `Failovers` bases on one room of one node.
  *
  * `losses` counts the losses that this node has reported.
  */
@@ -77,7 +77,7 @@ const makeLossCheck = Effect.fnUntraced(function*(losses: () => number) {
     const at = reigns.findLastIndex(({ reign }) => equals(reign, change.from))
     const from = reigns[at]?.reign ?? null
     const to = reigns.at(-1)?.reign
-    const sinceMs = nowMs() - (change.interregnumMs ?? 0) - recentMs
+    const sinceMs = nowMs() - (change.failoverMs ?? 0) - recentMs
     const hasOtherFailure = failures.some(({ atMs, peerId }) => atMs >= sinceMs && peerId !== from?.host)
     const nothingLost = change.nothingLost && to !== undefined && reigns[at + 1]?.losses === losses()
       && isLossless({ cause: change.cause, from, to, hasQuorum: quorum, hasOtherFailure })
@@ -123,7 +123,7 @@ export const layer = Layer.scopedContext(
     let framesFenced = 0
 
     const notify = yield* queued("host change notices", noticesMax)
-    const interregna = new Interregna((change) =>
+    const failovers = new Failovers((change) =>
       notify(
         Effect.delay(
           Effect.suspend(() => notices.offer({ _tag: "host-changed", change: checked(change) })),
@@ -132,31 +132,31 @@ export const layer = Layer.scopedContext(
       ), yield* idleUntil(nowMs))
     const { check } = yield* Invariants
     const reached = new Reached()
-    const folded: Following.Dependencies["restored"] = (state, reign) => {
+    const applied: Following.Dependencies["restored"] = (state, reign) => {
       const mayRest = state.stranded !== undefined || (game.lifetime !== undefined && !hasPlayers(state))
-      interregna.folded(state.room, reign, state.clock, nowMs(), mayRest)
+      failovers.applied(state.room, reign, state.clock, nowMs(), mayRest)
       reached.look(rooms)
       check("replica", invariants, rooms)
     }
     const undone = yield* UndonePlay.make(notices)
     const dev = yield* DevHooks
     const inspector = yield* Inspector
-    const { applier } = (yield* Supervision.ofNode).supervisor
-    const folding: Folding = new Folding(
+    const { applier } = (yield* Supervision.ofNode).ruleRunner
+    const logApplier: LogApplier = new LogApplier(
       game,
       guard(game.Input),
       {
-        folded: (state, reign, event) => {
+        applied: (state, reign, event) => {
           dev?.applied(state, event)
-          stored.folded(state, event)
-          folded(state, reign)
+          stored.applied(state, event)
+          applied(state, reign)
         },
         shown: (state) => {
           stored.shown(state.room)
           shownRooms.publish(state)
         },
         lost: (room, lost, shown) => {
-          interregna.parted(room)
+          failovers.parted(room)
           undone.shown(shown, lost, rooms.get(room)!.state.seed)
         },
         ended: yield* RoomEnds.make(notices)
@@ -164,24 +164,24 @@ export const layer = Layer.scopedContext(
       applier,
       (state) => mayRun(rules, state)
     )
-    const { rooms } = folding
+    const { rooms } = logApplier
     const rules = rulesOf(game)
     const deploying = yield* Deploying.make(rooms)
-    const lossesTold = (): number => folding.counters.lossesTold + undone.counters.storedLosses
+    const lossesTold = (): number => logApplier.counters.lossesTold + undone.counters.storedLosses
     const checked = yield* makeLossCheck(lossesTold)
     const shownRooms = new ShownRooms((room) => rooms.get(room)?.shown)
-    const stored = yield* ReplicaJournal.make(folding, undone, deploying.deploy)
+    const stored = yield* ReplicaJournal.make(logApplier, undone, deploying.deploy)
     const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
     const follow = Following.make({
       game,
       election,
       links,
-      folding,
+      logApplier,
       stored,
       desyncs,
       deploying,
-      restored: folded,
+      restored: applied,
       fenced: (message, sent) => {
         fenced()
         inspector?.fenced(message, sent)
@@ -199,7 +199,7 @@ export const layer = Layer.scopedContext(
     yield* election.watch(({ cause, reign }) =>
       Effect.suspend(() => {
         if (reign === null) return Effect.void
-        interregna.reigned(ref(reign), cause)
+        failovers.reigned(ref(reign), cause)
         return answers.accepted(reign)
       })
     )
@@ -210,30 +210,30 @@ export const layer = Layer.scopedContext(
     }))
 
     const replica: ReplicaService = {
-      rooms: Effect.sync(() => rooms.ids().flatMap((room) => folding.runnable(room) ?? [])),
-      state: (room) => Effect.sync(() => folding.runnable(room)),
-      now: (room) => folding.runnable(room),
+      rooms: Effect.sync(() => rooms.ids().flatMap((room) => logApplier.runnable(room) ?? [])),
+      state: (room) => Effect.sync(() => logApplier.runnable(room)),
+      now: (room) => logApplier.runnable(room),
       update: deploying.status,
       track: () => trackerOf(rooms),
       shown: (room) => shownRooms.stream(room),
       follow: (room, listener) => shownRooms.follow(room, listener),
       notices: Stream.fromPubSub(notices),
       trouble: () => desyncs.trouble() ?? stored.trouble(),
-      reigns: Effect.sync(() => interregna.statuses),
-      counters: Effect.sync(() => ({ framesFenced, ...folding.counters, lossesTold: lossesTold() }))
+      reigns: Effect.sync(() => failovers.statuses),
+      counters: Effect.sync(() => ({ framesFenced, ...logApplier.counters, lossesTold: lossesTold() }))
     }
     const ordering: RoomOrderingService = {
       store: rooms,
       deploying,
-      append: (room, drafts, reign, states) => folding.append(room, drafts, reign, states),
-      folded: (room, event, reign) => {
+      append: (room, drafts, reign, states) => logApplier.append(room, drafts, reign, states),
+      applied: (room, event, reign) => {
         const { state } = rooms.get(room)!
-        stored.folded(state, event)
-        folded(state, reign)
+        stored.applied(state, event)
+        applied(state, reign)
       },
       ...Struct.pick(stored, "adopt", "blocking", "conclude", "forgot", "restart", "show"),
-      evict: (room) => folding.evict(room),
-      lastTickAt: () => interregna.lastTickAt,
+      evict: (room) => logApplier.evict(room),
+      lastTickAt: () => failovers.lastTickAt,
       reached: (cuts) => reached.wait(rooms, cuts)
     }
     return Context.make(Replica, replica).pipe(Context.add(RoomOrdering, ordering))

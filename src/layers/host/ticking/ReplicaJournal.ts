@@ -4,7 +4,7 @@
  */
 import { Effect, Option } from "effect"
 import * as ColdStart from "../../../core/replication/ColdStart.ts"
-import type { Folding } from "../../../core/replication/replica/Folding.ts"
+import type { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
 import { Restored } from "../../../core/replication/replica/Restored.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
 import type { Deploy } from "../../../core/replication/updates/Deploy.ts"
@@ -27,7 +27,7 @@ import type { UndonePlay } from "./UndonePlay.ts"
 
 export type ReplicaJournal = Effect.Effect.Success<ReturnType<typeof make>>
 
-const showing = Effect.fnUntraced(function*(folding: Folding) {
+const showing = Effect.fnUntraced(function*(logApplier: LogApplier) {
   const journal = yield* Journal
   const election = yield* Election
   /** What clients may see as soon as the journal has written it. */
@@ -37,15 +37,15 @@ const showing = Effect.fnUntraced(function*(folding: Folding) {
     if (kept < seq) owed.set(room, { seq, epoch })
     else if (owed.size > 0) owed.delete(room)
     // A log that was closed at its current end may hold events that are not in the host's log.
-    if (kept < seq && folding.rooms.get(room)?.state.ended === true) return
+    if (kept < seq && logApplier.rooms.get(room)?.state.ended === true) return
     // If a newer reign was accepted meanwhile, that reign decides what clients see.
-    if ((election.now().reign?.epoch ?? 0) <= epoch) folding.show(room, Math.min(seq, kept) as Seq)
+    if ((election.now().reign?.epoch ?? 0) <= epoch) logApplier.show(room, Math.min(seq, kept) as Seq)
   }
   journal.watch(Effect.sync(() => owed.forEach(({ epoch, seq }, room) => show(room, seq, epoch))))
   return { owed, show }
 })
 
-export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay, deploy: Deploy) {
+export const make = Effect.fnUntraced(function*(logApplier: LogApplier, undone: UndonePlay, deploy: Deploy) {
   const journal = yield* Complete.Journal
   const election = yield* Election
   const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
@@ -68,9 +68,9 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const abandonedTicks = abandonedMs * tickRate / 1_000
   let isAsFound = !isCurrent
   let isIdle = true
-  for (const end of ends.filter(isOwn)) folding.conclude(end)
-  const blocking = yield* Blocking.make(folding, quorum)
-  for (const state of rooms) if (!blocking.rooms.outranks(state)) folding.adopt(state, state.reign)
+  for (const end of ends.filter(isOwn)) logApplier.conclude(end)
+  const blocking = yield* Blocking.make(logApplier, quorum)
+  for (const state of rooms) if (!blocking.rooms.outranks(state)) logApplier.adopt(state, state.reign)
   const others = [...acceptedBefore?.members ?? [], ...rooms.flatMap(({ seats }) => seats.map(({ node }) => node))]
   const clock = yield* Effect.clock
   const { ranMs } = Option.getOrElse(
@@ -85,14 +85,14 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     isIdle: () => isIdle,
     prevailsOver: (head) => {
       const own = rooms.find(({ room }) => room === head.room)
-      return own !== undefined && own === folding.rooms.get(own.room)?.state
+      return own !== undefined && own === logApplier.rooms.get(own.room)?.state
         && ColdStart.prevails(headOf(own), head, justBegun)
         && !ColdStart.mayBeAbandoned(headOf(own), head, abandonedTicks)
     }
   }
   if (restart !== null) yield* Effect.logInfo("restored from the journal", { rooms: rooms.map(({ room }) => room) })
 
-  const { owed, show } = yield* showing(folding)
+  const { owed, show } = yield* showing(logApplier)
   const followed = (): void => {
     isAsFound = false
     isIdle = false
@@ -111,7 +111,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     /** Set while a stored match has only just been resumed. */
     precedence: (): { readonly outranksUpTo?: number } => {
       if (restart === null || restart.ranMs() > ColdStart.justBegunMs) return {}
-      const resumed = rooms.filter(({ room, seed }) => folding.rooms.get(room)?.state.seed === seed)
+      const resumed = rooms.filter(({ room, seed }) => logApplier.rooms.get(room)?.state.seed === seed)
       const length = Math.max(0, ...resumed.map(ColdStart.lengthOf)) - abandonedTicks
       return { outranksUpTo: ColdStart.outranksUpTo(length, justBegun) }
     },
@@ -121,8 +121,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
      */
     forgot: () => isIdle && acceptedBefore !== null && !(isWhole && rooms.length === found.length),
     heads: (): ReadonlyArray<Head> =>
-      folding.rooms.heads().map((head) => {
-        const state = folding.rooms.get(head.room)?.state
+      logApplier.rooms.heads().map((head) => {
+        const state = logApplier.rooms.get(head.room)?.state
         const nonce = state && Nonces.of(state, head.reign)
         return { ...head, ...(nonce !== undefined && { nonce }), ...(isAsFound && { restored: true }) }
       }),
@@ -133,7 +133,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     /** The same for the acknowledgement of several logs. One room's sync does not delay the others. */
     vouchFor: (cuts: ReadonlyArray<Cut>, send: (cuts: ReadonlyArray<Cut>) => Effect.Effect<unknown>) =>
       quorum ? journal.acknowledge(cuts, send) : send(cuts),
-    folded: (state: RoomState, event: Event): void => {
+    applied: (state: RoomState, event: Event): void => {
       followed()
       journal.append(state, event._tag === "opened" ? null : event)
       blocking.lift(state.room)
@@ -141,9 +141,9 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {
       if (deleted?.has(snapshot)) return false
       if (reign.host === peerId && blocking.rooms.outranks(snapshot)) return false
-      const before = folding.rooms.get(snapshot.room)?.state
-      if (!folding.adopt(snapshot, reign)) return false
-      if (before !== undefined && !folding.mayRun(before)) {
+      const before = logApplier.rooms.get(snapshot.room)?.state
+      if (!logApplier.adopt(snapshot, reign)) return false
+      if (before !== undefined && !logApplier.mayRun(before)) {
         deploy.changedAtMs = Monotonic.nowMs(clock)
       }
       const now = election.now().reign
@@ -153,7 +153,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
       const replaced = restored.replace(snapshot, quorum && isSameLine)
       if (replaced !== null) undone.stored(replaced, snapshot, reign)
       // A room that a host has fetched but cannot run does not mean that play has resumed.
-      isAsFound &&= !folding.mayRun(snapshot) && reign.host === peerId
+      isAsFound &&= !logApplier.mayRun(snapshot) && reign.host === peerId
       owed.delete(snapshot.room)
       journal.append(snapshot, null)
       blocking.lift(snapshot.room)
@@ -161,7 +161,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     },
     conclude: (end: Head): void => {
       restored.release(end.room)
-      folding.conclude(end)
+      logApplier.conclude(end)
       journal.conclude(end)
       if (!blocking.rooms.outranks(end)) blocking.lift(end.room)
     }

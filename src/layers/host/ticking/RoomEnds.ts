@@ -1,10 +1,10 @@
 /** Reports a room that ends while it has players: the error goes to the log, and the reason to clients. */
 import { Cause, Effect, type PubSub, type Stream } from "effect"
-import type { End } from "../../../core/replication/replica/Folding.ts"
+import type { End } from "../../../core/replication/replica/LogApplier.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import type { ReplicaService } from "../../../services/host/Replica.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 
 const eventLengthMax = 500
 

@@ -1,6 +1,6 @@
 /** Feeds of shown room states for this node's clients. */
 import { Effect, type Scope, Stream } from "effect"
-import { type Shown, shownAs } from "../../../core/replication/replica/Folding.ts"
+import { type Shown, shownAs } from "../../../core/replication/replica/LogApplier.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { Subscribers } from "../../network/queues/Subscribers.ts"

@@ -6,7 +6,7 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import type { ElectionService } from "../../../services/Election.ts"
 import type { Detector } from "../../../services/network/FailureDetector.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { apart } from "../../../services/node/Organs.ts"
+import { apart } from "../../../services/node/Supervisor.ts"
 
 /** How often to look for a successor. */
 const everyMs = 5

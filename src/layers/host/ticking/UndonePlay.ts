@@ -9,7 +9,7 @@ import type { Lost } from "../../../protocol/Session.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import type { ReplicaService } from "../../../services/host/Replica.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 
 export const undoneMessage = "acknowledged play was undone, because another history of the room continues"
 export const droppedMessage = "stored events were dropped, because the room continued without them"

@@ -4,7 +4,7 @@ import { createHash, webcrypto } from "node:crypto"
 import { readdir, readFile } from "node:fs/promises"
 import { basename, sep } from "node:path"
 import { type ArchivedFile, attempt, type PageArchiveService } from "../../../services/http/PageArchive.ts"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 import * as FileContents from "./FileContents.ts"
 import * as HashedNames from "./HashedNames.ts"
 import * as PrivateFiles from "./PrivateFiles.ts"
@@ -110,7 +110,7 @@ export const publish = Effect.fnUntraced(
       failures = Either.isLeft(result) ? failures + 1 : 0
       yield* Effect.sleep(failures === 0 ? renewEveryMs : retryAfterMs * Math.min(2 ** (failures - 1), 600))
     })
-    yield* errand("the page's archive", Effect.forever(round))
+    yield* background("the page's archive", Effect.forever(round))
     yield* Effect.timeoutOption(Deferred.await(attempted), waitMs)
   }
 )

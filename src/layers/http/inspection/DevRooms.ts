@@ -28,7 +28,7 @@ import { readRecording, writeRecording } from "../../../protocol/RecordingFile.t
 import type { GameClient } from "../../../services/clients/GameClient.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import { every, organ, runner } from "../../../services/node/Organs.ts"
+import { every, runner, supervised } from "../../../services/node/Supervisor.ts"
 import * as BotsPlaying from "../../clients/BotsPlaying.ts"
 import { DevHooks } from "../../host/ticking/DevHooks.ts"
 import type { Call } from "../rooms/Queries.ts"
@@ -267,7 +267,7 @@ export class DevRooms {
 
   private start(engine: Engine): Effect.Effect<void, never, Scope.Scope> {
     this.host = new DevHost(engine, this.quietly)
-    return Effect.asVoid(organ("timeline sender", every(informEveryMs, this.host.inform)))
+    return Effect.asVoid(supervised("timeline sender", every(informEveryMs, this.host.inform)))
   }
 
   readonly quietly: Quietly = (run) => {

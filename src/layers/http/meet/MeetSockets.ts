@@ -9,7 +9,7 @@ import { WaitingRoom } from "../../../core/network/admission/WaitingRoom.ts"
 import { refusals } from "../../../core/network/MeetRelay.ts"
 import { messageBytesMax } from "../../../protocol/Nostr.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { every, organ, runner } from "../../../services/node/Organs.ts"
+import { every, runner, supervised } from "../../../services/node/Supervisor.ts"
 import { Backlogs } from "./Backlogs.ts"
 import * as MeetSessions from "./MeetSessions.ts"
 
@@ -101,8 +101,8 @@ export const make = Effect.fnUntraced(function*(
   }
 
   yield* Effect.addFinalizer(() => Effect.sync(() => sockets.clients.forEach((socket) => socket.terminate())))
-  yield* organ("quota reports", every(1_000, Effect.sync(sessions.report)))
-  yield* organ(
+  yield* supervised("quota reports", every(1_000, Effect.sync(sessions.report)))
+  yield* supervised(
     "relay keepalive",
     every(
       pingEveryMs,

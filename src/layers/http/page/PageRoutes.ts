@@ -9,7 +9,7 @@ import { RoomId } from "../../../protocol/Ids.ts"
 import { Measure } from "../../../protocol/Moderation.ts"
 import { PageSession, sessionBytesMax, Ticket } from "../../../protocol/Moving.ts"
 import type { Client } from "../../../services/clients/GameClient.ts"
-import type { ScreensService } from "../../../services/clients/Screens.ts"
+import type { SessionsService } from "../../../services/clients/Sessions.ts"
 import type { ElectionService } from "../../../services/Election.ts"
 import type { PageArchiveService } from "../../../services/http/PageArchive.ts"
 import type { PageSocket } from "../../../services/http/PageServer.ts"
@@ -82,7 +82,7 @@ const secured =
     })
 
 /** Reports why a WebSocket would be refused (see `NodeLink.Door`), because browsers hide the reason from the page. */
-const socketProbe = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
+const socketProbe = (socket: PageSocket, isFull: SessionsService["isFull"]) =>
   Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
     const visitor = socket.visitor(Option.getOrElse(request.remoteAddress, () => ""), request.headers)
     const said: Door = !PageAccess.mayPlay(socket, request) ? "key" : isFull(visitor) ? "full" : "open"
@@ -93,7 +93,7 @@ const socketProbe = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
  * Like `socketProbe`, for pages of any origin. The key is the request's body. A page that may not connect learns nothing about
  * its key.
  */
-const admission = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
+const admission = (socket: PageSocket, isFull: SessionsService["isFull"]) =>
   Effect.gen(function*() {
     const { headers, remoteAddress, text } = yield* HttpServerRequest.HttpServerRequest
     const key = yield* text.pipe(HttpServerRequest.withMaxBodySize(Option.some(256)), Effect.orElseSucceed(() => ""))
@@ -160,7 +160,7 @@ const moderation = (moderate: Client["moderate"]) =>
 export const make = (
   socket: PageSocket,
   { recover }: Pick<ElectionService, "recover">,
-  { isFull }: Pick<ScreensService, "isFull">,
+  { isFull }: Pick<SessionsService, "isFull">,
   { moderate }: Pick<Client, "moderate">,
   game: AnyGame | null,
   others: HttpRouter.HttpRouter<ParseResult.ParseError>,

@@ -12,7 +12,7 @@ import { strangerBodyBytesMax } from "../../../protocol/Frame.ts"
 import type { HostChanged } from "../../../protocol/Session.ts"
 import { GameClient, type Notice } from "../../../services/clients/GameClient.ts"
 import { Rejections } from "../../../services/clients/Rejections.ts"
-import { type ScreenEnd, Screens } from "../../../services/clients/Screens.ts"
+import { type SessionEnd, Sessions } from "../../../services/clients/Sessions.ts"
 import { Election } from "../../../services/Election.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { JoinCommand } from "../../../services/http/JoinCommand.ts"
@@ -21,7 +21,7 @@ import { PageServer, type PageSocket } from "../../../services/http/PageServer.t
 import { WebGateway } from "../../../services/http/WebGateway.ts"
 import { ClusterMembers } from "../../../services/network/ClusterMembers.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { errand, runner } from "../../../services/node/Organs.ts"
+import { background, runner } from "../../../services/node/Supervisor.ts"
 import type { JsonNode, JsonPlayer } from "../../clients/json/JsonPlayer.ts"
 import type { JsonSocket } from "../../clients/json/JsonWire.ts"
 import { atOnce } from "../../clients/sessions/ClientSession.ts"
@@ -48,7 +48,7 @@ const infoRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
   const command = (yield* JoinCommand) ?? undefined
   const resumes = (yield* PageStore) !== null
   let lastChange: HostChanged | undefined
-  yield* errand(
+  yield* background(
     "the page's record of host changes",
     Stream.runForEach(notices, (notice) => Effect.sync(() => lastChange = "_tag" in notice ? notice : lastChange))
   )
@@ -99,7 +99,7 @@ type Serve = (ws: WebSocket, visitor: Source, shared: Omit<JsonSocket, "end" | "
 
 const make = Effect.gen(function*() {
   const socket = yield* PageServer
-  const screens = yield* Screens
+  const sessions = yield* Sessions
   const rejections = yield* Rejections
 
   const sockets = new WebSocketServer({
@@ -118,7 +118,7 @@ const make = Effect.gen(function*() {
 
   const accept = (request: IncomingMessage, duplex: Duplex, head: Buffer, serve: Serve): void => {
     const visitor = socket.visitor(request.socket.remoteAddress ?? "", request.headers)
-    if (screens.isFull(visitor)) {
+    if (sessions.isFull(visitor)) {
       return refuseUpgrade(duplex, "503 Refused", "too many clients on this node or from your address")
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
@@ -134,7 +134,7 @@ const make = Effect.gen(function*() {
   }
 
   const serveBinary = (duplex: Duplex): Serve => (ws, visitor, shared) => {
-    const session = screens.attach({
+    const session = sessions.attach({
       ...shared,
       ...WebSocketWriter.make(ws, duplex),
       sendNewest: null,
@@ -158,7 +158,7 @@ const make = Effect.gen(function*() {
   const serveJson = (Player: typeof JsonPlayer, node: JsonNode, version: string): Serve => (ws, visitor, shared) => {
     const end: JsonSocket["end"] = (why) => {
       if (!shared.isOpen()) return
-      if (!atOnce.has(why as ScreenEnd)) ws.close(closeCodes[why], why)
+      if (!atOnce.has(why as SessionEnd)) ws.close(closeCodes[why], why)
       // A reset would discard the last messages if the client is still sending.
       if (why === "over" || why === "moving") clock.after(closesWithinMs, () => ws.terminate())
       else ws.terminate()
@@ -178,7 +178,7 @@ const make = Effect.gen(function*() {
     if (game === null) return refuseUpgrade(duplex, "404 Refused", "this node has no JSON session")
     // Most nodes never need it.
     import("../../clients/json/JsonPlayer.ts").then(({ JsonPlayer }) =>
-      accept(request, duplex, head, serveJson(JsonPlayer, { screens, game, clock, failed }, version))
+      accept(request, duplex, head, serveJson(JsonPlayer, { sessions, game, clock, failed }, version))
     ).catch((thrown: unknown) => {
       failed(thrown)
       duplex.destroy()
@@ -192,7 +192,7 @@ const make = Effect.gen(function*() {
   const routes = PageRoutes.make(
     socket,
     Option.getOrElse(yield* Effect.serviceOption(Election), () => ({ recover: Effect.succeed(false) })),
-    screens,
+    sessions,
     { moderate: client?.moderate ?? Complete.noModeration },
     game,
     HttpRouter.concatAll(
@@ -214,7 +214,7 @@ const make = Effect.gen(function*() {
     get sharedPages() {
       return socket.sharedPages
     },
-    screens: screens.count,
+    screens: sessions.count,
     rejected: rejections.count
   })
 })

@@ -3,7 +3,7 @@ import { Cause, Effect, Exit, FiberRef, LogLevel, Option, Record } from "effect"
 import { pseudonymOf } from "../../../core/data/text/Pseudonyms.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
-import type { CallName } from "../../../server/CallArguments.ts"
+import type { CallName } from "../../../services/backend/CallArguments.ts"
 import type { RoomsError } from "../../../services/clients/RoomsError.ts"
 
 /** Texts are logged as pseudonyms, because even a key may contain an account's id. */

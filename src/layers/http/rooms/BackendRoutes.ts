@@ -8,7 +8,13 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Predicate } from "effect"
 import type { IncomingMessage } from "node:http"
 import { checkJson, fromJson, toJson } from "../../../protocol/PlainData.ts"
-import { argumentsOf, type CallName, invoke, type Request, returnsFile } from "../../../server/CallArguments.ts"
+import {
+  argumentsOf,
+  type CallName,
+  invoke,
+  type Request,
+  returnsFile
+} from "../../../services/backend/CallArguments.ts"
 import type { RoomsService } from "../../../services/clients/Rooms.ts"
 import type { PageSocket } from "../../../services/http/PageServer.ts"
 import { hasBearerToken, urlOf } from "../../network/sockets/RequestChecks.ts"

@@ -8,7 +8,7 @@ import { RoomOptions } from "../../../protocol/Match.ts"
 import { ChangeKey, PlayerRef } from "../../../protocol/RoomChange.ts"
 import { isShowing, roomIdOf } from "../../../protocol/RoomName.ts"
 import { schemaProblem } from "../../../protocol/SchemaProblem.ts"
-import type { CallName, Request } from "../../../server/CallArguments.ts"
+import type { CallName, Request } from "../../../services/backend/CallArguments.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 
 const { optional } = Schema

@@ -1,6 +1,6 @@
 /** Provides `Rooms` over the `RoomPort` of any engine. */
 import { Deferred, Effect, Encoding, Layer, Option, type Scope } from "effect"
-import { type CallName, methodsOver, requestOf } from "../../../server/CallArguments.ts"
+import { type CallName, methodsOver, requestOf } from "../../../services/backend/CallArguments.ts"
 import { RoomPort } from "../../../services/clients/RoomPort.ts"
 import { Rooms, type RoomsService } from "../../../services/clients/Rooms.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"

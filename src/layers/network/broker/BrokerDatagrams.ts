@@ -3,7 +3,7 @@ import { Effect, type Scope } from "effect"
 import { createHmac, randomBytes, randomInt } from "node:crypto"
 import type { Place } from "../../../services/Discovery.ts"
 import { BrokerError, type BrokerService } from "../../../services/network/Broker.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "../udp/Datagrams.ts"
 
 /** A port is only part of a subject's name. Random ports start here, leaving lower ones for explicit requests. */

@@ -10,7 +10,7 @@ import { Context, Deferred, Duration, Effect, Layer, Ref, Schedule, type Scope }
 import { randomUUID } from "node:crypto"
 import { Broker, type BrokerError, type BrokerService, type SubjectTaker } from "../../../services/network/Broker.ts"
 import { Medium, type MediumService } from "../../../services/network/Medium.ts"
-import { organ, runner } from "../../../services/node/Organs.ts"
+import { runner, supervised } from "../../../services/node/Supervisor.ts"
 import { retry } from "../queues/Retry.ts"
 import { attempt } from "../sockets/HandlerErrors.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost } from "./BrokerDriver.ts"
@@ -83,7 +83,7 @@ class Session {
   }
 
   /** Sends an echo. Returns true if the connection should be considered dead. */
-  beat(): boolean {
+  heartbeat(): boolean {
     if (this.connection === null) return false
     this.unechoed += 1
     this.connection.publish(this.ownSubject, echo, this.ownSubject)
@@ -192,11 +192,11 @@ const once = (driver: BrokerDriver, session: Session, stands: Effect.Effect<void
     })
     session.connected(connection)
     yield* stands
-    const beats = Effect.gen(function*() {
-      while (!session.beat()) yield* Effect.sleep(Duration.millis(echoEveryMs))
+    const heartbeats = Effect.gen(function*() {
+      while (!session.heartbeat()) yield* Effect.sleep(Duration.millis(echoEveryMs))
       return yield* lost("no response from the broker")
     })
-    yield* Effect.raceFirst(Deferred.await(over), beats)
+    yield* Effect.raceFirst(Deferred.await(over), heartbeats)
   })).pipe(
     Effect.tapError((error) => Effect.sync(() => session.disconnected(error.detail)))
   )
@@ -269,7 +269,7 @@ export const make = Effect.fnUntraced(function*(
   const session = new Session(driver.name, (effect) => run(effect))
   yield* Effect.addFinalizer(() => Effect.sync(() => session.timers.close()))
   const first = yield* Deferred.make<void, BrokerError>()
-  yield* organ("broker session", keepConnected(driver, session, first))
+  yield* supervised("broker session", keepConnected(driver, session, first))
   yield* Deferred.await(first)
   const away = (): string | null => session.isAway ? driver.name : null
   return { broker: serviceOf(session), medium: { away, there: session.latch.await } }

@@ -8,7 +8,7 @@ import { LobbyBook } from "../../../core/network/LobbyBook.ts"
 import { Here, lobbyBytesMax, LobbyList, type LobbyMember, type LobbyPlace } from "../../../protocol/Lobby.ts"
 import { jsonReader } from "../../../protocol/Reading.ts"
 import { Broker, type BrokerError } from "../../../services/network/Broker.ts"
-import { periodic } from "../../../services/node/Organs.ts"
+import { periodic } from "../../../services/node/Supervisor.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 
 /** How often members send a heartbeat, and the lobby its member list. */

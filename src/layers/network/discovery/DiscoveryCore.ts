@@ -8,7 +8,7 @@ import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import { Application } from "../../../services/node/Application.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { organ, runner } from "../../../services/node/Organs.ts"
+import { runner, supervised } from "../../../services/node/Supervisor.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as DiscoveryTable from "./DiscoveryTable.ts"
@@ -108,7 +108,7 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
           Effect.zipRight(Effect.sync(() => announced = place), broadcast("announce", place)),
           () => Effect.zipRight(Effect.sync(() => announced = null), broadcast("bye", place))
         )
-        yield* organ("discovery announcer", announcePeriodically(place))
+        yield* supervised("discovery announcer", announcePeriodically(place))
       }),
     announcements: subscribers.stream(() => table.newest().filter((one) => one.peerId !== peerId)),
     // Only a stored identity can be copied.

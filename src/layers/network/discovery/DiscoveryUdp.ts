@@ -9,7 +9,7 @@ import { Deferred, Effect, Layer, Schedule } from "effect"
 import type { RemoteInfo, Socket } from "node:dgram"
 import { usualPorts } from "../../../protocol/Ports.ts"
 import { Discovery, DiscoveryError } from "../../../services/Discovery.ts"
-import { organ, runner } from "../../../services/node/Organs.ts"
+import { runner, supervised } from "../../../services/node/Supervisor.ts"
 import * as Networks from "../sockets/Networks.ts"
 import { freshMac } from "../udp/DatagramsDgram.ts"
 import * as UdpSocket from "../udp/UdpSocket.ts"
@@ -107,7 +107,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
   // If the first attempt fails, the layer fails. The fiber must not end too, or that would be reported as a crash.
   const first = Effect.catchAll(turn, (error) => Effect.zipRight(Deferred.fail(opened, error), Effect.never))
   const again = Effect.tapError(turn, (error) => Effect.logDebug("discovery", { detail: error.detail }))
-  yield* organ("discovery sockets", Effect.zipRight(first, Effect.repeat(Effect.ignore(again), reopen)))
+  yield* supervised("discovery sockets", Effect.zipRight(first, Effect.repeat(Effect.ignore(again), reopen)))
   yield* Deferred.await(opened)
   return core.service
 })

@@ -6,7 +6,7 @@ import { Effect, Layer, Stream } from "effect"
 import type { PlayerKey } from "../../../protocol/Invitation.ts"
 import { usualPorts } from "../../../protocol/Ports.ts"
 import { ServerList, ServerListError } from "../../../services/network/ServerList.ts"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 import * as Networks from "../sockets/Networks.ts"
 import { freshMac } from "../udp/DatagramsDgram.ts"
 import * as UdpSocket from "../udp/UdpSocket.ts"
@@ -62,7 +62,7 @@ const make = Effect.fnUntraced(
           (question) => socket.send(question, port, address, () => {})
         )
     )
-    yield* errand("static server list", Stream.runForEach(given, (place) => Effect.sync(() => learn(place))))
+    yield* background("static server list", Stream.runForEach(given, (place) => Effect.sync(() => learn(place))))
     return service
   }
 )

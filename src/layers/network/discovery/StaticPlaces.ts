@@ -6,8 +6,8 @@ import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
 import type { Place } from "../../../services/Discovery.ts"
 import { whileIdle } from "../../../services/node/Activity.ts"
-import { repeatedly } from "../../../services/node/Organs.ts"
-import { Told } from "../../../services/node/Told.ts"
+import { DetailedError } from "../../../services/node/DetailedError.ts"
+import { repeatedly } from "../../../services/node/Supervisor.ts"
 import * as Producers from "../queues/Producers.ts"
 
 /** The maximum number of entries in a list, and of addresses used for one name. */
@@ -16,7 +16,7 @@ export const placesMax = 64
 const idleMs = 6_000
 
 /** An address is malformed, or there are too many. `detail` says what is wrong. */
-export class PlaceError extends Told<PlaceError>()("PlaceError", {}) {}
+export class PlaceError extends DetailedError<PlaceError>()("PlaceError", {}) {}
 
 export interface HostPort {
   readonly host: string

@@ -1,14 +1,14 @@
-/** Sends heartbeats ("beats") as UDP datagrams. */
+/** Sends heartbeats as UDP datagrams. */
 import { Effect, Layer } from "effect"
 import { deafFactor } from "../../../core/election/health/State.ts"
-import type { Beat } from "../../../protocol/Beat.ts"
+import type { Heartbeat } from "../../../protocol/Heartbeat.ts"
 import { BeatChannel, BeatError } from "../../../services/network/BeatChannel.ts"
 import type { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig, type Timeouts } from "../../../services/node/ClusterConfig.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { everywhere, recheck } from "../sockets/Networks.ts"
 import * as UdpSocket from "../udp/UdpSocket.ts"
-import * as BeatIntake from "./BeatIntake.ts"
+import * as HeartbeatIntake from "./HeartbeatIntake.ts"
 
 export interface Options {
   /** The local IPv4 address to listen on, or `0.0.0.0` for all of them. */
@@ -24,12 +24,12 @@ export interface Options {
  * Whether the peer that a heartbeat goes to has just fallen silent. This machine's address may have changed, and the
  * node must then reconnect before its peers take it for deaf.
  */
-const isUnanswered = ({ echoAgeMs, idle, rests }: Beat, { beatEveryMs, suspectAfterMs }: Timeouts): boolean =>
+const isUnanswered = ({ echoAgeMs, idle, rests }: Heartbeat, { beatEveryMs, suspectAfterMs }: Timeouts): boolean =>
   rests !== true && idle !== "patient" && echoAgeMs > 2 * beatEveryMs && echoAgeMs < deafFactor * suspectAfterMs
 
 const make = Effect.fnUntraced(function*({ address, port = 0 }: Options) {
   const config = yield* ClusterConfig
-  const intake = yield* BeatIntake.make
+  const intake = yield* HeartbeatIntake.make
   const place = `UDP port ${port}${address === everywhere ? "" : ` of ${address}`}`
   const socket = yield* UdpSocket.open({ address, port }).pipe(
     Effect.mapError((error) =>
@@ -49,12 +49,12 @@ const make = Effect.fnUntraced(function*({ address, port = 0 }: Options) {
   const lost = () => {}
   return {
     port: socket.address().port,
-    send: ({ address, beatPort, peerId }, beat) =>
+    send: ({ address, beatPort, peerId }, heartbeat) =>
       beatPort === null
         ? Effect.succeed(false)
         : Effect.sync(() => {
-          if (isUnanswered(beat, config)) recheck()
-          const datagram = intake.encode(peerId, beat)
+          if (isUnanswered(heartbeat, config)) recheck()
+          const datagram = intake.encode(peerId, heartbeat)
           if (datagram !== null) socket.send(datagram, beatPort, address, lost)
           return datagram !== null
         }),

@@ -8,12 +8,12 @@ import * as Path from "../../../core/election/health/Path.ts"
 import * as Health from "../../../core/election/health/State.ts"
 import { reachOf, step } from "../../../core/election/health/Step.ts"
 import { TooSlow } from "../../../core/election/health/TooSlow.ts"
-import type { Beat } from "../../../protocol/Beat.ts"
 import { protocolVersion } from "../../../protocol/Discovery.ts"
+import type { Heartbeat } from "../../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { equals } from "../../../protocol/Reign.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
-import { BeatChannel, type Beats } from "../../../services/network/BeatChannel.ts"
+import { BeatChannel, type HeartbeatSocket } from "../../../services/network/BeatChannel.ts"
 import { FailureDetector, type HealthChange, type PeerHealth } from "../../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Stalls } from "../../../services/network/Stalls.ts"
@@ -22,7 +22,7 @@ import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import { Invariants } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { MessageTap, type Tap } from "../../../services/node/Tracing.ts"
 import { carriersOf, type LinkChange, type Peer, PeerLinks } from "../../../services/PeerLinks.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
@@ -81,7 +81,7 @@ const suspicion = (name: string, { deafMs, silentMs }: Suspected): string =>
  * How many heartbeats each node has sent, by its own count. Suspected peers are omitted, so that a dead process is not
  * taken for a slow one.
  */
-const beatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): ReadonlyMap<PeerId, number> =>
+const heartbeatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): ReadonlyMap<PeerId, number> =>
   new Map([
     [self, sent],
     ...Array.from(peers).flatMap(([id, { heardNumber, suspect }]) => suspect ? [] : [[id, heardNumber] as const])
@@ -109,21 +109,25 @@ function* presentIn(state: Health.State<Peer>, ranMs: () => number): Generator<H
 }
 
 /** A private cluster never falls back to plain text, even on links or a channel that predate encryption. */
-const usableChannel: Effect.Effect<Beats, never, BeatChannel | ClusterConfig | PeerLinks> = Effect.gen(function*() {
-  const channel = yield* BeatChannel
-  if ((yield* ClusterConfig).invitation === undefined) return channel
-  if ((yield* PeerLinks).admission === undefined) {
-    return yield* Effect.dieMessage(
-      "These links cannot be encrypted. Build them with PeerLinksOver, or remove the invitation."
-    )
+const usableChannel: Effect.Effect<HeartbeatSocket, never, BeatChannel | ClusterConfig | PeerLinks> = Effect.gen(
+  function*() {
+    const channel = yield* BeatChannel
+    if ((yield* ClusterConfig).invitation === undefined) return channel
+    if ((yield* PeerLinks).admission === undefined) {
+      return yield* Effect.dieMessage(
+        "These links cannot be encrypted. Build them with PeerLinksOver, or remove the invitation."
+      )
+    }
+    return channel.protect === undefined
+      ? { ...channel, send: () => Effect.succeed(false), take: Effect.never }
+      : channel
   }
-  return channel.protect === undefined ? { ...channel, send: () => Effect.succeed(false), take: Effect.never } : channel
-})
+)
 
 /** Returns a function for the parts of a heartbeat that other layers know. */
 const reporter = Effect.map(
   Effect.all([TabPresence, Awaited, DiskHealth]),
-  ([presence, awaited, disk]) => (): Pick<Beat, "awaits" | "stores" | "tab"> => {
+  ([presence, awaited, disk]) => (): Pick<Heartbeat, "awaits" | "stores" | "tab"> => {
     const tab = presence()
     const awaits = awaited()
     return {
@@ -171,21 +175,21 @@ export const layer = Layer.scoped(
     const { pause, restWhileAlone, solitude } = yield* pacing(tooSlow)
     let held = () => 0
     let isStallExpected = () => false
-    let idle: Beat["idle"]
+    let idle: Heartbeat["idle"]
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
-    const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
-      const whole: Beat = {
+    const heartbeatTo = ({ heartbeat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
+      const whole: Heartbeat = {
         hostless: protocolVersion,
         cluster: config.cluster,
         from: identity.peerId,
         to: to.peerId,
-        ...beat,
+        ...heartbeat,
         ...(idle && { idle }),
         ...ownReports(),
         mac: null
       }
-      tap?.(true, to.peerId, beat.number, "beat", whole)
+      tap?.(true, to.peerId, heartbeat.number, "beat", whole)
       return Effect.flatMap(
         channel.send(to, whole),
         (accepted) => accepted && way === "datagram" ? Effect.void : links.send(to.peerId, "beat", whole)
@@ -195,7 +199,7 @@ export const layer = Layer.scoped(
     const carryOut = (output: Health.Output<Peer>): Effect.Effect<unknown> => {
       switch (output._tag) {
         case "beat":
-          return beatTo(output)
+          return heartbeatTo(output)
         case "suspected":
           return Effect.logDebug(suspicion(state.peers.get(output.peerId)?.peer.name ?? output.peerId, output))
         case "stalled":
@@ -229,10 +233,10 @@ export const layer = Layer.scoped(
       const outputs = take(input)
       return outputs.length === 0 ? Effect.void : Effect.forEach(outputs, carryOut, { discard: true })
     }
-    const hear = (from: PeerId, beat: Beat, way: "datagram" | "link"): Effect.Effect<unknown> => {
-      if (from !== beat.from) return Effect.void
-      activity?.heard(from, beat.idle)
-      return advance({ _tag: "heard", now: ranMs(), from, beat, way })
+    const hear = (from: PeerId, heartbeat: Heartbeat, way: "datagram" | "link"): Effect.Effect<unknown> => {
+      if (from !== heartbeat.from) return Effect.void
+      activity?.heard(from, heartbeat.idle)
+      return advance({ _tag: "heard", now: ranMs(), from, heartbeat, way })
     }
 
     const present = () => presentIn(state, ranMs)
@@ -245,18 +249,18 @@ export const layer = Layer.scoped(
         changes.publish(change)
       })
     )
-    yield* handleEach("heartbeat datagrams", channel.take, (beat) => hear(beat.from, beat, "datagram"))
+    yield* handleEach("heartbeat datagrams", channel.take, (heartbeat) => hear(heartbeat.from, heartbeat, "datagram"))
     yield* handleEach("link heartbeats", queues.take("beat"), ({ from, message }) => hear(from, message, "link"))
-    yield* organ(
+    yield* supervised(
       "failure detector",
       repeatedly(Effect.suspend(() => {
         if (state.isPatient) tooSlow.pause()
-        else tooSlow.look(Monotonic.nowMs(clock), () => beatsOf(identity.peerId, state))
+        else tooSlow.look(Monotonic.nowMs(clock), () => heartbeatsOf(identity.peerId, state))
         idle = activity?.announce()
-        const beats = advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received })
+        const heartbeats = advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received })
         // Set afterwards: the tick that ends this node's patience still excuses the silence before it.
         state.isPatient = idle === "patient"
-        return beats
+        return heartbeats
       }))
     )
 
@@ -283,5 +287,5 @@ export const layer = Layer.scoped(
   })
 )
 
-const tapHeard = (tap: Tap | null, { beat, from }: Extract<Health.Input<Peer>, { _tag: "heard" }>) =>
-  tap?.(false, from, beat.number, "beat", beat)
+const tapHeard = (tap: Tap | null, { heartbeat, from }: Extract<Health.Input<Peer>, { _tag: "heard" }>) =>
+  tap?.(false, from, heartbeat.number, "beat", heartbeat)

@@ -9,7 +9,7 @@ import { Stalls } from "../../../services/network/Stalls.ts"
 import { Activity } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 
 const wakesPerStall = 6
 /** An interval up to this many times its intended length still counts fully as running time. */
@@ -63,7 +63,7 @@ export const layer = Layer.scoped(
       running.countedMs = everyMs * lateFactor + slowMs
       return rest ?? activity?.rest(everyMs, slowMs) ?? sleep
     })
-    yield* organ(
+    yield* supervised(
       "stall detector",
       repeatedly(Effect.flatMap(pause, () => {
         running.wake(monotonicMs(), medium.away() === null)

@@ -18,12 +18,12 @@ import * as Fs from "node:fs/promises"
 import type { Server, Socket } from "node:net"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { Told } from "../../../services/node/Told.ts"
+import { DetailedError } from "../../../services/node/DetailedError.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import * as OwnDirectory from "./OwnDirectory.ts"
 import * as ShortPath from "./ShortPath.ts"
 
-export class LockError extends Told<LockError>()("LockError", {
+export class LockError extends DetailedError<LockError>()("LockError", {
   reason: Schema.Literal("locked", "failed")
 }) {}
 

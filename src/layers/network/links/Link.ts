@@ -1,7 +1,7 @@
 /** One connection to a peer: in its handshake, up, or closed. Synchronous; owned by a `LinkMesh`. */
 import type { NoiseHandshake, Session } from "../../../core/network/noise/Handshake.ts"
+import type { Carriers } from "../../../core/network/RouteFinder.ts"
 import { Newcomers } from "../../../core/network/Twins.ts"
-import type { Carriers } from "../../../core/network/Ways.ts"
 import { type DeliveryClass, deliveryOf } from "../../../protocol/Conversation.ts"
 import { bodyBytesMax, FrameError, FrameSplitter, strangerBodyBytesMax } from "../../../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../../../protocol/Handshake.ts"

@@ -7,7 +7,7 @@ import { Effect, FiberMap, Schedule, type Scope, Stream } from "effect"
 import type { Announcement } from "../../../protocol/Discovery.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { DiscoveryService, Place } from "../../../services/Discovery.ts"
-import { errand, watched } from "../../../services/node/Organs.ts"
+import { background, watched } from "../../../services/node/Supervisor.ts"
 import { carriersOf } from "../../../services/PeerLinks.ts"
 import { DialTargets, type Target } from "./DialTargets.ts"
 import type { DialOutcome, Link, LinkEnd, Wire } from "./Link.ts"
@@ -230,12 +230,12 @@ export const run = Effect.fnUntraced(function*<Connection>(
   const redial = (peerId: PeerId, dialled: (target: Target) => Effect.Effect<void>): Effect.Effect<void> =>
     Effect.suspend(() => Effect.forEach(targets.ofPeer(peerId), dialled, { discard: true }))
 
-  yield* errand("announcement dialer", Stream.runForEach(discovery.announcements, onAnnouncement))
-  if (discovery.namesakes) yield* errand("twin dialer", Stream.runForEach(discovery.namesakes, onAnnouncement))
+  yield* background("announcement dialer", Stream.runForEach(discovery.announcements, onAnnouncement))
+  if (discovery.namesakes) yield* background("twin dialer", Stream.runForEach(discovery.namesakes, onAnnouncement))
   if (discovery.dialling) {
-    yield* errand("request dialer", Stream.runForEach(discovery.dialling.requests, onAnnouncement))
+    yield* background("request dialer", Stream.runForEach(discovery.dialling.requests, onAnnouncement))
   }
-  yield* errand("static address dialer", Stream.runForEach(discovery.places, (place) => hear(place, null, "")))
+  yield* background("static address dialer", Stream.runForEach(discovery.places, (place) => hear(place, null, "")))
   // Redial after a short delay: a peer is rarely back at once, and a failover may need the time. A peer that left is
   // redialled too. Its goodbye announcement stops the dialling, unless it has already returned.
   yield* mesh.service().watch((change) =>

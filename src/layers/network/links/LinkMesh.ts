@@ -4,7 +4,7 @@
  */
 import { Cause, Effect } from "effect"
 import { allowanceAfter } from "../../../core/election/health/Path.ts"
-import type { Carriers } from "../../../core/network/Ways.ts"
+import type { Carriers } from "../../../core/network/RouteFinder.ts"
 import type { Unanswered } from "../../../protocol/Discovery.ts"
 import type { Format } from "../../../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../../../protocol/Handshake.ts"
@@ -14,7 +14,7 @@ import type { RoutesStatus } from "../../../protocol/Routes.ts"
 import { usual } from "../../../services/clients/AddressLimits.ts"
 import type { Place } from "../../../services/Discovery.ts"
 import type { Offered, Queues } from "../../../services/MessageQueues.ts"
-import { Organs } from "../../../services/node/Organs.ts"
+import { Supervisor } from "../../../services/node/Supervisor.ts"
 import type { Tap } from "../../../services/node/Tracing.ts"
 import { carriersOf, type DownReason, type LinkChange, type Links } from "../../../services/PeerLinks.ts"
 import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
@@ -33,7 +33,7 @@ import type { OverlayService } from "./Overlay.ts"
 import type * as OwnIntroduction from "./OwnIntroduction.ts"
 import * as Privacy from "./Privacy.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
-import { SealedBeats } from "./SealedBeats.ts"
+import { SealedHeartbeats } from "./SealedHeartbeats.ts"
 import * as TwinCheck from "./TwinCheck.ts"
 
 const warningsMax = 256
@@ -131,7 +131,7 @@ export class LinkMesh implements LinkOwner {
   private readonly renewals: Renewals
   private readonly refusals: RefusalLog
   /** Used only in a private cluster. */
-  readonly beats: SealedBeats
+  readonly heartbeats: SealedHeartbeats
   private readonly relay: LinkRelay
   private readonly inboxes: ReadonlyArray<Inbox>
   private serial = 0
@@ -151,7 +151,7 @@ export class LinkMesh implements LinkOwner {
     this.inboxes = Object.values(inboxesOf(queues) ?? {})
     this.sender = new LinkSender(this.links, options, fork)
     this.renewals = new Renewals(this.table, changesMax)
-    this.beats = new SealedBeats(this.links, this.table.pending)
+    this.heartbeats = new SealedHeartbeats(this.links, this.table.pending)
     this.refusals = new RefusalLog(options.otherProtocols)
     this.relay = new LinkRelay({
       peerId: me.peerId,
@@ -291,7 +291,7 @@ export class LinkMesh implements LinkOwner {
     for (const link of Array.from(this.links.values())) this.end(link, "closed", "duplicate id")
     const isRunner = this.me.gameVersion === 0
     const cause = Cause.fail((isRunner ? TwinCheck.sharedAddress : TwinCheck.errorOf)(this.me.peerId, other))
-    return Effect.flatMap(Organs, ({ ended }) => ended(TwinCheck.twinCheck, cause))
+    return Effect.flatMap(Supervisor, ({ ended }) => ended(TwinCheck.twinCheck, cause))
   }
 
   answered(link: Link, ping: number): void {
@@ -335,7 +335,7 @@ export class LinkMesh implements LinkOwner {
    */
   private giveWay(before: Link, link: Link, other: Introduction): void {
     const renewed = before.peer!.incarnation === other.incarnation
-    if (link.session !== null) this.beats.replaced(before, link)
+    if (link.session !== null) this.heartbeats.replaced(before, link)
     const dialled = renewed && link.role === "dialer"
     this.end(before, renewed ? "renewed" : "replaced", "reconnected", dialled ? "later" : "end")
   }

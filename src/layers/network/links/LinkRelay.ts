@@ -5,7 +5,7 @@
  */
 import { Schema } from "effect"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
-import type { Carriers } from "../../../core/network/Ways.ts"
+import type { Carriers } from "../../../core/network/RouteFinder.ts"
 import { frameOf, lengthBytes } from "../../../protocol/Frame.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"

@@ -2,7 +2,7 @@
 import { Iterable } from "effect"
 import { type Source, sourceOf } from "../../../core/network/admission/Source.ts"
 import { WaitingRoom } from "../../../core/network/admission/WaitingRoom.ts"
-import type { Carriers } from "../../../core/network/Ways.ts"
+import type { Carriers } from "../../../core/network/RouteFinder.ts"
 import type { Introduction } from "../../../protocol/Handshake.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { Peer } from "../../../services/PeerLinks.ts"

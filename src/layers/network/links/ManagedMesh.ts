@@ -4,7 +4,7 @@ import { AddressLimits } from "../../../services/clients/AddressLimits.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { BeatChannel } from "../../../services/network/BeatChannel.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { MessageTap } from "../../../services/node/Tracing.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { Affiliation } from "./Affiliation.ts"
@@ -63,7 +63,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
     (effect) => run(effect),
     attach
   )
-  if (privacy !== undefined) (yield* BeatChannel).protect?.(mesh.beats)
+  if (privacy !== undefined) (yield* BeatChannel).protect?.(mesh.heartbeats)
   if (privacy !== undefined && (yield* ClusterConfig).guest === true) {
     run(Privacy.warnIfNobodyFound(mesh.service()))
   }

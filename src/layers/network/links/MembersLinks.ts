@@ -14,7 +14,7 @@ import {
 } from "../../../services/network/ClusterMembers.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { type Admission, PeerLinks } from "../../../services/PeerLinks.ts"
 import { TabPresence } from "../../../services/tab/TabPresence.ts"
 import { WiderParty } from "../../../services/tab/WiderParty.ts"

@@ -2,14 +2,14 @@
 import { Schema } from "effect"
 import * as Twins from "../../../core/network/Twins.ts"
 import type { Introduction } from "../../../protocol/Handshake.ts"
-import { Told } from "../../../services/node/Told.ts"
+import { DetailedError } from "../../../services/node/DetailedError.ts"
 import type { Link } from "./Link.ts"
 import type { Refusal, Stage } from "./LinkProtocol.ts"
 
 /** Stops a node whose id is in use by another running node. */
-export class TwinError extends Told<TwinError>()("TwinError", { peerId: Schema.String }) {}
+export class TwinError extends DetailedError<TwinError>()("TwinError", { peerId: Schema.String }) {}
 
-/** The name under which `Organs` reports a `TwinError`. */
+/** The name under which `Supervisor` reports a `TwinError`. */
 export const twinCheck = "identity check"
 
 /** `other` describes the twin that keeps running. */

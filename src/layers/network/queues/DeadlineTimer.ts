@@ -2,7 +2,7 @@
 import { Duration, Effect, type Scope } from "effect"
 import { Deadlines } from "../../../core/data/Deadlines.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 
 export interface DeadlineTimer<K> {
   /** Replaces the key's deadline. A delay of infinity is never due. */
@@ -51,7 +51,7 @@ export const make = <K>(
       return delayMs <= stepMs ? sleep : Effect.raceFirst(moved.await, sleep)
     })
 
-    return Effect.as(organ(name, repeatedly(turn)), {
+    return Effect.as(supervised(name, repeatedly(turn)), {
       set: (key, delayMs) => deadlines.set(key, timeIn(delayMs)),
       advance: (key, delayMs) => deadlines.advance(key, timeIn(delayMs)),
       delete: (key) => deadlines.delete(key)

@@ -1,6 +1,6 @@
 /** Helpers for consuming queues. */
 import { Effect } from "effect"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 
 /** Like `Effect.forEach` with `discard`, with a fast path for the usual case of one item. */
 export const inOrder = <A>(
@@ -13,7 +13,7 @@ export const handleEach = <A>(
   name: string,
   take: Effect.Effect<ReadonlyArray<A>>,
   handle: (item: A) => Effect.Effect<unknown>
-) => organ(`handler for ${name}`, repeatedly(Effect.flatMap(take, (all) => inOrder(all, handle))))
+) => supervised(`handler for ${name}`, repeatedly(Effect.flatMap(take, (all) => inOrder(all, handle))))
 
 /**
  * Runs effects submitted by plain callbacks in order on one supervised fiber, which is cheaper than a fiber each. An

@@ -2,7 +2,7 @@
 import { Effect, type Scope } from "effect"
 import type { Conversation } from "../../../protocol/Conversation.ts"
 import { type Envelope, MessageQueues } from "../../../services/MessageQueues.ts"
-import { organ, repeatedly } from "../../../services/node/Organs.ts"
+import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { inboxesOf } from "./Inbox.ts"
 
 /**
@@ -16,7 +16,7 @@ export const handleInline = <C extends Conversation>(
 ): Effect.Effect<void, never, MessageQueues | Scope.Scope> =>
   Effect.flatMap(MessageQueues, (queues) => {
     const inboxes = inboxesOf(queues)
-    if (inboxes === undefined) return organ(name, repeatedly(Effect.map(queues.take(conversation), handle)))
+    if (inboxes === undefined) return supervised(name, repeatedly(Effect.map(queues.take(conversation), handle)))
     const inbox = inboxes[conversation]
     const listen = Effect.async<never>((resume) => {
       inbox.listener = (all) => {
@@ -30,5 +30,5 @@ export const handleInline = <C extends Conversation>(
       inbox.deliver()
       return Effect.sync(() => inbox.listener = null)
     })
-    return organ(name, Effect.zipRight(inbox.divert, listen))
+    return supervised(name, Effect.zipRight(inbox.divert, listen))
   })

@@ -1,6 +1,6 @@
 /** `Stream.merge` races new fibers for every chunk, which is too expensive for a stream that polls all the time. */
 import { Effect, Mailbox, Stream } from "effect"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 
 export type Producer<A> = (emit: (items: Iterable<A>) => Effect.Effect<unknown>) => Effect.Effect<unknown>
 
@@ -14,7 +14,7 @@ export const toStream = <A>(producers: ReadonlyArray<Producer<A>>): Stream.Strea
     const all = Effect.forEach(producers, (produce) => produce((items) => mailbox.offerAll(items)), {
       concurrency: "unbounded"
     })
-    yield* errand("stream producers", Effect.interruptible(Mailbox.into(all, mailbox)))
+    yield* background("stream producers", Effect.interruptible(Mailbox.into(all, mailbox)))
     return Mailbox.toStream(mailbox)
   }))
 

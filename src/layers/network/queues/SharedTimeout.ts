@@ -4,7 +4,7 @@
  */
 import { Effect, Exit, Fiber, FiberId } from "effect"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { organ, repeatedly, runner } from "../../../services/node/Organs.ts"
+import { repeatedly, runner, supervised } from "../../../services/node/Supervisor.ts"
 
 /** Returns a function that interrupts a request after `withinMs`, and then fails with `late`. */
 export const make = Effect.fnUntraced(function*<Late>(name: string, withinMs: number, late: Late) {
@@ -19,7 +19,7 @@ export const make = Effect.fnUntraced(function*<Late>(name: string, withinMs: nu
     }
     return Effect.sleep(withinMs)
   })
-  yield* organ(name, repeatedly(expire))
+  yield* supervised(name, repeatedly(expire))
 
   return <A, E>(request: Effect.Effect<A, E>): Effect.Effect<A, E | Late> =>
     Effect.suspend(() => {

@@ -1,6 +1,6 @@
 /** Publishes from plain callbacks to any number of streams and watchers, each with its own bounded queue. */
 import { Cause, Effect, Exit, Mailbox, type Scope, Stream } from "effect"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 
 type Observer<A> = ((item: A) => Effect.Effect<unknown>) & { readonly listener?: (item: A) => void }
 
@@ -46,7 +46,7 @@ export class Subscribers<A> {
     if (observer.listener !== undefined) return this.listen(first, observer.listener)
     return Effect.gen(this, function*() {
       const mailbox = yield* this.subscribe(first)
-      yield* errand(
+      yield* background(
         `watcher of ${this.name}`,
         Effect.gen(function*() {
           while (true) {

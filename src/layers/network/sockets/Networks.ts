@@ -2,7 +2,7 @@
 import { Effect, Either, type Scope } from "effect"
 import { broadcastOf, isIPv6, isLoopback } from "../../../core/network/IpAddress.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
 export { broadcastOf, isLoopback, plain } from "../../../core/network/IpAddress.ts"
@@ -123,5 +123,5 @@ export const watch = (
   })
   return isLoopback(address)
     ? Effect.void
-    : Effect.zipRight(registered, organ("network watcher", paced(checkEveryMs, idleMs, look)))
+    : Effect.zipRight(registered, supervised("network watcher", paced(checkEveryMs, idleMs, look)))
 }

@@ -1,6 +1,6 @@
 /** Warnings about remote clients. Each kind is logged at most once a minute, so that a client cannot flood the log. */
 import { Effect } from "effect"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 
 const onceInMs = 60_000
 

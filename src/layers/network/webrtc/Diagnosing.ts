@@ -15,7 +15,7 @@ import { Meeting } from "../../../services/network/Meeting.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { errand, organ, runner } from "../../../services/node/Organs.ts"
+import { background, runner, supervised } from "../../../services/node/Supervisor.ts"
 import { PageThread } from "../../../services/tab/PageThread.ts"
 import type { Refusal } from "../links/LinkProtocol.ts"
 import { isNotAdmitted } from "../links/NotAdmitted.ts"
@@ -123,7 +123,7 @@ export const make = Effect.fnUntraced(function*(
       if (body._tag === "network") heard.get(body.peerId).report = { network: body.report, atMs: nowMs() }
     }
   })
-  yield* errand(
+  yield* background(
     "diagnosis listener",
     Stream.runForEach(
       announcements,
@@ -188,6 +188,6 @@ export const make = Effect.fnUntraced(function*(
     if (stranded.length > 0) yield* page.echo
     lag.record(pauseMs, nowMs() - atMs - pauseMs)
   })
-  yield* organ("diagnosis", Effect.forever(check))
+  yield* supervised("diagnosis", Effect.forever(check))
   return (): ReadonlyArray<Finding> => findings
 })

@@ -2,7 +2,7 @@
 import { Effect, FiberId, type Scope } from "effect"
 import type { Clock } from "../../../browser/webrtc/Clock.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 
 export const make: Effect.Effect<Clock, never, Scope.Scope> = Effect.gen(function*() {
   const clock = yield* Effect.clock

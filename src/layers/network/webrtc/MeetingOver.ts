@@ -13,7 +13,7 @@ import { Meeting, type MeetingListener, type MeetingService } from "../../../ser
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { LinkError } from "../../../services/PeerLinks.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { MeetFrames } from "./MeetFrames.ts"

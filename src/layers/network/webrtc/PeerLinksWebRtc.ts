@@ -8,7 +8,7 @@ import type { RoutesStatus } from "../../../protocol/Routes.ts"
 import { Meeting } from "../../../services/network/Meeting.ts"
 import type { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 import type { LinkError, PeerLinks } from "../../../services/PeerLinks.ts"
 import type { LinkEnd, Wire } from "../links/Link.ts"
 import * as PeerLinksOver from "../links/PeerLinksOver.ts"
@@ -105,7 +105,7 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
         links().filter(({ peer }) => presence.isLight(peer.peerId)).flatMap(({ wire }) =>
           sessions.get(wire)?.remote ?? []
         )
-      yield* errand(
+      yield* background(
         "route table",
         Stream.runForEach(announcements, (one) =>
           Effect.sync(() => {
@@ -114,7 +114,7 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
           }))
       )
       const reports = Effect.forever(Effect.zipRight(Effect.sync(() => report(true)), Effect.sleep(reportEveryMs)))
-      if (onProgress !== undefined) yield* errand("route reports", reports)
+      if (onProgress !== undefined) yield* background("route reports", reports)
       const diagnoses = probe && (yield* Effect.mapInputContext(
         Diagnosing.make(probe, discovery, routes),
         (own: Context.Context<Scope.Scope>) => Context.merge(context, own)

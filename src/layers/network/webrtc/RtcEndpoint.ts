@@ -17,7 +17,7 @@ import { Meeting, type MeetingService } from "../../../services/network/Meeting.
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { Detours } from "./Detours.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { isRollCall, presenceAt } from "./Presence.ts"

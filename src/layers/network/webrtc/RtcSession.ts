@@ -210,7 +210,7 @@ export class RtcSession implements Session {
     if (this.connections.isBare) return this.bare?.control(command)
     const now = this.owner.nowMs()
     if (command._tag === "hint") {
-      this.channel.ladder.beat(now)
+      this.channel.ladder.heartbeat(now)
       this.updateDetours(now)
       this.channel.post(command.bytes, now)
     } else if (command._tag === "message") {

@@ -9,11 +9,11 @@ import { Discovery } from "../../../services/Discovery.ts"
 import { BeatChannel } from "../../../services/network/BeatChannel.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import type { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import * as DiscoveryCore from "../../network/discovery/DiscoveryCore.ts"
 import * as BeatChannelNone from "../../network/health/BeatChannelNone.ts"
-import * as BeatIntake from "../../network/health/BeatIntake.ts"
+import * as HeartbeatIntake from "../../network/health/HeartbeatIntake.ts"
 import type { LinkEnd, Wire } from "../../network/links/Link.ts"
 import type { LinkNeeds } from "../../network/links/LinkPlace.ts"
 import * as PeerLinksUdp from "../../network/links/PeerLinksUdp.ts"
@@ -65,7 +65,7 @@ export interface VirtualLan {
   readonly discovery: Layer.Layer<Discovery, never, DiscoveryCore.Needs>
   readonly links: Layer.Layer<PeerLinks, never, LinkNeeds>
   /** The heartbeat channel. With the `udp` transport it is unused, because the links carry the heartbeats. */
-  readonly beats: Layer.Layer<BeatChannel, never, NodeIdentity | ClusterConfig>
+  readonly heartbeats: Layer.Layer<BeatChannel, never, NodeIdentity | ClusterConfig>
   /** Adds the machine with this id to the LAN until the scope closes. */
   readonly join: (id: PeerId) => Effect.Effect<VirtualMachine, never, Scope.Scope>
   readonly datagrams: (machine: VirtualMachine) => Datagrams
@@ -152,23 +152,23 @@ const discovery = (network: VirtualNetwork) =>
     })
   )
 
-const beats = (network: VirtualNetwork) =>
+const heartbeats = (network: VirtualNetwork) =>
   Layer.scoped(
     BeatChannel,
     Effect.gen(function*() {
       const machine = yield* member(network)
-      const intake = yield* BeatIntake.make
-      yield* take(machine, "onBeat", intake.receive)
+      const intake = yield* HeartbeatIntake.make
+      yield* take(machine, "onHeartbeat", intake.receive)
       return {
         port: beatPort,
-        send: (to, beat) =>
+        send: (to, heartbeat) =>
           Effect.sync(() => {
-            const datagram = to.beatPort === null ? null : intake.encode(to.peerId, beat)
+            const datagram = to.beatPort === null ? null : intake.encode(to.peerId, heartbeat)
             if (datagram === null) return false
             const other = network.at(to.address)
             if (other !== null) {
               const there = { machine: other, address: to.address }
-              network.datagram(machine, there, "beat", datagram, (bytes) => other.onBeat?.(bytes))
+              network.datagram(machine, there, "beat", datagram, (bytes) => other.onHeartbeat?.(bytes))
             }
             return true
           }),
@@ -291,7 +291,7 @@ export const make = Effect.fnUntraced(function*(
   return {
     discovery: discovery(network),
     links: transport === "udp" ? udpLinks(network, format, datagrams) : tcpLinks(network, format),
-    beats: transport === "udp" ? BeatChannelNone.layer : beats(network),
+    heartbeats: transport === "udp" ? BeatChannelNone.layer : heartbeats(network),
     join: (id) => joined(network, id),
     datagrams,
     cut: (a, b) =>

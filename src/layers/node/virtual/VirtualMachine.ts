@@ -17,7 +17,7 @@ export const secondNetwork = "10.2."
 export const isSecond = (address: string): boolean => address.startsWith(secondNetwork)
 
 /** A machine's handlers for incoming traffic. */
-export type Handlers = Pick<VirtualMachine, "onAnnouncement" | "onAnswer" | "onBeat" | "onConnection">
+export type Handlers = Pick<VirtualMachine, "onAnnouncement" | "onAnswer" | "onHeartbeat" | "onConnection">
 
 /** A machine together with one of its addresses. */
 export interface Neighbour {
@@ -34,7 +34,7 @@ export class VirtualMachine {
   onAnnouncement: ((datagram: Uint8Array, from: Neighbour) => void) | null = null
   /** For a thin client: receives the answers to its server search. */
   onAnswer: ((datagram: Uint8Array, from: string) => void) | null = null
-  onBeat: ((datagram: Uint8Array) => void) | null = null
+  onHeartbeat: ((datagram: Uint8Array) => void) | null = null
   onConnection: ((socket: VirtualSocket) => void) | null = null
   /** The machine's address on the second network, if it is on it. */
   second: string | null = null
@@ -103,7 +103,7 @@ export class VirtualMachine {
     this.onMoved.clear()
     this.onAnnouncement =
       this.onAnswer =
-      this.onBeat =
+      this.onHeartbeat =
       this.onConnection =
         null
   }

@@ -379,9 +379,9 @@ export class VirtualNetwork implements Cables {
     const ended = unreachable && this.onSend?.(kind, from.peerId, to.peerId, datagram)
     const { corruption, duplication, loss } = this.conditionsOf(from, to)
     // Heartbeats ignore the size limit. They are smaller than a real game's ticks, though not a simulated game's.
-    const isBeat = kind === "beat"
-    const vanishes = this.vanishes(from, to, address, isBeat ? 0 : datagram.length) ||
-      (isBeat && this.paths.isBlocked(from.peerId, to.peerId))
+    const isHeartbeat = kind === "beat"
+    const vanishes = this.vanishes(from, to, address, isHeartbeat ? 0 : datagram.length) ||
+      (isHeartbeat && this.paths.isBlocked(from.peerId, to.peerId))
     if (vanishes || (loss > 0 && this.chance() < loss)) {
       this.counts.datagramsLost += 1
       return ended?.(true)

@@ -11,10 +11,10 @@ import { GameServer } from "../../../services/GameServer.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import type { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../../services/node/ClusterConfig.ts"
-import { Organs } from "../../../services/node/Organs.ts"
+import { Supervisor } from "../../../services/node/Supervisor.ts"
 import { Journal, noJournal } from "../../../services/storage/Journal.ts"
 import * as ClientGatewayUdp from "../../clients/sessions/ClientGatewayUdp.ts"
-import * as ScreensServed from "../../clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../../clients/sessions/SessionsServed.ts"
 import * as RaftGroupStorageMemory from "../../consensus/group/RaftGroupStorageMemory.ts"
 import * as Engine from "../../engine/Engine.ts"
 import * as EngineCommitted from "../../engine/EngineCommitted.ts"
@@ -72,7 +72,7 @@ interface Basics {
 const baseLayerOf = (lan: VirtualLan, { game, identity, journal, settings, sleeping }: Basics) =>
   lan.links.pipe(
     Layer.provideMerge(lan.discovery),
-    Layer.provideMerge(lan.beats),
+    Layer.provideMerge(lan.heartbeats),
     Layer.provideMerge(MessageQueuesBounded.layer),
     // Never inherit the storage of a real node that is running this one.
     Layer.provideMerge(
@@ -85,7 +85,7 @@ const baseLayerOf = (lan: VirtualLan, { game, identity, journal, settings, sleep
     Layer.provideMerge(ClusterConfig.layer(settings)),
     Layer.provideMerge(CurrentGame.layer(game)),
     // `provideMerge` would build a bare fresh layer twice, and the links would report to a supervisor of their own.
-    Layer.provideMerge(Layer.suspend(() => Layer.fresh(Organs.layer)))
+    Layer.provideMerge(Layer.suspend(() => Layer.fresh(Supervisor.layer)))
   )
 
 /** A node that stores both its votes and its rooms stands for a durable server, unless its settings say otherwise. */
@@ -139,7 +139,7 @@ export const committedLayerOf = (
 /** Like `layerOf`, for a node that also serves thin clients. */
 export const serverLayerOf = (lan: VirtualLan, options: Parameters<typeof layerOf>[1]) =>
   ClientGatewayUdp.layer.pipe(
-    Layer.provideMerge(ScreensServed.layer),
+    Layer.provideMerge(SessionsServed.layer),
     Layer.provideMerge(layerOf(lan, options)),
     Layer.provide(VirtualClients.portLayer(lan)),
     Layer.provide(options.identity)

@@ -13,7 +13,7 @@ import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { Invariants } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { errand } from "../../../services/node/Organs.ts"
+import { background } from "../../../services/node/Supervisor.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { Journal, type JournalService } from "../../../services/storage/Journal.ts"
 import type { Keep } from "./Archive.ts"
@@ -113,7 +113,7 @@ export const make = Effect.fnUntraced(function*(
   })
   yield* writer.begin()
   yield* Effect.addFinalizer(() => writer.finish())
-  yield* errand("journal writer", writer.run())
+  yield* background("journal writer", writer.run())
 
   return {
     ...stored,

@@ -4,7 +4,7 @@ import type { WriteAhead } from "../../../core/storage/journal/WriteAhead.ts"
 import type { Cut } from "../../../protocol/Event.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Trouble } from "../../../protocol/Journal.ts"
-import { apart, errand, repeatedly } from "../../../services/node/Organs.ts"
+import { apart, background, repeatedly } from "../../../services/node/Supervisor.ts"
 import type { DiskReports } from "../../../services/storage/DiskHealth.ts"
 import type { JournalError } from "../../../services/storage/Journal.ts"
 import { inOrder } from "../../network/queues/HandleEach.ts"
@@ -39,7 +39,7 @@ export type Task = Effect.Effect<unknown, JournalError>
 /** Repeats each task in a fiber of its own. When one fails, the others are interrupted. */
 const untilOneFails = Effect.fnUntraced(function*(tasks: ReadonlyArray<Task>) {
   const failure = yield* Deferred.make<never, JournalError>()
-  for (const task of tasks) yield* errand("journal task", Effect.intoDeferred(repeatedly(task), failure))
+  for (const task of tasks) yield* background("journal task", Effect.intoDeferred(repeatedly(task), failure))
   return yield* Deferred.await(failure)
 }, Effect.scoped)
 
@@ -111,7 +111,7 @@ export class JournalWriter {
   /** Asks for a checkpoint with the next write. Only a write that begins a checkpoint clears it. */
   isUrgent = false
   private readonly ifStopped: keyof typeof whileStopped
-  private readonly background: BackgroundSync
+  private readonly syncer: BackgroundSync
   private readonly unrecorded = Effect.unsafeMakeLatch(false)
   private readonly busy = Effect.unsafeMakeLatch(false)
   /** The effects that wait for the write in flight. They were all deferred before those in `next`, and run first. */
@@ -119,7 +119,7 @@ export class JournalWriter {
   /** The effects that wait for the next write. While the journal has stopped, all that still wait are here. */
   private next: Array<Deferrable> = []
   /**
-   * The moves in the write that is in flight, or that has failed. They are passed to `background` or synced before this is
+   * The moves in the write that is in flight, or that has failed. They are passed to `syncer` or synced before this is
    * emptied, so that no client sees a move that is written but not yet synced.
    */
   private writing: Limits = []
@@ -139,7 +139,7 @@ export class JournalWriter {
     const mayPlayUnsaved = sync === "off" || (sync === "100ms" && health === null)
     this.ifStopped = quorum ? "majority" : mayPlayUnsaved ? "unsaved" : "waits"
     const notify = Effect.suspend(() => inOrder(this.watchers, (one) => one))
-    this.background = new BackgroundSync(sync !== "off", nowMs, notify)
+    this.syncer = new BackgroundSync(sync !== "off", nowMs, notify)
     this.isWhole = deps.isWhole
     this.checkpointAtMs = nowMs() + checkpointEveryMs
   }
@@ -149,16 +149,16 @@ export class JournalWriter {
   }
 
   run(): Deferrable {
-    const { background, busy, deps: { disk, files, health, log, nowMs, pacing, tasks, work }, unrecorded } = this
+    const { syncer, busy, deps: { disk, files, health, log, nowMs, pacing, tasks, work }, unrecorded } = this
     const running = untilOneFails([
       Effect.flatMap(work.await, () => this.write()),
       unrecorded.whenOpen(recordWhenDue(log, nowMs, unrecorded, work)),
       Effect.flatten(Effect.orDie(tasks.take)),
       ...pacing.tasks,
-      background.task(Effect.zipRight(busy.open, files.sync)),
+      syncer.task(Effect.zipRight(busy.open, files.sync)),
       ...health === null || this.ifStopped === "unsaved"
         ? []
-        : [reportOverdue(health, disk.place, busy, () => background.awaitedSinceMs ?? this.writingSinceMs)]
+        : [reportOverdue(health, disk.place, busy, () => syncer.awaitedSinceMs ?? this.writingSinceMs)]
     ])
     return repeatedly(Effect.suspend(() => this.stopped === null ? this.orStop(running) : this.resume()))
   }
@@ -166,7 +166,7 @@ export class JournalWriter {
   finish(): Deferrable {
     const { disk, files, log } = this.deps
     if (this.stopped !== null) return lastWrite(this.restart(), disk.place)
-    this.background.written([...this.writing, ...this.waitingMoves()])
+    this.syncer.written([...this.writing, ...this.waitingMoves()])
     log.take()
     return lastWrite(this.orStop(Effect.flatten(files.checkpoint(log))), disk.place)
   }
@@ -174,7 +174,7 @@ export class JournalWriter {
   keptUpTo(room: RoomId): number {
     return this.stopped !== null && this.ifStopped !== "waits"
       ? Infinity
-      : Math.min(this.writtenUpTo(room), this.background.keptUpTo(room))
+      : Math.min(this.writtenUpTo(room), this.syncer.keptUpTo(room))
   }
 
   onceKept(effect: Deferrable): Deferrable {
@@ -183,7 +183,7 @@ export class JournalWriter {
 
   acknowledge(cuts: ReadonlyArray<Cut>, send: (cuts: ReadonlyArray<Cut>) => Deferrable): Deferrable {
     return this.onceWritten(Effect.suspend(() => {
-      const kept = cuts.filter(({ room, seq }) => this.background.keptUpTo(room) >= seq)
+      const kept = cuts.filter(({ room, seq }) => this.syncer.keptUpTo(room) >= seq)
       if (kept.length === cuts.length) return send(cuts)
       const later = this.onceSynced(Effect.suspend(() => send(cuts.filter((cut) => !kept.includes(cut)))))
       return kept.length === 0 ? later : Effect.zipRight(send(kept), later)
@@ -196,8 +196,8 @@ export class JournalWriter {
   }
 
   trouble(): Trouble | null {
-    const { background, deps: { disk, log } } = this
-    const isSlow = this.writesSlowly() || background.lastMs > slowAfterMs || this.isLate(background.awaitedSinceMs)
+    const { syncer, deps: { disk, log } } = this
+    const isSlow = this.writesSlowly() || syncer.lastMs > slowAfterMs || this.isLate(syncer.awaitedSinceMs)
     return this.stopped ?? (isSlow ? slowDisk(disk.place, log.shed) : null)
   }
 
@@ -237,7 +237,7 @@ export class JournalWriter {
   }
 
   private onceSynced(effect: Deferrable): Deferrable {
-    return this.stopped !== null && this.ifStopped === "unsaved" ? effect : this.background.onceSynced(effect)
+    return this.stopped !== null && this.ifStopped === "unsaved" ? effect : this.syncer.onceSynced(effect)
   }
 
   private notifyKept(): Deferrable {
@@ -266,13 +266,13 @@ export class JournalWriter {
 
   /** Writes and syncs snapshots of all rooms as they are now. */
   private restart(): Task {
-    const { background, deps: { files, log } } = this
+    const { syncer, deps: { files, log } } = this
     return Effect.suspend(() => {
-      background.written([...this.writing, ...this.waitingMoves()])
+      syncer.written([...this.writing, ...this.waitingMoves()])
       this.writing = []
       log.take()
       log.kept()
-      return background.cover(files.restart(log))
+      return syncer.cover(files.restart(log))
     })
   }
 
@@ -293,7 +293,7 @@ export class JournalWriter {
   }
 
   private write(): Task {
-    const { background, busy, deps: { disk, files, log, nowMs, pacing, tasks, work } } = this
+    const { syncer, busy, deps: { disk, files, log, nowMs, pacing, tasks, work } } = this
     return Effect.gen(this, function*() {
       work.unsafeClose()
       if (!log.hasWaiting && !this.isUrgent && nowMs() < log.recordDueAtMs) return
@@ -310,7 +310,7 @@ export class JournalWriter {
       this.unrecorded.unsafeOpen()
       busy.unsafeOpen()
       yield* written
-      if (this.isWhole) background.written(this.writing)
+      if (this.isWhole) syncer.written(this.writing)
       // The marker may only follow a synced log.
       else yield* files.sync
       // A node that applies events has caught up with a host, or is the host.

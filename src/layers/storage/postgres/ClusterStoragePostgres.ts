@@ -19,7 +19,7 @@ import {
 } from "../../../services/cluster/ClusterStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import { organ } from "../../../services/node/Organs.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 import { nonce } from "../../network/links/LinkPlace.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
@@ -131,7 +131,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         return last
       })
       yield* Effect.catchIf(registry, ({ reason }) => reason === "away", () => Effect.void)
-      yield* organ(
+      yield* supervised(
         "expired room cleanup",
         cleanUp(registry, Effect.map(run.cleanUp(sql.cleanUp(versions)), ([row]) => Number(row!["count"])))
       )

@@ -4,20 +4,20 @@ import { Joiner, split } from "../../../core/tab/TunnelPieces.ts"
 import { bodyBytesMax } from "../../../protocol/Frame.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { type FromReplica, isPiece, type ToReplica } from "../../../protocol/Tunnel.ts"
-import type { AttachedScreen, ScreensService } from "../../../services/clients/Screens.ts"
+import type { AttachedSession, SessionsService } from "../../../services/clients/Sessions.ts"
 import type { TabBots } from "../../../services/tab/TabBots.ts"
 
 /** This much may be on its way or unconfirmed before it counts as a backlog. */
 const windowBytes = 64 * 1024
 
 interface Connection {
-  session: AttachedScreen | null
+  session: AttachedSession | null
   unreadBytes: number
   readonly joiner: Joiner
 }
 
 /**
- * A replica's end of the tunnel to one tab, which may be its own: that page's connections to `Screens`, and its bots.
+ * A replica's end of the tunnel to one tab, which may be its own: that page's connections to `Sessions`, and its bots.
  */
 class ServedTab {
   private readonly connections = new Map<number, Connection>()
@@ -25,7 +25,7 @@ class ServedTab {
 
   /** `moveMs` is how long a seat waits for its player to arrive at another replica. */
   constructor(
-    private readonly screens: ScreensService,
+    private readonly sessions: SessionsService,
     private readonly source: Source,
     private readonly moveMs: number,
     private readonly send: (message: FromReplica) => void
@@ -57,7 +57,7 @@ class ServedTab {
         return this.detach(message.id, message.isMoving)?.gone()
       case "bots":
         this.bots?.stop(this.moveMs)
-        this.bots = message.bots === null ? undefined : this.screens.runBots?.({
+        this.bots = message.bots === null ? undefined : this.sessions.runBots?.({
           found: message.bots,
           save: (bots) => this.send({ _tag: "bots", bots })
         })
@@ -71,12 +71,12 @@ class ServedTab {
   }
 
   private open(id: number): void {
-    const { connections, screens, send, source } = this
+    const { connections, sessions, send, source } = this
     if (connections.has(id)) return this.end(id)
-    if (screens.isFull(source)) return send({ _tag: "closed", id })
+    if (sessions.isFull(source)) return send({ _tag: "closed", id })
     const connection: Connection = { session: null, unreadBytes: 0, joiner: new Joiner(bodyBytesMax) }
     connections.set(id, connection)
-    connection.session = screens.attach({
+    connection.session = sessions.attach({
       isNearby: source.isHere,
       isTunnelled: !source.isHere,
       bots: () => this.bots,
@@ -101,7 +101,7 @@ class ServedTab {
     void Promise.resolve().then(session.gone)
   }
 
-  private detach(id: number, isMoving: boolean): AttachedScreen | null {
+  private detach(id: number, isMoving: boolean): AttachedSession | null {
     const session = this.connections.get(id)?.session ?? null
     this.connections.delete(id)
     if (isMoving) session?.moving?.(this.moveMs)
@@ -113,7 +113,7 @@ export class ServedTabs {
   private readonly tabs = new Map<PeerId, ServedTab>()
 
   constructor(
-    private readonly screens: ScreensService,
+    private readonly sessions: SessionsService,
     private readonly self: PeerId,
     private readonly moveMs: number,
     private readonly send: (to: PeerId, message: FromReplica) => void
@@ -131,7 +131,7 @@ export class ServedTabs {
     if (isPiece(message)) return this.tabs.get(from)?.receive(message)
     // Each tab has the quotas of one address.
     const source = { name: `tab ${from}`, isHere: from === this.self }
-    const tab = this.tabs.get(from) ?? new ServedTab(this.screens, source, this.moveMs, (one) => this.send(from, one))
+    const tab = this.tabs.get(from) ?? new ServedTab(this.sessions, source, this.moveMs, (one) => this.send(from, one))
     this.tabs.set(from, tab)
     tab.receive(message)
     if (tab.isEmpty) this.tabs.delete(from)

@@ -7,7 +7,7 @@ import { FromReplica, isPiece, Probe, ToReplica } from "../../../protocol/Tunnel
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { runner } from "../../../services/node/Organs.ts"
+import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { Contents, PageStore } from "../../clients/sessions/PageStore.ts"
 import { inline } from "../../network/queues/Subscribers.ts"

@@ -11,7 +11,7 @@ import type { ClusterView } from "../../../services/clients/GameClient.ts"
 import { Meeting } from "../../../services/network/Meeting.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as Complete from "../../../services/node/Complete.ts"
-import { errand, organ, repeatedly } from "../../../services/node/Organs.ts"
+import { background, repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { WiderParty } from "../../../services/tab/WiderParty.ts"
 import { inline, Subscribers } from "../../network/queues/Subscribers.ts"
 import * as DriverClock from "../../network/webrtc/DriverClock.ts"
@@ -162,7 +162,7 @@ const make = Effect.gen(function*() {
     return Effect.void
   })
   yield* Effect.all([directory.watch(changed), heard.watch(inline(changed)), role.watch(inline(changed))])
-  yield* organ("choice of replica", repeatedly(Effect.zipRight(due.await, choose)))
+  yield* supervised("choice of replica", repeatedly(Effect.zipRight(due.await, choose)))
 
   const serveWith = Effect.fnUntraced(function*(given: Engine) {
     const current = { ...given, view: null as ClusterView | null, vacantUntilMs: -Infinity }
@@ -179,7 +179,7 @@ const make = Effect.gen(function*() {
       current.view = view
       changed()
     }
-    yield* errand("progress reports", Stream.runForEach(current.cluster, (view) => Effect.sync(() => viewed(view))))
+    yield* background("progress reports", Stream.runForEach(current.cluster, (view) => Effect.sync(() => viewed(view))))
   })
 
   const vacate = Effect.gen(function*() {

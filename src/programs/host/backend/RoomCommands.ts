@@ -8,7 +8,7 @@ import { readable, type RoomId, seatIdMax } from "../../../protocol/Ids.ts"
 import { RoomStatus } from "../../../protocol/Listing.ts"
 import type { Discarded } from "../../../protocol/Operation.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
-import type { RoomsClient } from "../../../server/RoomsClient.ts"
+import type { RoomsClient } from "../../../services/backend/RoomsClient.ts"
 import type {
   Erasure,
   Player,

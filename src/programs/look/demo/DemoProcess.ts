@@ -5,11 +5,11 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { createInterface } from "node:readline"
 import { pathToFileURL } from "node:url"
-import { Told } from "../../../services/node/Told.ts"
+import { DetailedError } from "../../../services/node/DetailedError.ts"
 import * as ChildNode from "../../cli/ChildNode.ts"
 
 /** The demo cannot start or continue. `detail` says why. */
-export class DemoError extends Told<DemoError>()("DemoError", {}) {}
+export class DemoError extends DetailedError<DemoError>()("DemoError", {}) {}
 
 export interface DemoProcess {
   readonly pid: number

@@ -44,7 +44,7 @@ const ticksIn = (bytes: Uint8Array): readonly [from: number, to: number] | null 
 }
 
 const endOf = (game: AnyGame, { segments }: Replay.Replay): RoomState =>
-  [...Replay.folded(game, segments.slice(segments.findLastIndex(({ from }) => from !== null)))].at(-1)!.state
+  [...Replay.applied(game, segments.slice(segments.findLastIndex(({ from }) => from !== null)))].at(-1)!.state
 
 const migrationFlaw = (game: AnyGame, { state, version }: End, first: RoomState): Verify.Flaw | null => {
   const next = version === game.version ? state : migratesFrom(game, version)

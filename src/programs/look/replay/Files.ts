@@ -6,17 +6,17 @@ import * as Parts from "../../../core/diagnosis/replay/Parts.ts"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import { isSame, rulesOf } from "../../../core/host/RulesId.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import { games } from "../../../games/index.ts"
 import type { History } from "../../../layers/storage/journal/History.ts"
 import { timeOf } from "../../../protocol/Showing.ts"
-import { Told } from "../../../services/node/Told.ts"
+import { DetailedError } from "../../../services/node/DetailedError.ts"
+import { games } from "../../../showcase/games/BuiltIn.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as InputFile from "../../cli/InputFile.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"
 import * as OutputFile from "../../cli/OutputFile.ts"
 import * as OwnGame from "../../rules/OwnGame.ts"
 
-export class ReplayError extends Told<ReplayError>()("ReplayError", {}) {}
+export class ReplayError extends DetailedError<ReplayError>()("ReplayError", {}) {}
 
 export const file = Args.text({ name: "file" }).pipe(Args.withDescription(`a replay, such as final${Replay.extension}`))
 export const game = OptionChecks.optional(

@@ -1,7 +1,6 @@
 /** `hostless replay show`: the events of a match, or one player's inputs and their results. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
-import { english } from "../../../browser/web/page/words/English.ts"
 import { marksOf } from "../../../core/diagnosis/replay/Marks.ts"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import { ReplayCursor } from "../../../core/diagnosis/replay/ReplayCursor.ts"
@@ -9,6 +8,7 @@ import { standingsOf } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { readable } from "../../../protocol/Ids.ts"
 import { timeOf } from "../../../protocol/Showing.ts"
+import { english } from "../../../showcase/page/words/English.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"
 import * as Files from "./Files.ts"
@@ -19,7 +19,7 @@ interface Line {
 }
 
 function* interventionsOf(game: AnyGame, { segments }: Replay.Replay): Generator<Line> {
-  for (const { event, state: { clock: tick } } of Replay.folded(game, segments)) {
+  for (const { event, state: { clock: tick } } of Replay.applied(game, segments)) {
     if (event._tag === "suspended") yield { tick, what: `The room was suspended, because ${event.rule} failed` }
     if (event._tag === "resumed") {
       yield { tick, what: `The room resumed${event.repair ? " with a repaired state" : ""}` }
@@ -50,7 +50,7 @@ const summary = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
 
 function* actionsOf(game: AnyGame, { segments }: Replay.Replay, player: string): Generator<Line> {
   let score = 0
-  for (const { before, event, state } of Replay.folded(game, segments)) {
+  for (const { before, event, state } of Replay.applied(game, segments)) {
     const own = (event._tag === "left" ? before : state).seats.find(({ profile }) => profile.name === player)?.seat
     if (own === undefined) continue
     const tick = state.clock
@@ -81,7 +81,7 @@ function* actionsOf(game: AnyGame, { segments }: Replay.Replay, player: string):
 const playerNamed = (game: AnyGame, { segments }: Replay.Replay, typed: string): string => {
   const fold = (name: string) => name.normalize("NFC").toLowerCase()
   const names = new Set<string>()
-  for (const { state } of Replay.folded(game, segments)) for (const { profile } of state.seats) names.add(profile.name)
+  for (const { state } of Replay.applied(game, segments)) for (const { profile } of state.seats) names.add(profile.name)
   const alike = [...names].filter((name) => fold(name) === fold(typed))
   return alike.length === 1 ? alike[0]! : typed
 }

@@ -46,7 +46,7 @@ const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: E
   const node: Readonly<Record<string, string>> = game.ordering === "committed"
     ? { worker: join(library, "worker/ownCommitted.js") }
     : { worker: join(library, "worker/ownTick.js"), engine: join(library, "worker/tickEngine.js") }
-  const modules = { shell: join(library, "web/shell/main.js"), ...node, rules: file }
+  const modules = { shell: join(library, "browser/shell/main.js"), ...node, rules: file }
   const code: Array<string> = []
   /** The rules and their packages, except those on which the node itself runs. */
   let guarded: ReadonlySet<string> = new Set()
@@ -68,7 +68,7 @@ const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: E
       ) => [name, this.emitFile({ type: "chunk", id, name, preserveSignature: "strict" })])
     },
     resolveId: (id, importer) =>
-      id === "qrcode" && importer?.includes("/web/shell/") ? join(prebuilt, "qr", "qrcode.js") : null,
+      id === "qrcode" && importer?.includes("/browser/shell/") ? join(prebuilt, "qr", "qrcode.js") : null,
     async buildEnd(error) {
       if (error !== undefined) return
       const entry = (await this.resolve(file))?.id ?? file

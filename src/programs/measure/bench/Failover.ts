@@ -4,7 +4,7 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
-import { games } from "../../../games/index.ts"
+import { games } from "../../../showcase/games/BuiltIn.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Figures from "../../cli/Figures.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"

@@ -4,10 +4,10 @@ import type { ChildProcess } from "node:child_process"
 import { recordsIn } from "../../../core/diagnosis/trace/Merge.ts"
 import { Status } from "../../../protocol/Status.ts"
 import type { NodeRecord } from "../../../protocol/Trace.ts"
-import { Told } from "../../../services/node/Told.ts"
+import { DetailedError } from "../../../services/node/DetailedError.ts"
 import * as ChildNode from "../../cli/ChildNode.ts"
 
-export class BenchError extends Told<BenchError>()("BenchError", {}) {}
+export class BenchError extends DetailedError<BenchError>()("BenchError", {}) {}
 
 export interface NodeProcess {
   readonly index: number

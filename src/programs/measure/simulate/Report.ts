@@ -94,9 +94,6 @@ const warningsOf = ({ deadEnd, moves }: Surveyed): ReadonlyArray<string> => {
   ]
 }
 
-/** The author of a game does not know the simulator's name for a node's tasks. */
-const forAuthor = (fault: string): string => fault.replace(/\borgan\b/, "failed task")
-
 const movesOf = (report: Report, seed: string, { moves, opening, recording, tried }: Shrunk): ReadonlyArray<string> => [
   "",
   moves.length === 0 ? `It fails as ${opening}.` : `After ${opening}, it takes ${counted(moves.length, "move")}:`,
@@ -112,7 +109,6 @@ const movesOf = (report: Report, seed: string, { moves, opening, recording, trie
 export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
   const isOwnGame = setup.file !== undefined
-  const named = (fault: string): string => isOwnGame ? forAuthor(fault) : fault
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
   const lines = totals.runs > 0 && clusterRuns(totals) === 0 ? [] : [
     `${counted(totals.runs, "run")} of ${clusterOf(setup)}${setup.private === true ? " in a private cluster" : ""}${
@@ -130,7 +126,7 @@ export const describe = (report: Report, ink: Ink): string => {
     "",
     ...Table.format(
       [
-        { title: "fault", cell: ([kind]) => named(kind) },
+        { title: "fault", cell: ([kind]) => kind },
         { title: "count", cell: ([, times]) => String(times), align: "right" }
       ],
       faults,
@@ -164,7 +160,7 @@ export const describe = (report: Report, ink: Ink): string => {
       `${explained.needed.length} of ${explained.plan.length} faults are needed (found in ${
         counted(explained.runs, "run")
       }):`,
-      ...explained.needed.map((fault) => `  ${named(fault)}`),
+      ...explained.needed.map((fault) => `  ${fault}`),
       "",
       `To reproduce: ${commandOf(report, explained.seed, null)}`,
       `With only the needed faults: ${commandOf(report, explained.seed, explained.only)}`

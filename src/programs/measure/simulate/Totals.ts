@@ -1,12 +1,12 @@
 /** The combined results of many runs, in seed order. They can be saved to a file, so that a long job can be resumed. */
 import { Effect, Schema } from "effect"
 import { existsSync, renameSync, writeFileSync } from "node:fs"
-import { Told } from "../../../services/node/Told.ts"
+import { DetailedError } from "../../../services/node/DetailedError.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as InputFile from "../../cli/InputFile.ts"
 import type { Ran, Setup, Surveyed } from "./Protocol.ts"
 
-export class TotalsError extends Told<TotalsError>()("TotalsError", {}) {}
+export class TotalsError extends DetailedError<TotalsError>()("TotalsError", {}) {}
 
 const Finding = Schema.Struct({
   seed: Schema.String,

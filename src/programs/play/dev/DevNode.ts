@@ -15,7 +15,7 @@ import { stateGuard } from "../../../protocol/Validation.ts"
 import { Replica } from "../../../services/host/Replica.ts"
 import { PageServer } from "../../../services/http/PageServer.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
-import { every, organ } from "../../../services/node/Organs.ts"
+import { every, supervised } from "../../../services/node/Supervisor.ts"
 import * as RunningNodes from "../../node/RunningNodes.ts"
 import * as MutationWatch from "../../rules/MutationWatch.ts"
 import * as OwnGame from "../../rules/OwnGame.ts"
@@ -224,10 +224,10 @@ export class DevNode {
       const send = (answer: Answer): void => Channel.report({ _tag: "answer", answer })
       send({ _tag: "started", url: page, guestKey: key, needsMajority: this.game.ordering === "committed" })
       const next = Effect.flatMap(requests, (request) => this.answer(request))
-      yield* organ("dev channel", Effect.forever(Effect.map(next, send)))
-      yield* organ("checkpoints", checkpoints.keepSaving)
-      yield* organ("orphaned bots", every(botsEveryMs, Effect.suspend(() => this.replaceBots())))
-      yield* organ("reruns", Effect.forever(Effect.all([needsRerun.await, this.rerun, needsRerun.close])))
+      yield* supervised("dev channel", Effect.forever(Effect.map(next, send)))
+      yield* supervised("checkpoints", checkpoints.keepSaving)
+      yield* supervised("orphaned bots", every(botsEveryMs, Effect.suspend(() => this.replaceBots())))
+      yield* supervised("reruns", Effect.forever(Effect.all([needsRerun.await, this.rerun, needsRerun.close])))
     }
   )
 

@@ -1,7 +1,7 @@
 /** The text around the field: players and scores above, the match card in the middle, the keys below. */
-import type { MatchShown } from "../../../browser/web/page/play/MatchShown.ts"
-import { listed, words } from "../../../browser/web/page/words/words.ts"
 import type { Fault } from "../../../core/client/session/State.ts"
+import type { MatchShown } from "../../../showcase/page/play/MatchShown.ts"
+import { listed, words } from "../../../showcase/page/words/words.ts"
 import { type Cells, type Rgb, rgb } from "./Cells.ts"
 
 export interface Line {

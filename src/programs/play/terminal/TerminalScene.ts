@@ -1,16 +1,16 @@
 /** What a game looks like in a terminal, and what its keys mean. */
 // oxlint-disable typescript/no-explicit-any -- defaults of type parameters: a table of scenes holds scenes of any games
-import { gatherDescription } from "../../../browser/web/page/scenes/gather/description.ts"
-import { pongDescription } from "../../../browser/web/page/scenes/pong/description.ts"
-import type { SceneDescription } from "../../../browser/web/Scene.ts"
+import type { SceneDescription } from "../../../browser/scene/Scene.ts"
 import type { Points } from "../../../core/client/smoothing/Smoothing.ts"
-import type { AnyGame } from "../../../games/index.ts"
+import type { AnyGame } from "../../../games/Game.ts"
 import { gatherRules } from "../../../showcase/games/gather/Field.ts"
 import { Gather } from "../../../showcase/games/gather/Gather.ts"
 import type { GatherInput, GatherView } from "../../../showcase/games/gather/Schemas.ts"
 import { boardOf, isAcross, pongRules } from "../../../showcase/games/pong/Board.ts"
 import { Pong } from "../../../showcase/games/pong/Pong.ts"
 import type { PongInput, PongView } from "../../../showcase/games/pong/Schemas.ts"
+import { gatherDescription } from "../../../showcase/page/scenes/gather/description.ts"
+import { pongDescription } from "../../../showcase/page/scenes/pong/description.ts"
 import type { Rgb } from "./Cells.ts"
 import type { Field, Painting } from "./Painting.ts"
 

@@ -1,7 +1,7 @@
 /** The page layout: the tutorial chapter, the cluster, and a sidebar with the nodes' states, the controls and the event list. */
 import { type CSSProperties, type JSX, memo, type MouseEvent, useRef, useSyncExternalStore } from "react"
-import { Story } from "../../../browser/web/diagram/Story.tsx"
 import type { Entry } from "../../../protocol/Trace.ts"
+import { Story } from "../../diagram/Story.tsx"
 import type { Chapter } from "../Links.ts"
 import { chapters } from "./Address.ts"
 import * as Address from "./Address.ts"

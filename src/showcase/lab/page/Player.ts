@@ -2,11 +2,11 @@
  * Playback state: the runs, the current time and the actions on them. The scenario text is the source of truth for a
  * run.
  */
-import { download } from "../../../browser/web/diagram/download.ts"
-import { isShown, type Outlook } from "../../../browser/web/diagram/Labels.ts"
 import { countUpTo, Recording } from "../../../core/diagnosis/trace/Recording.ts"
 import { why } from "../../../core/diagnosis/trace/Why.ts"
 import type { Entry, Trace } from "../../../protocol/Trace.ts"
+import { download } from "../../../tools/inspector/download.ts"
+import { isShown, type Outlook } from "../../diagram/Labels.ts"
 import type { Answer, Command } from "../Messages.ts"
 import { type ElectionName, parse, type Scenario, stepsIn, timeMaxMs } from "../Scenario.ts"
 import { Tape } from "../Tape.ts"

@@ -1,9 +1,9 @@
 /** Each node's view of the game, drawn above its lane. They share one canvas, with a button over each. */
 import type { JSX } from "react"
-import { gutter, type Sheet } from "../../../browser/web/diagram/Diagram.ts"
-import { colorOf, type Palette } from "../../../browser/web/diagram/Palette.ts"
-import type { Shape } from "../../../browser/web/diagram/Shapes.ts"
-import { useCanvas } from "../../../browser/web/diagram/useCanvas.ts"
+import { gutter, type Sheet } from "../../diagram/Diagram.ts"
+import { colorOf, type Palette } from "../../diagram/Palette.ts"
+import type { Shape } from "../../diagram/Shapes.ts"
+import { useCanvas } from "../../diagram/useCanvas.ts"
 import { gatherRules } from "../../games/gather/Field.ts"
 import { raftianRules } from "../../games/raftian/Board.ts"
 import { type Frame, things } from "../Messages.ts"

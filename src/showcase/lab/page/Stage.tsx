@@ -1,9 +1,9 @@
 /** The runs, side by side, and the playback controls. */
 import type { JSX } from "react"
-import { DiagramView } from "../../../browser/web/diagram/DiagramView.tsx"
-import { colorOf } from "../../../browser/web/diagram/Palette.ts"
-import { usePalette } from "../../../browser/web/diagram/useCanvas.ts"
 import { timeOf } from "../../../core/diagnosis/trace/Words.ts"
+import { DiagramView } from "../../diagram/DiagramView.tsx"
+import { colorOf } from "../../diagram/Palette.ts"
+import { usePalette } from "../../diagram/useCanvas.ts"
 import { messageKinds, zooms } from "../Scenario.ts"
 import { Button, Checkboxes, Choice } from "./controls.tsx"
 import { tickMs, type WithPlayer } from "./Player.ts"

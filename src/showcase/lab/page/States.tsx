@@ -1,7 +1,7 @@
 /** Each node's role, timer and log at the selected moment. */
 import type { CSSProperties, JSX } from "react"
-import { colorOf, termColorOf } from "../../../browser/web/diagram/Palette.ts"
-import { usePalette } from "../../../browser/web/diagram/useCanvas.ts"
+import { colorOf, termColorOf } from "../../diagram/Palette.ts"
+import { usePalette } from "../../diagram/useCanvas.ts"
 import { type Card, cardsAt } from "../Cards.ts"
 import { lanes } from "../Scenario.ts"
 import type { WithPlayer } from "./Player.ts"

@@ -1,6 +1,6 @@
 /** The entry point of the lab's page. */
 import { createRoot } from "react-dom/client"
-import "../../../browser/web/page/styles/base.css"
+import "../../page/styles/base.css"
 import * as Address from "./Address.ts"
 import { pressByKey } from "./controls.tsx"
 import { openFile } from "./Files.tsx"

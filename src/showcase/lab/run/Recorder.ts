@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import { textOf } from "../../../core/diagnosis/trace/Repeats.ts"
-import type { Folded } from "../../../core/replication/replica/CheckedStates.ts"
+import type { AppliedEntry } from "../../../core/replication/replica/CheckedStates.ts"
 import { after } from "../../../core/room/Recorded.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import * as Narration from "../../../layers/engine/Narration.ts"
@@ -23,7 +23,7 @@ interface Log {
   readonly events: Array<Event>
 }
 
-function* folded({ events, from }: Log): Generator<Folded> {
+function* applied({ events, from }: Log): Generator<AppliedEntry> {
   let state = from
   for (const event of events) {
     const before = state
@@ -228,7 +228,7 @@ export class Recorder {
   /** A replay of the longest contiguous log that any node has applied, or null if there is none yet. */
   replay(): Uint8Array | null {
     const [log] = [...this.logs.values()].sort((a, b) => b.events.length - a.events.length)
-    return log?.events.length ? Replay.encode(Gather, Replay.of(Gather, folded(log))) : null
+    return log?.events.length ? Replay.encode(Gather, Replay.of(Gather, applied(log))) : null
   }
 
   laneOf(peer: PeerId): number {

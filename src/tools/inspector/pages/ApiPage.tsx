@@ -1,8 +1,8 @@
 /** A form for each call of the rooms API. */
 import { type MouseEvent, type ReactNode, useState } from "react"
-import { download } from "../../../browser/web/diagram/download.ts"
 import type { Inspection } from "../../../protocol/Inspection.ts"
 import { backend, type CallFailure, saveRecording } from "../Calls.ts"
+import { download } from "../download.ts"
 import { Form } from "../forms/Form.tsx"
 import { type Definitions, initialOf, type JsonSchema } from "../forms/JsonSchema.ts"
 import { linkTo } from "../Route.ts"

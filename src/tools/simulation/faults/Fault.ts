@@ -69,7 +69,7 @@ export type Fault =
   /** The disk rejects writes. A node that must store something stops, and is restarted afterwards. */
   | { readonly kind: "full-disk"; readonly slot: number; readonly forMs: number }
   /** A supervised fiber dies, which stops the node; it is later restarted. 0 ≤ `which` < 1 selects the fiber. */
-  | { readonly kind: "organ"; readonly slot: number; readonly which: number; readonly downMs: number }
+  | { readonly kind: "failed-task"; readonly slot: number; readonly which: number; readonly downMs: number }
   /** A node sends impossible numbers in its messages about itself and others. */
   | { readonly kind: "lies"; readonly slot: number; readonly forMs: number }
   /** A player's next input makes the game's rules throw. */
@@ -208,7 +208,7 @@ const kinds: Readonly<
   "blocked": [2, "rest", false],
   "disk": [2, "slot", true],
   "full-disk": [2, "slot", true],
-  "organ": [2, "rest", true],
+  "failed-task": [2, "rest", true],
   "lies": [2, "rest", true],
   "rules": [1, "rest", true],
   "clock-step": [2, "rest", true],

@@ -207,8 +207,8 @@ export class FaultInjector {
         if (!cluster.fillDisk(fault.slot)) return false
         this.timer.until(scope, fault.forMs, () => cluster.emptyDisk(fault.slot))
         return true
-      case "organ":
-        if (!cluster.killOrgan(fault.slot, fault.which)) return false
+      case "failed-task":
+        if (!cluster.killFiber(fault.slot, fault.which)) return false
         this.timer.later(scope, fault.downMs, () => cluster.bringBack(fault.slot))
         return true
       case "lies": {

@@ -23,7 +23,7 @@ export class ActionOracle {
   constructor(private readonly world: Pick<World, "fail">) {}
 
   /** `known.state` is still the previous state. */
-  folded({ node, state: before }: Known, state: Room.RoomState): void {
+  applied({ node, state: before }: Known, state: Room.RoomState): void {
     if (state.receipts === before?.receipts) return
     for (const receipt of state.receipts?.kept ?? []) this.check(node.name, state, receipt)
   }

@@ -36,7 +36,7 @@ export class ClientOracle {
   constructor(private readonly world: World) {}
 
   /** `known.state` is still the previous state. */
-  folded(known: Known, state: Room.RoomState): void {
+  applied(known: Known, state: Room.RoomState): void {
     const { standing, state: before } = known
     if (this.world.quorum || standing?.role !== "host" || before === null) return
     if (equals(before.reign, standing.reign) && state.seq > before.seq && !Room.contains(state, before)) {

@@ -39,7 +39,7 @@ export class EffectOracle {
   }
 
   /** `known.state` is still the previous state. */
-  folded({ node, state: before }: Known, state: Room.RoomState): void {
+  applied({ node, state: before }: Known, state: Room.RoomState): void {
     const left = keysOf(state)
     for (const key of left) if (!this.seenAtMs.has(key)) this.seenAtMs.set(key, this.world.nowMs())
     if (before?.seed !== state.seed || !Room.contains(state, before) || before.seq < state.lineage[0]!.seq) return

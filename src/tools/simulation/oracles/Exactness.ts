@@ -90,21 +90,21 @@ export class ExactnessOracle {
       const what = differences.length === 0 ? "which no server has shown" : `which differs in ${differences[0]}`
       this.world.fail("exact", `${player.name} has a view of event ${view.seq}, ${what}`)
     }
-    this.beats(player, shown)
+    this.heartbeats(player, shown)
     this.newest.set(player, shown)
   }
 
   /** A client receives acknowledgements only for its own seat. */
   private differences(state: Room.RoomState, view: RoomView): string {
-    const folded = Room.view(this.game, state)
-    const acks = Object.fromEntries(Object.keys(view.acks).map((seat) => [seat, folded.acks[seat]!]))
+    const applied = Room.view(this.game, state)
+    const acks = Object.fromEntries(Object.keys(view.acks).map((seat) => [seat, applied.acks[seat]!]))
     const { held } = this.codec
     const inState = this.game.prediction ? firstDifferences({ state: state.game }, { state: view.state }, 3) : []
-    const found = inState.length > 0 ? inState : firstDifferences(held({ ...folded, acks }), held(view), 3)
+    const found = inState.length > 0 ? inState : firstDifferences(held({ ...applied, acks }), held(view), 3)
     return found.map(({ path }) => path).join(", ")
   }
 
-  private beats(player: SimulatedPlayer, { epoch, view }: ShownView): void {
+  private heartbeats(player: SimulatedPlayer, { epoch, view }: ShownView): void {
     const { disturbances, fail, nowMs } = this.world
     const before = this.newest.get(player)
     if (before?.epoch !== epoch) return

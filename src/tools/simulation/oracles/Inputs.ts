@@ -162,7 +162,7 @@ export class InputOracle {
     }
   }
 
-  folded(known: Known, state: RoomState): void {
+  applied(known: Known, state: RoomState): void {
     const { node } = known
     for (const seat of state.seats) {
       const account = this.accounts.get(`${seat.profile.name}/${seat.seat}`)

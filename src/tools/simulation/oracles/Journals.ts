@@ -28,7 +28,7 @@ export class JournalOracle {
     if (disk === null || disk.sync === null) return
     const before = this.last.get(peerId)
     this.last.set(peerId, node)
-    const [latest, folded] = before === undefined ? [null, null] : [shownOf(before), stateOf(before)]
+    const [latest, applied] = before === undefined ? [null, null] : [shownOf(before), stateOf(before)]
     const synced = this.syncs.of(disk)
     // Without a quorum, play runs ahead of a disk that hangs, and a pause can end the wait for one.
     const wasImpatient = disk.sync !== "ack" && !this.world.quorum && (disk.wasSlow || before?.lastStop !== null)
@@ -37,8 +37,8 @@ export class JournalOracle {
     const isExcused = disk.wasHarmed && !found.isWhole
     if (trouble()?.what !== "stopped") disk.looked()
     // A room that ended, or whose log was replaced by another, need not be recovered.
-    if (isExcused || shown === null || folded === null || folded.ended) return
-    if (shown.seed !== folded.seed || !Room.contains(folded, shown)) return
+    if (isExcused || shown === null || applied === null || applied.ended) return
+    if (shown.seed !== applied.seed || !Room.contains(applied, shown)) return
     if (state && mayDropTicks(before!, node) && lacksOnlyRecentTicks(state, shown, before!.game.tickRate)) return
     if (state === undefined || !Room.contains(state, shown) || state.clock < shown.clock) {
       this.world.fail(

@@ -22,7 +22,7 @@ export class LogOracle {
   constructor(private readonly world: World) {}
 
   /** `known.state` is still the previous state. */
-  folded(known: Known, state: Room.RoomState): void {
+  applied(known: Known, state: Room.RoomState): void {
     const { node, standing, state: before } = known
     // With a quorum, events held only by a non-member may be dropped, unless they were shown and must survive.
     const { quorum } = this.world

@@ -23,11 +23,11 @@ import { LogOracle } from "./Logs.ts"
 import { Memory } from "./Memory.ts"
 import { OrderOracle } from "./Order.ts"
 import { ReignOracle } from "./Reigns.ts"
+import { RouteOracle } from "./Routes.ts"
 import { Splits } from "./Splits.ts"
 import { SurvivalOracle } from "./Survival.ts"
 import { Syncs } from "./Syncs.ts"
 import { ThinClientOracle } from "./ThinClients.ts"
-import { WayOracle } from "./Ways.ts"
 import type { World } from "./World.ts"
 
 /** Checks with deadlines of seconds run at this interval rather than after every message. */
@@ -46,7 +46,7 @@ export class Oracles {
   private readonly inputs: InputOracle
   private readonly actions: ActionOracle
   private readonly thinClients: ThinClientOracle
-  private readonly ways: WayOracle
+  private readonly ways: RouteOracle
   private readonly order: OrderOracle
   private readonly survival: SurvivalOracle
   private readonly commonPlay: CommonPlayOracle
@@ -79,7 +79,7 @@ export class Oracles {
     this.actions = new ActionOracle(all)
     this.effects = new EffectOracle(all)
     this.thinClients = new ThinClientOracle(all)
-    this.ways = new WayOracle(all)
+    this.ways = new RouteOracle(all)
     this.order = new OrderOracle(all)
     this.survival = new SurvivalOracle(all)
     this.commonPlay = new CommonPlayOracle(all)
@@ -216,12 +216,12 @@ export class Oracles {
         this.world.fail("3", `${known.node.name} found applied inputs that differ from those sent`)
       }
       this.onState(state)
-      this.logs.folded(known, state)
-      this.clients.folded(known, state)
-      this.inputs.folded(known, state)
-      this.actions.folded(known, state)
-      this.order.folded(known, state)
-      this.effects.folded(known, state)
+      this.logs.applied(known, state)
+      this.clients.applied(known, state)
+      this.inputs.applied(known, state)
+      this.actions.applied(known, state)
+      this.order.applied(known, state)
+      this.effects.applied(known, state)
       for (const what of roomInvariants(state)) this.world.fail("invariant", `${known.node.name}: room: ${what}`)
       if (this.world.isCommitted) this.effects.shown(state)
       known.state = state

@@ -39,7 +39,7 @@ export class OrderOracle {
     else this.acknowledged.set(log, Math.max(newest, known.state!.seq))
   }
 
-  folded(known: Known, state: RoomState): void {
+  applied(known: Known, state: RoomState): void {
     const log = logOf(known, state)
     if (!this.world.isCommitted || log === null) return
     for (const { lastInput, profile, seat } of state.seats) {

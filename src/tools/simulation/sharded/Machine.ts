@@ -3,7 +3,7 @@ import { Context, Effect, type Scope } from "effect"
 import type { Disk } from "../../../layers/consensus/raft/RaftStorageMemory.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { NodeStatus } from "../../../services/node/NodeStatus.ts"
-import { Organs } from "../../../services/node/Organs.ts"
+import { Supervisor } from "../../../services/node/Supervisor.ts"
 import { type ProcessOptions, SimulatedProcess } from "../SimulatedProcess.ts"
 import type { VirtualProcess } from "../time/VirtualScheduler.ts"
 
@@ -21,7 +21,7 @@ class Process extends SimulatedProcess {
     return Effect.flatMap(this.build, (services) => {
       this.services = services
       this.runs()
-      return Effect.raceFirst(this.asksToLeave, Context.get(services, Organs).failure)
+      return Effect.raceFirst(this.asksToLeave, Context.get(services, Supervisor).failure)
     })
   }
 }

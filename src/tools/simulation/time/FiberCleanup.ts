@@ -1,6 +1,6 @@
 /** Releases the fibers that are left over at the end of a run. */
 import { Effect, Exit, Fiber, FiberId } from "effect"
-import { Organs } from "../../../services/node/Organs.ts"
+import { Supervisor } from "../../../services/node/Supervisor.ts"
 
 /**
  * The fibers of a finished run or a crashed process never resume, but Effect keeps every unfinished root fiber and all
@@ -13,8 +13,8 @@ const release = (fiber: Fiber.RuntimeFiber<unknown, unknown>): void => {
 
 /** Call this at the start of a run. The returned function releases all fibers started since. */
 export const prepare = (): () => void => {
-  // Layers without their own `Organs` use the process-wide default, which would also keep each run in memory.
-  const { living } = Effect.runSync(Organs)
+  // Layers without their own `Supervisor` use the process-wide default, which would also keep each run in memory.
+  const { living } = Effect.runSync(Supervisor)
   const before = new Set([...Effect.runSync(Fiber.roots), ...living])
   return () => {
     for (const fiber of Effect.runSync(Fiber.roots)) if (!before.has(fiber)) release(fiber)

@@ -15,7 +15,7 @@ import { mainRoom, type SeatToken } from "../../../../src/protocol/Ids.ts"
 import { guard } from "../../../../src/protocol/Validation.ts"
 import { RoomView } from "../../../../src/protocol/View.ts"
 import { readFromNode } from "../../../../src/protocol/ViewBits.ts"
-import { Screens } from "../../../../src/services/clients/Screens.ts"
+import { Sessions } from "../../../../src/services/clients/Sessions.ts"
 import { Election } from "../../../../src/services/Election.ts"
 import { GameServer } from "../../../../src/services/GameServer.ts"
 import { Thread, type World } from "../../tab/evenings/World.ts"
@@ -73,7 +73,7 @@ export const startServers = async (world: World, game: AnyGame, count: number, l
       open: (events) => {
         const carry = (deliver: () => void) => void world.after(wayMs, () => thread.process.isRunning && deliver())
         carry(events.opened)
-        const screen = Context.unsafeGet(services, Screens).attach({
+        const screen = Context.unsafeGet(services, Sessions).attach({
           isOpen: () => true,
           bufferedBytes: () => 0,
           send: (body) => ((copy) => carry(() => events.message(copy)))(body.slice()),

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, describe, it, vi } from "vitest"
-import { type AnyGame, prepare } from "../../../../src/games/index.ts"
+import { type AnyGame, prepare } from "../../../../src/entries/games.ts"
 import { atRink, frameMs, settleMs, stridesOf } from "./rinks.ts"
 import { Skaters, speed } from "./skaters.ts"
 

@@ -1,5 +1,5 @@
 import { Schema } from "effect"
-import { type AnyGame, define, refuse } from "../../../../src/games/index.ts"
+import { type AnyGame, define, refuse } from "../../../../src/entries/games.ts"
 
 const State = Schema.Struct({ grains: Schema.Array(Schema.Int), moves: Schema.Int })
 export type Dusty = typeof State.Type

@@ -1,6 +1,6 @@
 /** Players who draw 60 frames a second behind a slow connection, on servers, on runners or between tabs. */
 import { type ConnectOptions, type Frame, type Room, simulateNetwork } from "../../../../src/browser/client/index.ts"
-import type { AnyGame } from "../../../../src/games/index.ts"
+import type { AnyGame } from "../../../../src/entries/games.ts"
 import { withGuests } from "../../../matrix/guests.ts"
 import { story } from "../../../matrix/ways.ts"
 import type { World } from "../../tab/evenings/World.ts"

@@ -1,5 +1,5 @@
 import { Schema } from "effect"
-import { announce, define, refuse, Wire } from "../../../../src/games/index.ts"
+import { announce, define, refuse, Wire } from "../../../../src/entries/games.ts"
 
 const Place = Schema.Number.annotations(Wire.fixed({ min: -1_000, max: 1_000, step: 1 }))
 const Direction = Schema.Literal(-1, 0, 1)

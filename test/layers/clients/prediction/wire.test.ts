@@ -4,7 +4,7 @@ import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
 import { BitWriter, readAll } from "../../../../src/core/data/codec/Bits.ts"
 import { compile } from "../../../../src/core/data/codec/Codec.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { type AnyGame, define, Wire } from "../../../../src/games/index.ts"
+import { type AnyGame, define, Wire } from "../../../../src/entries/games.ts"
 import { after, opened, ticks } from "../../host/events/hosting.ts"
 import { Skaters } from "./skaters.ts"
 

@@ -248,7 +248,7 @@ export class MemoryGame {
   /** Another node takes over from the same state. */
   succeed(
     to: PeerId,
-    change: Pick<HostChanged, "cause" | "nothingLost" | "interregnumMs">,
+    change: Pick<HostChanged, "cause" | "nothingLost" | "failoverMs">,
     from: MemoryNode | null
   ): void {
     const host = this.nodes.find(({ peerId }) => peerId === to)!

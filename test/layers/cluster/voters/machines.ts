@@ -6,7 +6,7 @@ import type { Options } from "../../../../src/layers/cluster/voters/VoterLife.ts
 import * as RaftStorageMemory from "../../../../src/layers/consensus/raft/RaftStorageMemory.ts"
 import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
 import type { VoterChange } from "../../../../src/protocol/Voters.ts"
-import { Organs } from "../../../../src/services/node/Organs.ts"
+import { Supervisor } from "../../../../src/services/node/Supervisor.ts"
 import { fleet, game } from "../fleet.ts"
 
 interface Setup extends Options {
@@ -34,7 +34,7 @@ export const machines = Effect.gen(function*() {
     /** Why the runner stops within `ms`, or "". */
     const stopsWithin = (ms: number) =>
       Effect.map(
-        Effect.timeoutOption(Effect.flip(Context.get(started.services, Organs).failure), ms),
+        Effect.timeoutOption(Effect.flip(Context.get(started.services, Supervisor).failure), ms),
         (error) => Option.getOrNull(error)?.detail ?? ""
       )
     const refusalOf = (change: VoterChange) =>

@@ -2,7 +2,7 @@
 import { Context, Effect, Layer, Option } from "effect"
 import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
 import { ClusterStorage } from "../../../../src/services/cluster/ClusterStorage.ts"
-import { Organs } from "../../../../src/services/node/Organs.ts"
+import { Supervisor } from "../../../../src/services/node/Supervisor.ts"
 import { VirtualDatabase } from "../../../../src/tools/simulation/sharded/VirtualDatabase.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import { bot, fleet, game, settle } from "../fleet.ts"
@@ -30,7 +30,7 @@ const playing = Effect.fnUntraced(function*(count: number) {
       return Effect.forkScoped(Effect.delay(Effect.sync(() => database.cuts.delete(cut)), forMs))
     })
   const refuses = Effect.fnUntraced(function*({ services }: typeof runners[number]) {
-    const error = yield* Effect.timeoutOption(Effect.flip(Context.get(services, Organs).failure), 20_000)
+    const error = yield* Effect.timeoutOption(Effect.flip(Context.get(services, Supervisor).failure), 20_000)
     yield* check(database.store.registry.joined === count, "one owner: a twin has joined")
     const isExplained = Option.exists(error, ({ detail }) => /172\.17\.0\.1:1.*same address.*--advertise/.test(detail))
     yield* check(isExplained && members().length === count, "settles: the twin is not refused")

@@ -52,7 +52,7 @@ it("pauses between leadership checks, so that it can learn why they fail", () =>
       Layer.provide(StallsWatch.layer),
       Layer.provide(lan.links),
       Layer.provide(lan.discovery),
-      Layer.provide(lan.beats),
+      Layer.provide(lan.heartbeats),
       Layer.provide(MessageQueuesBounded.layer),
       Layer.provide(NodeIdentityFixed.layer({ peerId: self })),
       Layer.provide(ClusterConfig.layer({ quorum: true, election: "raft" })),

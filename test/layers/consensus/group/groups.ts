@@ -4,7 +4,7 @@ import * as RaftGroupLinks from "../../../../src/layers/consensus/group/RaftGrou
 import * as RaftGroupStorageMemory from "../../../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import * as FailureDetectorBeats from "../../../../src/layers/network/health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../../../../src/layers/network/health/StallsWatch.ts"
-import * as LinkWays from "../../../../src/layers/network/links/LinkWays.ts"
+import * as LinkRoutes from "../../../../src/layers/network/links/LinkRoutes.ts"
 import * as VirtualLan from "../../../../src/layers/node/virtual/VirtualLan.ts"
 import type { GroupId, PeerId } from "../../../../src/protocol/Ids.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../../../src/services/consensus/RaftGroup.ts"
@@ -52,7 +52,7 @@ export const make = Effect.fnUntraced(function*(
     }
     const context = yield* Layer.buildWithScope(
       RaftGroupLinks.layer({ ...options, machine }).pipe(
-        Layer.provideMerge(LinkWays.layer),
+        Layer.provideMerge(LinkRoutes.layer),
         Layer.provideMerge(FailureDetectorBeats.layer),
         Layer.provideMerge(StallsWatch.layer),
         Layer.provideMerge(linksOn(lan, { n, incarnation: ++incarnation })),

@@ -5,7 +5,7 @@ import { step } from "../../../../src/core/client/session/Step.ts"
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../../../src/protocol/Ids.ts"
-import type { ScreenMessage } from "../../../../src/protocol/Session.ts"
+import type { ClientMessage } from "../../../../src/protocol/Session.ts"
 import { guard } from "../../../../src/protocol/Validation.ts"
 import { RoomView } from "../../../../src/protocol/View.ts"
 import { readFromNode } from "../../../../src/protocol/ViewBits.ts"
@@ -66,7 +66,7 @@ export class Tab {
     }
   }
 
-  send(message: ScreenMessage): void {
+  send(message: ClientMessage): void {
     this.sendBody(encodeBody(message, "msgpack"))
   }
 

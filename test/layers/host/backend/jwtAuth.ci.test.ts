@@ -5,8 +5,8 @@ import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import { assert, expect, it, onTestFinished, vi } from "vitest"
 import { reasonOf } from "../../../../src/core/room/Rules.ts"
-import { groundsIn } from "../../../../src/server/Grounds.ts"
 import { jwtAuth, type JwtOptions, refuse, type SignedIn } from "../../../../src/server/index.ts"
+import { groundsIn } from "../../../../src/services/backend/Grounds.ts"
 
 const inSeconds = (seconds: number) => Math.floor(Date.now() / 1_000) + seconds
 const usual = () => ({ iss: "login", aud: "game", sub: "ada", exp: inSeconds(600) })

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import { listOwnRooms } from "../../../../src/browser/client/index.ts"
-import { define, setDeadline } from "../../../../src/games/index.ts"
+import { define, setDeadline } from "../../../../src/entries/games.ts"
 import { type AuthRequest, refuse } from "../../../../src/server/index.ts"
 import { failureOf, withGuests } from "../../../matrix/guests.ts"
 import { slow } from "../../../setup/slow.ts"

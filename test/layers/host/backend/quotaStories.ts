@@ -1,7 +1,7 @@
 /** Stories about quotas. All players use one server or gateway, and by default one address. */
 import { Layer } from "effect"
 import { strict as assert } from "node:assert"
-import type { AnyGame } from "../../../../src/games/index.ts"
+import type { AnyGame } from "../../../../src/entries/games.ts"
 import * as ServerFile from "../../../../src/layers/host/backend/ServerFile.ts"
 import { limitsOf } from "../../../../src/layers/node/LanNode.ts"
 import type { PerAddress } from "../../../../src/services/clients/AddressLimits.ts"

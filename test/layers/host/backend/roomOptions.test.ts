@@ -1,6 +1,6 @@
 /** A room opens with the options of the player who asks for it, whichever of the player's requests the host gets first. */
 import { assert, it } from "vitest"
-import { Pong } from "../../../../src/games/index.ts"
+import { Pong } from "../../../../src/entries/games.ts"
 import { type Guests, withGuests } from "../../../matrix/guests.ts"
 import { slow } from "../../../setup/slow.ts"
 import type { World } from "../../tab/evenings/World.ts"

@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import * as QuickMatch from "../../../../src/core/room/QuickMatch.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { type AnyGame, define, emit, Pong, refuse, setOptions } from "../../../../src/games/index.ts"
+import { type AnyGame, define, emit, Pong, refuse, setOptions } from "../../../../src/entries/games.ts"
 import type { RoomId } from "../../../../src/protocol/Ids.ts"
 import type { MatchRequest } from "../../../../src/protocol/QuickMatch.ts"
 import { defineServer } from "../../../../src/server/index.ts"

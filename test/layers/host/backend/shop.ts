@@ -1,7 +1,15 @@
 /** A game that uses everything a server file and a lobby offer. */
 import { Schema } from "effect"
 import { fatal } from "../../../../src/core/host/faults/Revision.ts"
-import { type AnyGame, define, emit, lockRoom, refuse, removePlayer, setOptions } from "../../../../src/games/index.ts"
+import {
+  type AnyGame,
+  define,
+  emit,
+  lockRoom,
+  refuse,
+  removePlayer,
+  setOptions
+} from "../../../../src/entries/games.ts"
 
 const Strings = Schema.Record({ key: Schema.String, value: Schema.String })
 const State = Schema.Struct({

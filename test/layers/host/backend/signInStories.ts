@@ -1,8 +1,8 @@
 /** Stories about providers that fail, and about players whom a server must keep out. */
 import { strict as assert } from "node:assert"
-import type { AnyGame } from "../../../../src/games/index.ts"
-import { withGrounds } from "../../../../src/server/Grounds.ts"
+import type { AnyGame } from "../../../../src/entries/games.ts"
 import { type AuthRequest, refuse } from "../../../../src/server/index.ts"
+import { withGrounds } from "../../../../src/services/backend/Grounds.ts"
 import { failureOf, withGuests } from "../../../matrix/guests.ts"
 import type { Way } from "../../../matrix/modes.ts"
 import { story } from "../../../matrix/ways.ts"

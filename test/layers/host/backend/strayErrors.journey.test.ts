@@ -12,7 +12,7 @@ import { eventually, Lan, RealNode, temporaryDirectory } from "../../../journeys
 const game = `import { Schema } from "effect"
 import { define, emit } from "hostless/games"
 export default define({
-  name: "errand", version: 1, tickRate: 5, ordering: "tick", seats: { min: 1, max: 1 },
+  name: "background", version: 1, tickRate: 5, ordering: "tick", seats: { min: 1, max: 1 },
   State: Schema.Int, Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int, Answer: Schema.Int,
   match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 1, max: 1 }), absence: () => "forfeit", pauseWhenAway: false },
   initial: () => 0, join: (state) => state, leave: (state) => state, step: (state) => state, view: (state) => state,

@@ -9,7 +9,7 @@ import { Failed } from "../../../../src/core/host/faults/TimeLimit.ts"
 import { digestOf, matchesDigest } from "../../../../src/core/room/Digests.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import { viewAround } from "../../../../src/core/room/RoomViews.ts"
-import type { AnyGame } from "../../../../src/games/index.ts"
+import type { AnyGame } from "../../../../src/entries/games.ts"
 import type { SeatId } from "../../../../src/protocol/Ids.ts"
 import { checked } from "../../../../src/tools/simulation/oracles/Rules.ts"
 import { Host } from "../../../core/faults/supervised.ts"
@@ -20,8 +20,8 @@ const first = 1 as SeatId
 export const watched = (game: AnyGame, seats = 1) => {
   const host = new Host(game)
   for (let seat = 1; seat <= seats; seat++) host.seat(seat)
-  host.supervisor.views.watch(host.state.room)
-  return { host, views: host.supervisor.views }
+  host.ruleRunner.views.watch(host.state.room)
+  return { host, views: host.ruleRunner.views }
 }
 
 /** An object of a checked view gains a secret in place, and then a client is sent more views. */

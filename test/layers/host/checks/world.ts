@@ -1,6 +1,6 @@
 /** A large game in which one object moves, one leaves and one arrives in each tick. It counts its validations. */
 import { Schema } from "effect"
-import { type AnyGame, define } from "../../../../src/games/index.ts"
+import { type AnyGame, define } from "../../../../src/entries/games.ts"
 
 export const thing = (id: number) => ({ id, x: id * 37 % 1_000 })
 export type Thing = ReturnType<typeof thing>

@@ -77,7 +77,7 @@ describe("a committed game", () => {
             assert.isAbove((yield* stateOf(node)).clock, before.clock)
           }
           const [told] = rest.flatMap(({ notices }) => notices.filter((one) => "_tag" in one && one.cause === "crash"))
-          assert.isTrue(told !== undefined && "_tag" in told && told.nothingLost && told.interregnumMs! < 500)
+          assert.isTrue(told !== undefined && "_tag" in told && told.nothingLost && told.failoverMs! < 500)
         })
     )
   }

@@ -1,6 +1,6 @@
 /** The state machines and proposers of a committed game, with a log whose order the test decides. */
 import { Effect, Schema } from "effect"
-import { Supervisor } from "../../../../src/core/host/faults/Supervisor.ts"
+import { RuleRunner } from "../../../../src/core/host/faults/RuleRunner.ts"
 import type { Failure } from "../../../../src/core/host/faults/Trial.ts"
 import { type AnyGame, define } from "../../../../src/games/Game.ts"
 import { decodeOutcomes } from "../../../../src/layers/host/committed/Commands.ts"
@@ -50,7 +50,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
   const time = { nowMs: 0 }
   const rooms = Effect.runSync(Rooms.Rooms.pipe(Effect.provide(Rooms.layer), Effect.provideService(CurrentGame, game)))
   rooms.origin = origin ?? rooms.origin
-  const supervisor = new Supervisor(game, {
+  const ruleRunner = new RuleRunner(game, {
     self,
     rules: rooms.rules,
     hasOperator: true,
@@ -69,7 +69,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
       return (group.isSupported || rooms.log()?.isClosed === true || rooms.log()?.records != null) && super.isNeeded
     }
   }
-  const queue = new ProposalQueue(self, 4, new Delaying(membership, game, rooms, supervisor, () => time.nowMs))
+  const queue = new ProposalQueue(self, 4, new Delaying(membership, game, rooms, ruleRunner, () => time.nowMs))
   const propose = (...wishes: ReadonlyArray<object>) => {
     for (const wish of wishes) queue.add(wish as never)
     const gathered = queue.gather()
@@ -85,7 +85,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
     queue,
     rooms,
     state,
-    supervisor,
+    ruleRunner,
     time,
     lead: (epoch: number) => {
       group.isLeader = true

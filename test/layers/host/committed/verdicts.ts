@@ -171,7 +171,7 @@ export const scenarios = {
     const log = logOf([leader, follower])
     // The hold lasts for a multiple of the time limit.
     const uninstall = install({ limitMs: 2_000, run: () => null })
-    leader.supervisor.onSlow("follower" as never, "a" as never, true)
+    leader.ruleRunner.onSlow("follower" as never, "a" as never, true)
     uninstall()
     log.commit(follower.say("loop"))
     log.settle()

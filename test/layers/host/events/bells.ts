@@ -1,5 +1,5 @@
 import { Schema } from "effect"
-import { announce, define, refuse } from "../../../../src/games/index.ts"
+import { announce, define, refuse } from "../../../../src/entries/games.ts"
 
 const Ring = Schema.Struct({ times: Schema.Int, text: Schema.String, to: Schema.optional(Schema.Int) })
 

@@ -3,7 +3,7 @@
  * `onAction`, to everyone and to single seats. It has no secrets, so it can have `prediction`.
  */
 import { Record, Schema } from "effect"
-import { announce, type AnyGame, define, refuse, Wire, type WithCommands } from "../../../../src/games/index.ts"
+import { announce, type AnyGame, define, refuse, Wire, type WithCommands } from "../../../../src/entries/games.ts"
 
 /** Views round it, but the state of a game with `prediction` must arrive exactly. */
 const Place = Schema.Number.annotations(Wire.fixed({ min: -10, max: 10, step: 0.25 }))

@@ -1,5 +1,5 @@
 import * as Room from "../../../../src/core/room/Room.ts"
-import type { AnyGame } from "../../../../src/games/index.ts"
+import type { AnyGame } from "../../../../src/entries/games.ts"
 import { reignOf, room } from "../../../core/logs.ts"
 
 export const seating = (seat: number) => ({

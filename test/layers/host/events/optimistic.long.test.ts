@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { assert, describe, it, vi } from "vitest"
 import type { ClientError } from "../../../../src/browser/client/index.ts"
-import { define, refuse } from "../../../../src/games/index.ts"
+import { define, refuse } from "../../../../src/entries/games.ts"
 import { atTable, type Table, textOf } from "./table.ts"
 
 /** Players append letters to a text, and each privately counts their own. Applying a letter twice would show. */

@@ -1,6 +1,6 @@
 /** Three servers, and clients whose incoming messages a test can see, hold back and drop. */
 import type { ConnectOptions, Endpoint, Room } from "../../../../src/browser/client/index.ts"
-import type { AnyGame } from "../../../../src/games/index.ts"
+import type { AnyGame } from "../../../../src/entries/games.ts"
 import { type Guests, withGuests } from "../../../matrix/guests.ts"
 import { WebStorage } from "../../tab/evenings/Browser.ts"
 import type { World } from "../../tab/evenings/World.ts"

@@ -1,6 +1,6 @@
 /** A game by post: each move may set a deadline, which emits that move's number. */
 import { Schema } from "effect"
-import { type AnyGame, define, emit, setDeadline } from "../../../../src/games/index.ts"
+import { type AnyGame, define, emit, setDeadline } from "../../../../src/entries/games.ts"
 
 export const dayMs = 24 * 60 * 60 * 1_000
 

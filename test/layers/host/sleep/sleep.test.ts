@@ -85,7 +85,7 @@ test.each([8, 3_000])("a room with a deadline wakes before %i suspended ones, an
   index.set(sleeper("due", 30_000))
   const look = Waker.make(
     { due: (query) => Effect.succeed(index.due.page(query)) },
-    { nowMs: () => 0, wallMs: () => 31_000, supervisor: { retries: { asleepUntilMs: () => 0 } } },
+    { nowMs: () => 0, wallMs: () => 31_000, ruleRunner: { retries: { asleepUntilMs: () => 0 } } },
     { aheadMs: 0, wake: (rooms) => Effect.succeed(rooms.every((room) => woken.add(room))) }
   )
   Effect.runSync(Effect.zipRight(look, look))

@@ -1,8 +1,8 @@
 /** A host without followers orders events in a room that replaces another. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import { Supervisor } from "../../../../src/core/host/faults/Supervisor.ts"
-import { Folding } from "../../../../src/core/replication/replica/Folding.ts"
+import { RuleRunner } from "../../../../src/core/host/faults/RuleRunner.ts"
+import { LogApplier } from "../../../../src/core/replication/replica/LogApplier.ts"
 import { liveIn } from "../../../../src/core/replication/RoomStore.ts"
 import type { RoomState } from "../../../../src/core/room/Room.ts"
 import type { HostContext } from "../../../../src/layers/host/ticking/HostContext.ts"
@@ -23,22 +23,22 @@ const mine = {
 const host = () => {
   const shown: Array<RoomState> = []
   const idle = () => {}
-  const rooms = new Folding(rules, () => true, {
-    folded: idle,
+  const rooms = new LogApplier(rules, () => true, {
+    applied: idle,
     lost: idle,
     ended: idle,
     shown: (one) => shown.push(one)
   })
   const reports = { failed: idle, failedAlone: idle, requestHalt: idle, resumed: idle }
   const node = { self: mine.reign.host, hasOperator: false, isStored: false, nowMs: () => 0, wallMs: () => 0 }
-  const supervisor = new Supervisor(rules, { ...node, ...reports })
+  const ruleRunner = new RuleRunner(rules, { ...node, ...reports })
   const context = {
     config: {},
     game: rules,
     nowMs: () => 0,
     rooms,
     store: rooms.rooms,
-    supervisor,
+    ruleRunner,
     tipOf,
     deploying: {},
     isOpaque: () => false,

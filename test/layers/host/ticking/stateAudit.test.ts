@@ -1,6 +1,6 @@
 import { Effect, Logger } from "effect"
 import { assert, it } from "vitest"
-import { define, Schema } from "../../../../src/games/index.ts"
+import { define, Schema } from "../../../../src/entries/games.ts"
 import * as StateAudit from "../../../../src/layers/host/ticking/StateAudit.ts"
 import { stateAfter } from "../../../tools/simulation/staged.ts"
 

@@ -2,14 +2,14 @@
 import { Effect, Layer, type Scope } from "effect"
 import { request } from "node:http"
 import { connect } from "node:net"
-import * as ScreensServed from "../../../../src/layers/clients/sessions/ScreensServed.ts"
+import * as SessionsServed from "../../../../src/layers/clients/sessions/SessionsServed.ts"
 import * as PageServerHttp from "../../../../src/layers/http/page/PageServerHttp.ts"
 import * as WebGatewayHttp from "../../../../src/layers/http/page/WebGatewayHttp.ts"
 import { Rejections } from "../../../../src/services/clients/Rejections.ts"
 import { type Gateway, WebGateway } from "../../../../src/services/http/WebGateway.ts"
 import { Gather } from "../../../../src/showcase/games/gather/Gather.ts"
 import { MemoryGame, type MemoryGameOptions } from "../../clients/sessions/memoryGame.ts"
-import { giveUpAfterMs, keyOf, ScreenClient } from "../../clients/sessions/screenClient.ts"
+import { giveUpAfterMs, keyOf, ScreenClient } from "../../clients/sessions/sessionClient.ts"
 export interface House {
   readonly game: MemoryGame
   readonly gateway: Gateway
@@ -28,7 +28,7 @@ export const house = (
   Effect.gen(function*() {
     const game = new MemoryGame({ game: Gather, ...options })
     const layer = WebGatewayHttp.layer.pipe(
-      Layer.provideMerge(ScreensServed.layer),
+      Layer.provideMerge(SessionsServed.layer),
       Layer.provide(PageServerHttp.layer({ address: "127.0.0.1", port: 0, ...server })),
       Layer.provide(game.layer),
       Layer.provide(Rejections.layer),

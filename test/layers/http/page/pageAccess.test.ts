@@ -4,7 +4,7 @@ import { Effect, Layer, TestClock } from "effect"
 import { join } from "node:path"
 import * as PageServerHttp from "../../../../src/layers/http/page/PageServerHttp.ts"
 import * as Tickets from "../../../../src/layers/http/page/Tickets.ts"
-import { keyOf } from "../../clients/sessions/screenClient.ts"
+import { keyOf } from "../../clients/sessions/sessionClient.ts"
 import { shelf } from "../assets/sceneShelf.ts"
 import { get, house, token } from "./gatewayHouse.ts"
 

@@ -9,7 +9,7 @@ import * as PageServerHttp from "../../../../src/layers/http/page/PageServerHttp
 import * as PageStoreFile from "../../../../src/layers/http/page/PageStoreFile.ts"
 import * as NodeIdentityKept from "../../../../src/layers/network/identity/NodeIdentityKept.ts"
 import { PageServer } from "../../../../src/services/http/PageServer.ts"
-import { house, settle } from "../../clients/sessions/screensHouse.ts"
+import { house, settle } from "../../clients/sessions/sessionsFixture.ts"
 
 const scratch = (): string => {
   const directory = Fs.mkdtempSync(join(tmpdir(), "hostless-test-"))

@@ -8,7 +8,7 @@ import { WebSocket } from "ws"
 import * as PageServerHttp from "../../../../src/layers/http/page/PageServerHttp.ts"
 import { Status } from "../../../../src/protocol/Status.ts"
 import { SharedPage } from "../../../../src/services/http/SharedPage.ts"
-import { keyOf, sessionOf } from "../../clients/sessions/screenClient.ts"
+import { keyOf, sessionOf } from "../../clients/sessions/sessionClient.ts"
 import { get, house, upgrade } from "./gatewayHouse.ts"
 
 describe("WebGateway: access", () => {

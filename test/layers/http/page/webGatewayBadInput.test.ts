@@ -6,7 +6,7 @@ import type { AnyGame } from "../../../../src/games/Game.ts"
 import { invalidMessagesMax, slowAfterMs } from "../../../../src/layers/clients/sessions/ClientSession.ts"
 import { decodeBody } from "../../../../src/protocol/Frame.ts"
 import { Gather } from "../../../../src/showcase/games/gather/Gather.ts"
-import { ScreenClient } from "../../clients/sessions/screenClient.ts"
+import { ScreenClient } from "../../clients/sessions/sessionClient.ts"
 import { eventually, eventuallyEffect, gone, house, ticks, token } from "./gatewayHouse.ts"
 
 /** Opens a client and returns it with the server's end of its connection. */

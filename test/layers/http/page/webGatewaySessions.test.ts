@@ -4,7 +4,7 @@ import { chainInput } from "../../../../src/core/room/InputLedger.ts"
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import type { RoomId } from "../../../../src/protocol/Ids.ts"
 import { peer } from "../../clients/sessions/memoryGame.ts"
-import type { ScreenClient } from "../../clients/sessions/screenClient.ts"
+import type { ScreenClient } from "../../clients/sessions/sessionClient.ts"
 import { eventually, gone, house, ticks, token } from "./gatewayHouse.ts"
 
 describe("WebGateway: sessions", () => {
@@ -97,7 +97,7 @@ describe("WebGateway: sessions", () => {
       yield* Effect.promise(() =>
         here.until("no host", () => here.messages.some((told) => told._tag === "cluster" && told.host === null))
       )
-      game.succeed(peer(2), { cause: "crash", nothingLost: true, interregnumMs: 20 }, nodes[0]!)
+      game.succeed(peer(2), { cause: "crash", nothingLost: true, failoverMs: 20 }, nodes[0]!)
       game.lose("main" as RoomId, { ticks: 60, scores: [{ name: "Ada", before: 4, after: 2 }] })
       const change = yield* Effect.promise(() => here.message("host-changed"))
       assert.deepInclude({ ...change }, { cause: "crash", nothingLost: true })

@@ -2,7 +2,7 @@
 import { Context, Effect } from "effect"
 import { foresee, viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
 import { foreseenMsMax, type Point, Smoothing } from "../../../../src/core/client/smoothing/Smoothing.ts"
-import { Gather, type GatherView } from "../../../../src/games/index.ts"
+import { Gather, type GatherView } from "../../../../src/entries/games.ts"
 import { mainRoom } from "../../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../../src/services/clients/GameClient.ts"
 import type { Paths } from "../../../../src/tools/simulation/Paths.ts"

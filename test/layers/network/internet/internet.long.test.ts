@@ -1,7 +1,7 @@
 /** Play over long, lossy paths, in virtual time. */
 import { Effect } from "effect"
 import { assert, describe, it } from "vitest"
-import { Gather } from "../../../../src/games/index.ts"
+import { Gather } from "../../../../src/entries/games.ts"
 import { inTime, unbroken } from "../../node/mesh/checks.ts"
 import { advance, lostOf } from "../../node/mesh/cluster.ts"
 import { tallyOf } from "../../node/mesh/tally.ts"

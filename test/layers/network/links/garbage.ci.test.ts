@@ -6,13 +6,13 @@ import * as Net from "node:net"
 import * as DiscoveryTable from "../../../../src/layers/network/discovery/DiscoveryTable.ts"
 import * as DiscoveryUdp from "../../../../src/layers/network/discovery/DiscoveryUdp.ts"
 import * as BeatChannelUdp from "../../../../src/layers/network/health/BeatChannelUdp.ts"
-import * as BeatIntake from "../../../../src/layers/network/health/BeatIntake.ts"
+import * as HeartbeatIntake from "../../../../src/layers/network/health/HeartbeatIntake.ts"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import * as PeerLinksTcp from "../../../../src/layers/network/links/PeerLinksTcp.ts"
 import * as MessageQueuesBounded from "../../../../src/layers/network/queues/MessageQueuesBounded.ts"
-import { type Beat, beatBytesMax } from "../../../../src/protocol/Beat.ts"
 import { type Announcement, announcementBytesMax, protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { bodyBytesMax, strangerBodyBytesMax } from "../../../../src/protocol/Frame.ts"
+import { type Heartbeat, heartbeatBytesMax } from "../../../../src/protocol/Heartbeat.ts"
 import { encodeMessage } from "../../../../src/protocol/LinkBody.ts"
 import { Discovery } from "../../../../src/services/Discovery.ts"
 import { MessageQueues } from "../../../../src/services/MessageQueues.ts"
@@ -57,7 +57,7 @@ const node = Effect.fnUntraced(function*(n: number, discoveryPort: number) {
   return {
     links: Context.get(context, PeerLinks),
     queues: Context.get(context, MessageQueues),
-    beats: Context.get(context, BeatChannel),
+    heartbeats: Context.get(context, BeatChannel),
     discovery: Context.get(context, Discovery)
   }
 })
@@ -183,8 +183,8 @@ describe("garbage on the link port", () => {
 })
 
 describe("garbage on the heartbeat port", () => {
-  const beat = (other: Partial<Beat> = {}) =>
-    BeatIntake.encode({
+  const heartbeat = (other: Partial<Heartbeat> = {}) =>
+    HeartbeatIntake.encode({
       hostless: protocolVersion,
       cluster: "test",
       from: idOf(2),
@@ -197,36 +197,36 @@ describe("garbage on the heartbeat port", () => {
       mac: null,
       ...other
     })
-  const good = beat()
+  const good = heartbeat()
   const kinds: Readonly<Record<string, () => Uint8Array>> = {
     "random bytes": () => randomBytes(random(200)),
     "a beat cut short": () => truncated(good),
-    "too much": () => Buffer.concat([good, randomBytes(beatBytesMax + 1 - good.length + random(500))]),
-    "another version": () => beat({ hostless: protocolVersion + 1 + random(1_000) }),
-    "another cluster": () => beat({ cluster: `other-${random(1_000_000)}` }),
-    "another recipient": () => beat({ to: idOf(3 + random(1_000)) }),
-    "this node's own id": () => beat({ from: idOf(1) }),
+    "too much": () => Buffer.concat([good, randomBytes(heartbeatBytesMax + 1 - good.length + random(500))]),
+    "another version": () => heartbeat({ hostless: protocolVersion + 1 + random(1_000) }),
+    "another cluster": () => heartbeat({ cluster: `other-${random(1_000_000)}` }),
+    "another recipient": () => heartbeat({ to: idOf(3 + random(1_000)) }),
+    "this node's own id": () => heartbeat({ from: idOf(1) }),
     "another number than was sent": () => {
       const turned = Uint8Array.from(good)
       turned[turned.length - 5 - random(20)]! ^= 1 << random(8)
       return turned
     },
-    "deep nesting": () => BeatIntake.sealed(nested(random(2) as 0 | 1, 65 + random(400)))
+    "deep nesting": () => HeartbeatIntake.sealed(nested(random(2) as 0 | 1, 65 + random(400)))
   }
   for (const [name, make] of Object.entries(kinds)) {
     it.scopedLive(name, () =>
       Effect.gen(function*() {
         const { exchange, other, target } = yield* linkedPair
-        const to = { address: target.links.place.address, port: target.beats.port! }
+        const to = { address: target.links.place.address, port: target.heartbeats.port! }
         const before = heapBytes()
-        yield* flood(make, to, target.beats.rejected)
+        yield* flood(make, to, target.heartbeats.rejected)
         yield* exchange
         yield* backNear(before)
         // A valid one still arrives, and is the first to be delivered.
         const peer = (yield* other.links.peers)[0]!
         const mine = { hostless: protocolVersion, cluster: "test", from: idOf(2), to: idOf(1), number: 7 } as const
-        yield* other.beats.send(peer, { ...mine, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null })
-        assert.deepStrictEqual((yield* target.beats.take).map(({ number }) => number), [7])
+        yield* other.heartbeats.send(peer, { ...mine, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null })
+        assert.deepStrictEqual((yield* target.heartbeats.take).map(({ number }) => number), [7])
       }))
   }
 })

@@ -23,7 +23,7 @@ export const wiringOf = (layer: (options: LinkOptions) => LinksLayer): WiringOf 
 /** A node's links on a virtual LAN, and nothing above them. */
 export const linksOn = (lan: VirtualLan, { cluster = "test", incarnation = 0, n }: NodeOptions) =>
   lan.links.pipe(
-    Layer.provideMerge(Layer.merge(lan.discovery, lan.beats)),
+    Layer.provideMerge(Layer.merge(lan.discovery, lan.heartbeats)),
     Layer.provideMerge(Layer.mergeAll(
       MessageQueuesBounded.layer,
       NodeIdentityFixed.layer({ peerId: idOf(n), incarnation }),

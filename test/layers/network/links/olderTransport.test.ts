@@ -1,8 +1,8 @@
 /** A transport and a discovery layer written against the first release's interfaces still compile and run a cluster. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
 import { assert, it } from "vitest"
-import { Gather } from "../../../../src/games/index.ts"
-import { BeatChannelNone, Engine, MessageQueuesBounded, NodeIdentityFixed } from "../../../../src/layers/index.ts"
+import { Gather } from "../../../../src/entries/games.ts"
+import { BeatChannelNone, Engine, MessageQueuesBounded, NodeIdentityFixed } from "../../../../src/entries/layers.ts"
 import { Subscribers } from "../../../../src/layers/network/queues/Subscribers.ts"
 import { PeerId } from "../../../../src/protocol/Ids.ts"
 import * as Services from "../../../../src/services/index.ts"

@@ -65,7 +65,7 @@ const virtual = Effect.gen(function*() {
   const lan = yield* VirtualLan.make()
   let raws = 0
   const wiring: Wiring = {
-    links: () => Layer.provideMerge(lan.links, lan.beats),
+    links: () => Layer.provideMerge(lan.links, lan.heartbeats),
     dial: (place) =>
       Effect.acquireRelease(
         Effect.async<RawConnection>((resume) => {

@@ -56,7 +56,7 @@ const virtual = (conditions: Partial<Conditions>) =>
         }
       )
     const wiring: Wiring = {
-      links: () => Layer.provideMerge(lan.links, lan.beats),
+      links: () => Layer.provideMerge(lan.links, lan.heartbeats),
       dial: (place) =>
         Effect.flatMap(process(0xff000000 + ++raws), ({ address, mortal }) => UdpRaw.dial(mortal, address, place)),
       listen: (n, take) => Effect.flatMap(process(n), ({ address, mortal }) => UdpRaw.listen(mortal, address, take)),

@@ -90,9 +90,9 @@ describe("the newest-wins channel", () => {
       const node = yield* new World(wiring(() => ({ address: "127.0.5.11", port: 0 }))).node({ n: 9 })
       const mortal = UdpRaw.killable(yield* DatagramsDgram.make)
       const { connection, raw } = yield* UdpRaw.dialled(mortal, "127.0.5.12", node.links.place)
-      const beat = { hostless: protocolVersion, cluster: "test", from: idOf(1), to: idOf(9), number: 1 } as const
+      const heartbeat = { hostless: protocolVersion, cluster: "test", from: idOf(1), to: idOf(9), number: 1 } as const
       const hint = encodeBody(
-        ["beat", { ...beat, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null }],
+        ["beat", { ...heartbeat, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null }],
         "msgpack"
       )
       // It may have overtaken the handshake.

@@ -4,7 +4,7 @@ import { assert, it } from "vitest"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import type { Link } from "../../../../src/layers/network/links/Link.ts"
 import { LinkRelay } from "../../../../src/layers/network/links/LinkRelay.ts"
-import * as LinkWays from "../../../../src/layers/network/links/LinkWays.ts"
+import * as LinkRoutes from "../../../../src/layers/network/links/LinkRoutes.ts"
 import * as MessageQueuesBounded from "../../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import { lengthBytes } from "../../../../src/protocol/Frame.ts"
 import type { HandshakeMessage } from "../../../../src/protocol/Handshake.ts"
@@ -51,7 +51,7 @@ it("routes are advertised even if rounding leaves less than a nanosecond to wait
     Effect.gen(function*() {
       const time = yield* VirtualTime.clock
       time.unsafeCurrentTimeNanos = () => BigInt(time.elapsedNanos)
-      yield* LinkWays.make
+      yield* LinkRoutes.make
       yield* Effect.sleep(BigInt(changeAtNanos))
       yield* report({ _tag: "down", peerId: idOf(2), reason: "closed" })
       yield* Effect.sleep(100)

@@ -85,16 +85,16 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "only fresh heartbeats from their sender are heard",
     "a forged heartbeat was heard",
     edit(
-      "layers/network/health/BeatIntake.ts",
-      "if (invitation !== undefined) return privateBeatOf",
-      "if (invitation !== undefined && opened(datagram) === null) return privateBeatOf"
+      "layers/network/health/HeartbeatIntake.ts",
+      "if (invitation !== undefined) return privateHeartbeatOf",
+      "if (invitation !== undefined && opened(datagram) === null) return privateHeartbeatOf"
     )
   ),
   mutant(
     "the check of a heartbeat's sender",
     "only fresh heartbeats from their sender are heard",
     "a forged heartbeat was heard",
-    edit("layers/network/health/BeatIntake.ts", "beat?.from === proven?.from ? beat : null", "beat")
+    edit("layers/network/health/HeartbeatIntake.ts", "heartbeat?.from === proven?.from ? heartbeat : null", "heartbeat")
   ),
   mutant("encryption through relays", "a relaying node cannot read", "the relay read a message", ...plainRelays),
   mutant("authentication through relays", "a relaying node cannot forge", "the relay forged a message", ...plainRelays),

@@ -38,7 +38,7 @@ export const linksNode = Effect.fnUntraced(function*(lan: VirtualLan, rank: numb
   const places = Stream.repeat(Stream.fromIterable(dials), Schedule.spaced(1_000))
   const discovery = Layer.effect(Discovery, Effect.map(Discovery, (service) => ({ ...service, places })))
   const context = yield* Layer.build(lan.links.pipe(
-    Layer.provideMerge(Layer.merge(Layer.provide(discovery, lan.discovery), lan.beats)),
+    Layer.provideMerge(Layer.merge(Layer.provide(discovery, lan.discovery), lan.heartbeats)),
     Layer.provideMerge(Layer.mergeAll(
       Layer.fresh(MessageQueuesBounded.layer),
       Layer.succeed(MessageTap, tap),
@@ -56,7 +56,7 @@ export const linksNode = Effect.fnUntraced(function*(lan: VirtualLan, rank: numb
   return {
     peerId,
     links,
-    beats: Context.get(context, BeatChannel),
+    heartbeats: Context.get(context, BeatChannel),
     discovery: Context.get(context, Discovery),
     peerIds: Effect.map(links.peers, (peers) => peers.map((peer) => peer.peerId).sort()),
     /** The messages that have arrived since the last call. */

@@ -7,12 +7,12 @@ import { keyPairOf } from "../../../../src/core/network/noise/KeyPair.ts"
 import * as BotsPlaying from "../../../../src/layers/clients/BotsPlaying.ts"
 import * as DiscoveryTable from "../../../../src/layers/network/discovery/DiscoveryTable.ts"
 import * as SealedCalls from "../../../../src/layers/network/discovery/SealedCalls.ts"
-import * as BeatIntake from "../../../../src/layers/network/health/BeatIntake.ts"
+import * as HeartbeatIntake from "../../../../src/layers/network/health/HeartbeatIntake.ts"
 import * as VirtualLan from "../../../../src/layers/node/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../../src/layers/node/virtual/VirtualNode.ts"
-import type { Beat } from "../../../../src/protocol/Beat.ts"
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { formatSealed, framed, lengthBytes } from "../../../../src/protocol/Frame.ts"
+import type { Heartbeat } from "../../../../src/protocol/Heartbeat.ts"
 import { mainRoom, SeatToken } from "../../../../src/protocol/Ids.ts"
 import * as Invitation from "../../../../src/protocol/Invitation.ts"
 import { encodeMessage } from "../../../../src/protocol/LinkBody.ts"
@@ -58,7 +58,7 @@ const nothingInClear = (transport: "tcp" | "udp") =>
     assert.deepEqual(yield* wordsInClear(transport, invitation), [], "read in clear")
   })
 
-const beatOf = (from: LinksNode, to: LinksNode, number: number): Beat => ({
+const heartbeatOf = (from: LinksNode, to: LinksNode, number: number): Heartbeat => ({
   hostless: protocolVersion,
   cluster: "lan",
   from: from.peerId,
@@ -71,15 +71,15 @@ const beatOf = (from: LinksNode, to: LinksNode, number: number): Beat => ({
   mac: null
 })
 
-const sendBeat = Effect.fnUntraced(function*(from: LinksNode, to: LinksNode, beat: Beat) {
-  yield* from.beats.send((yield* from.links.peers).find(({ peerId }) => peerId === to.peerId)!, beat)
+const sendBeat = Effect.fnUntraced(function*(from: LinksNode, to: LinksNode, heartbeat: Heartbeat) {
+  yield* from.heartbeats.send((yield* from.links.peers).find(({ peerId }) => peerId === to.peerId)!, heartbeat)
   yield* Effect.sleep(10)
 })
 
 const beatsAt = (node: LinksNode) =>
-  Effect.timeoutTo(node.beats.take, {
+  Effect.timeoutTo(node.heartbeats.take, {
     duration: 10,
-    onSuccess: (beats) => beats.map(({ number }) => number),
+    onSuccess: (heartbeats) => heartbeats.map(({ number }) => number),
     onTimeout: (): Array<number> => []
   })
 
@@ -224,18 +224,18 @@ export const scenarios = {
     const c = yield* linksNode(lan, 3)
     yield* Effect.sleep(100)
     const sent = capture(lan)
-    const inject = (datagram: Uint8Array) => machineOf(lan, b).onBeat!(datagram)
+    const inject = (datagram: Uint8Array) => machineOf(lan, b).onHeartbeat!(datagram)
     lan.network.block(a.peerId, b.peerId, 5)
-    for (const number of [1, 2]) yield* sendBeat(a, b, beatOf(a, b, number))
+    for (const number of [1, 2]) yield* sendBeat(a, b, heartbeatOf(a, b, number))
     assert.deepEqual(yield* beatsAt(b), [2])
     const [withheld, heard] = sent.filter(({ kind }) => kind === "beat").map(({ bytes }) => bytes)
     for (const datagram of [withheld!, heard!]) inject(datagram)
     assert.deepEqual(yield* beatsAt(b), [], "a stale heartbeat was heard")
-    inject(BeatIntake.encode(beatOf(a, b, 3)))
+    inject(HeartbeatIntake.encode(heartbeatOf(a, b, 3)))
     for (let at = 0; at < heard!.length; at++) inject(heard!.map((byte, i) => i === at ? byte ^ 0x40 : byte))
-    yield* sendBeat(c, b, beatOf(a, b, 4))
+    yield* sendBeat(c, b, heartbeatOf(a, b, 4))
     assert.deepEqual(yield* beatsAt(b), [], "a forged heartbeat was heard")
-    yield* sendBeat(a, b, beatOf(a, b, 5))
+    yield* sendBeat(a, b, heartbeatOf(a, b, 5))
     assert.deepEqual(yield* beatsAt(b), [5])
   }),
 
@@ -246,8 +246,8 @@ export const scenarios = {
     yield* a.links.renew(b.peerId)
     const numbers = Array.from({ length: 60 }, (_, at) => at + 1)
     for (const number of numbers) {
-      yield* a.beats.send((yield* a.links.peers)[0]!, beatOf(a, b, number))
-      yield* b.beats.send((yield* b.links.peers)[0]!, beatOf(b, a, number))
+      yield* a.heartbeats.send((yield* a.links.peers)[0]!, heartbeatOf(a, b, number))
+      yield* b.heartbeats.send((yield* b.links.peers)[0]!, heartbeatOf(b, a, number))
       yield* Effect.sleep(1)
     }
     yield* Effect.sleep(10)

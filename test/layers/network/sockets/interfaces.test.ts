@@ -5,7 +5,7 @@ import * as BeatChannelUdp from "../../../../src/layers/network/health/BeatChann
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import { InterfaceCache, interfaceCache, type Interfaces } from "../../../../src/layers/network/sockets/Interfaces.ts"
 import * as Networks from "../../../../src/layers/network/sockets/Networks.ts"
-import type { Beat } from "../../../../src/protocol/Beat.ts"
+import type { Heartbeat } from "../../../../src/protocol/Heartbeat.ts"
 import { BeatChannel } from "../../../../src/services/network/BeatChannel.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { idOf } from "../../../../src/tools/transportkit/LinkNodes.ts"
@@ -71,7 +71,7 @@ describe("the machine's network interfaces", () => {
       yield* Networks.watch(Networks.everywhere, ([first]) => void seen.push(first!.address))
       const channel = yield* BeatChannel
       const self = { address: "127.0.0.1", beatPort: channel.port, peerId: idOf(1) } as never
-      const send = (beat: Partial<Beat>) => channel.send(self, beat as Beat)
+      const send = (heartbeat: Partial<Heartbeat>) => channel.send(self, heartbeat as Heartbeat)
 
       Object.assign(state, { answer: on("192.0.2.6"), nowMs: 200 })
       yield* send({ echoAgeMs: 60 })

@@ -6,8 +6,8 @@ import { hourMs } from "../../../../src/core/network/routes/HourlyQuota.ts"
 import { handleEach } from "../../../../src/layers/network/queues/HandleEach.ts"
 import { cutOffMsMax } from "../../../../src/layers/network/webrtc/RtcSession.ts"
 import type { RtcStream } from "../../../../src/layers/network/webrtc/RtcStream.ts"
-import type { Beat } from "../../../../src/protocol/Beat.ts"
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
+import type { Heartbeat } from "../../../../src/protocol/Heartbeat.ts"
 import type { Signal } from "../../../../src/protocol/Meeting.ts"
 import type { LinkChange } from "../../../../src/services/PeerLinks.ts"
 import { probe } from "../../../../src/tools/transportkit/LinkMessages.ts"
@@ -32,12 +32,12 @@ const player = Effect.fnUntraced(function*(internet: Internet, n: number) {
   const peer = (id: string) =>
     peers.get(id) ?? peers.set(id, { sent: 0, got: [], heardAtMs: NaN, silenceMs: 0 }).get(id)!
   yield* links.watch((change) => Effect.sync(() => changes.push(change)))
-  const beat = { hostless: protocolVersion, cluster: "birthday", from: idOf(n), number: 1, echo: 0, echoAgeMs: 0 }
+  const heartbeat = { hostless: protocolVersion, cluster: "birthday", from: idOf(n), number: 1, echo: 0, echoAgeMs: 0 }
   const send = Effect.flatMap(
     links.peers,
     Effect.forEach(({ peerId: to }) =>
       Effect.zipRight(
-        links.send(to, "beat", { ...beat, to, passed: 0, reign: null, mac: null } as Beat),
+        links.send(to, "beat", { ...heartbeat, to, passed: 0, reign: null, mac: null } as Heartbeat),
         links.send(to, "bully", probe(++peer(to).sent))
       )
     )

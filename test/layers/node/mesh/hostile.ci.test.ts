@@ -10,7 +10,7 @@ import { type Conversation, conversations } from "../../../../src/protocol/Conve
 import { mainRoom } from "../../../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../../../src/protocol/Reign.ts"
 import { Election } from "../../../../src/services/Election.ts"
-import { Organs } from "../../../../src/services/node/Organs.ts"
+import { Supervisor } from "../../../../src/services/node/Supervisor.ts"
 import { about, valuesOf } from "../../../fuzz/messages.ts"
 import { chanceOf } from "../../../setup/chance.ts"
 import { slow } from "../../../setup/slow.ts"
@@ -103,7 +103,7 @@ const afterAll = (
     yield* cluster.addBot(cluster.node(2))
     const ended: Array<string> = []
     for (const node of cluster.live()) {
-      const { failure } = Context.get(node.context, Organs)
+      const { failure } = Context.get(node.context, Supervisor)
       yield* Effect.forkScoped(Effect.catchAll(failure, ({ detail }) => Effect.sync(() => ended.push(detail))))
     }
     const puppet = yield* Puppet.make(cluster.lan, liar, game, options.settings)

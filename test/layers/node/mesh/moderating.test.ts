@@ -1,7 +1,7 @@
 /** Only the player who started a game can moderate it, whichever node hosts. */
 import { Context, Effect, Either, Fiber, Scope, Stream } from "effect"
 import { assert, describe } from "vitest"
-import { Raftian } from "../../../../src/games/index.ts"
+import { Raftian } from "../../../../src/entries/games.ts"
 import { mainRoom, type RoomId, type SeatToken, type TokenHash } from "../../../../src/protocol/Ids.ts"
 import type { Measure } from "../../../../src/protocol/Moderation.ts"
 import { GameClient } from "../../../../src/services/clients/GameClient.ts"

@@ -51,7 +51,7 @@ export const make = (
       Layer.provideMerge(StallsWatch.layer),
       Layer.provideMerge(lan.links),
       Layer.provideMerge(lan.discovery),
-      Layer.provideMerge(lan.beats),
+      Layer.provideMerge(lan.heartbeats),
       Layer.provideMerge(MessageQueuesBounded.layer),
       Layer.provideMerge(NodeIdentityFixed.layer({ peerId })),
       Layer.provideMerge(ClusterConfig.layer(settings)),

@@ -8,11 +8,11 @@ it("eight nodes send a third of all-to-all heartbeats, and detect a silent host 
   VirtualTime.runSync(Effect.gen(function*() {
     const cluster = yield* makeCluster()
     yield* cluster.startAll([8, 7, 6, 5, 4, 3, 2, 1])
-    let beats = 0
-    cluster.lan.network.onDelivery = ({ kind }) => void (kind === "beat" && beats++)
+    let heartbeats = 0
+    cluster.lan.network.onDelivery = ({ kind }) => void (kind === "beat" && heartbeats++)
     const { connections } = yield* cluster.lan.stats
     yield* advance(3_000)
-    assert.isBelow(beats / 3, 8 * 7 * 20 / 3)
+    assert.isBelow(heartbeats / 3, 8 * 7 * 20 / 3)
     yield* cluster.lan.detach(idOf(8))
     yield* advance(330)
     assert.equal(yield* agreedHost(cluster.live().slice(1)), idOf(7))

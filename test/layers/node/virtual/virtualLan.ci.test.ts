@@ -31,7 +31,7 @@ const join = Effect.fnUntraced(function*(lan: VirtualLan.VirtualLan, n: number, 
     links,
     told,
     queues: Context.get(context, MessageQueues),
-    beats: Context.get(context, BeatChannel),
+    heartbeats: Context.get(context, BeatChannel),
     discovery: Context.get(context, Discovery),
     stop: Scope.close(scope, Exit.void)
   }
@@ -152,8 +152,8 @@ describe("a virtual LAN", () => {
     Effect.gen(function*() {
       const { a, b, lan } = yield* two
       const peer = (yield* a.links.peers)[0]!
-      const beat = (number: number) =>
-        a.beats.send(peer, {
+      const heartbeat = (number: number) =>
+        a.heartbeats.send(peer, {
           hostless: protocolVersion,
           cluster: "test",
           from: a.id,
@@ -165,18 +165,18 @@ describe("a virtual LAN", () => {
           reign: null,
           mac: null
         })
-      yield* beat(1)
+      yield* heartbeat(1)
       yield* lan.cut(a.id, b.id)
-      yield* beat(2)
+      yield* heartbeat(2)
       yield* TestClock.adjust("1 second")
       yield* lan.heal(a.id, b.id)
-      yield* beat(3)
+      yield* heartbeat(3)
       yield* TestClock.adjust("1 second")
-      assert.deepStrictEqual((yield* b.beats.take).map(({ number }) => number), [3])
+      assert.deepStrictEqual((yield* b.heartbeats.take).map(({ number }) => number), [3])
       yield* lan.setConditions({ loss: 0.25 })
-      yield* Effect.forEach(Array.from({ length: 400 }, (_, i) => i), beat)
+      yield* Effect.forEach(Array.from({ length: 400 }, (_, i) => i), heartbeat)
       yield* TestClock.adjust("1 second")
-      const got = (yield* b.beats.take).length
+      const got = (yield* b.heartbeats.take).length
       assert.isAbove(got, 250)
       assert.isBelow(got, 350)
     }))

@@ -35,7 +35,7 @@ const two = Effect.gen(function*() {
   return { lan, a, b }
 })
 
-const beat = (number: number) => ({
+const heartbeat = (number: number) => ({
   hostless: protocolVersion,
   cluster: "test",
   from: idOf(1),
@@ -111,7 +111,7 @@ describe("links over UDP on a virtual LAN", () => {
       yield* lan.setConditions({ bytesPerSecond: 500_000, loss: 0.1, jitterMs: 5 })
       yield* a.links.send(b.id, "replication", large(2_000_000))
       for (let number = 1; number <= 20; number++) {
-        yield* a.links.send(b.id, "beat", beat(number))
+        yield* a.links.send(b.id, "beat", heartbeat(number))
         yield* Effect.sleep(20)
       }
       yield* Effect.sleep(500)

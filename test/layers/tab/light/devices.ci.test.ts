@@ -1,8 +1,8 @@
 /** Slow and overloaded devices, and when a tab loads its engine. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import { loaderOf } from "../../../../src/browser/worker/LazyEngine.ts"
-import * as tickEngine from "../../../../src/browser/worker/tickEngine.ts"
+import { loaderOf } from "../../../../src/worker/LazyEngine.ts"
+import * as tickEngine from "../../../../src/worker/tickEngine.ts"
 import { inClassroom } from "./Classroom.ts"
 
 it("a slow tab plays as a light client, and fills the vacancy once it turns out to be fast", () =>

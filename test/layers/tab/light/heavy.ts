@@ -1,7 +1,7 @@
 /** A ledger game that needs bandwidth, and a record of how fresh each player's picture is. */
 import { Schema } from "effect"
 import type { Room } from "../../../../src/browser/client/index.ts"
-import { announce, type AnyGame, define, Random } from "../../../../src/games/index.ts"
+import { announce, type AnyGame, define, Random } from "../../../../src/entries/games.ts"
 import type { World } from "../evenings/World.ts"
 
 const State = Schema.Struct({

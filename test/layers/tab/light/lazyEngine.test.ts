@@ -14,7 +14,7 @@ const engine = new RegExp(`^src/(?:${
 /** The imports that lead from outside the engine into it. */
 const importsOfEngine = async (entry: string) => {
   const { metafile } = await build({
-    entryPoints: [`src/browser/worker/${entry}.ts`],
+    entryPoints: [`src/worker/${entry}.ts`],
     bundle: true,
     format: "esm",
     packages: "external",

@@ -8,7 +8,7 @@ import { EngineLinks } from "../../../../src/layers/tab/EngineLinks.ts"
 import { lightLinksMax, Switchboard } from "../../../../src/layers/tab/Switchboard.ts"
 import { TabDiscovery } from "../../../../src/layers/tab/TabDiscovery.ts"
 import { TabLinks } from "../../../../src/layers/tab/TabLinks.ts"
-import type { Beat } from "../../../../src/protocol/Beat.ts"
+import type { Heartbeat } from "../../../../src/protocol/Heartbeat.ts"
 import { MessageQueues } from "../../../../src/services/MessageQueues.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import { probe } from "../../../../src/tools/transportkit/LinkMessages.ts"
@@ -54,7 +54,7 @@ const run = <E>(test: (internet: Internet) => Effect.Effect<void, E, Scope.Scope
     Effect.flatMap(Homes.make({ isMeet: false }), test).pipe(Effect.scoped, Logger.withMinimumLogLevel(LogLevel.Error))
   )
 
-const beat = (number: number): Beat => ({
+const heartbeat = (number: number): Heartbeat => ({
   hostless: 1,
   cluster: "birthday",
   from: idOf(1),
@@ -73,7 +73,7 @@ it(
     const [sender, tab] = [yield* (yield* lightTab(internet, 1)).promote, yield* lightTab(internet, 2, [1])]
     const first = yield* tab.promote
     const send = (n: number) =>
-      Effect.all([sender.send(idOf(2), "bully", probe(n)), sender.send(idOf(2), "beat", beat(n))])
+      Effect.all([sender.send(idOf(2), "bully", probe(n)), sender.send(idOf(2), "beat", heartbeat(n))])
     yield* Effect.sleep(1_000)
     const created = internet.created()
     assert.deepEqual(yield* send(1), [true, true])

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { repeat } from "../../../../src/browser/webrtc/Clock.ts"
-import { announce, type AnyGame, define } from "../../../../src/games/index.ts"
+import { announce, type AnyGame, define } from "../../../../src/entries/games.ts"
 import type { Classroom } from "./Classroom.ts"
 import type { Pupil } from "./Pupil.ts"
 

@@ -7,7 +7,7 @@ export const network: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the checksum and validation of heartbeats",
     edits: [
       edit(
-        "layers/network/health/BeatIntake.ts",
+        "layers/network/health/HeartbeatIntake.ts",
         "if (length < 0 || viewOf(datagram).getUint32(length) !== crc32c(datagram, length)) return null",
         "if (length < 0 || crc32c(datagram, 0) === length) return null"
       ),

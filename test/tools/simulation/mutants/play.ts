@@ -1,5 +1,5 @@
 /** Runs a scenario in the cluster simulator. */
-import { games } from "../../../../src/games/index.ts"
+import { games } from "../../../../src/entries/games.ts"
 import * as Simulation from "../../../../src/tools/simulation/Simulation.ts"
 import { scribbling } from "../../../layers/host/actions/notebook.ts"
 import { market } from "../../../layers/host/backend/shop.ts"

@@ -143,7 +143,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "log matching",
     edits: [
       edit(
-        "core/replication/replica/Folding.ts",
+        "core/replication/replica/LogApplier.ts",
         "before === undefined || first === undefined || first.seq > before.seq + 1",
         "before === undefined || first === undefined || first.seq > 0"
       )
@@ -207,8 +207,8 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "stopping a node whose supervised fiber has died",
     edits: [
       edit(
-        "services/node/Organs.ts",
-        "Deferred.fail(failure, new OrganError({ organ, detail: detailOf(organ, cause) }))",
+        "services/node/Supervisor.ts",
+        "Deferred.fail(failure, new SupervisorError({ fiber, detail: detailOf(fiber, cause) }))",
         "Effect.void"
       )
     ],

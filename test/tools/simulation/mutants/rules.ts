@@ -106,7 +106,7 @@ export const rules: Record<Rule["rule"], () => string | null> = {
     const follow = Following.make({
       game: Gather,
       election: { now: () => ({ role: "peer", reign }) },
-      folding: { rooms: { head: () => ({ reign: reignOf(1, three), seq: 9 }) } },
+      logApplier: { rooms: { head: () => ({ reign: reignOf(1, three), seq: 9 }) } },
       stored: { show: (_: string, seq: number) => shown.push(seq) }
     } as unknown as Following.Dependencies)
     Effect.runSync(follow(self, { _tag: "shown", reign, logs: [{ room: mainRoom, seq: 9 as Seq }] }))

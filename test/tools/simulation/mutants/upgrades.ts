@@ -39,7 +39,7 @@ export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "hiding a room from the clients of other rules",
-    edits: [edit("core/replication/replica/Folding.ts", "!this.mayRun(stored.state) || ", "")],
+    edits: [edit("core/replication/replica/LogApplier.ts", "!this.mayRun(stored.state) || ", "")],
     scenario: ticking(1_000, 3_000, 3_000),
     caughtBy: /^upgrade: the new rules .* show/
   },

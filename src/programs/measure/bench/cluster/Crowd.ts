@@ -9,7 +9,7 @@ import * as InputLedger from "../../../../core/room/InputLedger.ts"
 import { protocolVersion } from "../../../../protocol/Discovery.ts"
 import { encodeBody } from "../../../../protocol/Frame.ts"
 import { inputsPerMessageMax } from "../../../../protocol/Input.ts"
-import type { ScreenMessage } from "../../../../protocol/Session.ts"
+import type { ClientMessage } from "../../../../protocol/Session.ts"
 import { readFromNode } from "../../../../protocol/ViewBits.ts"
 import { Gather } from "../../../../showcase/games/gather/Gather.ts"
 import type { Player } from "../hosted/Contender.ts"
@@ -22,7 +22,7 @@ const turning = { game: "gather", inputsPerSecond: 2 } as const
 export class Witness {
   /** Since the last `forget`: the longest gap between two ticks, and the gap at each host change. */
   longestMs = 0
-  interregnaMs: Array<number> = []
+  failoversMs: Array<number> = []
   atMs = NaN
   epoch = 0
 
@@ -32,13 +32,13 @@ export class Witness {
     const gapMs = performance.now() - this.atMs
     this.atMs = performance.now()
     if (gapMs > this.longestMs) this.longestMs = gapMs
-    if (epoch !== this.epoch) this.interregnaMs.push(gapMs)
+    if (epoch !== this.epoch) this.failoversMs.push(gapMs)
     this.epoch = epoch
   }
 
   forget(): void {
     this.longestMs = 0
-    this.interregnaMs = []
+    this.failoversMs = []
   }
 }
 
@@ -60,7 +60,7 @@ const connect = (
     const socket = new WebSocket(`ws://${page.host}/session`, {
       headers: { "hostless-key": page.hash.slice("#key=".length) }
     })
-    const post = (message: typeof ScreenMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
+    const post = (message: typeof ClientMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
     let ledger = InputLedger.make(inputsPerMessageMax)
     let epoch = 0
     const sendDue = (): void => {

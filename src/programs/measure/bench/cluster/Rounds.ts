@@ -46,9 +46,9 @@ export const round = Effect.fnUntraced(
     yield* forget
     for (const { child } of victims) child.kill(signals[mode])
     yield* Effect.sleep(windowMs)
-    const haveMoved = Effect.sync(() => theirs.every(({ interregnaMs }) => interregnaMs.length > 0) || null)
+    const haveMoved = Effect.sync(() => theirs.every(({ failoversMs }) => failoversMs.length > 0) || null)
     yield* NodeProcess.until(haveMoved, "the runner's rooms to resume")
-    const own = theirs.map(({ interregnaMs }) => interregnaMs[0]!)
+    const own = theirs.map(({ failoversMs }) => failoversMs[0]!)
     const others = witnesses.filter((one) => !theirs.includes(one)).map(({ atMs, longestMs }) =>
       Math.max(longestMs, performance.now() - atMs)
     )
@@ -57,6 +57,6 @@ export const round = Effect.fnUntraced(
     if (mode === "silent") victims[0]!.child.kill("SIGCONT")
     else yield* Effect.forEach(victims, restart)
     yield* settle
-    return { calm, own, others, back: witnesses.flatMap(({ interregnaMs }) => interregnaMs) }
+    return { calm, own, others, back: witnesses.flatMap(({ failoversMs }) => failoversMs) }
   }
 )

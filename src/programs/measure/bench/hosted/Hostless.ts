@@ -7,16 +7,16 @@ import { pingEveryMs, Pings } from "../../../../core/client/session/Pings.ts"
 import { type ViewCodec, viewCodec } from "../../../../core/client/session/ViewCodec.ts"
 import * as Views from "../../../../core/client/session/Views.ts"
 import * as Match from "../../../../core/room/Match.ts"
-import { games } from "../../../../games/index.ts"
 import { protocolVersion } from "../../../../protocol/Discovery.ts"
 import { latestEdition } from "../../../../protocol/Edition.ts"
 import { encodeBody } from "../../../../protocol/Frame.ts"
 import type { Epoch, InputNumber, SeatId } from "../../../../protocol/Ids.ts"
 import { readPiece } from "../../../../protocol/Pieces.ts"
-import type { ScreenMessage } from "../../../../protocol/Session.ts"
+import type { ClientMessage } from "../../../../protocol/Session.ts"
 import { guard } from "../../../../protocol/Validation.ts"
 import { RoomView } from "../../../../protocol/View.ts"
 import { readFromNode, type ViewBits } from "../../../../protocol/ViewBits.ts"
+import { games } from "../../../../showcase/games/BuiltIn.ts"
 import * as BenchCluster from "../BenchCluster.ts"
 import * as NodeProcess from "../NodeProcess.ts"
 import type { Contender, Load } from "./Contender.ts"
@@ -32,7 +32,7 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
   return (roomNumber, player, listener) =>
     new Promise((resolve, reject) => {
       const socket = new WebSocket(`ws://${page.host}/session`, { headers })
-      const post = (message: typeof ScreenMessage.Encoded | null): void => {
+      const post = (message: typeof ClientMessage.Encoded | null): void => {
         if (message !== null) socket.send(encodeBody(message, "msgpack"))
       }
       const pings = new Pings()

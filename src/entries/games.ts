@@ -1,0 +1,90 @@
+/**
+ * The API for defining a game (start with `game`), and the built-in games.
+ * @example
+ * ```ts
+ * import { Pong } from "hostless/games"
+ *
+ * // Rules are pure functions, so they run without a node.
+ * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
+ * ```
+ */
+export { Schema } from "effect"
+export * as Maths from "../core/data/Maths.ts"
+export {
+  announce,
+  closeRoom,
+  emit,
+  lockRoom,
+  removePlayer,
+  setDeadline,
+  setOptions,
+  type WithCommands
+} from "../core/room/Commands.ts"
+export {
+  type Answer,
+  type CommandContext,
+  type ErasedAccount,
+  type Lifetime,
+  type Lobby,
+  reasonOf
+} from "../core/room/Rules.ts"
+export type { Context, Dice, LobbyContext, Player, PlayerContext, TimerContext } from "../games/form/Context.ts"
+export type { Draft } from "../games/form/Drafts.ts"
+export type { BotContext, ContextGame, StateOf } from "../games/form/Form.ts"
+export { game } from "../games/form/Game.ts"
+export { move, moveForEveryone, timer, withoutDraft } from "../games/form/Marks.ts"
+export {
+  type AnyGame,
+  type Backend,
+  type Bot,
+  define,
+  type Defined,
+  type Definition,
+  type Game,
+  type MatchRules,
+  type Migration,
+  type Outcome,
+  type PredictionOptions,
+  type Refusal,
+  refuse,
+  type SeatInput,
+  seatsMax
+} from "../games/Game.ts"
+export { prepare } from "../games/Prepare.ts"
+export * as Random from "../games/Random.ts"
+export * as SecretRandom from "../games/SecretRandom.ts"
+export * as Spatial from "../games/Spatial.ts"
+export * as Wire from "../protocol/Wire.ts"
+export { games, tickGames } from "../showcase/games/BuiltIn.ts"
+export { gatherRules } from "../showcase/games/gather/Field.ts"
+export { Gather } from "../showcase/games/gather/Gather.ts"
+export type {
+  GatherInput,
+  GatherPhase,
+  GatherPlace,
+  GatherPlayer,
+  GatherScore,
+  GatherState,
+  GatherView
+} from "../showcase/games/gather/Schemas.ts"
+export { type PongBall, pongRules, type Side as PongSide } from "../showcase/games/pong/Board.ts"
+export { Pong } from "../showcase/games/pong/Pong.ts"
+export {
+  type PongGoal,
+  type PongInput,
+  PongOptions,
+  type PongPaddle,
+  type PongPhase,
+  type PongState,
+  type PongView
+} from "../showcase/games/pong/Schemas.ts"
+export { type RaftianPlace, raftianPlaces, raftianRules } from "../showcase/games/raftian/Board.ts"
+export { Raftian } from "../showcase/games/raftian/Raftian.ts"
+export type {
+  RaftianCity,
+  RaftianInput,
+  RaftianPhase,
+  RaftianState,
+  RaftianView
+} from "../showcase/games/raftian/Schemas.ts"
+export type { RaftianHappening, RaftianPerson } from "../showcase/games/raftian/Schemas.ts"

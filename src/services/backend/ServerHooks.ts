@@ -1,0 +1,63 @@
+/** The hooks of a server file. They use promises; `layers/host/backend/ServerFile` turns them into services. */
+import type { Refusal } from "../../core/room/Rules.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { AuthRequest, SignedIn } from "../clients/Accounts.ts"
+import type { Attempt, MatchResult } from "../host/EffectHandler.ts"
+import type { RuleFailure } from "../host/RuleErrors.ts"
+import type { Withdrawal } from "../host/UndoHandler.ts"
+import type { RoomsClient } from "./RoomsClient.ts"
+
+type Awaitable<A> = A | PromiseLike<A>
+type TypeOf<G extends AnyGame, Name extends "Effect" | "Answer" | "AccountData"> = NonNullable<G[Name]>["Type"]
+
+export interface EffectContext extends Attempt {
+  /** Aborts when the attempt times out, or the node stops. */
+  readonly signal: AbortSignal
+}
+
+export interface RoomsContext<G extends AnyGame = AnyGame> {
+  /** Reaches all rooms of the cluster. It needs no backend token. */
+  readonly rooms: RoomsClient<G>
+}
+
+/**
+ * A hook that throws, or takes too long, has failed and is tried again. One that returns `refuse(reason)` is not.
+ */
+export interface HooksWith<G extends AnyGame, Context> {
+  /** Admits a client or refuses it, before it gets a view or a seat. It has 10 s. */
+  readonly onAuth?: (
+    request: AuthRequest & Context & { readonly signal: AbortSignal }
+  ) => Awaitable<SignedIn<TypeOf<G, "AccountData">> | Refusal>
+  /** Handles what the rules `emit`, at least once. The result goes to their `onAnswer`. It has 30 s. */
+  readonly onEffect?: (
+    effect: TypeOf<G, "Effect">,
+    context: EffectContext & Context
+  ) => Awaitable<([TypeOf<G, "Answer">] extends [null] ? unknown : TypeOf<G, "Answer">) | Refusal>
+  /** Handles the result of each match, at least once. It has 30 s. */
+  readonly onMatchEnd?: (result: MatchResult, context: EffectContext & Context) => Awaitable<unknown>
+  /** Hears what `--undo-version` withdraws from a room, at least once. The room waits for it. It has 30 s. */
+  readonly onUndo?: (withdrawal: Withdrawal, context: Context & { readonly signal: AbortSignal }) => Awaitable<unknown>
+  /** Hears of a failure of the game's rules, on the node that has met it. It has 10 s, and is not tried again. */
+  readonly onError?: (failure: RuleFailure, context: Context & { readonly signal: AbortSignal }) => Awaitable<unknown>
+}
+
+/** A node always passes `rooms`. This type lets a test that calls a hook leave it out. */
+export interface ServerHooks<G extends AnyGame = AnyGame> extends HooksWith<G, Partial<RoomsContext<G>>> {}
+
+const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", "onUndo", "onError"])
+
+/**
+ * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
+ * @throws TypeError if a hook is unknown or is not a function, or if there is none.
+ */
+export const defineServer = <G extends AnyGame = AnyGame>(hooks: HooksWith<G, RoomsContext<G>>): ServerHooks<G> => {
+  const given = Object.entries(Object(hooks)).filter(([, hook]) => hook !== undefined)
+  const [wrong] = given.find(([name, hook]) => !names.has(name) || typeof hook !== "function") ?? []
+  if (given.length > 0 && wrong === undefined) return hooks as ServerHooks<G>
+  const problem = wrong === undefined
+    ? "it has no hooks"
+    : `${wrong} is not a ${names.has(wrong) ? "function" : "hook"}`
+  throw new TypeError(
+    `Invalid server file: ${problem}. The hooks are onAuth, onEffect, onMatchEnd, onUndo and onError.`
+  )
+}

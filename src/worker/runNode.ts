@@ -1,0 +1,20 @@
+/**
+ * Runs any game in a Worker that the user bundles. Only this module imports both engines. It does so statically, because
+ * some formats, such as Vite's default for Workers, cannot split code.
+ */
+import type { AnyGame } from "../games/Game.ts"
+import { check } from "../games/GameChecks.ts"
+import * as ReplicaLayers from "../layers/tab/ReplicaLayers.ts"
+import * as TabEngines from "../layers/tab/TabEngines.ts"
+import { runWith } from "./runWith.ts"
+
+/** The game may not have come from `define`, which would have validated it. */
+const checked = async (loading: AnyGame | Promise<AnyGame>): Promise<AnyGame> => {
+  const game = await loading
+  check(game)
+  return game
+}
+
+/** Call it once, at the top level of a Worker's module and before any `await`, so that it gets the first message. */
+export const runNode = (game: AnyGame | Promise<AnyGame>): void =>
+  runWith(ReplicaLayers.loaded(TabEngines.either), checked(game))

@@ -2,8 +2,8 @@
 import { Schema } from "effect"
 import { Name } from "./Ids.ts"
 
-/** Increased when releases become incompatible. Checked in announcements, link handshakes and client sessions. */
-export const protocolVersion = 2
+/** Raise it with every change to a message. It is the only check between releases: in announcements, handshakes and sessions. */
+export const protocolVersion = 3
 
 export const Port = Schema.Int.pipe(Schema.between(1, 65535))
 

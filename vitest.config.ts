@@ -51,7 +51,6 @@ const projects: Options = {
       exclude: [
         real,
         browser,
-        "test/compat/**",
         "**/*.{ci,journey,long,soak}.test.*",
         ...process.env["TEST_CONFORMANCE"] ? [] : ["**/*.conformance.test.ts"]
       ],
@@ -107,7 +106,7 @@ const modes: Readonly<Record<string, () => Options>> = {
     include: [process.env["RELEASE"] === undefined ? "test/compat/*.compat.ts" : "test/compat/freeze.ts"],
     reporters,
     // Built code is loaded by Node itself, as it is for users.
-    server: { deps: { external: [/\/dist\//, /\/examples\/.*\.js$/] } },
+    server: { deps: { external: [/\/dist\//] } },
     pool: "forks",
     // One process for each file: most of them wait for the nodes that they start.
     poolOptions: { forks: { minForks: 1, maxForks: 4 } },

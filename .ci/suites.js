@@ -8,7 +8,7 @@ export const root = resolve(import.meta.dirname, "..")
 export const testFiles = () =>
   readdirSync(join(root, "test"), { recursive: true, encoding: "utf8" })
     .map((path) => `test/${path.split(sep).join("/")}`)
-    .filter((path) => /\.test\.tsx?$/.test(path) && !path.startsWith("test/compat/releases/"))
+    .filter((path) => /\.test\.tsx?$/.test(path))
     .sort()
 
 /** The name of the group that `slow` and `rarely` put their cases in. */

@@ -93,7 +93,6 @@ const studies = {
     "bench",
     "package.json",
     "scripts",
-    "test/compat/releases/0.5.0/templates/arena",
     "test/layers/tab/evenings/World.ts"
   ],
   steps: (next) => script("studies", "build-program.js", next, "studies")

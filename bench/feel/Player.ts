@@ -5,7 +5,7 @@ import { type NetworkConditions, simulateNetwork } from "../../src/browser/clien
 import type { Endpoint } from "../../src/browser/client/Transport.ts"
 import { type Clock, repeat } from "../../src/browser/webrtc/Clock.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
-import type { Input, View } from "../../test/compat/releases/0.5.0/templates/arena/schemas.ts"
+import type { Input, View } from "./arena/schemas.ts"
 import { gameOf, type Method, motion } from "./Rules.ts"
 
 /** `tick` is the one for which the input was first predicted, and `shownAfterMs` is when a frame first moved towards it. */

@@ -1,14 +1,14 @@
 /**
- * The arena's rules with either kind of prediction, and with an event for each gem that a player picks up. They are those of
- * 0.5.0, because a game from `game()` cannot change its kind of prediction afterwards.
+ * The arena's rules with either kind of prediction, and with an event for each gem that a player picks up. They use
+ * `define`, because a game from `game()` cannot change its kind of prediction afterwards.
  */
 import { Schema } from "effect"
 import { announce, stateOf } from "../../src/core/room/Commands.ts"
 import type { AnyGame, SeatInput } from "../../src/games/Game.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
-import arena from "../../test/compat/releases/0.5.0/templates/arena/game.ts"
-import { advance } from "../../test/compat/releases/0.5.0/templates/arena/physics.ts"
-import type { Input, State, View } from "../../test/compat/releases/0.5.0/templates/arena/schemas.ts"
+import arena from "./arena/game.ts"
+import { advance } from "./arena/physics.ts"
+import type { Input, State, View } from "./arena/schemas.ts"
 
 export const methods = ["views", "rules"] as const
 export type Method = typeof methods[number]

@@ -57,7 +57,7 @@ const hasReplays = (release: string): boolean => existsSync(frozen(release, "dat
 
 describe.each(releases())("data stored by %s", (release) => {
   const data = (name: string): string => frozen(release, "data", name)
-  const json = (name: string): unknown => frozenJson(release, "data", name)
+  const json = (name: string): Record<string, unknown> => frozenJson(release, "data", name)
 
   for (const { file, title } of storesIn(release, "data")) {
     const scenario = scenarios[title]!
@@ -66,7 +66,7 @@ describe.each(releases())("data stored by %s", (release) => {
       const storage = await restore(file)
       const [opened, expected] = [await open(head, scenario, storage), json(`${title}.json`)]
       // A runner with PostgreSQL stores no id. Earlier releases derived one from its address, and now it is random.
-      if (scenario.isPostgres) assert.notEqual(opened.peerId, expected.peerId)
+      if (scenario.isPostgres) assert.notEqual(opened.peerId, expected["peerId"])
       assert.deepEqual(opened, scenario.isPostgres ? { ...expected, peerId: opened.peerId } : expected)
       if (scenario.isPostgres) await refusesNewer(storage)
     })
@@ -78,7 +78,7 @@ describe.each(releases())("data stored by %s", (release) => {
     const { code, stderr, stdout } = await run(["replay", "verify", ...args, "--json"])
     assert.equal(code, 0, stderr)
     const found = JSON.parse(stdout)
-    assert.deepEqual(found, { ...found, ...json(expected) as object })
+    assert.deepEqual(found, { ...found, ...json(expected) })
   }
 
   test("its replay verifies with the same result", () => verifies("replay.json", data("gather.hostless-replay")))

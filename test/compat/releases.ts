@@ -2,17 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { complete } from "../journeys/process/commands.ts"
-import {
-  eventually,
-  type Launcher,
-  node,
-  type RealNode,
-  type Run,
-  temporaryDirectory
-} from "../journeys/process/nodes.ts"
-import type { Analysis } from "./api.ts"
-import { install } from "./project.ts"
+import { eventually, type Launcher, node, type RealNode, type Run } from "../journeys/process/nodes.ts"
 
 /** The working copy. */
 export const head = fileURLToPath(new URL("../../", import.meta.url))
@@ -33,27 +23,6 @@ export const frozenJson = <A>(...path: ReadonlyArray<string>): A => JSON.parse(r
 
 /** The `hostless` command of the built checkout at `root`. */
 export const commandOf = (root: string): Launcher => [node, join(root, "bin", "hostless.js")]
-
-/**
- * Runs `api.ts`, and returns the declarations of the checkout at `root` and their breaking changes against each of the
- * `older` releases. The compiler would block a test worker for too long, so it gets its own process.
- */
-export const analyse = async (root: string, older: ReadonlyArray<string>) => {
-  const project = install(root, temporaryDirectory())
-  const viteNode = join(head, "node_modules", "vite-node", "vite-node.mjs")
-  const script = join(head, "test", "compat", "api.ts")
-  await complete(
-    head,
-    node,
-    "--max-semi-space-size=64",
-    viteNode,
-    script,
-    root,
-    project,
-    ...older.map((name) => frozen(name, "api.d.ts.gz"))
-  )
-  return JSON.parse(readFileSync(join(project, "result.json"), "utf8")) as Analysis
-}
 
 /** Waits for `find` to return something, and fails at once if the process exits first. */
 export const whileRunning = <A>(run: Run, what: string, find: () => Promise<A | null>): Promise<A> =>

@@ -1,11 +1,11 @@
-/** The `cards` template of 0.5.0, and today's as its next version with the documented migration. */
+/** A card game from `define`, and the `cards` template as its next version with the documented migration. */
 import { fileURLToPath } from "node:url"
 import type { ContextGame } from "../../../src/entries/games.ts"
 import { rulesIn, template } from "../../setup/templates.ts"
 
 const at = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
 
-export const oldCards = await rulesIn(at("test/compat/releases/0.5.0/templates/cards"))
+export const oldCards = await rulesIn(at("test/games/form/cardsVersion1"))
 
 export const newCards = await template(
   "cards",

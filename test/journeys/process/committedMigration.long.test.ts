@@ -1,8 +1,7 @@
 /** Three processes of a committed game restart with a new version, one after the other. */
 import { join } from "node:path"
 import { assert, test } from "vitest"
-import { previousCommand, previousVersion, whyNoPrevious } from "../../compat/previous.ts"
-import { eventually, Lan, type Launcher, type RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
+import { eventually, Lan, type RealNode, temporaryDirectory } from "./nodes.ts"
 import { versionFiles } from "./versionFiles.ts"
 
 /** The bots print every view, so the output shows what was acknowledged. */
@@ -64,34 +63,4 @@ test("the match continues from the newest state, and the old version can take it
   await Promise.all([newA, newB, newC].map((node) => node.kill()))
   const [oldB] = await Promise.all(["b", "a", "c"].map((name) => start(name, 1, "--undo-version", "2")))
   assert.lengthOf(await playsBeyond(oldB!, acknowledged), 1)
-})
-
-test(`the match continues while its nodes are upgraded from ${previousVersion}, and then updated`, async ({ skip }) => {
-  if (whyNoPrevious() !== null) skip(whyNoPrevious()!)
-  const [directory, lan, previous] = [temporaryDirectory(), new Lan(), await previousCommand()]
-  const oldPathOf = versionFiles(temporaryDirectory(), source, join(previous[1]!, "..", ".."))
-  const pathOf = versionFiles(directory, source)
-  const start = (name: string, version: number, launcher?: Launcher) =>
-    lan.start({
-      name,
-      command: ["play", (launcher ? oldPathOf : pathOf)(version), "--headless", "--bots", "1"],
-      args: ["--data-dir", join(directory, name)],
-      ...(launcher && { launcher })
-    })
-  const nodes = [
-    await start("a", 1, previous),
-    ...await Promise.all(["b", "c"].map((name) => start(name, 1, previous)))
-  ]
-  await untilAll("three voters", nodes, ({ election }) => election.voters.length === 3)
-  for (const [at, old] of nodes.entries()) {
-    await old.kill()
-    nodes[at] = await start(old.name, 1)
-    const [count] = await playsBeyond(nodes[at], lastView(old)[0]!)
-    for (const node of nodes) await playsBeyond(node, count! + 10)
-  }
-
-  await Promise.all(nodes.map((node) => node.kill()))
-  const acknowledged = Math.max(...nodes.map((node) => lastView(node)[0]!))
-  const [updated] = await Promise.all([start("a", 2), start("b", 2)])
-  assert.isAtLeast((await playsBeyond(updated, acknowledged))[1]!, acknowledged)
 })

@@ -1,5 +1,4 @@
 import { assert, describe, test } from "vitest"
-import { previousCommand, previousVersion, whyNoPrevious } from "../../compat/previous.ts"
 import { poison, threeServers } from "./durableServers.ts"
 import { eventually, sleep } from "./nodes.ts"
 
@@ -50,25 +49,6 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
     await start("ABC").then(allVote)
     assert.equal(await open("den").catch(({ reason }) => reason), "migration")
     await enter().then((move) => move())
-  })
-
-  test(`a cluster of ${previousVersion} is upgraded one server at a time during play`, async ({ skip }) => {
-    const reason = whyNoPrevious()
-    if (reason !== null) skip(reason)
-    const { allVote, enter, nodes, start, stop } = threeServers(kind)
-    await start("ABC", await previousCommand()).then(allVote)
-    const [move, done] = [await enter(), new AbortController()]
-    const upgrade = async () => {
-      for (const name of "ABC") await stop(name).then(() => start(name)).then(allVote).then(() => sleep(1_000))
-    }
-    const play = async () => {
-      while (!done.signal.aborted) await move().then(() => sleep(100))
-    }
-    await Promise.all([play(), upgrade().finally(() => done.abort())])
-    for (const { stderr } of Object.values(nodes)) assert.notMatch(stderr, /diverged|disconnecting a peer|Two clusters/)
-    await stop("ABC")
-    await start("AB")
-    await move()
   })
 })
 

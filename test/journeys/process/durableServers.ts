@@ -1,5 +1,5 @@
 /** Three real servers with the command line of docs/servers.md. They find each other only through `--peer`. */
-import { readFileSync, symlinkSync, unlinkSync, writeFileSync } from "node:fs"
+import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, onTestFinished } from "vitest"
@@ -8,7 +8,7 @@ import { connect } from "../../../src/browser/client/index.ts"
 import { projectWith } from "./gameFile.ts"
 import { keptSeats } from "./journey.ts"
 import { relaxed } from "./machine.ts"
-import { agreed, Lan, type Launcher, RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { agreed, Lan, RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
 /** The migration of a room with this move never returns. */
 export const poison = -13
@@ -50,31 +50,22 @@ export const threeServers = (kind: keyof typeof flags) => {
       "game.mjs"
     )
   let file = release(1)
-  /** A program refuses a project that has another release installed. */
-  const fileFor = (launcher?: Launcher): string => {
-    if (launcher === undefined) return file
-    const project = projectWith({ "game.mjs": readFileSync(file, "utf8") })
-    const installed = join(project, "node_modules", "hostless")
-    unlinkSync(installed)
-    symlinkSync(join(launcher[1]!, "../.."), installed)
-    return join(project, "game.mjs")
-  }
   const lan = new Lan()
   const machines = new Map([..."ABC"].map((name) => [name, { ip: lan.nextAddress(), disk: temporaryDirectory() }]))
   const nodes: Record<string, RealNode> = {}
   const running = () => Object.values(nodes).filter((node) => node.running)
 
-  const launch = async (name: string, launcher?: Launcher) => {
+  const launch = async (name: string) => {
     const { disk, ip } = machines.get(name)!
     const args = [
       ...`serve --name ${name} --ip ${ip} --http-port 0 --cluster ${lan.cluster}`.split(" "),
       ...`--discovery-port ${new Lan().discoveryPort} --control-port 50010`.split(" "),
-      ...Object.entries({ "--game": fileFor(launcher), "--server": join(file, "../server.mjs"), "--data-dir": disk })
+      ...Object.entries({ "--game": file, "--server": join(file, "../server.mjs"), "--data-dir": disk })
         .flat(),
       ...[...machines.values()].flatMap((peer) => ["--peer", peer.ip]),
       ...flags[kind]
     ]
-    nodes[name] = await new RealNode(name, ip, args, { ...relaxed(), ...keptSeats }, launcher).up()
+    nodes[name] = await new RealNode(name, ip, args, { ...relaxed(), ...keptSeats }).up()
   }
 
   const home = new Map<string, string>()
@@ -94,7 +85,7 @@ export const threeServers = (kind: keyof typeof flags) => {
     install: (version: number) => void (file = release(version)),
     keysOf: (move: number) =>
       new Set(readFileSync(sink, "utf8").split("\n").filter((line) => line.startsWith(`${move} `))).size,
-    start: (names: string, launcher?: Launcher) => Promise.all([...names].map((name) => launch(name, launcher))),
+    start: (names: string) => Promise.all([...names].map((name) => launch(name))),
     stop: async (names: string) => {
       for (const name of names) {
         nodes[name]!.signal("SIGTERM")

@@ -1,22 +1,12 @@
 /** Sleeping rooms with a real server, a real disk and the public client. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, test } from "vitest"
 import { WebSocket } from "ws"
-import { sleepers } from "../../../../bench/archive/Sleepers.ts"
-import { connect, listOwnRooms } from "../../../../src/browser/client/index.ts"
-import { previousCommand, whyNoPrevious } from "../../../compat/previous.ts"
+import { connect } from "../../../../src/browser/client/index.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
-import {
-  eventually,
-  Lan,
-  type Launcher,
-  now,
-  RealNode,
-  sleep,
-  temporaryDirectory
-} from "../../../journeys/process/nodes.ts"
+import { eventually, Lan, now, RealNode, sleep, temporaryDirectory } from "../../../journeys/process/nodes.ts"
 import { statusOf } from "../backend/project.ts"
 
 const game = (version: number) =>
@@ -43,57 +33,16 @@ export default defineServer({
   onEffect: (_, { key, room }) => appendFileSync(process.env.TURNS, room + " " + key + "\\n")
 })`
 
-const busyMachine = {
-  GAME_WARM_UP: "0",
-  HOSTLESS_SUSPECT_AFTER_MS: "1500",
-  HOSTLESS_STALL_MS: "1500",
-  HOSTLESS_STALLED_AFTER_MS: "6000"
-}
-
-/** A project that has another release installed. */
-const projectFor = (launcher: Launcher): string => {
-  const [project, root] = [temporaryDirectory(), join(launcher.at(-1)!, "../..")]
-  mkdirSync(join(project, "node_modules"))
-  symlinkSync(root, join(project, "node_modules/hostless"))
-  symlinkSync(join(root, "node_modules/effect"), join(project, "node_modules/effect"))
-  writeFileSync(join(project, "1.mjs"), game(1))
-  writeFileSync(join(project, "server.mjs"), server)
-  return project
-}
-
 const deploy = () => {
   const project = projectWith({ "1.mjs": game(1), "2.mjs": game(2), "server.mjs": server })
   const [lan, data] = [new Lan(), temporaryDirectory()]
   const address = lan.nextAddress()
   const turns = join(data, "turns")
-  const placeOf = (name: string) => join(data, name, "sleeping", "post")
-  const files = (node = "server", ending = ".room") =>
-    readdirSync(placeOf(node)).filter((name) => name.endsWith(ending))
+  const files = () => readdirSync(join(data, "server", "sleeping", "post")).filter((name) => name.endsWith(".room"))
   const gameOf = async (version: number) => (await import(pathToFileURL(join(project, `${version}.mjs`)).href)).default
   return {
     files,
     gameOf,
-    placeOf,
-    /** Another server of version 1, with the data directory `name`. */
-    add: (name: string, launcher?: Launcher) => {
-      const [ip, home] = [lan.nextAddress(), launcher === undefined ? project : projectFor(launcher)]
-      const options = {
-        "--game": join(home, "1.mjs"),
-        "--server": join(home, "server.mjs"),
-        "--ip": ip,
-        "--http-port": "0",
-        "--discovery-port": `${lan.discoveryPort}`,
-        "--cluster": lan.cluster,
-        "--data-dir": join(data, name)
-      }
-      return new RealNode(
-        name,
-        ip,
-        ["serve", ...Object.entries(options).flat()],
-        { TURNS: turns, ...busyMachine },
-        launcher
-      ).up()
-    },
     start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "", ...flags: Array<string>) =>
       new RealNode("server", address, [
         "serve",
@@ -183,33 +132,3 @@ test("a server warns of matches that it cannot keep, and sets another cluster's 
   await start(1)
   assert.lengthOf(files(), 1)
 })
-
-test.skipIf(whyNoPrevious() !== null)(
-  "rooms are copied to and from the previous release",
-  async () => {
-    const { add, files, gameOf, join: enter, placeOf } = deploy()
-    const [old, all] = [await previousCommand(), [...sleepers(await gameOf(1), 80, Date.now())]]
-    ;["a", "b", "c"].forEach((node, at) => {
-      mkdirSync(placeOf(node), { recursive: true })
-      for (const { bytes, name } of all.splice(0, at === 0 ? 70 : 5)) writeFileSync(join(placeOf(node), name), bytes)
-    })
-    const patiently = { timeoutMs: 150_000 }
-    const hosting = async (node: RealNode) => {
-      ;(await enter(node, 1, "bo", "main")).close()
-      return node
-    }
-    const copied = (nodes: ReadonlyArray<string>, count: number) =>
-      eventually("the copies", async () => nodes.every((node) => files(node).length === count) || null, patiently)
-
-    const first = [await hosting(await add("a")), await add("b", old)]
-    await copied(["a", "b"], 75)
-    assert.isNotEmpty(files("a", ".index"))
-    for (const node of first) await node.kill()
-    const second = [await hosting(await add("a", old)), await add("c")]
-    await copied(["a", "c"], 80)
-    await hosting(second[1]!)
-    for (const node of second) await node.kill()
-    const options = { game: await gameOf(1), url: (await add("a")).page, WebSocket: WebSocket as never }
-    assert.lengthOf(await listOwnRooms({ ...options, ...patiently, token: "black-7" }), 10)
-  }
-)

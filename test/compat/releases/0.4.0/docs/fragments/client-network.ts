@@ -1,8 +1,0 @@
-import type { Room } from "hostless/client"
-
-declare const room: Room
-
-import { showNetworkSliders, simulateNetwork } from "hostless/client"
-
-simulateNetwork(room, { delay: 100, jitter: 20, loss: 2 })
-showNetworkSliders(room)

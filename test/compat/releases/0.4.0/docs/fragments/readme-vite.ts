@@ -1,3 +1,0 @@
-import { hostless } from "hostless/vite"
-
-export default { plugins: [hostless({ game: "./game.ts" })] }

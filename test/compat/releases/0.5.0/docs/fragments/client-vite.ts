@@ -1,4 +1,0 @@
-import { hostless } from "hostless/vite"
-import { defineConfig } from "vite"
-
-export default defineConfig({ plugins: [hostless({ game: "./src/game.js" })] })

@@ -1,5 +1,0 @@
-/** In an app, `vite/client` declares this. */
-declare module "*?raw" {
-  const text: string
-  export default text
-}

@@ -1,5 +1,0 @@
-import { defineServer } from "hostless/server"
-
-export default defineServer({
-  onError: ({ room, rule, event, error, result }) => console.error(room, rule, result, event, error)
-})

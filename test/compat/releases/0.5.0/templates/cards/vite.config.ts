@@ -1,8 +1,0 @@
-import { hostless } from "hostless/vite"
-import { defineConfig } from "vite"
-
-export default defineConfig({
-  plugins: [hostless({ game: "./game.ts" })],
-  // React and the client together are just over Vite's default limit.
-  build: { chunkSizeWarningLimit: 700 }
-})

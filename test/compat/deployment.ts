@@ -1,22 +1,26 @@
-/** Runs `programs/letters` on servers or runners, with the command and the client of any checkout. */
+/** Runs `programs/letters` or `programs/dice` on servers or runners, with the command and the client of any checkout. */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { onTestFinished } from "vitest"
+import { assert, onTestFinished } from "vitest"
 import { WebSocket } from "ws"
 import type * as Client from "../../src/browser/client/index.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import type * as Server from "../../src/server/index.ts"
 import { relaxed } from "../journeys/process/machine.ts"
-import { eventually, Lan, RealNode } from "../journeys/process/nodes.ts"
+import { eventually, Lan, RealNode, Run } from "../journeys/process/nodes.ts"
 import { linkPort, programsFor } from "./golden.ts"
 import { commandOf, up } from "./releases.ts"
 
+export type DiceKind = "tick" | "committed" | "predicted"
+
 export interface Shape {
-  /** The servers, or the one runner. Each has the data directory of its name. */
+  /** Selects `programs/dice`, and its kind. */
+  readonly dice?: DiceKind
+  /** The servers or runners. Each has the data directory of its name. */
   readonly names: ReadonlyArray<string>
   readonly ordering?: "committed"
   readonly args?: ReadonlyArray<string>
-  /** Set for a runner, whose id is derived from its address. */
+  /** Set for runners, whose ids are derived from their addresses. This is the first, and the others follow it. */
   readonly runnerAt?: string
   readonly isPostgres?: boolean
 }
@@ -30,12 +34,12 @@ export interface Delivery {
 
 export type Choice = Pick<
   Parameters<typeof Client.connect>[0],
-  "code" | "create" | "options" | "quickMatch" | "room" | "unlisted"
+  "code" | "create" | "options" | "playerOptions" | "quickMatch" | "room" | "unlisted"
 >
 
 /** The processes believe these dates, so that no lifetime or deadline depends on the day on which the test runs. */
 const dates = { record: "2025-01-01", open: "2025-01-03", wrong: "2025-06-01" }
-const offsetOf = (date: string): string => `${Date.parse(date) - Date.now()}`
+export const offsetOf = (phase: keyof typeof dates): string => `${Date.parse(dates[phase]) - Date.now()}`
 const key = "0123456789abcdef0123456789abcdef"
 const operatorToken = "fedcba9876543210fedcba9876543210"
 const backendToken = "00112233445566778899aabbccddeeff"
@@ -57,12 +61,14 @@ const statusOf = ({ url }: RealNode): Promise<Status> =>
 
 /** `storage` is a directory or the URL of a database. The backend is down while data is being recorded. */
 export const deploy = async (root: string, shape: Shape, storage: string, phase: "record" | "open") => {
-  const { args = [], isPostgres, names, ordering = "tick", runnerAt } = shape
+  const { args = [], dice: kind, isPostgres, names, ordering = "tick", runnerAt } = shape
   const [lan, project] = [new Lan(), join(programsFor(root), "letters")]
   const { connect, listOwnRooms }: typeof Client = await import(join(root, "dist", "client", "index.js"))
   const { connectRooms }: typeof Server = await import(join(root, "dist", "server", "index.js"))
   const { letters } = await import(join(project, "rules.js"))
-  const files = ["--game", join(project, "rules.js"), "--server", join(project, "server.js")]
+  const { dice } = kind === undefined ? { dice: null } : await import(join(project, "..", "dice", "rules.js"))
+  const rules = kind === undefined ? join(project, "rules.js") : join(project, "..", "dice", "game.js")
+  const files = ["--game", rules, "--server", join(project, "server.js")]
   const env = {
     ...relaxed(),
     // A committed game has no lifetime, so its seats would expire on a slow machine.
@@ -71,9 +77,10 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     GAME_OPERATOR_TOKEN: operatorToken,
     GAME_BACKEND_TOKEN: backendToken,
     GOLDEN_BUG: phase === "record" ? "answer" : "",
+    GOLDEN_KIND: kind ?? "",
     GOLDEN_ORDERING: ordering,
     GOLDEN_OUTAGE: `${phase === "record"}`,
-    GOLDEN_CLOCK_OFFSET_MS: offsetOf(dates[phase]),
+    GOLDEN_CLOCK_OFFSET_MS: offsetOf(phase),
     // A failure is stored with its stack, whose paths would describe the machine that has recorded it.
     NODE_OPTIONS: `--require ${JSON.stringify(join(project, "clock.cjs"))}${
       phase === "record" ? " --stack-trace-limit=0" : ""
@@ -90,10 +97,37 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     return up(nodes.get(name)!)
   }
 
+  const addressOf = (runner: string): string =>
+    runnerAt!.replace(/\d+$/, (last) => `${Number(last) + names.indexOf(runner)}`)
+  const placeOf = (runner: string): string => `${addressOf(runner)}:${linkPort}`
+
+  const launchNode = (name: string, version: number, more: ReadonlyArray<string>) => {
+    const own = [...isPostgres ? ["--storage", storage] : ["--data-dir", join(storage, name)], ...args, ...more]
+    if (runnerAt === undefined) {
+      return launch(name, version, lan.nextAddress(), "serve", "--discovery-port", `${lan.discoveryPort}`, ...own)
+    }
+    const voters = names.length > 1 ? ["--storage", `raft:${names.map(placeOf)}`] : []
+    return launch(
+      name,
+      version,
+      addressOf(name),
+      "runner",
+      "--link-port",
+      linkPort,
+      "--journal-sync",
+      "ack",
+      ...voters,
+      ...own
+    )
+  }
+
+  const launchGateway = (version: number) =>
+    launch("gateway", version, lan.nextAddress(), "gateway", ...names.flatMap((name) => ["--peer", placeOf(name)]))
+
   /** Clients use the gateway, or else the last server. */
   const access = (token: string) => {
     const name = runnerAt === undefined ? names.at(-1)! : "gateway"
-    const game = letters(versions.get(name), ordering)
+    const game = kind === undefined ? letters(versions.get(name), ordering) : dice(versions.get(name), kind)
     return { game, url: nodes.get(name)!.url, key, token, timeoutMs, WebSocket: WebSocket as never }
   }
 
@@ -101,23 +135,23 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     shape,
     /** The processes that start from now on have a clock that is months ahead, and a backend that is up. */
     setWrongClock: (): void => {
-      env.GOLDEN_CLOCK_OFFSET_MS = offsetOf(dates.wrong)
+      env.GOLDEN_CLOCK_OFFSET_MS = offsetOf("wrong")
       env.GOLDEN_OUTAGE = "false"
     },
     /** The processes that start from now on have this bug in their rules. */
     setBug: (bug: "answer" | "state"): void => void (env.GOLDEN_BUG = bug),
     backend: () => connectRooms({ url: access("").url, token: backendToken, retryForMs: timeoutMs }),
-    /** Starts these servers, or the runner and a gateway, with a version of the game. */
+    /** Runs a command that calls the backend API. */
+    command: async (...words: ReadonlyArray<string>): Promise<void> => {
+      const run = new Run([...words, "--url", access("").url], { GAME_BACKEND_TOKEN: backendToken }, commandOf(root))
+      assert.equal((await run.ended).code, 0, await run.said())
+    },
+    /** Starts these servers or runners with a version of the game. Runners get a gateway, unless one is running. */
     start: (version: number, which = names, ...more: ReadonlyArray<string>) =>
-      Promise.all(which.flatMap((name) => {
-        const own = [...isPostgres ? ["--storage", storage] : ["--data-dir", join(storage, name)], ...args, ...more]
-        return runnerAt === undefined
-          ? [launch(name, version, lan.nextAddress(), "serve", "--discovery-port", `${lan.discoveryPort}`, ...own)]
-          : [
-            launch(name, version, runnerAt, "runner", "--link-port", linkPort, "--journal-sync", "ack", ...own),
-            launch("gateway", version, lan.nextAddress(), "gateway", "--peer", `${runnerAt}:${linkPort}`)
-          ]
-      })),
+      Promise.all([
+        ...which.map((name) => launchNode(name, version, more)),
+        ...runnerAt === undefined || nodes.get("gateway")?.running ? [] : [launchGateway(version)]
+      ]),
     stop: (signal: "SIGKILL" | "SIGTERM", which: ReadonlyArray<string> = [...nodes.keys()]) =>
       Promise.all(which.map((name) => {
         nodes.get(name)!.signal(signal)

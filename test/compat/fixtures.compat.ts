@@ -8,9 +8,8 @@ const withExpectation = (...paths: ReadonlyArray<string>): ReadonlyArray<string>
 
 /** The files that each release introduced. Every later release must have them too. */
 const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
-  "0.1.0": ["commit.txt", "api.d.ts.gz", "surface.txt", ...withExpectation("data/committed-log.zip")],
+  "0.1.0": ["commit.txt", "fields.txt", ...withExpectation("data/committed-log.zip")],
   "0.2.0": [
-    "docs/examples/own-game.ts",
     "data/cluster.hostless-trace.gz",
     "data/gather.hostless-replay",
     "data/replay.json",
@@ -25,10 +24,6 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
   "0.3.0": [
     "tabs/committed.json",
     "tabs/tick.json",
-    ...["arena", "cards", "committed", "match", "tick"].flatMap((template) =>
-      ["game.js", "game.test.js"].map((file) => `templates/${template}/${file}`)
-    ),
-    ...["committed", "match", "tick"].map((template) => `templates/${template}/version-1.hostless-replay`),
     ...withExpectation(
       "data/actions.hostless-replay",
       "groups/private-roster.zip",
@@ -39,9 +34,6 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
   "0.4.0": [
     "tabs/pair.json",
     "tabs/parties.json.gz",
-    ...["duel", "party"].flatMap((template) =>
-      ["game.ts", "game.test.ts"].map((file) => `templates/${template}/${file}`)
-    ),
     ...withExpectation(
       "data/migrated.hostless-replay",
       "stories/committed-crashed.zip",
@@ -61,8 +53,6 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
   "0.5.0": [
     "data/asleep.room.json",
     "data/jammed.hostless-recording",
-    "templates/blank/game.ts",
-    "templates/swarm/game.ts",
     ...withExpectation(
       "stories/runner-deleting.zip",
       "stories/runner-expired.zip",
@@ -70,16 +60,42 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
       "stories/server-expired.zip",
       "stories/server-indexed.zip"
     )
+  ],
+  "0.6.0": [
+    ...["committed", "predicted", "tick"].map((kind) => `dice/tab-${kind}.json`),
+    ...[
+      "exported.room",
+      "jammed.hostless-recording",
+      "migrated.hostless-replay",
+      "predicted.hostless-replay",
+      "rooms.backup"
+    ]
+      .flatMap((file) => [`dice/${file}`, `dice/${file}.json`]),
+    ...withExpectation(
+      "dice/committed-runner.zip",
+      "dice/committed-servers.zip",
+      "dice/postgres.sql",
+      "dice/predicted-runner.zip",
+      "dice/predicted-server.zip",
+      "dice/quorum.zip",
+      "dice/server.zip",
+      "dice/voters.zip"
+    )
   ]
 }
+
+/** Projects of these releases recorded a replay in their tests. */
+const projectReplays = (release: string): ReadonlyArray<string> =>
+  ["0.3.0", "0.4.0", "0.5.0"].includes(release)
+    ? ["committed", "match", "tick"].flatMap((
+      name
+    ) => [`replays/${name}/game.js`, `replays/${name}/version-1.hostless-replay`])
+    : []
 
 const versions = [...new Set([...Object.keys(introduced), ...releases()])]
 
 test.each(versions)("no frozen file of %s is missing", (release) => {
-  // Some templates have changed from JavaScript to TypeScript.
-  const present = new Set(
-    filesIn(frozen(release)).flatMap((path) => [path, path.replace(/^(templates\/.*)\.ts$/, "$1.js")])
-  )
+  const present = new Set(filesIn(frozen(release)))
   const required = versions.slice(0, versions.indexOf(release) + 1).flatMap((version) => introduced[version] ?? [])
-  expect(required.filter((path) => !present.has(path))).toEqual([])
+  expect([...required, ...projectReplays(release)].filter((path) => !present.has(path))).toEqual([])
 })

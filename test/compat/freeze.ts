@@ -2,7 +2,7 @@
 import { unzipSync } from "fflate"
 import { strict as assert } from "node:assert"
 import { execFileSync } from "node:child_process"
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { homedir, hostname, tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { gunzipSync, gzipSync } from "node:zlib"
@@ -11,13 +11,16 @@ import { complete, succeed } from "../journeys/process/commands.ts"
 import { agreed, Lan, sleep, temporaryDirectory, untilAll } from "../journeys/process/nodes.ts"
 import { postgres } from "../journeys/process/postgres.ts"
 import { bothVersions, deploy } from "./deployment.ts"
+import { diceStories, type FrozenDice, recordDice, reopen } from "./dice.ts"
+import { diceFiles } from "./diceFiles.ts"
+import { diceApp, diceKinds } from "./diceTabs.ts"
+import { storedFieldsOf } from "./fields.ts"
 import { archive, open, programsFor, restore, scenarios, start } from "./golden.ts"
 import { groups } from "./groups.ts"
-import { filesIn, install } from "./project.ts"
+import { filesIn } from "./project.ts"
 import { expectKept } from "./promised.ts"
-import { analyse, commandOf, frozen } from "./releases.ts"
+import { commandOf, frozen, frozenJson } from "./releases.ts"
 import { record, stories } from "./stories.ts"
-import { surfaceOf } from "./surface.ts"
 import { checkpointMs, orderings, tabApp } from "./tabs.ts"
 
 const root = resolve(process.env["RELEASE"]!)
@@ -46,29 +49,7 @@ const assertAnonymous = (what: string, contents: Uint8Array): void => {
 
 test("commit", () => writeFileSync(frozen(name, "commit.txt"), succeed(root, "git", ["rev-parse", "HEAD"])))
 
-test("declarations", async () => {
-  writeFileSync(frozen(name, "api.d.ts.gz"), gzipSync((await analyse(root, [])).declarations, { level: 9 }))
-})
-
-test("surface", async () => writeFileSync(frozen(name, "surface.txt"), await surfaceOf(root)))
-
-test("examples", () => {
-  for (const part of ["examples", "fragments"]) {
-    const source = join(root, "docs", part)
-    if (existsSync(source)) cpSync(source, frozen(name, "docs", part), { recursive: true })
-  }
-})
-
-const templates = readdirSync(join(root, "program", "templates")).filter((folder) => folder !== "all")
-
-test.each(templates)("template: %s", async (template) => {
-  const project = join(install(root, temporaryDirectory()), `my-${template}`)
-  hostless("new", project, "--template", template)
-  rmSync(join(project, "vendor"), { recursive: true })
-  // A template's first test run records the replay that later runs verify.
-  if (existsSync(join(project, "replay.test.js"))) await complete(project, executable, "replay.test.js")
-  cpSync(project, frozen(name, "templates", template), { recursive: true })
-})
+test("fields", async () => writeFileSync(frozen(name, "fields.txt"), `${(await storedFieldsOf(root)).join("\n")}\n`))
 
 test("data: trace", async () => {
   const lan = new Lan()
@@ -171,9 +152,54 @@ test("tab: pair", async () => {
   writeFileSync(frozen(name, "tabs", "pair.json"), json(saved))
 })
 
+/** An expectation is of use only if the release itself meets it every time. */
+const repeatably = async <A>(observe: () => Promise<A>): Promise<A> => {
+  const first = await observe()
+  assert.deepEqual(await observe(), first)
+  return first
+}
+
+for (const [title, story] of Object.entries(diceStories)) {
+  test(`dice: story ${title}`, async () => {
+    const storage = await emptyStorage(story)
+    const recorded = await recordDice(await deploy(root, story, storage, "record"), story)
+    const file = archive(storage, frozen(name, "dice", title))
+    const playedOn: Record<string, unknown> = {}
+    for (const [how, opening] of Object.entries(story.openings)) {
+      const rooms = await repeatably(async () =>
+        reopen(await deploy(root, story, await restore(file), "open"), opening, recorded)
+      )
+      playedOn[how] = rooms
+      if (opening.undoes !== undefined) continue
+      for (const [id, { seats, view }] of Object.entries(recorded.rooms)) {
+        const { found } = rooms[id]!
+        assert.deepEqual([found.seats, found.view?.lines.slice(0, view?.lines.length)], [seats, view?.lines])
+      }
+    }
+    writeFileSync(frozen(name, "dice", `${title}.json`), json({ recorded, playedOn } satisfies FrozenDice))
+  })
+}
+
+for (const [title, { read, story, write }] of Object.entries(diceFiles)) {
+  test(`dice: file ${title}`, async () => {
+    const file = frozen(name, "dice", title)
+    rmSync(file, { force: true })
+    await write(root, frozen(name, "dice", `${story}.zip`), file)
+    const { recorded } = frozenJson<FrozenDice>(name, "dice", `${story}.json`)
+    writeFileSync(`${file}.json`, json(await repeatably(() => read(root, file, recorded))))
+  })
+}
+
+test.each(diceKinds)("dice: tab %s", async (kind) => {
+  const app = await diceApp(root, kind)
+  const saved = await app.record()
+  const playedOn = await repeatably(() => app.playOn(saved))
+  mkdirSync(frozen(name, "dice"), { recursive: true })
+  writeFileSync(frozen(name, "dice", `tab-${kind}.json`), json({ ...saved, playedOn }))
+})
+
 test("nothing describes this machine", () => {
-  // The docs are copies of the release's source, and may mention /tmp.
-  for (const path of filesIn(frozen(name)).filter((one) => !one.startsWith("docs/"))) {
+  for (const path of filesIn(frozen(name))) {
     const bytes = readFileSync(frozen(name, path))
     const parts = path.endsWith(".zip") ? unzipSync(bytes) : { "": path.endsWith(".gz") ? gunzipSync(bytes) : bytes }
     for (const [part, contents] of Object.entries(parts)) assertAnonymous(`${path} ${part}`, contents)

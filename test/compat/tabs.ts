@@ -48,11 +48,11 @@ const score = (page: Page, points: number): Promise<void> =>
     while (!(room.view.scores[room.seat!] >= more)) await new Promise((done) => setTimeout(done, 20))
   }, points)
 
-/** Serves the app, built with the checkout at `root`, to a new browser. */
-export const tabApp = async (root: string) => {
+/** Serves an app in `programs/`, built with the checkout at `root`, to a new browser. `blank` is an empty page of its site. */
+export const serveApp = async (root: string, app: "dice" | "tab") => {
   const project = programsFor(root)
   const outdir = join(project, "site")
-  const entryPoints = ["page.js", "worker.js"].map((name) => join(project, "tab", name))
+  const entryPoints = ["page.js", "worker.js"].map((name) => join(project, app, name))
   await build({ entryPoints, outdir, bundle: true, format: "esm", logLevel: "error" })
   writeFileSync(join(outdir, "index.html"), `<script type="module" src="page.js"></script>`)
   writeFileSync(join(outdir, "blank.html"), "")
@@ -66,6 +66,11 @@ export const tabApp = async (root: string) => {
         await new Promise((done) => indexedDB.deleteDatabase(name!).addEventListener("success", done))
       }
     })
+  return { blank, clear, openTab, site }
+}
+
+export const tabApp = async (root: string) => {
+  const { blank, clear, openTab, site } = await serveApp(root, "tab")
 
   const begin = async (ordering: Ordering) => {
     await clear()

@@ -7,7 +7,7 @@ import { slow } from "../../../setup/slow.ts"
 import { type Classroom, inClassroom } from "./Classroom.ts"
 import { decode, restore, type StoredParties } from "./StoredParty.ts"
 
-const releases = ["0.4.0", "0.5.0"]
+const releases = ["0.4.0", "0.5.0", "0.6.0"]
 const fileOf = (release: string): string =>
   join(import.meta.dirname, "../../../compat/releases", release, "tabs/parties.json.gz")
 /** The parties were recorded with seed 1. With that seed, a new page can draw the random id of a recorded one. */

@@ -1,0 +1,4 @@
+import { runNode } from "hostless/worker"
+import { applyVariant } from "./variant.js"
+
+runNode(applyVariant(self.name))

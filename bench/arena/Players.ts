@@ -1,13 +1,13 @@
 /** A client that connects as a page does, and is played by the game's bot. */
 import { Effect } from "effect"
 import { WebSocket } from "ws"
+import { PieceReader } from "../../src/core/client/session/PieceReader.ts"
 import * as Session from "../../src/core/client/session/State.ts"
 import { step } from "../../src/core/client/session/Step.ts"
 import type { ViewCodec } from "../../src/core/client/session/ViewCodec.ts"
 import type { ReceivedView } from "../../src/core/client/session/Views.ts"
 import { source } from "../../src/core/data/Random.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
-import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { guard } from "../../src/protocol/Validation.ts"
@@ -29,7 +29,9 @@ export const start = (page: string, game: AnyGame, codec: ViewCodec, index: numb
     const socket = new WebSocket(`ws://${host}/session`, { headers: { "hostless-key": hash.slice(5) } })
     const send = (message: object): void => socket.send(encodeBody(message, "msgpack"))
     const chance = source(index + 1)
-    let session = Session.initial({ version: protocolVersion, isView, foresees: true })
+    const token = `${index}`.padStart(32, "a") as SeatToken
+    const pieces = new PieceReader()
+    let session = Session.initial({ sender: token, isView, foresees: true })
     let memory: unknown = game.bot!.start
     let number = 0
     const play = ({ epoch, view }: ReceivedView): void => {
@@ -49,12 +51,12 @@ export const start = (page: string, game: AnyGame, codec: ViewCodec, index: numb
         if (output._tag === "viewed") play(output.shown)
       }
     }
-    const token = `${index}`.padStart(32, "a") as SeatToken
     put({ _tag: "reads", codec })
     put({ _tag: "enter", room: mainRoom, player: { token, profile: { name: `Bot ${index}`, color: "#d84a63" } } })
     return socket.on("error", () => {}).on("message", (data: Buffer) => {
       traffic.bytes += data.length
-      put({ _tag: "received", message: readFromNode(new Uint8Array(data))! })
+      const body = pieces.take(new Uint8Array(data), 0, send)
+      if (body !== null) put({ _tag: "received", message: readFromNode(body)! })
     })
   }
   return Effect.acquireRelease(Effect.sync(open), (socket) => Effect.sync(() => socket.terminate()))

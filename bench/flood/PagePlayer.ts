@@ -3,9 +3,9 @@
  */
 import { Effect, type Scope } from "effect"
 import { WebSocket } from "ws"
+import { PieceReader } from "../../src/core/client/session/PieceReader.ts"
 import * as Session from "../../src/core/client/session/State.ts"
 import { step } from "../../src/core/client/session/Step.ts"
-import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { bodyReader } from "../../src/protocol/Reading.ts"
@@ -30,7 +30,9 @@ export const start = Effect.fnUntraced(function*(page: string): Effect.fn.Return
     ),
     (socket) => Effect.sync(() => socket.terminate())
   )
-  let session = Session.initial({ version: protocolVersion, isView })
+  const token = "0b".repeat(16) as SeatToken
+  const pieces = new PieceReader()
+  let session = Session.initial({ sender: token, isView })
   let said = { number: 0, atMs: performance.now() }
   let waits: Array<number> = []
   const put = (input: Session.Input): void => {
@@ -52,12 +54,13 @@ export const start = Effect.fnUntraced(function*(page: string): Effect.fn.Return
     const input = { dx: said.number % 2 === 0 ? 1 : -1, dy: 0 }
     socket.send(encodeBody({ _tag: "inputs", epoch, inputs: [[said.number, input]] }, "msgpack"))
   }
-  const player = { token: "0b".repeat(16) as SeatToken, profile: { name: "Bea", color: "#d84a63" } }
+  const player = { token, profile: { name: "Bea", color: "#d84a63" } }
   socket.on("error", () => {}).on("open", () => {
     put({ _tag: "connected" })
     put({ _tag: "enter", room: mainRoom, player })
   }).on("message", (data: Buffer) => {
-    const message = read(new Uint8Array(data))
+    const body = pieces.take(new Uint8Array(data), 0, (report) => socket.send(encodeBody(report, "msgpack")))
+    const message = body && read(body)
     if (message !== null) put({ _tag: "received", message })
   })
   return {

@@ -2,11 +2,11 @@
 import { connect } from "hostless/client"
 import { randomBytes } from "node:crypto"
 import { WebSocket } from "ws"
+import { PieceReader } from "../../dist/core/client/session/PieceReader.js"
 import { pingEveryMs, Pings } from "../../dist/core/client/session/Pings.js"
 import { viewCodec } from "../../dist/core/client/session/ViewCodec.js"
 import * as Views from "../../dist/core/client/session/Views.js"
 import { protocolVersion } from "../../dist/protocol/Discovery.js"
-import { latestEdition } from "../../dist/protocol/Edition.js"
 import { encodeBody } from "../../dist/protocol/Frame.js"
 import { readFromNode } from "../../dist/protocol/ViewBits.js"
 import { sightOf } from "./rules.mjs"
@@ -37,6 +37,8 @@ const lightPlayer = (url, codec, role) =>
     const socket = new WebSocket(`ws://${url.host}/session`, ["hostless", url.hash.replace("#key=", "key.")])
     const post = (message) => message !== null && socket.send(encodeBody(message, "msgpack"))
     const pings = new Pings()
+    const pieces = new PieceReader()
+    let isPlaying = false
     let [views, tcp, seat, epoch] = [Views.none]
     const send = (number, input) =>
       post(pings.withInputs({ _tag: "inputs", epoch, inputs: [[number, input]] }, performance.now()))
@@ -45,9 +47,10 @@ const lightPlayer = (url, codec, role) =>
       socket.close()
     }
     const join = () => {
-      const player = { token: randomBytes(16).toString("hex"), profile: { name: "Player", color: "#3355aa" } }
-      const reads = { views: codec.hash, edition: latestEdition, foresees: true }
-      post({ _tag: "list-rooms", wish: false })
+      const token = randomBytes(16).toString("hex")
+      const player = { token, sender: token, profile: { name: "Player", color: "#3355aa" } }
+      const reads = { views: codec.hash, foresees: true }
+      post({ _tag: "list-rooms", roomList: false })
       post({ _tag: "join", version: protocolVersion, subscription: 1, room: "main", seat: player, ...reads })
       const timer = setInterval(() => post(pings.periodic(performance.now())), pingEveryMs)
       socket.on("close", () => clearInterval(timer))
@@ -57,7 +60,6 @@ const lightPlayer = (url, codec, role) =>
       if (message._tag === "refused") reject(new Error(message.detail))
       else if (message._tag === "seated") seat = message.seat
       else if (message._tag === "welcome") {
-        pings.inInputs = message.pingsInInputs
         join()
       } else if (message._tag === "view") {
         epoch = message.epoch
@@ -65,11 +67,14 @@ const lightPlayer = (url, codec, role) =>
       }
       const first = views.shown && sightIn(views.shown.view.game, views.shown.own?.privateView, seat)
       if (seat === undefined || epoch === undefined || (role === "newcomer" && first === null)) return
-      socket.off("message", untilSeated)
+      isPlaying = true
       views = Views.none
       resolve({ socket, tcp, first, send, close })
     }
-    socket.on("upgrade", (response) => tcp = response.socket).on("error", reject).on("message", untilSeated)
+    socket.on("upgrade", (response) => tcp = response.socket).on("error", reject).on("message", (body) => {
+      const data = pieces.take(body, 0, post)
+      if (data !== null && !isPlaying) untilSeated(data)
+    })
   })
 
 export const playersAt = (url, row) => {

@@ -1,4 +1,4 @@
-/** What a node tells its clients about its part in a change of the rules. */
+/** What a node reports to its clients about its version of the game, and its part in a change of the rules. */
 import { Schema } from "effect"
 import { Count } from "./Ids.ts"
 import { optional } from "./Optional.ts"

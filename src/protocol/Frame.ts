@@ -23,11 +23,11 @@ export const lengthBytes = 4
 const formatMsgpack = 0
 const formatJson = 1
 export const formatSealed = 2
-export const formatView = 3
 export const formatPacked = 4
 export const formatPackedAsking = 5
 export const formatHolds = 6
-export const formatOwnView = 7
+export const formatView = 8
+export const formatOwnView = 9
 
 const writer = new MsgpackWriter()
 const utf8 = new TextEncoder()

@@ -21,7 +21,7 @@ import { RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { ReignMarks } from "./ReignMarks.ts"
 import { Grant } from "./SeatTokens.ts"
-import { SeatRefusal, Subscription } from "./Subscription.ts"
+import { Refusal, Subscription } from "./Subscription.ts"
 import { OwnView, RoomView } from "./View.ts"
 
 export {
@@ -96,30 +96,25 @@ export const LogView = Schema.Struct({
 })
 export type LogView = typeof LogView.Type
 
-/** Sent to every client as soon as it connects, and again when the node gains or loses the rules in force. */
+/** What the welcomes of all protocol versions have in common. */
+export const AnyWelcome = Schema.TaggedStruct("welcome", { version: Schema.Int })
+
+/**
+ * Sent to every client as soon as it connects, and again when the node gains or loses the rules in force. A page of protocol 2
+ * learns from `version` that it must reload, but only if the fields up to `name` are all there.
+ */
 export const Welcome = Schema.TaggedStruct("welcome", {
   version: Schema.Int,
   cluster: Name,
   game: Name,
-  /** The version of the game's rules. Older releases do not send it. */
-  gameVersion: optional(Schema.Int),
-  /** If it is set, `gameVersion` only serves clients of 0.4.0: it is the version in force, or 0 to send them elsewhere. */
-  deploy: optional(Deploy),
   tickRate: Schema.Int,
   peerId: PeerId,
   name: Name,
+  deploy: Deploy,
   /** How long the cluster keeps a disconnected player's seat, in milliseconds. */
-  seatKeptMs: optional(Count),
+  seatKeptMs: Count,
   /** The game's `lifetime.roomMs`, if it has one. */
   lifetimeMs: optional(Schema.Number),
-  /** Whether the node answers a ping that is part of an `inputs` message. */
-  pingsInInputs: optional(Schema.Boolean),
-  /** The node understands `Retry.isLeaving`. */
-  lateLeaves: optional(Schema.Literal(true)),
-  /** The node understands `list-rooms`. */
-  listsChanges: optional(Schema.Literal(true)),
-  /** The node sends `reigns` to the clients that ask for it. */
-  marksReigns: optional(Schema.Literal(true)),
   /** The game has no `step`, so a room sends no views while it is idle. */
   idles: optional(Schema.Literal(true)),
   /** The periodic ping is enough to show that a player in a match is present. */
@@ -127,11 +122,11 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   /** A waiting client may ping only every `restMs`, if it says so with `Ping.rests`. Not during a match that `pauses`. */
   resting: optional(Schema.Struct({ restMs: Count, pauses: Schema.Boolean })),
   /** Whether the game has a bot. */
-  hasBots: optional(Schema.Boolean),
+  hasBots: Schema.Boolean,
   /** Whether a node needs an invitation to join the cluster. */
-  isPrivate: optional(Schema.Boolean),
+  isPrivate: Schema.Boolean,
   /** Whether the node has a data directory. */
-  saves: optional(Schema.Boolean),
+  saves: Schema.Boolean,
   /** Whether clients must send `sign-in` first. */
   accounts: optional(Schema.Boolean),
   /** Whether the node answers `find`. */
@@ -189,7 +184,7 @@ export const Cluster = Schema.TaggedStruct("cluster", {
 })
 export type Cluster = typeof Cluster.Type
 
-/** The changes to the connection's previous `cluster`, for a client that has sent `list-rooms`. */
+/** The changes to the connection's previous `cluster`. */
 const Changes = Schema.TaggedStruct("changes", {
   details: optional(Cluster.omit("_tag", "log", "rooms")),
   log: optional(Cluster.fields.log),
@@ -221,12 +216,6 @@ const SignedOut = Schema.TaggedStruct("signed-out", {
   detail: Schema.String
 })
 
-/**
- * A more exact reason. Older clients drop a message whose `reason` they do not know, so that stays the closest old one.
- * See `SeatError`.
- */
-const cause = optional(Schema.Literal("outdated", "migration", "expired"))
-
 /** An `OwnRoom`. Importing that schema would add those of a room's events to every page. */
 const Listed = Schema.Struct({
   room: RoomId,
@@ -245,8 +234,17 @@ const Found = Schema.TaggedStruct("found", {
     RoomId,
     Schema.Array(Listed),
     Schema.Struct({
-      reason: Schema.Literal("no-room", "too-many-rooms", "address", "busy", "invalid", "auth", "unreachable"),
-      cause,
+      reason: Schema.Literal(
+        "no-room",
+        "too-many-rooms",
+        "address",
+        "busy",
+        "invalid",
+        "auth",
+        "unreachable",
+        "outdated",
+        "migration"
+      ),
       detail: Schema.String
     })
   )
@@ -254,10 +252,7 @@ const Found = Schema.TaggedStruct("found", {
 
 export const Refused = Schema.TaggedStruct("refused", {
   subscription: Subscription,
-  reason: Schema.Union(SeatRefusal, Schema.Literal("ended", "closed", "version", "token", "address", "auth")),
-  cause,
-  /** The true reason is that the game's rules have failed. Clients of 0.4.0 would not accept another `cause`. */
-  isFault: optional(Schema.Literal(true)),
+  reason: Refusal,
   detail: Schema.String,
   /**
    * Set if the room has been sealed, so that no further action can be applied. It is the result of the connection's
@@ -288,7 +283,7 @@ const RoomFault = Schema.TaggedStruct("room-fault", {
   )
 })
 
-/** It precedes the first view, and each view with a new lineage. */
+/** From a node that stores its rooms. It precedes the first view, and each view with a new lineage. */
 const Reigns = Schema.TaggedStruct("reigns", { subscription: Subscription, reigns: ReignMarks })
 
 export const Snapshot = Schema.TaggedStruct("snapshot", {

@@ -18,61 +18,55 @@ const NamedRoom: typeof RoomId = RoomId.from.pipe(Schema.filter(isNormalised), S
  */
 const views = optional(Schema.Int)
 
-/** The latest edition of the view encoding that the client reads. Clients before 0.5.0 read only the first. */
-const edition = optional(Schema.Int)
-
 /** The client's rules keep diverging from the node's, so it wants the differences of the state, and never inputs. */
 const differences = optional(Schema.Literal(true))
 
-/** A client's first message. With a null `seat`, the client is a spectator. */
-export const Join = Schema.TaggedStruct("join", {
-  version: Schema.Int,
-  subscription: Subscription,
+/** What the `join` of all protocol versions has in common, so that a node can refuse any of them. */
+export const AnyJoin = Schema.TaggedStruct("join", { version: Schema.Int, subscription: Subscription })
+
+/** Starts a subscription to a room. With a null `seat`, the client is a spectator. */
+export const Join = Schema.Struct({
+  ...AnyJoin.fields,
   room: NamedRoom,
-  seat: Schema.NullOr(
-    Schema.Struct({ token: SeatToken, profile: Applicant, renewal: optional(Renewal) })
-  ),
+  seat: Schema.NullOr(Schema.Struct({
+    token: SeatToken,
+    profile: Applicant,
+    renewal: optional(Renewal),
+    /** As in `SendActions`. It tells apart two tabs that have the same tokens. */
+    sender: SeatToken
+  })),
   /**
    * The client's previous seat. Views acknowledge its inputs until `seated` arrives, so a player who changes node has
    * no gap.
    */
   had: optional(SeatId),
-  /** Clients before 0.5.0 do not send it, so `had` implies it. */
+  /** Set unless the player has asked for the seat, as when the client reconnects by itself. */
   retry: optional(Retry),
-  /** As in `SendActions`. It tells apart two tabs that have the same tokens. */
-  sender: optional(SeatToken),
   /** If the tokens are those of a guest's seat, the client's account adopts it. */
   keepsSeat: optional(Schema.Literal(true)),
   views,
-  edition,
   differences,
   /**
    * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a
    * heartbeat.
    */
-  foresees: optional(Schema.Literal(true)),
-  /** The client understands `room-fault`. To others, a suspended room has `ended`. */
-  faults: optional(Schema.Literal(true)),
-  /** See `Welcome.marksReigns`. */
-  reigns: optional(Schema.Literal(true)),
-  /** The client reads `Pieces` and sends `read`, for the rest of the connection. */
-  pieces: optional(Schema.Literal(true))
+  foresees: optional(Schema.Literal(true))
 })
 
 /** The report that a piece has asked for. */
-const Read = Schema.TaggedStruct("read", { report: Count })
+export const Read = Schema.TaggedStruct("read", { report: Count })
 
 /** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */
 export const Inputs = Schema.TaggedStruct("inputs", {
   epoch: Epoch,
   inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
   ticks: SeatInputs.fields.ticks,
-  /** Makes this message a `Ping` too, to be answered `later`. See `Welcome.pingsInInputs`. */
+  /** Makes this message a `Ping` too, to be answered `later`. */
   at: optional(Schema.Number)
 })
 
 /** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
-export const Resync = Schema.TaggedStruct("resync", { views, edition, differences })
+export const Resync = Schema.TaggedStruct("resync", { views, differences })
 
 /** The player gives up the seat. */
 export const Leave = Schema.TaggedStruct("leave", {})
@@ -82,7 +76,7 @@ export const Ping = Schema.TaggedStruct("ping", {
   at: Schema.Number,
   /** On lossy transports, the number of the latest view received. The node may use it as the base of later deltas. */
   holds: optional(Count),
-  /** `later` lets the pong wait briefly for the next view. Older releases ignore this and answer at once. */
+  /** `later` lets the pong wait briefly for the next view. */
   answer: optional(Schema.Literal("later", "never")),
   /** The next ping may take as long as `Welcome.resting` allows. */
   rests: optional(Schema.Literal(true))
@@ -125,7 +119,7 @@ const SignIn = Schema.TaggedStruct("sign-in", {
   room: Schema.NullOr(RoomId)
 })
 
-/** See `OwnRoomOrder.ts`. Release 0.5.0 ignores it. */
+/** See `OwnRoomOrder.ts`. */
 export const OwnRoomsAfter = Schema.Struct({ id: Schema.String.pipe(Schema.maxLength(256)), isOver: Schema.Boolean })
 
 /**
@@ -139,7 +133,7 @@ const Find = Schema.TaggedStruct("find", {
       room: RoomId,
       /**
        * The client waits in this room of a quick match. The answer is held back until it names a room to move to, or this
-       * one because the match has begun, or is `no-room` because the client should search again. 0.4.0 answers at once.
+       * one because the match has begun, or is `no-room` because the client should search again.
        */
       waits: optional(Schema.Struct({ avoided: Schema.Array(RoomId).pipe(Schema.maxItems(avoidedMax)) }))
     }),
@@ -152,8 +146,8 @@ const Find = Schema.TaggedStruct("find", {
 /** Gives up a game whose rules have failed, for a new one. Repeated until the `room-fault` is over. */
 const Restart = Schema.TaggedStruct("restart", {})
 
-/** Asks for `changes` in place of `cluster`. `wish` is the option `roomList` of `connect`. */
-const ListRooms = Schema.TaggedStruct("list-rooms", { wish: Schema.Literal(true, false, "lobby") })
+/** Sets the option `roomList` of `connect`, which applies before any `join` too. A repetition asks for a whole `cluster`. */
+const ListRooms = Schema.TaggedStruct("list-rooms", { roomList: Schema.Literal(true, false, "lobby") })
 export type RoomListOption = boolean | "lobby"
 
 export const ClientMessage = Schema.Union(

@@ -4,13 +4,13 @@
  * its base view (0 for a full view). The rest is written by `core/data/codec`.
  *
  * If the client's own part of the view has changed (see `OwnView`), the body starts with another format byte, the
- * length of that part and its bits. The second edition has its own pair of format bytes.
+ * length of that part and its bits.
  */
-import type { Edition } from "./Edition.ts"
 import { formatOwnView, formatView, withNumber } from "./Frame.ts"
 import { countMax, type InputNumber, type SeatId } from "./Ids.ts"
+import { protocolVersion } from "./Reachability.ts"
 import { bodyReader } from "./Reading.ts"
-import { NodeMessage } from "./Session.ts"
+import { AnyWelcome, NodeMessage } from "./Session.ts"
 
 /**
  * A seat's last applied input and the running hash of its applied inputs. It is null for a spectator, and `same` if
@@ -30,20 +30,12 @@ export interface ViewBits {
   readonly bits: Uint8Array
   /** The client's own part, as a delta against that of the base. Missing if it is unchanged, or null in a full view. */
   readonly own?: Uint8Array
-  /** The edition of the encoding of `bits` and `own`. Missing for the first. */
-  readonly edition?: Edition
 }
 
-const formatEdits = 8
-const formatOwnEdits = 9
-
-const hasOwn = (body: Uint8Array): boolean => body[0] === formatOwnView || body[0] === formatOwnEdits
-
 /** Whether a body is a packed view, as opposed to MessagePack. */
-export const isPackedView = (body: Uint8Array): boolean =>
-  body[0] === formatEdits || body[0] === formatView || hasOwn(body)
+export const isPackedView = (body: Uint8Array): boolean => body[0] === formatView || body[0] === formatOwnView
 
-/** A delta's base must be one of this many most recent views, except with `prediction` in the second edition. */
+/** A delta's base must be one of this many most recent views, except with `prediction`. */
 export const basesMax = 64
 
 /**
@@ -78,10 +70,10 @@ const joined = (format: number, headEnd: number, rest: Uint8Array, restAt: numbe
 
 /** Encodes the part of the body that is the same for all clients. */
 export const encodeView = (
-  { base, bits, edition, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack" | "own">
+  { base, bits, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack" | "own">
 ): Uint8Array => {
   const end = put(put(put(1, epoch), number), base === null ? 0 : number - base)
-  return joined(edition === 2 ? formatEdits : formatView, end, bits, end)
+  return joined(formatView, end, bits, end)
 }
 
 const putAck = (at: number, ack: Ack): number =>
@@ -100,7 +92,7 @@ export const forSubscription = (body: Uint8Array, subscription: number, ack: Ack
 /** Adds a client's own part to a packed body from `forSubscription`. */
 export const withOwn = (body: Uint8Array, own: Uint8Array): Uint8Array => {
   const end = put(1, own.length)
-  const widened = joined(body[0] === formatEdits ? formatOwnEdits : formatOwnView, end, body, end + own.length - 1)
+  const widened = joined(formatOwnView, end, body, end + own.length - 1)
   widened.set(own, end)
   return widened
 }
@@ -116,7 +108,7 @@ const readView = (body: Uint8Array): ViewBits | null => {
     }
     return Infinity
   }
-  const ownBytes = hasOwn(body) ? next() : 0
+  const ownBytes = body[0] === formatOwnView ? next() : 0
   const ownAt = at
   at += ownBytes
   const subscription = next()
@@ -141,15 +133,26 @@ const readView = (body: Uint8Array): ViewBits | null => {
     number,
     base: back === 0 ? null : number - back,
     bits: body.subarray(at),
-    ...(body[0]! >= formatEdits && { edition: 2 as const }),
     ...(ownBytes > 0 && { own: body.subarray(ownAt, ownAt + ownBytes) })
   }
 }
 
 const readMessage = bodyReader(NodeMessage)
+const readAnyWelcome = bodyReader(AnyWelcome)
+
+/** Stands for the welcome of a node with another protocol version, whose other messages mean nothing to this client. */
+export interface OtherProtocol {
+  readonly _tag: "other-protocol"
+  readonly version: number
+}
 
 /** Any message from a node to a client. `readFromNode` returns null for an invalid one. */
-export type FromNode = NodeMessage | ViewBits
+export type FromNode = NodeMessage | ViewBits | OtherProtocol
 
-export const readFromNode = (body: Uint8Array): FromNode | null =>
-  isPackedView(body) ? readView(body) : readMessage(body)
+export const readFromNode = (body: Uint8Array): FromNode | null => {
+  if (isPackedView(body)) return readView(body)
+  const message = readMessage(body)
+  const greeting = message ?? readAnyWelcome(body)
+  const isOther = greeting?._tag === "welcome" && greeting.version !== protocolVersion
+  return isOther ? { _tag: "other-protocol", version: greeting.version } : message
+}

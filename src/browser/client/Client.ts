@@ -14,7 +14,6 @@ import { confirm, renewing, type TokenStore } from "../../core/client/session/To
 import { check, stripped } from "../../core/data/ClientValues.ts"
 import * as Match from "../../core/room/Match.ts"
 import type { Batch } from "../../protocol/Action.ts"
-import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
 import type { BotLevel, Cluster, Ping } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
@@ -91,15 +90,12 @@ export class Client {
     readonly clock: Clock,
     token: Token = null,
     versionOf?: Session.Options["versionOf"],
-    { roomList, sender = randomToken() }: Pick<Session.Options, "roomList" | "sender"> = {}
+    { roomList, sender = randomToken() }: Partial<Pick<Session.Options, "roomList" | "sender">> = {}
   ) {
     this.session = Session.initial({
-      version: protocolVersion,
       versionOf,
       isView,
       foresees: true,
-      faults: true,
-      pieces: true,
       roomList,
       sender
     })
@@ -163,9 +159,9 @@ export class Client {
   /** Forgets the room and its pending actions, because the node now runs another match. */
   reset(): void {
     this.put({ _tag: "close" })
-    const { codec, counters, node, options } = this.session
+    const { codec, counters, gameVersion, node, options } = this.session
     // Actions are numbered afresh, and a match that the tab returns to would take them for repetitions.
-    this.session = { ...Session.initial({ ...options, sender: randomToken() }), codec, counters, node }
+    this.session = { ...Session.initial({ ...options, sender: randomToken() }), codec, counters, gameVersion, node }
     this.cluster = null
     this.acts = Acts.initial
     this.play.enter()
@@ -228,12 +224,12 @@ export class Client {
 
   /**
    * Makes this the client of a player in another process, which may have used other nodes through other stand-ins. It keeps
-   * only its first token and its `sender`, and has a flow control of its own. Call it before `start`.
+   * only its first token and its `sender`. Call it before `start`.
    * @internal
    */
   standIn(sender: SeatToken, gameVersion: number | undefined): void {
     this.renewsTokens = false
-    this.session = Session.initial({ ...this.session.options, sender, pieces: false, versionOf: () => gameVersion })
+    this.session = Session.initial({ ...this.session.options, sender, versionOf: () => gameVersion })
   }
 
   /** For a stand-in: sends a batch that its player has numbered, perhaps not for the first time. @internal */
@@ -337,7 +333,6 @@ export class Client {
         this.rest(false)
         this.pings = []
         this.pinging.endRest()
-        this.pinging.inInputs = output.node.pingsInInputs === true
         this.play.reconnected()
         this.signIn.reset(output.node.accounts === true)
         this.events.output(output)

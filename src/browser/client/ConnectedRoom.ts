@@ -14,7 +14,7 @@ import type { BotLevel, Welcome } from "../../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Client, type ClientEvents } from "./Client.ts"
-import { ClientError, refusalError } from "./ClientError.ts"
+import { ClientError } from "./ClientError.ts"
 import { type ContextState, Countdowns } from "./Context.ts"
 import { Events } from "./Events.ts"
 import { farewellOf } from "./Farewell.ts"
@@ -27,7 +27,7 @@ import { type Motion, waitingAfterMs } from "./Play.ts"
 import { replaced } from "./QuickSearch.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { withRoom } from "./RoomLink.ts"
-import { gameLinkOf, mismatchOf, NodeAvoidance, otherGame, seekerOf } from "./RoomNode.ts"
+import { gameLinkOf, NodeAvoidance, otherGame, seekerOf } from "./RoomNode.ts"
 import { RoomNotices } from "./RoomNotices.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import { contextOf, stateOf } from "./RoomState.ts"
@@ -462,7 +462,7 @@ export class ConnectedRoom implements Room {
     if (output._tag === "action-settled") return this.position.handle(output)
     if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
-    else if (output._tag === "refused") this.refused(refusalError(output.reason, output.detail))
+    else if (output._tag === "refused") this.refused(new ClientError(output.reason, output.detail))
     else if (output._tag === "behind") this.behind(output.detail)
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
@@ -530,7 +530,7 @@ export class ConnectedRoom implements Room {
   }
 
   private readonly tabChanged = ({ failure, mustReload, stage }: TabStatus): void => {
-    if (mustReload) return this.end(refusalError("outdated", "The game was updated. Reload the page to continue."))
+    if (mustReload) return this.end(new ClientError("outdated", "The game was updated. Reload the page to continue."))
     if (stage === "refused") return this.end(new ClientError("removed", failure!))
     // A node that is about to restart must confirm nothing more.
     if (stage === "starting") this.client.connection.hangUp()
@@ -539,8 +539,7 @@ export class ConnectedRoom implements Room {
 
   private welcomed(node: typeof Welcome.Type): void {
     const { game } = this.setup
-    const mismatch = mismatchOf(node, game)
-    if (mismatch !== null) return this.end(mismatch)
+    if (game !== undefined && node.game !== game.name) return this.end(otherGame(node.game, game.name))
     this.error = null
     this.avoidance.reset()
     if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
@@ -561,7 +560,9 @@ export class ConnectedRoom implements Room {
   private refused(error: ClientError): void {
     const { reason } = error
     // The tokens stay in the storage, for a reload or for `keepSeat`.
-    if (reason === "version" || (reason === "auth" && this.client.session.node?.accounts)) return this.end(error)
+    if (reason === "outdated" || reason === "version" || (reason === "auth" && this.client.session.node?.accounts)) {
+      return this.end(error)
+    }
     this.keeper?.refused(error)
     // The built-in page, which has no game, explains a removal itself.
     if (reason === "removed" && this.game !== undefined) this.opening.tab?.showRemoval?.(true)

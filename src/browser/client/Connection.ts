@@ -6,7 +6,6 @@ import * as KeepAlive from "../../core/client/session/KeepAlive.ts"
 import * as NodeLink from "../../core/client/session/NodeLink.ts"
 import { PieceReader } from "../../core/client/session/PieceReader.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import { readPiece } from "../../protocol/Pieces.ts"
 import type { ClientMessage } from "../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../protocol/ViewBits.ts"
 import { type Clock, repeat, sleep } from "../webrtc/Clock.ts"
@@ -111,10 +110,7 @@ export class Connection {
 
   /** Returns the message that this body is or completes, or null. */
   private join(socket: Socket, body: Uint8Array): Uint8Array | null {
-    const piece = readPiece(body)
-    if (piece === null) return body
-    if (piece.report !== 0) this.write(socket, { _tag: "read", report: piece.report })
-    const whole = this.pieces.add(piece, this.clock.nowMs())
+    const whole = this.pieces.take(body, this.clock.nowMs(), (read) => this.write(socket, read))
     if (whole === null) this.events.progress?.()
     return whole
   }

@@ -40,8 +40,7 @@ export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, t
         resumed: enter,
         refused: stop,
         output: (output) => {
-          // An older node would treat the request as any other, and might assign a seat.
-          if (output._tag === "refused" || (output._tag === "welcomed" && !output.node.lateLeaves)) return stop()
+          if (output._tag === "refused") return stop()
           if (!client.canLeave) return
           client.leave()
           drain(client)

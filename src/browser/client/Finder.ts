@@ -4,7 +4,7 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import type { ClientMessage, NodeMessage } from "../../protocol/Session.ts"
 import { parseCode, roomOfCode } from "../../protocol/Unlisted.ts"
 import type { Client } from "./Client.ts"
-import { ClientError, refusalError } from "./ClientError.ts"
+import { ClientError } from "./ClientError.ts"
 import { isPassing, QuickSearch, replaced } from "./QuickSearch.ts"
 import type { JoinOptions } from "./Room.ts"
 import { invalid, type Role, roomOf, type Seating } from "./Seating.ts"
@@ -74,13 +74,13 @@ export class Finder {
     client.signIn.enter(client.session.room)
     if (client.session.node!.finds === true) return client.signIn.send(pending.message)
     this.cancel(
-      new ClientError("invalid", "Finding a room needs a server of 0.4.0 or later.")
+      new ClientError("invalid", "This node cannot find rooms. Codes, unlisted rooms and quick match need a server.")
     )
   }
 
   found({ id, result }: Result): void {
     const isProblem = typeof result === "object" && "reason" in result
-    const answer = isProblem ? refusalError(result.cause ?? result.reason, result.detail) : result
+    const answer = isProblem ? new ClientError(result.reason, result.detail) : result
     if (id === this.pending?.message.id) this.pending.settle(answer)
     else this.quick.answered(id, answer)
   }

@@ -1,11 +1,8 @@
 /** A room's node: whether it fits the app, its link, when to leave it, and how to find another. */
 import * as NodeLink from "../../core/client/session/NodeLink.ts"
-import type { AnyGame } from "../../games/Game.ts"
-import { protocolVersion } from "../../protocol/Discovery.ts"
-import type { Welcome } from "../../protocol/Session.ts"
 import { sleep } from "../webrtc/Clock.ts"
 import type { Client, ClientEvents } from "./Client.ts"
-import { ClientError, refusalError } from "./ClientError.ts"
+import { ClientError } from "./ClientError.ts"
 import { backoffMs } from "./Connection.ts"
 import type { Nodes } from "./Nodes.ts"
 import type { Opening, Options } from "./Opening.ts"
@@ -32,7 +29,7 @@ export class NodeAvoidance {
   check(): void {
     const { clock, cluster, connection, session } = this.client
     const { endpoint, hangUp } = connection
-    const lacksRules = session.node?.deploy?.lacksRules === true
+    const lacksRules = session.node?.deploy.lacksRules === true
     const isStuck = cluster?.isRelieved === true && cluster.servers === "unavailable"
     if (!lacksRules && !isStuck) return this.reset()
     if (this.relocates && cluster!.elsewhere.length === 0) return
@@ -46,15 +43,6 @@ export class NodeAvoidance {
 
 export const otherGame = (theirs: string, ours: string): ClientError =>
   new ClientError("game", `The node runs the game "${theirs}", but this app plays "${ours}". Check the URL.`)
-
-export const mismatchOf = (node: typeof Welcome.Type, game: AnyGame | undefined): ClientError | null => {
-  if (game !== undefined && node.game !== game.name) return otherGame(node.game, game.name)
-  return node.version === protocolVersion ? null : refusalError(
-    node.version > protocolVersion ? "outdated" : "version",
-    `The node runs protocol version ${node.version}, but this app has version ${protocolVersion}. `
-      + "Reload the page, or update the node."
-  )
-}
 
 const doors: Readonly<Record<string, NodeLink.Door>> = { key: "key", busy: "full", origin: "open" }
 

@@ -21,7 +21,7 @@ const retryMsMax = 8_000
 const tokenWithinMs = 10_000
 /** After a sleep, a provider's library may return its stale token before it has fetched a new one. */
 const secondChancesMax = 3
-/** A node closes a refused connection sooner, unless it runs 0.4.0. */
+/** The pause before such an attempt, unless the node closes the refused connection sooner. */
 const secondChanceMs = 2_000
 
 const problemOf = (token: unknown): string =>

@@ -1,7 +1,7 @@
 /** Lists a signed-in player's rooms without entering one. */
 import type { AnyGame } from "../../games/Game.ts"
 import type { Stage } from "../../protocol/Match.ts"
-import { compareOwnRooms, cursorOf, ownRoomsMax, pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
+import { compareOwnRooms, cursorOf, ownRoomsMax } from "../../protocol/OwnRoomOrder.ts"
 import { codeOfRoom } from "../../protocol/Unlisted.ts"
 import { type Clock, systemClock } from "../webrtc/Clock.ts"
 import { type ConnectOptions, reach } from "./connect.ts"
@@ -72,8 +72,7 @@ export const listIn = async (options: ListOptions, clock: Clock): Promise<Readon
     const found = new Map<string, OwnRoom>()
     let after = start && { id: start.id, isOver: start.isOver }
     for (let isFull = true; isFull && found.size < limit;) {
-      // A server of 0.5.0 repeats its only page.
-      const page = pageOfOwnRooms(await finder.find({ _tag: "own", ...after && { after } }), after)
+      const page = await finder.find({ _tag: "own", ...after && { after } })
       for (const listed of page) {
         const { room, ...rest } = listed
         after = cursorOf(listed)

@@ -7,14 +7,14 @@
  *
  * Plain data means null, booleans, finite numbers, strings, bytes (`Uint8Array`), arrays and plain objects. A key whose
  * value is `undefined` counts as absent, and key order is not preserved. Numbers are compared with `===`, so −0 equals 0.
- * Only the second edition has edits of arrays and bytes.
+ * Only the encoding `edits` has edits of arrays and bytes.
  */
 
-import type { Edition } from "../../protocol/Edition.ts"
 import { bodyBytesMax } from "../../protocol/Frame.ts"
 import * as ByteDiff from "./ByteDiff.ts"
 import { sourcesOf } from "./edits/Lists.ts"
 import { runsOf } from "./edits/Sources.ts"
+import type { Encoding } from "./Encoding.ts"
 import { isContainer, own, sameBytes } from "./StateHash.ts"
 
 /**
@@ -66,28 +66,30 @@ const isList = (patch: Patch): patch is Extract<Patch, ReadonlyArray<unknown>> =
 const isRefusedKey = (key: string): boolean => key === "__proto__" || key === "constructor" || key === "prototype"
 
 /**
- * Returns the patch that turns `base` into `next`, or `{}` if they are equal. Objects are compared by key. In the first
- * edition, arrays are compared by index if they have the same length and that gives a smaller patch, and otherwise
+ * Returns the patch that turns `base` into `next`, or `{}` if they are equal. Objects are compared by key. In the encoding
+ * `stored`, arrays are compared by index if they have the same length and that gives a smaller patch, and otherwise
  * replaced. The patch shares parts of `next` by reference.
  * @throws TypeError if a changed key is `__proto__`, `constructor` or `prototype`, which receivers reject.
  */
-export const diff = (base: unknown, next: unknown, edition: Edition = 1): Patch => {
-  const patch = between(base, next, edition)
+export const diff = (base: unknown, next: unknown, encoding: Encoding = "stored"): Patch => {
+  const patch = between(base, next, encoding)
   // `??` would be wrong here, because null is a valid patch.
   return patch === undefined ? empty : patch
 }
 
 /** Like `diff`, but returns `undefined` if nothing changed. */
-const between = (base: unknown, next: unknown, edition: Edition): Patch | undefined => {
+const between = (base: unknown, next: unknown, encoding: Encoding): Patch | undefined => {
   if (base === next || Object.is(base, next)) return undefined
   if (isContainer(base) && isContainer(next)) {
     const baseIsArray = Array.isArray(base)
     const nextIsArray = Array.isArray(next)
-    if (baseIsArray && nextIsArray) return edition === 1 ? betweenArrays(base, next) : arrayEdits(base, next)
-    if (!baseIsArray && !nextIsArray) return betweenObjects(base as Values, next as Values, edition)
+    if (baseIsArray && nextIsArray) return encoding === "stored" ? betweenArrays(base, next) : arrayEdits(base, next)
+    if (!baseIsArray && !nextIsArray) return betweenObjects(base as Values, next as Values, encoding)
   }
   if (sameBytes(base, next)) return undefined
-  return edition !== 1 && base instanceof Uint8Array && next instanceof Uint8Array ? byteEdits(base, next) : whole(next)
+  return encoding === "edits" && base instanceof Uint8Array && next instanceof Uint8Array
+    ? byteEdits(base, next)
+    : whole(next)
 }
 
 /** A difference can repeat its base, so the size of the result needs a limit. */
@@ -103,7 +105,7 @@ const byteEdits = (base: Uint8Array, next: Uint8Array): Patch => {
 
 const whole = (value: unknown): Patch => isContainer(value) ? [value] : value as Patch
 
-const betweenObjects = (base: Values, next: Values, edition: Edition): Patch | undefined => {
+const betweenObjects = (base: Values, next: Values, encoding: Encoding): Patch | undefined => {
   const patch: Record<string, Patch> = {}
   let changed = false
   let kept = 0
@@ -111,7 +113,7 @@ const betweenObjects = (base: Values, next: Values, edition: Edition): Patch | u
     if (next[key] === undefined) continue
     const before = own(base, key)
     if (before !== undefined) kept++
-    const change = before === undefined ? whole(next[key]) : between(before, next[key], edition)
+    const change = before === undefined ? whole(next[key]) : between(before, next[key], encoding)
     if (change === undefined) continue
     if (isRefusedKey(key)) throw new TypeError(`diff: the key ${key} is not allowed`)
     patch[key] = change
@@ -134,7 +136,7 @@ const betweenArrays = (base: ReadonlyArray<unknown>, next: ReadonlyArray<unknown
   const patch: Record<string, Patch> = {}
   let changed = false
   for (let index = 0; index < next.length; index++) {
-    const change = between(base[index], next[index], 1)
+    const change = between(base[index], next[index], "stored")
     if (change === undefined) continue
     patch[index] = change
     changed = true
@@ -153,7 +155,7 @@ const arrayEdits = (base: ReadonlyArray<unknown>, next: ReadonlyArray<unknown>):
   let keepsObjects = false
   for (let at = 0; at < next.length; at++) {
     const from = sources[at]!
-    const change = from < 0 ? whole(next[at] ?? null) : between(base[from], next[at], 2)
+    const change = from < 0 ? whole(next[at] ?? null) : between(base[from], next[at], "edits")
     if (change !== undefined) changes.push([at, change])
     else keepsObjects ||= isContainer(next[at])
   }

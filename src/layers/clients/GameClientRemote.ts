@@ -181,8 +181,6 @@ const make = Effect.fnUntraced(function*(
   if (playerKey !== undefined) endpoint.seal(PlayerKeys.ofPlayer(playerKey, yield* SecureRandom))
   const playing = yield* Deferred.make<AnyGame, ServerListError>()
   const run = yield* runner("server list updates")
-  const known = Object.values(games)
-  const sender = known.some(({ Action }) => Action !== undefined) ? randomToken() : undefined
   let hasWarned = false
   const clock = yield* Effect.clock
   const driver = new SessionDriver({
@@ -208,7 +206,7 @@ const make = Effect.fnUntraced(function*(
           : new ServerListError({ detail: `The servers play ${game}, which this program does not know.` })
       ),
     learn: (places) => void run(servers.learn(places))
-  }, { foresees, sender })
+  }, { foresees, sender: randomToken() })
   yield* Effect.addFinalizer(() => Effect.sync(() => driver.put({ _tag: "close" })))
   yield* supervised("server connection", ServerConnection.maintain(endpoint, driver))
   const game = yield* Deferred.await(playing)

@@ -8,6 +8,7 @@ import type { ServerList, ServerListError } from "../../services/network/ServerL
 import { supervised } from "../../services/node/Supervisor.ts"
 import * as ServerConnection from "./ServerConnection.ts"
 import { SessionDriver } from "./SessionDriver.ts"
+import { randomToken } from "./Tokens.ts"
 
 export interface ServerRooms {
   readonly game: string
@@ -34,7 +35,7 @@ export const ask = (address: string, playerKey?: PlayerKey): Effect.Effect<Serve
       outdated: ignore,
       inputRefused: ignore,
       learn: ignore
-    }, {})
+    }, { sender: randomToken() })
     yield* supervised("server connection", ServerConnection.maintain(endpoint, driver))
     const { accounts, game } = yield* welcome
     if (accounts === true) return { game, rooms: null }

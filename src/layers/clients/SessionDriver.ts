@@ -6,7 +6,6 @@ import * as Session from "../../core/client/session/State.ts"
 import { step } from "../../core/client/session/Step.ts"
 import { confirm, renewing, type TokenStore } from "../../core/client/session/TokenChain.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ClientMessage, Cluster, Lost, Welcome } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
@@ -50,7 +49,7 @@ interface Dependencies {
   readonly games: Readonly<Record<string, AnyGame>>
   readonly inputRefused: (detail: string) => void
   readonly diverged?: (detail: string) => void
-  /** A server runs an older version of the game. */
+  /** A server runs an older version of the game or of the protocol. */
   readonly behind: (detail: string) => void
   /** A server runs a newer one. */
   readonly outdated: (detail: string) => void
@@ -81,7 +80,7 @@ export class SessionDriver {
 
   constructor(private readonly deps: Dependencies, options: Pick<Session.Options, "foresees" | "sender">) {
     const versionOf = (game: string): number | undefined => deps.games[game]?.version
-    this.session = Session.initial({ version: protocolVersion, versionOf, isView, ...options })
+    this.session = Session.initial({ versionOf, isView, ...options })
   }
 
   send(message: ClientMessage): void {
@@ -175,10 +174,7 @@ export class SessionDriver {
 
   private refused({ detail, reason }: Extract<Session.Output, { readonly _tag: "refused" }>): void {
     const { holder } = this
-    const error = new SeatError({
-      reason,
-      ...((reason === "migration" || reason === "ended") && { explanation: detail })
-    })
+    const error = new SeatError({ reason, explanation: detail })
     if (reason === "outdated") {
       this.outdated = error
       this.deps.outdated(detail)

@@ -9,12 +9,13 @@ import type { ReceivedView as ShownView } from "../../core/client/session/Views.
 import type * as Action from "../../protocol/Action.ts"
 import type { EndReason } from "../../protocol/Event.ts"
 import type { RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
-import { type NumberedInput, SeatRefusal } from "../../protocol/Input.ts"
+import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Act, RoomOptions } from "../../protocol/Match.ts"
 import type { Measure } from "../../protocol/Moderation.ts"
 import type { ReignMarks } from "../../protocol/ReignMarks.ts"
 import type { Grant, Renewal } from "../../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Lost } from "../../protocol/Session.ts"
+import { Refusal } from "../../protocol/Subscription.ts"
 import type { OwnView } from "../../protocol/View.ts"
 import { DetailedError } from "../node/DetailedError.ts"
 
@@ -32,19 +33,7 @@ import { DetailedError } from "../node/DetailedError.ts"
  * - `refused`: the game's rules failed to open the room, to seat the player or to show the room.
  */
 export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
-  reason: Schema.Literal(
-    ...SeatRefusal.literals,
-    "ended",
-    "closed",
-    "version",
-    "token",
-    "address",
-    "auth",
-    "outdated",
-    "migration",
-    "expired",
-    "refused"
-  ),
+  reason: Refusal,
   /** Replaces the reason's usual message. */
   explanation: Schema.optional(Schema.String)
 }) {

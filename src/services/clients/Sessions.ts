@@ -18,6 +18,11 @@ export interface SessionSocket {
   readonly isTunnelled?: boolean
   /** The bots of the client's tab, which `runBots` has returned. @internal */
   readonly bots?: () => TabBots | undefined
+  /**
+   * Set if the transport paces its messages itself. Otherwise they may arrive as `Pieces`, which the client must report as read.
+   * @default false
+   */
+  readonly hasFlowControl?: boolean
   readonly isOpen: () => boolean
   /** Whether the client has sent something that this node has been too busy to read. @internal */
   readonly hasUnread?: () => boolean

@@ -3,7 +3,7 @@
  * depends less on its own copy of the rules.
  */
 export interface Divergence {
-  /** `differences` need only the rule `view`. `plain` views are MessagePack, need no rule, and every release sends them. */
+  /** `differences` need only the rule `view`. `plain` views are MessagePack, and need no rule. */
   readonly form: "calls" | "differences" | "plain"
   /** The recent failures in this form, and the time of the last. */
   readonly failures: number

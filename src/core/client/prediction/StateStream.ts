@@ -1,5 +1,5 @@
 /**
- * The deltas of one room with `prediction`, in the second edition. A delta names calls of the rules, which the client repeats
+ * The deltas of one room with `prediction`. A delta names calls of the rules, which the client repeats
  * on its base, and then has whatever still differs. Usually that is either nothing or, without any calls, the whole change.
  */
 import { countMax } from "../../../protocol/Ids.ts"

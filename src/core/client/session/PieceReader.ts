@@ -1,6 +1,7 @@
 /** A client's end of `FlowControl`. It joins the pieces of messages, and notices a link that is too narrow for the game. */
 import { viewBytesMax } from "../../../protocol/Limits.ts"
-import type { Piece } from "../../../protocol/Pieces.ts"
+import { type Piece, readPiece } from "../../../protocol/Pieces.ts"
+import type { Read } from "../../../protocol/SessionRequests.ts"
 
 /** How much of a large message has arrived. */
 export interface Download {
@@ -17,6 +18,14 @@ export class PieceReader {
   private message: { readonly bytes: Uint8Array; readonly sinceMs: number; length: number } | null = null
   private firstSkipMs = -Infinity
   private lastSkipMs = -Infinity
+
+  /** Returns the message that this body is or completes, or null. `send` gets the report that a piece asks for. */
+  take(body: Uint8Array, nowMs: number, send: (read: typeof Read.Type) => void): Uint8Array | null {
+    const piece = readPiece(body)
+    if (piece === null) return body
+    if (piece.report !== 0) send({ _tag: "read", report: piece.report })
+    return this.add(piece, nowMs)
+  }
 
   /** Returns the message that this piece completes, or null. */
   add({ bytes, hasSkipped, isFirst, totalBytes }: Piece, nowMs: number): Uint8Array | null {

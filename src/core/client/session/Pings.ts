@@ -20,9 +20,6 @@ export const mayRest = ({ pauses }: Resting, match: Pick<Match, "stage"> | null 
   !pauses || match == null || isOpen(match)
 
 export class Pings {
-  /** Whether the node answers a ping that is part of an `inputs` message. */
-  inInputs = false
-
   /** Whether an input has carried the current period's ping. */
   private isCarried = false
   private sentAtMs = -Infinity
@@ -32,7 +29,7 @@ export class Pings {
   /** Call with each `inputs` message, and send the result. */
   withInputs(message: typeof Inputs.Type, nowMs: number): typeof Inputs.Type {
     this.sentAtMs = nowMs
-    if (!this.inInputs || this.isCarried) return message
+    if (this.isCarried) return message
     this.isCarried = true
     return { ...message, at: nowMs }
   }

@@ -2,7 +2,6 @@
  * Distributes one room's views to all its clients. A view is encoded once per base that clients hold, and they nearly
  * always hold the same one.
  */
-import { type Edition, latestEdition } from "../../../protocol/Edition.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { viewBytesMax } from "../../../protocol/Limits.ts"
 import type { RoomView } from "../../../protocol/View.ts"
@@ -33,8 +32,7 @@ interface Encoded {
 /** Packed or MessagePack. `differences` are packed too, for a predicting client whose rules have diverged. */
 export type Packing = boolean | "differences"
 
-const formOf = (asBits: Packing, edition: Edition): number =>
-  (latestEdition - edition) * 3 + (asBits === true ? 0 : asBits ? 2 : 1)
+const formOf = (asBits: Packing): number => asBits === true ? 0 : asBits ? 2 : 1
 
 /** A view that clients may hold as the base of deltas. */
 export interface Base {
@@ -53,6 +51,7 @@ interface Addressed {
 }
 
 const out = new BitWriter()
+out.encoding = "edits"
 
 /** News may wait for the next tick if ticks are at most this far apart. Clients draw other objects later than that. */
 const waitMsMax = 20
@@ -84,8 +83,6 @@ export class RoomFeed {
   private news: Base | null = null
   /** The number of the last view that `newsNumber` has examined. */
   private judged = 0
-  /** The edition of the last packed message, which the next one probably needs too. */
-  private edition = latestEdition
   /** The last results of `addressed` for an unchanged ack and for none. Most clients of a room can share one of them. */
   private readonly shared: Array<Addressed | null> = [null, null]
 
@@ -132,14 +129,13 @@ export class RoomFeed {
    * `asBits` selects the packed format. Returns null before the first view, and if the message is too large. Unless
    * `reachesAnyBase`, a client that is far behind gets a full view, which it can share with others.
    */
-  message(base: Base | null, asBits: Packing, edition: Edition = 1, reachesAnyBase = false): Uint8Array | null {
+  message(base: Base | null, asBits: Packing, reachesAnyBase = false): Uint8Array | null {
     if (this.head === null) return null
-    if (asBits) this.edition = edition
     // A large state can take a slow client longer than `basesMax` views, and another one would only set it further back.
-    const reach = !asBits ? 1 : edition > 1 && this.codec.predicted ? callsMax : basesMax
+    const reach = !asBits ? 1 : this.codec.predicted ? callsMax : basesMax
     const isNear = base !== null && (reachesAnyBase || this.number - base.number <= reach)
-    const message = (isNear ? this.once(base, asBits, edition) : null) ?? this.once(null, asBits, edition) ??
-      this.once(null, false, edition)
+    const message = (isNear ? this.once(base, asBits) : null) ?? this.once(null, asBits) ??
+      this.once(null, false)
     if (message === null || message.length <= viewBytesMax) return message
     this.onOversized?.("view", message.length)
     return null
@@ -176,13 +172,12 @@ export class RoomFeed {
     if (!sameAcks(before.view.acks, view.acks)) return true
     if (mayWait) return false
     try {
-      if (!this.write(view, since, true, this.edition, true)) return false
+      if (!this.write(view, since, true, true)) return false
       // Cache the bits, because nearly all clients hold this base and will need them next.
-      const { edition, number } = this
+      const { number } = this
       this.counts.encoded++
       since.encoded = { number, messages: [undefined] }
-      since.encoded.messages[formOf(true, edition)] = encodeView({
-        edition,
+      since.encoded.messages[formOf(true)] = encodeView({
         epoch,
         number,
         base: since.number,
@@ -194,26 +189,25 @@ export class RoomFeed {
     }
   }
 
-  private once(base: Base | null, asBits: Packing, edition: Edition): Uint8Array | null {
+  private once(base: Base | null, asBits: Packing): Uint8Array | null {
     const { number } = this
     const from = base ?? this.nothing
     if (from.encoded?.number !== number) from.encoded = { number, messages: [undefined] }
     const { messages } = from.encoded
-    const form = formOf(asBits, edition)
+    const form = formOf(asBits)
     const known = messages[form]
     if (known !== undefined) return known
-    const message = this.encode(base, asBits, edition)
+    const message = this.encode(base, asBits)
     messages[form] = message
     return message
   }
 
   /** Writes the view to `out`. Returns false if it matches the extrapolation. */
-  private write(view: RoomView, base: Base | null, asBits: Packing, edition: Edition, onlyIfNews = false): boolean {
+  private write(view: RoomView, base: Base | null, asBits: Packing, onlyIfNews = false): boolean {
     out.clear()
-    out.edition = edition
     if (base === null) return this.codec.write(out, view)
     const { predicted } = this.codec
-    if (asBits === "differences" && edition > 1 && predicted) return predicted.writeDifference(out, view, base.view)
+    if (asBits === "differences" && predicted) return predicted.writeDifference(out, view, base.view)
     base.writer ??= this.codec.writerFrom(base.view)
     return base.writer(out, view, onlyIfNews)
   }
@@ -222,23 +216,23 @@ export class RoomFeed {
    * Returns null if the view cannot be encoded this way: no patch can express it, or it does not match the game's
    * schema.
    */
-  private encode(from: Base | null, asBits: Packing, edition: Edition): Uint8Array | null {
+  private encode(from: Base | null, asBits: Packing): Uint8Array | null {
     const { number, shown: { epoch }, view } = this.head!
     const base = from?.number ?? null
     const isPackedDelta = asBits && from !== null
-    if (!isPackedDelta && !maySend(this.codec.schemas?.View, view.game, from?.view.game, edition)) return null
+    if (!isPackedDelta && !maySend(this.codec.schemas?.View, view.game, from?.view.game)) return null
     this.counts.encoded++
     try {
       if (!asBits) {
         return encodeBody(
           from === null
             ? { _tag: "snapshot", epoch, number, view }
-            : { _tag: "delta", epoch, base, number, patch: diff(from.view, view, edition) },
+            : { _tag: "delta", epoch, base, number, patch: diff(from.view, view, "edits") },
           "msgpack"
         )
       }
-      this.write(view, from, asBits, edition)
-      return encodeView({ edition, epoch, number, base, bits: out.taken() })
+      this.write(view, from, asBits)
+      return encodeView({ epoch, number, base, bits: out.taken() })
     } catch {
       return null
     }

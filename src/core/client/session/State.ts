@@ -9,6 +9,7 @@ import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { ReignMarks } from "../../../protocol/ReignMarks.ts"
 import type { Renewal, Retry } from "../../../protocol/SeatTokens.ts"
 import type { ClientMessage, Cluster, NodeMessage, Welcome } from "../../../protocol/Session.ts"
+import type { Refusal } from "../../../protocol/Subscription.ts"
 import type { RoomView, SharedView } from "../../../protocol/View.ts"
 import type { FromNode } from "../../../protocol/ViewBits.ts"
 import type { Codec } from "../../data/codec/Codec.ts"
@@ -25,8 +26,6 @@ import * as Views from "./Views.ts"
 export const missingMs = 1_500
 
 export interface Options {
-  /** The client's protocol version. */
-  readonly version: number
   /**
    * The client's version of the game with this name.
    * @default the version of the first node
@@ -39,14 +38,10 @@ export interface Options {
    * @default false
    */
   readonly foresees?: boolean | undefined
-  /** Whether the client stays in a suspended room. @default false */
-  readonly faults?: boolean | undefined
-  /** See `Join.pieces`. @internal */
-  readonly pieces?: boolean | undefined
   /** See the option of `connect`. @default true */
   readonly roomList?: boolean | "lobby" | undefined
-  /** A fresh random secret that identifies this session's actions. A session without one cannot send actions. */
-  readonly sender?: SeatToken | undefined
+  /** A fresh random secret that identifies this session and its actions. */
+  readonly sender: SeatToken
 }
 
 /** A player's seat token and profile. */
@@ -110,8 +105,10 @@ export interface State {
   readonly codec: ViewReader | null
   /** Set once the client has failed to reproduce a state. @internal */
   readonly divergence?: Divergence
-  /** The latest node's welcome, with this client's `gameVersion`. Nodes with another game than the first are rejected. */
+  /** The latest node's welcome. Nodes with another game than the first are rejected. */
   readonly node: typeof Welcome.Type | null
+  /** This client's version of the game, from its first welcome on. */
+  readonly gameVersion: number | null
   /** The latest cluster report. */
   readonly cluster: Cluster | null
   readonly room: RoomId | null
@@ -197,17 +194,12 @@ export type Passed = Exclude<
   }
 >
 
-type Refused = Extract<NodeMessage, { readonly _tag: "refused" }>
-
-/** Why a node does not give a client its seat or room. */
-export type Refusal = Refused["reason"] | NonNullable<Refused["cause"]> | "refused"
-
 export type Output =
   | { readonly _tag: "send"; readonly message: ClientMessage }
   | { readonly _tag: "welcomed"; readonly node: typeof Welcome.Type }
   /** The node runs a different game, so the session cannot continue there. */
   | { readonly _tag: "stranger"; readonly game: string }
-  /** The node runs another version of the game, as during a deploy. Close the connection and try again. */
+  /** The node has another version of the game or an older protocol, as during a deploy. Close the connection and try again. */
   | { readonly _tag: "behind"; readonly detail: string }
   /** The client's rules keep diverging from the node's. It is reported once, and play continues. */
   | { readonly _tag: "diverged"; readonly detail: string }
@@ -226,6 +218,7 @@ export const initial = (options: Options): State => ({
   isWelcome: false,
   codec: null,
   node: null,
+  gameVersion: null,
   cluster: null,
   room: null,
   subscription: 0,

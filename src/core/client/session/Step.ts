@@ -2,12 +2,13 @@
  * The step function of a client's session: it takes an input and returns the next state and actions. It has no clock or
  * I/O.
  */
-import { latestEdition } from "../../../protocol/Edition.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
+import { protocolVersion } from "../../../protocol/Reachability.ts"
 import { equals } from "../../../protocol/Reign.ts"
 import type { ReignMarks } from "../../../protocol/ReignMarks.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../../protocol/Session.ts"
 import type { Resync } from "../../../protocol/SessionRequests.ts"
+import type { Refusal } from "../../../protocol/Subscription.ts"
 import type { FromNode, ViewBits } from "../../../protocol/ViewBits.ts"
 import * as Divergence from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
@@ -28,8 +29,7 @@ interface Mismatch {
 
 /** `isOwn` is false if the client has only taken `ours` from its first node, whose page it probably is. */
 const mismatchOf = (ours: number, isOwn: boolean, node: typeof Welcome.Type): Mismatch | null => {
-  const { deploy, game, gameVersion = ours } = node
-  const { inForce = 0, lacksRules, undone = 0, version } = deploy ?? { version: gameVersion, inForce: gameVersion }
+  const { deploy: { inForce = 0, lacksRules, undone = 0, version }, game } = node
   const found = (_tag: Mismatch["_tag"], theirs: number, advice: string): Mismatch => (
     { _tag, detail: `The node runs ${game} version ${theirs}, but this app has version ${ours}. ${advice}` }
   )
@@ -41,14 +41,20 @@ const mismatchOf = (ours: number, isOwn: boolean, node: typeof Welcome.Type): Mi
   return ours === version ? null : found("behind", version, ours > version ? "Update the node." : "It has no host yet.")
 }
 
+const protocolMismatchOf = (theirs: number): Mismatch => {
+  const facts = `The node runs protocol version ${theirs}, but this app has version ${protocolVersion}.`
+  return theirs > protocolVersion
+    ? { _tag: "outdated", detail: `${facts} Reload or update the app.` }
+    : { _tag: "behind", detail: `${facts} Update the node.` }
+}
+
 // -------------------------------------------------------------------- the session
 
 type Message<Tag extends NodeMessage["_tag"]> = Extract<NodeMessage, { readonly _tag: Tag }>
 
 const codecField = ({ codec, divergence }: State): Omit<typeof Resync.Type, "_tag"> => ({
   ...(codec !== null && divergence?.form !== "plain" && { views: codec.hash }),
-  ...(divergence?.form === "differences" && { differences: true }),
-  edition: latestEdition
+  ...(divergence?.form === "differences" && { differences: true })
 })
 
 /** Accumulates the state and outputs of one step. */
@@ -71,24 +77,23 @@ class Draft {
 
   /** Starts a subscription, if a node is connected and a room is chosen. */
   join(): void {
-    const { isWelcome, options: { faults, foresees, pieces, sender, version }, room, seat } = this.state
+    const { isWelcome, options: { foresees, sender }, room, seat } = this.state
     if (!isWelcome || room === null) return
     const subscription = this.state.subscription + 1
     this.set({ subscription })
-    const player = seat === null ? null : { token: seat.token, profile: seat.profile }
+    const player = seat === null ? null : { token: seat.token, profile: seat.profile, sender }
     const had = seat?.held.seat ?? null
     const reads = {
       ...codecField(this.state),
       ...(had !== null && { had }),
       ...(seat?.retry && { retry: seat.retry }),
       ...(seat?.keepsSeat && { keepsSeat: true as const }),
-      ...(seat && sender && { sender }),
-      ...(foresees === true && { foresees }),
-      ...(faults === true && { faults }),
-      ...(pieces === true && { pieces }),
-      ...(this.state.node?.marksReigns && { reigns: true as const })
+      ...(foresees === true && { foresees })
     }
-    this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...reads } })
+    this.out({
+      _tag: "send",
+      message: { _tag: "join", version: protocolVersion, subscription, room, seat: player, ...reads }
+    })
   }
 
   /** Stores a changed action queue and reports the actions that have ended. */
@@ -106,7 +111,7 @@ class Draft {
   }
 
   listRooms(): void {
-    this.out({ _tag: "send", message: { _tag: "list-rooms", wish: this.state.options.roomList ?? true } })
+    this.out({ _tag: "send", message: { _tag: "list-rooms", roomList: this.state.options.roomList ?? true } })
   }
 
   resync(): void {
@@ -170,7 +175,7 @@ const enter = (draft: Draft, room: RoomId, player: Player | null): void => {
   if (draft.state.isBarred) draft.set({ isBarred: false })
   if (room !== before) {
     draft.abandon("all", "the client left the room")
-    draft.set({ room, since: subscription + 1, views: Views.none, losses: Losses.none, seat: null })
+    draft.set({ room, since: subscription + 1, views: Views.none, losses: Losses.none, seat: null, fault: undefined })
     if (draft.state.nextReigns) draft.set({ reigns: undefined, nextReigns: undefined, forkedTicks: undefined })
   }
   draft.set({ seat: player === null ? null : seat?.token === player.token && room === before ? seat : taking(player) })
@@ -194,6 +199,8 @@ const receive = (draft: Draft, message: FromNode): void => {
   switch (message._tag) {
     case "welcome":
       return welcomed(draft, message)
+    case "other-protocol":
+      return mismatched(draft, protocolMismatchOf(message.version))
     case "snapshot":
     case "delta":
     case "view":
@@ -271,20 +278,24 @@ const seenFrom = (own: string | null, cluster: Cluster): Cluster => {
 }
 
 const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
-  const { node: before, options: { versionOf }, subscription } = draft.state
+  const { gameVersion, node: before, options: { versionOf }, subscription } = draft.state
   if (before !== null && before.game !== node.game) return draft.out({ _tag: "stranger", game: node.game })
   const own = versionOf?.(node.game)
-  const ours = own ?? before?.gameVersion ?? node.deploy?.version ?? node.gameVersion
-  const mismatch = ours === undefined ? null : mismatchOf(ours, own !== undefined, node)
-  draft.set({ isWelcome: mismatch === null && node.deploy?.lacksRules !== true })
-  if (mismatch?._tag === "behind") return draft.out({ _tag: "behind", detail: mismatch.detail })
-  if (mismatch !== null) return refused(draft, { reason: "version", cause: "outdated", detail: mismatch.detail })
+  const ours = own ?? gameVersion ?? node.deploy.version
+  const mismatch = mismatchOf(ours, own !== undefined, node)
+  if (mismatch !== null) return mismatched(draft, mismatch)
   // Subscriptions from before this welcome are now stale.
-  draft.set({ node: node.deploy ? { ...node, gameVersion: ours! } : node, since: subscription + 1 })
+  draft.set({ isWelcome: node.deploy.lacksRules !== true, node, gameVersion: ours, since: subscription + 1 })
   draft.out({ _tag: "welcomed", node })
-  if (node.listsChanges) draft.listRooms()
+  draft.listRooms()
   draft.resendActions()
   draft.join()
+}
+
+const mismatched = (draft: Draft, { _tag, detail }: Mismatch): void => {
+  draft.set({ isWelcome: false })
+  if (_tag === "behind") draft.out({ _tag, detail })
+  else refused(draft, { reason: "outdated", detail })
 }
 
 /** Another storage has none of the earlier play, unless it has the same room, from a backup. */
@@ -384,21 +395,20 @@ const seated = (draft: Draft, { grant, name, seat: number }: Message<"seated">):
   draft.resendActions()
 }
 
-const refused = (
-  draft: Draft,
-  { cause, detail, isFault, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">
-): void => {
+/** The refusals that end a spectator's actions too. */
+const ofWholeClient: ReadonlySet<Refusal> = new Set(["version", "migration"])
+
+const refused = (draft: Draft, { detail, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">): void => {
   draft.set({ seat: null })
-  const why = isFault ? "refused" : cause ?? reason
-  if (cause === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
-  else if (reason === "ended" || reason === "closed") {
+  if (reason === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
+  else if (reason === "ended" || reason === "closed" || reason === "expired") {
     reportRollback(draft, Infinity)
-    draft.set({ views: Views.ended(draft.state.views), losses: Losses.none, ...!isFault && { played: undefined } })
+    draft.set({ views: Views.ended(draft.state.views), losses: Losses.none, played: undefined })
     draft.abandon("all", "the room ended")
   } else if (reason === "token") draft.abandon("player", "another device or tab took the seat")
-  else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${why})`)
-  if (cause === "migration") draft.set({ isBarred: true })
-  draft.out({ _tag: "refused", reason: why, detail })
+  else draft.abandon(ofWholeClient.has(reason) ? "all" : "player", `the node refused the seat (${reason})`)
+  if (reason === "migration") draft.set({ isBarred: true })
+  draft.out({ _tag: "refused", reason, detail })
 }
 
 /** Reports a rollback that is due by `byMs`. */
@@ -412,18 +422,17 @@ const reportRollback = (draft: Draft, byMs: number): void => {
 // ------------------------------------------------------------------ actions
 
 const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "action" }>): void => {
-  const { actions, options, room, seat, spectatorName, views } = draft.state
+  const { actions, room, seat, spectatorName, views } = draft.state
   const { action, bytesMax, id, schema, spectator = seat === null ? spectatorName : null } = input
   draft.settle(ActionQueue.push(actions, { id, action, spectator }, { Action: schema, actionBytesMax: bytesMax }))
   if (room === null) draft.abandon("all", "the client has not entered a room")
   else if (seat === null && views.over !== null) draft.abandon("all", "the room ended")
-  else if (options.sender === undefined) draft.abandon("all", "this client was set up for a game without actions")
 }
 
 const advanceActions = (draft: Draft): void => {
   const { fault, isWelcome, options: { sender }, room, seat, views: { base, shown, withheld } } = draft.state
   if (draft.state.isBarred) return draft.abandon("all", "the room waits for corrected rules")
-  if (shown === null || room === null || sender === undefined) return
+  if (shown === null || room === null) return
   // A result counts events in the node's log, which after a reconnect may not be the log of the shown view.
   if (base !== null && withheld === null) draft.settle(ActionQueue.settle(draft.state.actions, shown.view.seq))
   if (!isWelcome) return

@@ -63,7 +63,7 @@ export interface ViewReader extends Codec<SharedView> {
   readonly predicted?: {
     /** A codec works best for one room, because it remembers the last state and the size of its difference. */
     readonly forRoom: () => ViewCodec
-    /** Writes a delta of the second edition that the client can read without running `step`. */
+    /** Writes a delta that the client can read without running `step`. */
     readonly writeDifference: (out: BitWriter, view: SharedView, base: SharedView) => boolean
   }
 }
@@ -113,8 +113,8 @@ const isChecked = (base: SharedView, view: SharedView): boolean =>
  * A checksum of the game's view after encoding. If `ahead` gives different results in a browser and on its node, for
  * example because it uses `Math.sin`, the browser detects that and requests a full view.
  */
-const checksumOf = (game: Viewed, isExact: boolean): (view: SharedView) => number => {
-  const codec = compile(gameViewOf(game), { isExact, isView: true })
+const checksumOf = (game: Viewed): (view: SharedView) => number => {
+  const codec = compile(gameViewOf(game), { isView: true })
   const out = new BitWriter()
   return (view) => {
     out.clear()
@@ -124,8 +124,8 @@ const checksumOf = (game: Viewed, isExact: boolean): (view: SharedView) => numbe
   }
 }
 
-const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExact: boolean): ViewCodec => {
-  const checksum = checksumOf(game, isExact)
+const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewCodec => {
+  const checksum = checksumOf(game)
   const rounded = new RoundedViews(codec)
   const next = (before: SharedView): SharedView => {
     const { context, ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
@@ -159,7 +159,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
       expected = further < 0 ? after(known, ticks) : after(expected, further)
       out.bits(ticks, ticksBits)
       // The rounded view shares its unchanged objects with the expected one, so the encoder skips them.
-      const written = out.edition === 1 ? view : rounded.keep(view, rounded.after(view, base, known))
+      const written = rounded.keep(view, rounded.after(view, base, known))
       const isNews = codec.write(out, written, expected)
       if (isChecked(base, view) && (isNews || !onlyIfNews)) out.bits(checksum(view), checkBits)
       return isNews
@@ -184,7 +184,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
 const sharedCodec = (game: Viewed): ViewCodec => {
   const codec = compile(sharedViewOf(game), { isView: true })
   const ahead = aheadOf(game)
-  return ahead !== null ? foreseeing(game, codec, ahead, false) : {
+  return ahead !== null ? foreseeing(game, codec, ahead) : {
     ...codec,
     tellsAcks: game.ordering === "committed",
     next: null,
@@ -196,7 +196,7 @@ const sharedCodec = (game: Viewed): ViewCodec => {
 const stateCodec = (game: Viewed & PredictedRules): ViewCodec => {
   const viewed = { ...game, View: game.State, ahead: (state: unknown) => stateOf(game.step(state, [])) }
   const views = compile(sharedViewOf(viewed), { isExact: true, isView: true })
-  const codec = foreseeing(viewed, views, aheadOf(viewed)!, true)
+  const codec = foreseeing(viewed, views, aheadOf(viewed)!)
   const calls = new CallsCodec(game)
   const packed = (view: SharedView): SharedView => ({ ...view, game: view.state })
   const unpacked = (view: SharedView, base?: SharedView): SharedView => {
@@ -207,12 +207,9 @@ const stateCodec = (game: Viewed & PredictedRules): ViewCodec => {
     const stream = new StateStream(game, views, calls)
     const writerFrom: ViewCodec["writerFrom"] = (given) => {
       const base = packed(given)
-      const write = codec.writerFrom(base)
-      return (out, view, onlyIfNews) =>
-        out.edition === 1 ? write(out, packed(view), onlyIfNews) : stream.write(out, packed(view), base, onlyIfNews)
+      return (out, view, onlyIfNews) => stream.write(out, packed(view), base, onlyIfNews)
     }
-    const read: ViewCodec["read"] = (from, base) =>
-      from.edition === 1 || base === undefined ? codec.read(from, base) : stream.read(from, base)
+    const read: ViewCodec["read"] = (from, base) => base === undefined ? views.read(from) : stream.read(from, base)
     return {
       ...codec,
       hash: hash([codec.hash, "state"]),

@@ -1,5 +1,4 @@
 /** Tracks which of a room's views one client has been sent, and produces its next message. */
-import { type Edition, editionFor } from "../../../protocol/Edition.ts"
 import { withField } from "../../../protocol/Frame.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import { viewBytesMax } from "../../../protocol/Limits.ts"
@@ -14,6 +13,7 @@ import type { Base, Packing, RoomFeed } from "./RoomFeed.ts"
 import type { ReceivedView } from "./Views.ts"
 
 const out = new BitWriter()
+out.encoding = "edits"
 
 /** The changes that have been encoded for each feed's latest view. */
 const memos = new WeakMap<RoomFeed, { readonly number: number; readonly memo: Memo }>()
@@ -59,23 +59,17 @@ class OwnViews {
   }
 
   /** Completes `body`, which is the feed's latest view as a delta against `base`, or in full if that is null. */
-  add(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number, edition: Edition): Uint8Array {
-    const whole = this.completed(body, feed, base, subscription, edition)
+  add(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number): Uint8Array {
+    const whole = this.completed(body, feed, base, subscription)
     const bytes = whole.length - body.length
     const sent = bytes > viewBytesMax ? this.sentWith(feed.head) : undefined
     if (sent?.own == null) return whole
     feed.onOversized?.("privateView", bytes)
     sent.own = { ...sent.own, privateView: null }
-    return this.completed(body, feed, base, subscription, edition)
+    return this.completed(body, feed, base, subscription)
   }
 
-  private completed(
-    body: Uint8Array,
-    feed: RoomFeed,
-    base: Base | null,
-    subscription: number,
-    edition: Edition
-  ): Uint8Array {
+  private completed(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number): Uint8Array {
     const head = feed.head!
     if (this.sentWith(head) === undefined) this.sent.push({ view: head, own: this.viewer?.(head.shown) ?? null })
     const own = this.latest = this.sentWith(head)!.own
@@ -87,12 +81,11 @@ class OwnViews {
     const view = own?.privateView ?? null
     const known = before?.privateView
     const isPackedDelta = isPackedView(body) && known != null
-    if (!isPackedDelta && !maySend(schema, view, known, edition)) return this.snapshot(feed, subscription) ?? body
+    if (!isPackedDelta && !maySend(schema, view, known)) return this.snapshot(feed, subscription) ?? body
     try {
-      if (!isPackedView(body)) return withField(body, "own", base === null ? own : diff(before, own, edition))
+      if (!isPackedView(body)) return withField(body, "own", base === null ? own : diff(before, own, "edits"))
       out.clear()
-      out.edition = edition
-      out.memo = edition === 1 ? null : memoOf(feed)
+      out.memo = memoOf(feed)
       return feed.codec.own!.write(out, own, before) ? withOwn(body, out.taken()) : body
     } catch {
       return this.snapshot(feed, subscription) ?? body
@@ -123,8 +116,6 @@ class OwnViews {
 export class ViewSender {
   /** Whether the client accepts packed views. */
   readsBits: Packing = false
-  /** The edition of the encoding, for both packed views and patches. */
-  edition: Edition = 1
   /** Whether the client extrapolates with the game's `ahead` between views. */
   foresees = false
   /** Whether a delta may have a base of any age. A full view would only set a slow client further back. @internal */
@@ -151,9 +142,8 @@ export class ViewSender {
   constructor(private readonly isLossy: boolean) {}
 
   /** Takes what the client says it can read. `hash` is that of the node's codec. */
-  announced({ differences, edition, views }: Omit<typeof Resync.Type, "_tag">, hash: number): void {
+  announced({ differences, views }: Omit<typeof Resync.Type, "_tag">, hash: number): void {
     this.readsBits = views === hash && (differences ? "differences" : true)
-    this.edition = editionFor(edition)
   }
 
   /** The client begins to watch this feed, which other clients may have kept open. */
@@ -210,12 +200,12 @@ export class ViewSender {
   take(feed: RoomFeed, subscription: number, seat: SeatId | null): Uint8Array | null {
     const { head } = feed
     if (this.isLossy && this.base !== null && feed.number - this.base.number > basesMax) this.base = null
-    const message = feed.message(this.base, this.readsBits, this.edition, this.reachesAnyBase)
+    const message = feed.message(this.base, this.readsBits, this.reachesAnyBase)
     if (head === null || message === null) return null
     const ack = feed.codec.tellsAcks ? "same" : this.acknowledge(head, seat)
     const shared = feed.addressed(message, subscription, ack)
     const base = this.base !== null && feed.isDelta(message, this.base) ? this.base : null
-    const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription, this.edition)
+    const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription)
     this.number = head.number
     this.seq = head.view.seq
     this.hasMissedEnd = false

@@ -13,7 +13,7 @@ import { equals } from "../../../protocol/Reign.ts"
 import { guard } from "../../../protocol/Validation.ts"
 import { OwnView, type RoomView, type SharedView } from "../../../protocol/View.ts"
 import { type Ack, basesMax, type ViewBits } from "../../../protocol/ViewBits.ts"
-import { readEdition, Unreadable } from "../../data/codec/Bits.ts"
+import { readAs, Unreadable } from "../../data/codec/Bits.ts"
 import { apply, isPatch } from "../../data/Delta.ts"
 import type { ViewReader } from "./ViewCodec.ts"
 
@@ -218,7 +218,7 @@ const viewOf = (
     case "view": {
       if (codec === null) return null
       const base = message.base === null ? undefined : before!
-      const view = readEdition(message.edition ?? 1, message.bits, (from) => codec.read(from, base))
+      const view = readAs("edits", message.bits, (from) => codec.read(from, base))
       return view instanceof Unreadable ? view : { ...view, acks: acksOf(message.ack, view, before) }
     }
   }
@@ -238,7 +238,7 @@ const ownOf = (message: ViewMessage, before: OwnView | null, { codec }: Reader):
       return isOwnView(own) ? own : undefined
     }
     case "view": {
-      const own = readEdition(message.edition ?? 1, message.own, (from) => codec?.own?.read(from, before))
+      const own = readAs("edits", message.own, (from) => codec?.own?.read(from, before))
       return own instanceof Unreadable ? undefined : own
     }
   }

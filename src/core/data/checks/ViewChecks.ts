@@ -6,7 +6,6 @@
  * every other message must pass `maySend`, which relies on no earlier check of what it contains.
  */
 import type { Schema } from "effect"
-import type { Edition } from "../../../protocol/Edition.ts"
 import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import { fitsExactly } from "../ClientValues.ts"
@@ -56,8 +55,8 @@ export class ViewChecks {
 }
 
 /** With a copy of the patch, every object that it changes or contains is a new one. */
-const fitsAsPatch = (schema: AnySchema, view: unknown, base: unknown, edition: Edition | undefined): boolean =>
-  exactChangeGuard(schema)(apply(base, structuredClone(diff(base, view, edition))), base)
+const fitsAsPatch = (schema: AnySchema, view: unknown, base: unknown): boolean =>
+  exactChangeGuard(schema)(apply(base, structuredClone(diff(base, view, "edits"))), base)
 
 /** A filter may throw, and so does `diff` for some keys. */
 const holds = (check: () => boolean): boolean => {
@@ -72,9 +71,9 @@ const holds = (check: () => boolean): boolean => {
  * Checks a view again just before it is sent whole, or as a patch against `base`. Without a schema, there are no
  * secrets.
  */
-export const maySend = (schema: AnySchema | undefined, view: unknown, base?: unknown, edition?: Edition): boolean => {
+export const maySend = (schema: AnySchema | undefined, view: unknown, base?: unknown): boolean => {
   if (schema === undefined || view === null) return true
-  if (base != null && holds(() => fitsAsPatch(schema, view, base, edition))) return true
+  if (base != null && holds(() => fitsAsPatch(schema, view, base))) return true
   if (holds(() => fitsExactly(schema, view))) return true
   mutated.add(schema)
   return false

@@ -2,8 +2,8 @@
  * Reads and writes bit streams, least significant bit first, padded to a whole byte at the end of a message. A writer
  * reuses one growing buffer for all messages. A reader never reads past the end.
  */
-import type { Edition } from "../../../protocol/Edition.ts"
 import { bodyBytesMax } from "../../../protocol/Frame.ts"
+import type { Encoding } from "../Encoding.ts"
 
 /** The last four numeric deltas in a message, initially zeros. Moving objects tend to repeat a few step sizes. */
 class Steps {
@@ -56,8 +56,8 @@ export class BitWriter {
   depth = 0
   readonly steps = new Steps()
   /** @internal */
-  edition: Edition = 1
-  /** @internal Set if other messages of the second edition contain the same changes. */
+  encoding: Encoding = "stored"
+  /** @internal Set if other messages of the encoding `edits` contain the same changes. */
   memo: Reuse | null = null
 
   clear(): void {
@@ -135,7 +135,7 @@ export class BitReader {
   depth = 0
   readonly steps = new Steps()
   /** @internal */
-  edition: Edition = 1
+  encoding: Encoding = "stored"
   /** @internal */
   private copiedBytes = 0
 
@@ -182,9 +182,9 @@ export const readAll = <A>(bytes: Uint8Array, read: (from: BitReader) => A): A |
   }
 }
 
-/** `readAll` for a message in the given edition. */
-export const readEdition = <A>(edition: Edition, bytes: Uint8Array, read: (from: BitReader) => A): A | Unreadable =>
+/** `readAll` for a message in the given encoding. */
+export const readAs = <A>(encoding: Encoding, bytes: Uint8Array, read: (from: BitReader) => A): A | Unreadable =>
   readAll(bytes, (from) => {
-    from.edition = edition
+    from.encoding = encoding
     return read(from)
   })

@@ -43,7 +43,7 @@ export interface Codec<A> {
   readonly heldAfter?: (value: A, before: Partial<A>, known: Partial<A>) => A
 }
 
-/** Increase it whenever the first edition of the encoding changes. */
+/** Increase it whenever the encoding `stored` changes. */
 const layout = 1
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Arrays and records, with the deltas of the first edition.
+ * Arrays and records, with the deltas of the encoding `stored`.
  *
  * Entries of one collection are often alike, so an entry that the base lacks is encoded as a delta
  * against the previous entry. Every entry but the first thus takes at least one bit, which lets the reader reject false

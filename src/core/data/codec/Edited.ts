@@ -1,4 +1,4 @@
-/** Lists and records in both editions. They differ only in deltas, which the second edition writes as edits. */
+/** Lists and records in both encodings. They differ only in deltas, which `stored` writes by index. */
 import { byKey } from "../edits/Keyed.ts"
 import { sourcesOf } from "../edits/Lists.ts"
 import { type Run, runsOf } from "../edits/Sources.ts"
@@ -102,7 +102,7 @@ export const readLayout = (from: BitReader, known: number): ReadonlyArray<Run> =
 
 // -------------------------------------------------------------------- entries
 
-// The entries of a list or record in the second edition, after its layout. A new entry is a delta against the one before
+// The entries of a list or record in the encoding `edits`, after its layout. A new entry is a delta against the one before
 // it. Of the others, only the changed ones are written.
 
 /** Up to this many entries have a "changed" bit each. In longer collections, each change has its distance from the last. */
@@ -232,13 +232,13 @@ export const list = <A>(item: Part<A>): Part<ReadonlyArray<A>> => {
   return {
     ...first,
     write: (out, value, base) => {
-      if (out.edition === 1 || base === undefined || !Array.isArray(value)) return first.write(out, value, base)
+      if (out.encoding === "stored" || base === undefined || !Array.isArray(value)) return first.write(out, value, base)
       return out.memo !== null && base.length > shortMax
         ? out.memo.write(edits, out, value, base)
         : edits.write(out, value, base)
     },
     read: (from, base) => {
-      if (from.edition === 1 || base === undefined) return first.read(from, base)
+      if (from.encoding === "stored" || base === undefined) return first.read(from, base)
       from.copies(base.length * listEntryBytes)
       return readEntries(item, from, readLayout(from, base.length), base)
     }
@@ -330,7 +330,7 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrde
   return {
     ...first,
     write: (out, value, base) => {
-      if (out.edition === 1 || base === undefined || typeof value !== "object" || value === null) {
+      if (out.encoding === "stored" || base === undefined || typeof value !== "object" || value === null) {
         return first.write(out, value, base)
       }
       const known = tables.get(value)
@@ -345,7 +345,7 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrde
         : edits.write(out, after, before)
     },
     read: (from, base) => {
-      if (from.edition === 1 || base === undefined) return first.read(from, base)
+      if (from.encoding === "stored" || base === undefined) return first.read(from, base)
       const before = tableOf(base, isOrdered)
       from.copies(before.keys.length * recordEntryBytes)
       const runs = readLayout(from, before.keys.length)

@@ -31,11 +31,11 @@ export const readBytes = (from: BitReader): Uint8Array => {
 const isNumber = (value: unknown): boolean => typeof value === "number"
 
 export const foreign = (ast: SchemaAST.AST): Part => {
-  const forms = { 1: plainForm(ast), 2: sharingForm(ast) }
+  const forms = { stored: plainForm(ast), edits: sharingForm(ast) }
   const patches = {
     write: (out: BitWriter, value: unknown, base: unknown): boolean => {
-      const { of } = forms[out.edition]
-      const patch = Delta.diff(of(base), of(value), out.edition)
+      const { of } = forms[out.encoding]
+      const patch = Delta.diff(of(base), of(value), out.encoding)
       if (patch === Delta.empty) return false
       writeBody(out, patch)
       return true
@@ -45,17 +45,17 @@ export const foreign = (ast: SchemaAST.AST): Part => {
     shape: `foreign(${shapeHash([{ ast } as Schema.Schema.All])})`,
     write: (out, value, base) => {
       if (base !== undefined) return out.memo?.write(patches, out, value, base) ?? patches.write(out, value, base)
-      writeBody(out, forms[out.edition].of(value))
+      writeBody(out, forms[out.encoding].of(value))
       return true
     },
     read: (from, base) => {
-      const { back, of } = forms[from.edition]
+      const { back, of } = forms[from.encoding]
       const body = decodeBody(readBytes(from))
       if (base === undefined) return back(body)
       if (!Delta.isPatch(body, isNumber)) throw new Unreadable("invalid patch")
       const before = of(base)
       // A schema visits the whole value, and without one only the patched parts are copied.
-      const isVisited = from.edition !== 1 && ast._tag !== "UnknownKeyword" && ast._tag !== "AnyKeyword"
+      const isVisited = from.encoding === "edits" && ast._tag !== "UnknownKeyword" && ast._tag !== "AnyKeyword"
       if (isVisited) from.copies(weightOf(before))
       return back(Delta.apply(before, body, isVisited ? undefined : (bytes) => from.copies(bytes)))
     }

@@ -16,7 +16,7 @@ export const widthOf = (values: number): number => {
 /** The possible widths of a difference. For a larger one, the value itself is written. */
 const widths = [3, 12, 24] as const
 
-/** The second edition has more widths. The fourth and later ones are chosen by further bits, in unary. */
+/** The encoding `edits` has more widths. The fourth and later ones are chosen by further bits, in unary. */
 const finerWidths = [3, 7, 12, 15, 22, 30] as const
 
 const writeFiner = (out: BitWriter, value: number, difference: number): void => {
@@ -36,7 +36,7 @@ const writeFiner = (out: BitWriter, value: number, difference: number): void => 
 /** Writes an integer as its difference from `base`. Both must be between −2⁵³ and 2⁵³. */
 export const writeWhole = (out: BitWriter, value: number, base: number): void => {
   const difference = value - base
-  if (out.edition !== 1) return writeFiner(out, value, difference)
+  if (out.encoding === "edits") return writeFiner(out, value, difference)
   const size = Math.abs(difference)
   const kind = size < 2 ** 3 ? 0 : size < 2 ** 12 ? 1 : size < 2 ** 24 ? 2 : 3
   if (kind !== 3) return out.bits(size << 3 | (difference < 0 ? 4 : 0) | kind, widths[kind] + 3)
@@ -46,7 +46,7 @@ export const writeWhole = (out: BitWriter, value: number, base: number): void =>
 
 export const readWhole = (from: BitReader, base: number): number => {
   const head = from.bits(3)
-  const known: ReadonlyArray<number> = from.edition === 1 ? widths : finerWidths
+  const known: ReadonlyArray<number> = from.encoding === "stored" ? widths : finerWidths
   let kind = head & 3
   while (kind >= 3 && kind < known.length && from.bits(1) === 0) kind++
   const size = kind < known.length ? from.bits(known[kind]!) : from.wide(53)
@@ -116,7 +116,7 @@ const kinds = ([[1, 3], [1024, 12], [1, 12], [1024, 20], [1, 31]] as const)
   .map(([perOne, width]) => ({ perOne, width, end: 2 ** width }))
 const single = kinds.length
 const double = single + 1
-/** In the second edition, a number without the leading bits that it shares with its base. */
+/** In the encoding `edits`, a number without the leading bits that it shares with its base. */
 const nearby = double + 1
 /** Where recent steps cannot be used, their code introduces a step in units or in this fraction of one. */
 const fraction = 16
@@ -158,7 +158,7 @@ const writeStep = (out: BitWriter, value: number, base: number, step: number): v
   const isSingle = Math.fround(value) === value
   // The two ends may hold different bits for zero and NaN.
   const width = 32 - Math.clz32(leadingBits(base || 0, isSingle) ^ leadingBits(value, isSingle))
-  const isNearby = out.edition !== 1 && width < 26
+  const isNearby = out.encoding === "edits" && width < 26
   if (isNearby) out.bits(width << 5 | (isSingle ? 16 : 0) | nearby << 1, 10)
   else out.bits((isSingle ? single : double) << 1, 4)
   out.bits(scratch.getUint32(0), isNearby ? width : 32)
@@ -179,7 +179,7 @@ const readFloat = (from: BitReader, base: number): number => {
     from.steps.add(size)
     return isLess ? base - size : base + size
   }
-  if (kind === nearby && from.edition === 1) throw new Unreadable("unknown number encoding")
+  if (kind === nearby && from.encoding === "stored") throw new Unreadable("unknown number encoding")
   const isSingle = kind === nearby ? from.bits(1) === 1 : kind === single
   const width = kind === nearby ? from.bits(5) : 32
   scratch.setInt32(0, (kind === nearby ? leadingBits(base || 0, isSingle) >> width << width : 0) | from.bits(width))

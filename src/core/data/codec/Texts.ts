@@ -45,13 +45,13 @@ export const text: Part<string> = {
   write: (out, value, base) => {
     if (typeof value !== "string") throw new TypeError(`${String(value)} is not a string`)
     if (value === base) return false
-    if (out.edition === 1 || base === undefined) writeUnits(out, value, 0, value.length)
+    if (out.encoding === "stored" || base === undefined) writeUnits(out, value, 0, value.length)
     else writeEdited(out, value, base)
     return true
   },
   read: (from, base) => {
     const length = readWhole(from, 0)
-    if (length >= 0 || from.edition === 1 || base === undefined) return readUnits(from, length)
+    if (length >= 0 || from.encoding === "stored" || base === undefined) return readUnits(from, length)
     const head = -1 - length
     const tail = readCount(from, base.length - head)
     from.copies(2 * (head + tail))

@@ -340,10 +340,10 @@ export class JsonPlayer {
   }
 
   /** Ends the session, after the results that the same cause has settled. */
-  private failed({ isOutdated, message, reason }: ClientError): void {
+  private failed({ message, reason }: ClientError): void {
     const mayMove = reason === "unreachable" || reason === "migration" || reason === "cancelled" ||
-      (isOutdated === true && this.join?.gameVersion === undefined)
-    if (!mayMove) return void this.node.clock.after(0, () => this.end(isOutdated ? "outdated" : reason, message))
+      (reason === "outdated" && this.join?.gameVersion === undefined)
+    if (!mayMove) return void this.node.clock.after(0, () => this.end(reason, message))
     this.move(message)
   }
 

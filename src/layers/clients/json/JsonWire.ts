@@ -52,6 +52,7 @@ export class JsonWire {
     this.window = new SendWindow(clock.nowMs)
     this.session = sessions.attach({
       ...socket,
+      hasFlowControl: true,
       send: (body) => soon(() => this.standIn === null ? this.early.push(body) : this.standIn.message(body)),
       sendNewest: null,
       ask: () => socket.ping(this.window.ask())

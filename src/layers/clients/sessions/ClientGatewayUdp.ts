@@ -91,6 +91,7 @@ const make = Effect.gen(function*() {
       session.gone()
     }
     const session = screens.attach({
+      hasFlowControl: true,
       isOpen: () => !connection.isOver && !connection.isEnding,
       bufferedBytes: () => connection.queuedBytes,
       send: (body) => connection.write(frameOf(body)),

@@ -24,7 +24,8 @@ import type { RoomOptions } from "../../../protocol/Match.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { isShowing } from "../../../protocol/RoomName.ts"
 import { schemaProblem, withoutValue } from "../../../protocol/SchemaProblem.ts"
-import { ClientMessage, type Inputs, type Ping, type SendActions } from "../../../protocol/Session.ts"
+import { ClientMessage, type Inputs, type NodeMessage, type Ping, type SendActions } from "../../../protocol/Session.ts"
+import { AnyJoin } from "../../../protocol/SessionRequests.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { Rejections } from "../../../services/clients/Rejections.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
@@ -197,6 +198,7 @@ const costs: ReadonlyMap<string, number> = new Map(Object.entries({
 }))
 
 const decode = bodyReader(ClientMessage)
+const decodeAnyJoin = bodyReader(AnyJoin)
 
 const problemOf = (body: Uint8Array): string => {
   try {
@@ -212,18 +214,13 @@ const answerPing = (session: ClientSession, { answer, at, holds }: typeof Ping.T
   else if (answer === "later") session.pongLater(at)
 }
 
-const otherVersion = ({ subscription, version }: ClientSeats.Join): Uint8Array => {
+/** The answer to a message that this node cannot use. A `join` of another protocol version need not match the schema. */
+const rejectionOf = (body: Uint8Array): NodeMessage => {
+  const join = decodeAnyJoin(body)
+  if (join === null || join.version === protocolVersion) return { _tag: "invalid", detail: problemOf(body) }
   const detail =
-    `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
-  return encode({ _tag: "refused", subscription, reason: "version", detail })
-}
-
-const noteAbilities = (session: ClientSession, join: ClientSeats.Join): void => {
-  // Replays cannot be predicted: they may pause or change speed at any time.
-  session.views.foresees = join.foresees === true && !isShowing(join.room)
-  session.knowsFaults = join.faults === true
-  session.wantsReigns = join.reigns === true
-  if (join.pieces) session.usePieces()
+    `This client uses protocol version ${join.version}, but the node uses version ${protocolVersion}. Reload or update it.`
+  return { _tag: "refused", subscription: join.subscription, reason: "version", detail }
 }
 
 const faultLogger = (now: () => number, run: (effect: Effect.Effect<void>) => void): (problem: string) => void => {
@@ -269,12 +266,12 @@ export const make = Effect.fnUntraced(function*(
     const seat = join.seat && ClientSeats.playerOf(session, join.seat)
     const chosen = session.opening?.room === room && { options: session.opening.options }
     session.opening = null
-    if (join.version !== protocolVersion) return session.send(otherVersion(join))
     session.subscription = subscription
     const explanation = seat?.profile.options && playerOptionsProblem(game, seat.profile.options)
     if (explanation) return refuse(session, subscription, new SeatError({ reason: "refused", explanation }))
     session.views.announced(join, feeds.codec.hash)
-    noteAbilities(session, join)
+    // Replays cannot be predicted: they may pause or change speed at any time.
+    session.views.foresees = join.foresees === true && !isShowing(room)
     session.hasSeat = () => seat !== null && gameClient.hasSeat(room, seat.token)
     session.findSeat = seat === null ? undefined : gameClient.seatFinder(seat.token)
     session.isReturning = join.had !== undefined
@@ -286,7 +283,7 @@ export const make = Effect.fnUntraced(function*(
     const reason = seat === null && chosen ? quotas.enter(room, session.source) : null
     if (reason !== null) refuse(session, subscription, new SeatError({ reason }))
     if (seat === null) seats.release(session)
-    else seats.take(session, { ...join, seat: { ...seat, ...chosen } })
+    else seats.take(session, { ...join, sender: join.seat!.sender, seat: { ...seat, ...chosen } })
   }
 
   const handle = (session: ClientSession, message: ClientMessage): void => {
@@ -344,9 +341,12 @@ export const make = Effect.fnUntraced(function*(
       if (!session.patience.take(1, nowMs)) session.end("invalid")
       return metrics.limited(1)
     }
-    const message = body === null ? null : decode(body)
-    if (message === null && body !== null) session.answer(encode({ _tag: "invalid", detail: problemOf(body) }))
-    if (message === null) return reject(session)
+    if (body === null) return reject(session)
+    const message = decode(body)
+    if (message === null || (message._tag === "join" && message.version !== protocolVersion)) {
+      session.answer(encode(rejectionOf(body)))
+      return reject(session)
+    }
     session.hasSpoken = true
     const cost = (costs.get(message._tag) ?? 1) - 1
     if (cost > 0 && !session.allowance.take(cost, nowMs)) {

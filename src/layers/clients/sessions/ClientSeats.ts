@@ -6,6 +6,7 @@ import { Effect, Fiber } from "effect"
 import type { Player } from "../../../core/client/session/State.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
+import type { SeatToken } from "../../../protocol/Ids.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 import { isUnlisted } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
@@ -18,7 +19,7 @@ import { type ClientSession, encode, refuse } from "./ClientSession.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
 export type Join = Extract<ClientMessage, { readonly _tag: "join" }>
-export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player }
+export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player; readonly sender: SeatToken }
 
 /** These are reported separately, to players and spectators alike. */
 const ofWholeRoom: ReadonlySet<SeatError["reason"]> = new Set(["ended", "closed", "expired", "outdated", "migration"])
@@ -36,12 +37,9 @@ export const playerOf = ({ access }: ClientSession, { profile, renewal, token }:
   }
 }
 
-/** Clients before 0.5.0 name no sender. */
-const clientOf = ({ seat, sender }: SeatJoin): string => sender ?? seat.clientToken ?? seat.token
-
 /** Whether two clients have the same tokens, as after a tab was duplicated. The room's log cannot tell them apart. */
 const areTwins = (one: SeatJoin, other: SeatJoin): boolean =>
-  clientOf(one) !== clientOf(other) && one.seat.renewal?.next === other.seat.renewal?.next
+  one.sender !== other.sender && one.seat.renewal?.next === other.seat.renewal?.next
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const gameClient = yield* Complete.GameClient
@@ -101,7 +99,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
 
   /** If another client is using the token, the new client takes over its seat, unless it is only retrying. */
   const takeSeat = (session: ClientSession, given: SeatJoin): void => {
-    const { had, keepsSeat, retry = had === undefined ? undefined : {}, room, subscription } = given
+    const { keepsSeat, retry, room, subscription } = given
     const seat = { ...given.seat, keepsSeat, retry }
     const join = { ...given, seat }
     // An account has the same token in every room, and may play in several at once.
@@ -116,7 +114,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
       return refuseFor(session, subscription, "token")
     }
     for (const other of others) {
-      if (retry !== undefined && clientOf(joined.get(other)!) !== clientOf(join)) continue
+      if (retry !== undefined && joined.get(other)!.sender !== join.sender) continue
       other.seating?.held.handOver()
       refuseFor(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))

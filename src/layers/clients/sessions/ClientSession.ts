@@ -1,7 +1,7 @@
 /**
  * One client's session on a node, with backpressure. A client that reads slowly skips views and gets the latest
- * when it catches up. One that stops reading is disconnected. Clients since 0.6.0 report their progress (`FlowControl`); for
- * the others, only the socket's buffer shows a backlog.
+ * when it catches up. One that stops reading is disconnected. The client reports its progress (`FlowControl`),
+ * unless its transport paces messages itself. Then only the socket's buffer shows a backlog.
  */
 import { FlowControl } from "../../../core/client/session/FlowControl.ts"
 import { pingEveryMs } from "../../../core/client/session/Pings.ts"
@@ -9,7 +9,6 @@ import type { RoomFeed, Watcher } from "../../../core/client/session/RoomFeed.ts
 import { ViewSender } from "../../../core/client/session/ViewSender.ts"
 import { withoutCause } from "../../../core/data/text/Disclosure.ts"
 import * as Path from "../../../core/election/health/Path.ts"
-import { faultRefusal } from "../../../core/host/sequencer/Requests.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
 import type { Account } from "../../../protocol/Account.ts"
@@ -101,9 +100,6 @@ export class ClientSession implements Watcher {
   feed: RoomFeed | null = null
   /** The client's id for its latest subscription; 0 before the first. */
   subscription = 0
-  /** See `Join.faults`. */
-  knowsFaults = false
-  wantsReigns = false
   /** Whether the client was playing before this subscription, and so has a view to show. */
   isReturning = false
   /** Whether the room has a seat for the client's token, even if the client has not been seated here yet. */
@@ -138,7 +134,7 @@ export class ClientSession implements Watcher {
   private probedAtMs: number
   private readonly now: () => number
 
-  private flow: FlowControl | null = null
+  private readonly flow: FlowControl | null
   /** Whether the last message that `flow` has queued is a view. */
   private isViewLast = false
   private largestViewBytes = 0
@@ -161,6 +157,9 @@ export class ClientSession implements Watcher {
     const { now } = owner
     this.now = now
     this.views = new ViewSender(socket.sendNewest !== null)
+    const link = { send: socket.send, isFull: () => socket.bufferedBytes() > fullBytes }
+    this.flow = socket.hasFlowControl === true ? null : new FlowControl(link, now)
+    this.views.reachesAnyBase = this.flow !== null
     this.heardAtMs = this.probedAtMs = this.sinceMs = now()
     this.allowance = new TokenBucket(messagesPerSecond, messagesAtOnce, now())
     this.patience = new TokenBucket(messagesPerSecond, excessMax, now())
@@ -206,14 +205,6 @@ export class ClientSession implements Watcher {
     if (!this.isOpen || this.closeIfSlow()) return
     this.flow?.overtook(body)
     this.socket.send(body)
-  }
-
-  /** See `Join.pieces`. A transport that supersedes views has its own flow control. */
-  usePieces(): void {
-    const { socket } = this
-    if (this.flow !== null || socket.sendNewest !== null) return
-    this.flow = new FlowControl({ send: socket.send, isFull: () => socket.bufferedBytes() > fullBytes }, this.now)
-    this.views.reachesAnyBase = true
   }
 
   /** Takes a `read`. Returns false if the node has not asked for it. */
@@ -482,25 +473,15 @@ export class ClientSession implements Watcher {
   }
 }
 
-/**
- * Turns a `SeatError` into a message that clients of every release understand. Older clients keep their seat's token
- * after `version`. See `Refused.last` for `last`.
- */
+/** Sends a `SeatError` to the client. See `Refused.last` for `last`. */
 export const refuse = (
   session: ClientSession,
   subscription: number,
   { detail, reason }: SeatError,
   last?: Result | null
 ): void => {
-  const why = reason === "outdated" || reason === "migration"
-    ? { reason: "version" as const, cause: reason }
-    : reason === "expired"
-    ? { reason: "ended" as const, cause: reason }
-    : reason === "refused"
-    ? faultRefusal
-    : { reason }
   const publicDetail = reason === "migration" ? withoutCause(detail) : detail
   session.send(
-    encode({ _tag: "refused", subscription, ...why, detail: publicDetail, ...(last !== undefined && { last }) })
+    encode({ _tag: "refused", subscription, reason, detail: publicDetail, ...(last !== undefined && { last }) })
   )
 }

@@ -8,6 +8,7 @@ import { restingOf } from "../../../core/client/session/RestOffer.ts"
 import type { RoomFeed } from "../../../core/client/session/RoomFeed.ts"
 import * as Timeouts from "../../../core/election/health/Timeouts.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Client } from "../../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Activity, type ActivityService, paced, tabIdleMs } from "../../../services/node/Activity.ts"
@@ -39,7 +40,6 @@ class RestingClients {
     if (rests || this.isResting) this.excusedUntilMs = nowMs
     this.isResting = rests
     for (const session of sessions) {
-      if (!session.knowsFaults) continue
       const isDue = rests
         ? !notified.has(session) || silentMs(session) >= promptAtRestAfterMs
         : notified.delete(session)
@@ -51,12 +51,12 @@ class RestingClients {
 
 /** A player in a match sends its keepalives in time, unless the browser throttles the timers of a hidden tab. */
 const promptInMatchAfterMs = 150
-/** A new host has to hear of a client before that reports a stall. */
+/** The clients of a room share one request for its ticks within this time. */
 const requestEveryMs = 200
 
 /**
- * Serves the clients that depend on a steady flow of views, which an idle room does not have. Returns a function to
- * call with each check of a client. That returns the time until the next call.
+ * An idle room sends no views. This prompts the keepalives that its views would, and gets a newcomer the current timers. Returns
+ * a function to call with each check of a client, which returns the time until the next call.
  */
 export const makeIdleRoomCheck = (
   gameClient: Client,
@@ -69,26 +69,20 @@ export const makeIdleRoomCheck = (
 
   const caughtUp = new WeakMap<ClientSession, RoomFeed>()
 
-  const keepTicking = (feed: RoomFeed, nowMs: number): number => {
-    if (gameClient.keepTicking === undefined) return Infinity
-    if (feed.newest === null) return 0
-    const passedMs = Math.abs(nowMs - (requestedAtMs.get(feed) ?? -Infinity))
-    if (passedMs < requestEveryMs) return requestEveryMs - passedMs
+  const keepTicking = (feed: RoomFeed, room: RoomId, nowMs: number): void => {
+    if (Math.abs(nowMs - (requestedAtMs.get(feed) ?? -Infinity)) < requestEveryMs) return
     requestedAtMs.set(feed, nowMs)
-    run(gameClient.keepTicking(feed.newest.view.room))
-    return requestEveryMs
+    run(gameClient.keepTicking?.(room) ?? Effect.void)
   }
 
   return (session: ClientSession, nowMs: number): number => {
-    const { feed, isPresent, knowsFaults, seating } = session
+    const { feed, isPresent, seating } = session
     if (feed === null) return Infinity
-    // A client that does not know of faults does not know of idle rooms either.
-    if (!knowsFaults) return keepTicking(feed, nowMs)
     if (showsTimers && caughtUp.get(session) !== feed) {
       if (feed.newest === null) return promptInMatchAfterMs
       caughtUp.set(session, feed)
       // The last view may be a minute old, and the client counts a timer down from it.
-      if (feed.newest.view.context!.timers.length > 0) keepTicking(feed, nowMs)
+      if (feed.newest.view.context!.timers.length > 0) keepTicking(feed, feed.newest.view.room, nowMs)
     }
     if (feed.newest?.view.match == null || seating === null || !isPresent) return Infinity
     const leftMs = promptInMatchAfterMs - session.silentMs(nowMs)

@@ -1,6 +1,6 @@
 /**
- * Keeps clients informed about the cluster: the whole view once, then its changes, and round-trip times periodically. A client
- * that has not asked for changes gets the whole view each time. An unlisted room appears only in the view of its own clients.
+ * Keeps clients informed about the cluster: the whole view once, then its changes, and round-trip times periodically. An
+ * unlisted room appears only in the view of its own clients.
  */
 import { Effect, Iterable } from "effect"
 import * as RoomChanges from "../../../core/client/session/RoomChanges.ts"
@@ -194,7 +194,7 @@ const updatePauseMs = 20
 const longList = 32
 
 interface Reader {
-  /** Null until the client has asked for changes. */
+  /** Null until the client has sent `list-rooms`. */
   listRequest: RoomListOption | null
   /** Of the latest form, which may still be waiting for a slow client. */
   digest: string | null
@@ -252,7 +252,7 @@ export const make = Effect.fnUntraced(
       reader.digest = digest
       const form = latest.formFor(sight)
       session.sendCluster(() => {
-        const base = reader.listRequest === null ? null : reader.sent
+        const base = reader.sent
         reader.sent = form
         return form.bodyAfter(base)
       })

@@ -14,16 +14,13 @@ import { SeatError, type ShownView } from "../../../services/clients/GameClient.
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import { repeatedly, runner, supervised, watched } from "../../../services/node/Supervisor.ts"
+import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
+import { PageStore } from "./PageStore.ts"
 
 /** A room's first view may fail only because its player has not joined yet. */
 const firstViewWithinMs = 2_000
-
-const suspended = new SeatError({
-  reason: "ended",
-  explanation: "The game is paused because of an error. Please try again later."
-})
 
 const tooLarge: Fault = { kind: "view", canRestart: false }
 
@@ -36,14 +33,13 @@ const refusalOf = (gameClient: Complete.GameClient, { access }: ClientSession, s
   return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
 }
 
-/** A client that does not know of faults is too old for this message too. */
 const sendPlacement = (gameClient: Complete.GameClient, session: ClientSession, shown: ShownView): void => {
   const isPaused = gameClient.placement(shown)?.paused !== undefined
-  if (session.knowsFaults) session.send(encode({ _tag: "room-placed", isPaused }))
+  session.send(encode({ _tag: "room-placed", isPaused }))
 }
 
 const sendReigns = (gameClient: Complete.GameClient, session: ClientSession, shown: ShownView): void => {
-  const reigns = session.wantsReigns ? gameClient.reigns(shown) : undefined
+  const reigns = gameClient.reigns(shown)
   if (reigns !== undefined) session.send(encode({ _tag: "reigns", subscription: session.subscription, reigns }))
 }
 
@@ -79,12 +75,12 @@ const none: ReadonlyArray<ClientSession> = []
 const sessionsOf = (feed: RoomFeed): ReadonlyArray<ClientSession> => [...feed.watchers] as Array<ClientSession>
 
 /** Sends the messages that have to precede the view. */
-const announce = (gameClient: Complete.GameClient, feed: RoomFeed, shown: ShownView): void => {
+const announce = (gameClient: Complete.GameClient, feed: RoomFeed, shown: ShownView, isStored: boolean): void => {
   const { newest } = feed
   if (gameClient.placement(shown)?.placed !== (newest ? gameClient.placement(newest)?.placed : undefined)) {
     for (const session of sessionsOf(feed)) sendPlacement(gameClient, session, shown)
   }
-  if (shown.view.lineage !== newest?.view.lineage) {
+  if (isStored && shown.view.lineage !== newest?.view.lineage) {
     for (const one of sessionsOf(feed)) sendReigns(gameClient, one, shown)
   }
 }
@@ -99,6 +95,7 @@ export const make = Effect.fnUntraced(
     const game = yield* CurrentGame
     const codec = viewCodec(game)
     const gameClient = yield* Complete.GameClient
+    const isStored = (yield* PageStore) !== null || (yield* DiskHealth) !== null
     const run = yield* runner("room feeds")
     const feedFibers = yield* FiberMap.make<RoomId>()
     const feeds = new Map<RoomId, RoomFeed>()
@@ -125,7 +122,7 @@ export const make = Effect.fnUntraced(
         ? sessionsOf(feed).filter((session) => !turnsAway(session, shown) && session.awaitsAdmission)
         : none
       const stage = feed.newest?.view.match?.stage
-      announce(gameClient, feed, shown)
+      announce(gameClient, feed, shown, isStored)
       if (oversized.get(feed)!.look(shown)) onFault(feed, ruleFaults.get(feed) ?? null)
       feed.show(shown)
       if (shown.view.match?.stage !== stage) { for (const session of sessionsOf(feed)) session.moved() }
@@ -145,9 +142,7 @@ export const make = Effect.fnUntraced(
 
     const sendFault = (session: ClientSession, fault: Fault | null): void => {
       const own = fault !== null && !session.hasSeat() ? { ...fault, isSeatless: true as const } : fault
-      if (session.knowsFaults) {
-        session.send(encode({ _tag: "room-fault", subscription: session.subscription, fault: own }))
-      } else if (fault?.kind === "suspended") bar(session, suspended)
+      session.send(encode({ _tag: "room-fault", subscription: session.subscription, fault: own }))
       const { feed, isReturning } = session
       if (fault === null || session.views.hasSent || isReturning) return
       run(Effect.map(Effect.sleep(firstViewWithinMs), () => {
@@ -207,13 +202,12 @@ export const make = Effect.fnUntraced(
       if (feed?.newest != null && turnsAway(session, feed.newest)) return false
       feed ??= openFeed(room)
       if (feed.newest && gameClient.placement(feed.newest)?.placed) sendPlacement(gameClient, session, feed.newest)
-      if (feed.newest) sendReigns(gameClient, session, feed.newest)
+      if (feed.newest && isStored) sendReigns(gameClient, session, feed.newest)
       const fault = faults.get(feed)
-      if (fault && session.knowsFaults) sendFault(session, fault)
+      if (fault) sendFault(session, fault)
       if (session.room === room) session.resync()
       else session.watch(feed, room)
-      if (fault && !session.knowsFaults) sendFault(session, fault)
-      return session.room === room
+      return true
     }
 
     /** A spectator may not give up the game of others. */

@@ -47,11 +47,13 @@ const missing = (room: RoomId): Problem => ({
 
 const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem =>
   reason === "outdated" || reason === "migration"
-    ? { reason: "unreachable", cause: reason, detail: withoutCause(detail) }
+    ? { reason, detail: withoutCause(detail) }
     : { reason: reason === "no-room" || reason === "too-many-rooms" ? reason : "unreachable", detail }
 
-const seatErrorOf = ({ cause, detail }: Problem): SeatError =>
-  new SeatError(cause === undefined ? { reason: "no-room" } : { reason: cause, explanation: detail })
+const seatErrorOf = ({ detail, reason }: Problem): SeatError =>
+  new SeatError(
+    reason === "outdated" || reason === "migration" ? { reason, explanation: detail } : { reason: "no-room" }
+  )
 
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quotas: AddressQuotas) {
   const game = yield* CurrentGame

@@ -27,14 +27,12 @@ import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Complete from "../../../services/node/Complete.ts"
 import { background, runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
-import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { DevHooks } from "../../host/ticking/DevHooks.ts"
 import * as AddressQuotas from "./AddressQuotas.ts"
 import * as ClientMessages from "./ClientMessages.ts"
 import * as ClientSeats from "./ClientSeats.ts"
 import { ClientSession, encode, refuse, type SessionOwner } from "./ClientSession.ts"
 import * as ClientTimeouts from "./ClientTimeouts.ts"
-import * as IdleClients from "./ClientTimeouts.ts"
 import * as ClusterUpdates from "./ClusterUpdates.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
@@ -43,9 +41,6 @@ import * as RoomFeeds from "./RoomFeeds.ts"
 import * as TabBots from "./TabBots.ts"
 
 const needingRules: ReadonlySet<ClientMessage["_tag"]> = new Set(["find", "open", "join"])
-
-/** Clients of 0.4.0 know only `gameVersion`. One that is older than theirs makes them try another node. */
-const noVersion = 0
 
 /** A node's welcome. It changes during a deploy, and the clients that are connected then get it again. */
 const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offers"], resting: Resting | null) {
@@ -56,19 +51,16 @@ const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["o
   ])
   const saves = (yield* PageStore) !== null
   const links = Option.getOrNull(yield* Effect.serviceOption(PeerLinks))
-  const isStored = saves || (yield* DiskHealth) !== null
   const { version } = game
-  const turnedAway = new WeakSet<ClientSession>()
   let deploy: Deploy | undefined
 
-  const send = (session: ClientSession, gameVersion: number): void =>
+  const greet = (session: ClientSession): void =>
     session.send(encode({
       _tag: "welcome",
       version: protocolVersion,
       cluster,
       game: game.name,
-      gameVersion,
-      ...deploy && { deploy },
+      deploy: deploy ?? { version, inForce: version },
       tickRate: game.tickRate,
       peerId,
       name,
@@ -77,13 +69,9 @@ const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["o
       ...mayIdle(game) && { idles: true },
       ...session.isQuiet && { isQuiet: true },
       ...resting && !session.isTunnelled && { resting },
-      lateLeaves: true,
-      listsChanges: true,
-      pingsInInputs: true,
       hasBots: game.bot !== undefined,
       isPrivate: invitation !== undefined,
       saves,
-      ...isStored && { marksReigns: true },
       ...offers
     }))
 
@@ -94,15 +82,9 @@ const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["o
   })
 
   return {
-    greet: (session: ClientSession): void =>
-      send(session, deploy === undefined ? version : deploy.inForce ?? noVersion),
-    /** Whether the request is dropped, because the node lacks the rules in force. */
-    turnsAway: (session: ClientSession, { _tag }: ClientMessage): boolean => {
-      if (deploy?.lacksRules !== true || !needingRules.has(_tag)) return false
-      if (!turnedAway.has(session)) send(session, noVersion)
-      turnedAway.add(session)
-      return true
-    },
+    greet,
+    /** Whether the request is dropped, because the node lacks the rules in force. The client's welcome has said so. */
+    turnsAway: ({ _tag }: ClientMessage): boolean => deploy?.lacksRules === true && needingRules.has(_tag),
     /** Returns whether the connected clients need the new welcome. */
     follow: (view: ClusterView): Effect.Effect<boolean> =>
       Effect.map(view.servers === undefined ? Effect.succeed(view.deploy) : ofGateway, (next) => {
@@ -292,13 +274,13 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     },
     probed: cluster.sendRoundTrips,
     attend: mayIdle(game)
-      ? IdleClients.makeIdleRoomCheck(gameClient, run, (game.context?.shownTimers.length ?? 0) > 0)
+      ? ClientTimeouts.makeIdleRoomCheck(gameClient, run, (game.context?.shownTimers.length ?? 0) > 0)
       : () => Infinity
   })
   const welcomes = yield* makeWelcomes(keptMs, gate.offers, timeouts.resting)
   const pass: Gate["pass"] = (session, message, handle) => {
-    if (message._tag === "list-rooms") cluster.subscribe(session, message.wish)
-    else if (!welcomes.turnsAway(session, message)) gate.pass(session, message, handle)
+    if (message._tag === "list-rooms") cluster.subscribe(session, message.roomList)
+    else if (!welcomes.turnsAway(message)) gate.pass(session, message, handle)
   }
   const bots = yield* TabBots.make(quotas)
   const { countRejection, receive } = yield* ClientMessages.make(

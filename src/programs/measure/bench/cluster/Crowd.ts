@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import { WebSocket } from "ws"
+import { PieceReader } from "../../../../core/client/session/PieceReader.ts"
 import { viewCodec } from "../../../../core/client/session/ViewCodec.ts"
 import * as InputLedger from "../../../../core/room/InputLedger.ts"
 import { protocolVersion } from "../../../../protocol/Discovery.ts"
@@ -63,6 +64,7 @@ const connect = (
     const post = (message: typeof ClientMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
     let ledger = InputLedger.make(inputsPerMessageMax)
     let epoch = 0
+    const pieces = new PieceReader()
     const sendDue = (): void => {
       const inputs = InputLedger.due(ledger, performance.now())
       if (inputs === null) return
@@ -81,10 +83,8 @@ const connect = (
       sendDue()
     }
     socket.on("error", reject).on("close", () => account.disconnected++).on("open", () => {
-      const seat = {
-        token: number.toString(16).padStart(32, "0"),
-        profile: { name: `Ada ${number}`, color: "#3355aa" }
-      }
+      const token = number.toString(16).padStart(32, "0")
+      const seat = { token, sender: token, profile: { name: `Ada ${number}`, color: "#3355aa" } }
       post({
         _tag: "join",
         version: protocolVersion,
@@ -94,9 +94,10 @@ const connect = (
         views,
         ...(witness === null && { foresees: true })
       })
-    }).on("message", (data: Buffer) => {
+    }).on("message", (body: Buffer) => {
+      const data = pieces.take(body, 0, post)
       // Room lists are long and not needed here.
-      const message = data.length > 2_048 ? null : readFromNode(data)
+      const message = data === null || data.length > 2_048 ? null : readFromNode(data)
       if (message?._tag === "refused") reject(new Error(message.detail))
       if (message?._tag === "seated") resolve({ send, close: () => socket.terminate() })
       if (message?._tag === "lost" && witness !== null) account.ticksLost.push(message.ticks)

@@ -8,10 +8,8 @@ import { type ViewCodec, viewCodec } from "../../../../core/client/session/ViewC
 import * as Views from "../../../../core/client/session/Views.ts"
 import * as Match from "../../../../core/room/Match.ts"
 import { protocolVersion } from "../../../../protocol/Discovery.ts"
-import { latestEdition } from "../../../../protocol/Edition.ts"
 import { encodeBody } from "../../../../protocol/Frame.ts"
 import type { Epoch, InputNumber, SeatId } from "../../../../protocol/Ids.ts"
-import { readPiece } from "../../../../protocol/Pieces.ts"
 import type { ClientMessage } from "../../../../protocol/Session.ts"
 import { guard } from "../../../../protocol/Validation.ts"
 import { RoomView } from "../../../../protocol/View.ts"
@@ -52,26 +50,20 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
 
       socket.on("error", reject).on("open", () => {
         const room = `room-${roomNumber}`
-        const seat = {
-          token: player.toString(16).padStart(32, "0"),
-          profile: { name: `Ada ${player}`, color: "#3355aa" }
-        }
+        const token = player.toString(16).padStart(32, "0")
+        const seat = { token, sender: token, profile: { name: `Ada ${player}`, color: "#3355aa" } }
         post({ _tag: "open", room, options: game === "pong" ? { seats: players, points: 99, absence: "bot" } : {} })
-        post({ _tag: "list-rooms", wish: true })
-        const reads = { views: codec.hash, edition: latestEdition, foresees: true, pieces: true } as const
-        post({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, ...reads })
+        post({ _tag: "list-rooms", roomList: true })
+        post({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, views: codec.hash, foresees: true })
         const timer = setInterval(() => post(pings.periodic(performance.now())), pingEveryMs)
         socket.on("close", () => clearInterval(timer))
       }).on("message", (body: Buffer) => {
         listener.took(body.length)
-        const piece = readPiece(body)
-        if (piece?.report) post({ _tag: "read", report: piece.report })
-        const data = piece === null ? body : pieces.add(piece, 0)
+        const data = pieces.take(body, 0, post)
         if (data === null) return
         // Room lists are long and not needed here.
         const message = views === null && data.length > 1_024 ? null : readFromNode(data)
         if (message?._tag === "refused") reject(new Error(message.detail))
-        else if (message?._tag === "welcome") pings.inInputs = message.pingsInInputs === true
         else if (message?._tag === "seated") {
           seat = message.seat
           resolve({

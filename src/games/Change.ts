@@ -22,7 +22,7 @@ import { migrate, migratesFrom, structureProblem } from "./Migrate.ts"
  * - `updated`: the room continues from its latest state.
  * - `undone`: it returns to its state from before a migration.
  * - `aside`: it ends, because an undone version opened it, or because it does not fit and nobody has played in it.
- * - `stranded`: it waits for other rules. `problem` names the room, and its cause follows a colon (see `withoutCause`).
+ * - `stranded`: it waits for other rules. `problem` names the room and the cause, and is not for players.
  */
 export type Change =
   & { readonly from: RulesId; readonly old: RoomState; readonly state: RoomState }

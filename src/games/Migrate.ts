@@ -158,8 +158,8 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
 
 /**
  * The room in the game's own version, at the same position of its log, or a sentence that names the room and says why
- * it cannot be migrated. `old` is left as it is. Call it only if `migratesFrom` holds. The cause follows a colon,
- * because players get only the part before it (see `withoutCause`).
+ * it cannot be migrated. `old` is left as it is. Call it only if `migratesFrom` holds. The sentence can quote hidden
+ * state, so it is not for players.
  */
 export const migrate = (game: AnyGame, from: number, old: RoomState): RoomState | string => {
   try {

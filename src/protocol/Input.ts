@@ -87,9 +87,8 @@ export { SeatRefusal }
 export const SeatRefused = Schema.TaggedStruct("seat-refused", {
   ...ofRoom,
   tokenHash: TokenHash,
-  reason: SeatRefusal,
-  /** The true reason is that the rules have failed. Earlier releases do not know it. */
-  isFault: optional(Schema.Literal(true))
+  /** `refused`: the rules have failed to open the room or to seat the player. */
+  reason: Schema.Literal(...SeatRefusal.literals, "refused")
 })
 export type SeatRefused = typeof SeatRefused.Type
 

@@ -45,7 +45,7 @@ class BarredByRules {
     const isOutdated = deploy?.inForce !== undefined && deploy.inForce > deploy.version
     const update = host === null ? undefined : this.replica.update()
     for (const waiter of this.waiters) {
-      const explanation = update?.problemOf(waiter.room) ?? null
+      const explanation = update?.problemOf(waiter.room)?.notice ?? null
       waiter.sinceMs = isOutdated || explanation !== null ? waiter.sinceMs ?? nowMs : null
       if (Math.abs(nowMs - (waiter.sinceMs ?? nowMs)) < refuseAfterMs) continue
       this.waiters.delete(waiter)

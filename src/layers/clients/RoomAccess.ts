@@ -19,7 +19,6 @@ export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
       readonly room: RoomId
       readonly tokenHash: TokenHash
       readonly reason: SeatError["reason"]
-      readonly isFault?: true
     }
   >
 }

@@ -79,10 +79,8 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: RequestT
     "seat refusal router",
     Stream.runForEach(
       server.refusals,
-      ({ isFault, reason, room, tokenHash }) =>
-        Effect.sync(() =>
-          refusals.notify(keyOf(room, tokenHash), () => new SeatError({ reason: isFault ? "refused" : reason }))
-        )
+      ({ reason, room, tokenHash }) =>
+        Effect.sync(() => refusals.notify(keyOf(room, tokenHash), () => new SeatError({ reason })))
     )
   )
   const routeEnds = Stream.runForEach(replica.ends ?? replica.notices, (notice) =>

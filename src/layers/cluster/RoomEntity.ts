@@ -56,16 +56,10 @@ export const placement = (group: string) =>
     }
   })
 
-/** Gateways of earlier releases know no reason that fits, so later ones recognise the `detail`. */
-export const failedOpening = new PlacementError({
-  reason: "no-room",
-  detail: "The game's rules failed to open this room."
-})
+/** Whether the error means that there is no such room. */
+export const isAbsent = ({ reason }: PlacementError): boolean => reason === "no-room" || reason === "deleted"
 
-/** Recognised like `failedOpening`. */
-export const deleted = new PlacementError({ reason: "no-room", detail: "The room has been deleted." })
-
-/** Players see this, so the cause goes only to the log. Every released client knows the reason `migration`. */
+/** Players see this, so the cause goes only to the log. */
 export const unloadable = new PlacementError({
   reason: "migration",
   detail: "The server cannot load this room. The saved match has been kept, and the server's log says why."

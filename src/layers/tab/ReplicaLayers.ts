@@ -146,7 +146,7 @@ const partyRoomsReporter = Layer.scopedDiscard(Effect.gen(function*() {
         .slice(0, moderatedMax),
       names: Object.fromEntries(rooms.flatMap(people).map(({ node, profile }) => [node, profile.name])),
       lacksRules,
-      migrationFailure: lacksRules ? null : rooms.flatMap(({ room }) => update.problemOf(room) ?? [])[0] ?? null
+      migrationFailure: lacksRules ? null : rooms.flatMap(({ room }) => update.problemOf(room)?.detail ?? [])[0] ?? null
     })
   })
 

@@ -11,11 +11,17 @@ import { DetailedError } from "../node/DetailedError.ts"
  * - `too-many-rooms`: its runner is full.
  * - `version`: this version of the game no longer opens rooms.
  * - `outdated`: the room has moved to a newer version of the game.
- * - `migration`: the room is stored, but cannot be loaded or migrated. `detail` says why.
+ * - `migration`: the room is stored, but cannot be loaded or migrated.
  * - `no-room`: the room does not exist, or the game rejects the options.
+ * - `deleted`: the room has been deleted.
+ * - `refused`: the game's rules have failed to open it.
+ *
+ * Players may see `detail`.
  */
 export class PlacementError extends DetailedError<PlacementError>()("PlacementError", {
-  reason: Schema.Literal("away", "too-many-rooms", "version", "no-room", "outdated", "migration")
+  reason: Schema.Literal("away", "too-many-rooms", "version", "no-room", "outdated", "migration", "deleted", "refused"),
+  /** Why a migration has failed. It can quote hidden state, so it is for the log and the operator. */
+  problem: Schema.optional(Schema.String)
 }) {}
 
 export const Placement = Schema.Struct({

@@ -71,7 +71,7 @@ export const reservationOf = (game: Versioned, version: number, state: RoomState
   return reservationFor(game, { room, seed, version }, { stage }, time.originMs + time.usedMs)
 }
 
-/** Players get it up to its colon. */
+/** For the log and the operator. */
 export const whyReserved = ({ name, version }: Versioned, { room, version: old }: Reservation): string =>
   `Room "${room}" was saved by version ${old} of ${name}: version ${version} has no migration for it. ` +
   `Add migrations[${old}] to continue the match, or startsAfreshAt: ${version} to give it up.`

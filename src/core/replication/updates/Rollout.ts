@@ -5,6 +5,7 @@ import { compare } from "../../../protocol/Reign.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { isSame } from "../../host/RulesId.ts"
 import { majority } from "../../raft/Quorum.ts"
+import type { RoomProblem } from "./ClosedRoom.ts"
 
 export interface Candidate {
   readonly peerId: PeerId
@@ -81,6 +82,6 @@ export interface UpdateStatus {
   readonly closedVersion?: number | undefined
   /** The rooms that the replica leaves out, stranded ones included. */
   readonly opaque?: () => ReadonlyArray<RoomState>
-  /** Why the room is stranded, if it is. The cause follows a colon, and is not for players. */
-  readonly problemOf: (room: RoomState["room"]) => string | null
+  /** Why the room is stranded, if it is. */
+  readonly problemOf: (room: RoomState["room"]) => RoomProblem | null
 }

@@ -48,7 +48,7 @@ const makeRoomFinder = (replica: Rooms, requests: RequestTarget, placement: Room
     Effect.suspend(() =>
       replica.now(room)?.ended === false ? Effect.succeed(true) : retryWhileAway(placement.attach(room)).pipe(
         Effect.as(true),
-        Effect.catchIf(({ reason }) => reason === "no-room", () => Effect.succeed(false))
+        Effect.catchIf(RoomEntity.isAbsent, () => Effect.succeed(false))
       )
     )
   return RoomFinders.make(replica, requests, {

@@ -29,7 +29,7 @@ import { shortcutOf, withShortcut } from "../../network/queues/Shortcuts.ts"
 import type { Measure } from "../ClusterMetrics.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import type { Post } from "../Post.ts"
-import { deleted, failedOpening, unloadable } from "../RoomEntity.ts"
+import { isAbsent, unloadable } from "../RoomEntity.ts"
 import { refreshEveryMs } from "../ShardingLinks.ts"
 import * as UndoneRooms from "../UndoneRooms.ts"
 import { type Attached, AttachedRooms } from "./AttachedRooms.ts"
@@ -124,9 +124,9 @@ const place = (
   if (held === null) return placement.open(room, options)
   return Effect.catchIf(
     placement.attach(room),
-    ({ reason }) => reason === "no-room",
-    ({ detail }) =>
-      detail === deleted.detail || isBackendRoom(room)
+    isAbsent,
+    ({ reason }) =>
+      reason === "deleted" || isBackendRoom(room)
         ? Effect.sync(() => rooms.close(held))
         : placement.open(room, options)
   )
@@ -213,7 +213,7 @@ export const make = Effect.fnUntraced(
               barred.refused(attached, result.left)
             } else if (options === undefined) {
               if (rooms.optionsOf(room) !== undefined) wake(room)
-            } else if (result.left.detail === failedOpening.detail) refused.set(attached, "refused")
+            } else if (result.left.reason === "deleted") refused.set(attached, "no-room")
             else if (result.left.reason !== "away") refused.set(attached, result.left.reason)
           })
         )

@@ -7,6 +7,7 @@ import { keepsTime } from "../../../core/room/RoomTime.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import * as Waker from "../../host/sleeping/Waker.ts"
 import { shardOf } from "../Ring.ts"
+import { isAbsent } from "../RoomEntity.ts"
 import { dueIn } from "./ArchiveRows.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -47,8 +48,9 @@ export const make = (
             hosted.usedAtMs = -Infinity
             isDone(room)
           },
-          onFailure: ({ reason }) => {
-            if (reason === "no-room") isDone(room)
+          onFailure: (error) => {
+            const { reason } = error
+            if (isAbsent(error)) isDone(room)
             if (reason !== "away" && reason !== "too-many-rooms") refusedAtMs.set(room, nowMs())
           }
         }),

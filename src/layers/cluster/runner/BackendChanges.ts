@@ -9,7 +9,7 @@ import type { ChangeAnswer, RoomChange } from "../../../protocol/RoomChange.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import { ArchiveError } from "../../../services/storage/RoomArchive.ts"
 import { freshSeeds } from "../../host/ticking/Seeds.ts"
-import { away } from "../RoomEntity.ts"
+import { away, isAbsent } from "../RoomEntity.ts"
 import * as Confirmations from "./Confirmations.ts"
 import type { ExpiredRows } from "./ExpiredRows.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
@@ -103,7 +103,7 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, {
       return yield* open(room, change)
     }
     const woken = yield* Effect.either(wake(room, undefined, "due"))
-    return Either.isLeft(woken) && woken.left.reason === "no-room"
+    return Either.isLeft(woken) && isAbsent(woken.left)
       ? planFor({ room, seeds: yield* freshSeeds(game) }, change).answer(null)!
       : yield* apply(yield* woken, change)
   })

@@ -10,7 +10,6 @@ import { LiveRoom } from "../../../core/host/LiveRoom.ts"
 import type { Missing } from "../../../core/host/sequencer/Absences.ts"
 import type { InputCounters } from "../../../core/host/sequencer/Inputs.ts"
 import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../../core/host/sequencer/Lifecycle.ts"
-import { faultRefusal } from "../../../core/host/sequencer/Requests.ts"
 import { Sequencer } from "../../../core/host/sequencer/Sequencer.ts"
 import * as Sleep from "../../../core/host/sequencer/Sleep.ts"
 import type { TickSchedule } from "../../../core/host/sequencer/TickSchedule.ts"
@@ -20,7 +19,7 @@ import * as Room from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Head } from "../../../protocol/Event.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
-import type { InputMessage, SeatRefusal } from "../../../protocol/Input.ts"
+import type { InputMessage, SeatRefused } from "../../../protocol/Input.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import type { RoomChange } from "../../../protocol/RoomChange.ts"
 import type { ClusterSettings } from "../../../services/node/ClusterConfig.ts"
@@ -219,13 +218,13 @@ export class HostedRoom extends LiveRoom {
   }
 
   /** Handles a client request forwarded by a gateway. */
-  handleRequest(from: PeerId, message: InputMessage): { readonly reason: SeatRefusal } | void {
+  handleRequest(from: PeerId, message: InputMessage): Pick<SeatRefused, "reason"> | void {
     if (message._tag === "open-room" || message._tag === "seat-refused") return
     if (message._tag === "inputs") return this.sequencer.offer(this, from, message)
     if (this.isPaused) return
     const decision = this.sequencer.request(this, from, message)
     if (typeof decision === "string") return { reason: decision }
-    if (decision.length > 0 && this.order(decision).isSeatRefused) return faultRefusal
+    if (decision.length > 0 && this.order(decision).isSeatRefused) return { reason: "refused" }
   }
 
   /**

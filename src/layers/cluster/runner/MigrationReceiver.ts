@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import { originOf } from "../../../core/host/RulesId.ts"
+import { closedNotice } from "../../../core/replication/updates/ClosedRoom.ts"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import { renewed } from "../../../core/room/Renewal.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -55,14 +56,19 @@ const wouldDisplace = (context: RunnerContext, one: Namesake, own: Namesake | un
   own !== undefined && !isClaim(own) && own.last.epoch > one.last.epoch
   && (one.problem !== null || RulesChange.decide(context, one.state!, () => true)?._tag === "stranded")
 
+/** The version of the game that saved the room. */
+const savedBy = ({ group, state }: Namesake): number => state === null ? versionOf(group) : originOf(state)!.version
+
 /** Logs each room's problem once, and remembers it for a moment. */
-const failuresOf = ({ measure, nowMs }: RunnerContext) => {
+const failuresOf = ({ game, measure, nowMs }: RunnerContext) => {
   const all = new Map<RoomId, { readonly error: PlacementError; readonly reason: string; readonly atMs: number }>()
   return {
     recent: (room: RoomId): PlacementError | null =>
       nowMs() - (all.get(room)?.atMs ?? -Infinity) < retryAfterMs ? all.get(room)!.error : null,
-    add: Effect.fnUntraced(function*(room: RoomId, reason: string, isMigration: boolean) {
-      const error = isMigration ? new PlacementError({ reason: "migration", detail: reason }) : unloadable
+    add: Effect.fnUntraced(function*(one: Namesake, reason: string, isMigration: boolean) {
+      const { room } = one.last
+      const detail = closedNotice(game, room, savedBy(one))
+      const error = isMigration ? new PlacementError({ reason: "migration", detail, problem: reason }) : unloadable
       if (all.get(room)?.reason !== reason) {
         measure("unmigrated", 1)
         const remedy = "Deploy the rules that saved it, or a new version that migrates it. " +
@@ -88,15 +94,16 @@ export const make = Effect.fnUntraced(
     const { holderOf } = versions
 
     /** Whether the room stays with newer rules. */
-    const isAhead = ({ group: from, state }: Namesake): boolean => {
+    const isAhead = (one: Namesake): boolean => {
+      const { group: from, state } = one
       if (state?.stranded === undefined && versions.isRunning(from) && versions.isNewer(from)) return true
-      const version = state === null ? versionOf(from) : originOf(state)!.version
+      const version = savedBy(one)
       return from !== group && version > game.version && !versions.mayUndo(version) &&
         (state === null || !isUnused(state))
     }
 
     const blocked = (room: Namesake, reason: string, isMigration: boolean): Effect.Effect<Arrival> =>
-      Effect.map(failures.add(room.last.room, reason, isMigration), (error) => ({ _tag: "blocked", error, room }))
+      Effect.map(failures.add(room, reason, isMigration), (error) => ({ _tag: "blocked", error, room }))
 
     /** Asks another group's runner to seal the room. If this group has sealed it, reminds the successor instead. */
     const negotiate = Effect.fnUntraced(function*(one: Namesake) {
@@ -106,7 +113,7 @@ export const make = Effect.fnUntraced(
       if (holder !== undefined) {
         yield* failures.recent(room) ?? Effect.void
         const answer = yield* call(holder, { _tag: "give", room, version: game.version })
-        if (answer._tag === "refused") return yield* Effect.flip(failures.add(room, answer.detail, true))
+        if (answer._tag === "refused") return yield* Effect.flip(failures.add(one, answer.detail, true))
         return answer._tag === "later" ? yield* away : "changed"
       }
       if (one.group !== group || one.state?.sealed === undefined || successor === undefined) return "free"

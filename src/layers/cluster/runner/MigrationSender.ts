@@ -8,6 +8,7 @@ import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import type { RoomAnswer, RoomCallOf } from "../../../protocol/RoomCalls.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import * as RoomCalling from "../RoomCalling.ts"
+import { isAbsent } from "../RoomEntity.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -78,7 +79,7 @@ export const make = Effect.fnUntraced(function*(
         `Version ${game.version} cannot load room "${room}". It can be migrated once those runners have stopped.`
       return { _tag: "refused", detail } as RoomAnswer
     }
-    if ("reason" in hosted) return hosted.reason === "no-room" ? { _tag: "none" } as RoomAnswer : later
+    if ("reason" in hosted) return isAbsent(hosted) ? { _tag: "none" } as RoomAnswer : later
     if (hosted.state.ended) return later
     const answer = hosted.state.sealed === undefined ? yield* seal(hosted, to, version) : done
     return answer._tag === "done" ? yield* store(hosted) : answer

@@ -125,7 +125,10 @@ export const make = Effect.fnUntraced(
       const to = one !== undefined && versions.holderOf(one) !== undefined ? one.group : versions.successor()
       if (to !== undefined) return { _tag: "elsewhere", group: to }
       if (one === undefined || one.state?.sealed !== undefined) return yield* error
-      return failed("unreadable", one.problem === null ? error.detail : `The room cannot be loaded: ${one.problem}.`)
+      return failed(
+        "unreadable",
+        one.problem === null ? error.problem ?? error.detail : `The room cannot be loaded: ${one.problem}.`
+      )
     })
 
     const answer = Effect.fnUntraced(function*(call: PortCall): Answered {

@@ -55,8 +55,8 @@ const answering = (
   const take = ({ room }: RoomCallOf<"take">): Effect.Effect<RoomAnswer> =>
     Effect.match(wake(room), {
       onSuccess: () => ({ _tag: "done" }),
-      onFailure: ({ detail, reason }) =>
-        reason === "migration" || reason === "outdated" ? { _tag: "refused", detail } : later
+      onFailure: ({ detail, problem = detail, reason }) =>
+        reason === "migration" || reason === "outdated" ? { _tag: "refused", detail: problem } : later
     })
 
   const offer = ({ state, version }: RoomCallOf<"offer">): RoomAnswer => {

@@ -19,7 +19,7 @@ import { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import { freshSeeds } from "../../host/ticking/Seeds.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import { shardOf } from "../Ring.ts"
-import { away, deleted, failedOpening } from "../RoomEntity.ts"
+import { away } from "../RoomEntity.ts"
 import type { ExpiredRows } from "./ExpiredRows.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import { type Fetch, outdated } from "./MigrationReceiver.ts"
@@ -32,6 +32,8 @@ import { answered, type Transfers } from "./Transfers.ts"
 
 const refusals = {
   "no-room": "The room does not exist, or the game does not accept these options.",
+  "deleted": "The room has been deleted.",
+  "refused": "The game's rules failed to open this room.",
   "too-many-rooms": "This room's runner is full. Start another runner or raise --max-rooms.",
   "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
 }
@@ -85,7 +87,7 @@ const opened = (
   if (options === null) return refuse("no-room")
   const drafts = [opening(room, seeds, options, null, end ?? undefined)]
   const { isUndecided, state } = ruleRunner.judge([{ room, state: null, end, drafts, reign }])[0]!
-  return state !== null ? Effect.succeed(state) : isUndecided ? away : failedOpening
+  return state !== null ? Effect.succeed(state) : isUndecided ? away : refuse("refused")
 }
 
 export const make = Effect.fnUntraced(
@@ -150,7 +152,7 @@ export const make = Effect.fnUntraced(
         const recovered = mayHaveExpired ? yield* expired.recover(shard, room, end, own) : null
         if (recovered !== null) return yield* resume(recovered)
         const mayOpen = typeof options === "function" || (options !== undefined && !isBackendRoom(room))
-        if (!mayOpen) return yield* isTombstone(end) ? deleted : refuse("no-room")
+        if (!mayOpen) return yield* isTombstone(end) ? refuse("deleted") : refuse("no-room")
         const isFull = keepsTime(game) && (yield* answered(storing.rooms("journal", (all) => all.isFull)))
         return yield* isFull ? storageFull : open(own, end && headOf(end))
       }

@@ -3,7 +3,7 @@ import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import * as Inputs from "../../../core/host/sequencer/Inputs.ts"
 import { hasSlot, suspendedIn } from "../../../core/host/sequencer/Lifecycle.ts"
-import { faultRefusal, seatOf } from "../../../core/host/sequencer/Requests.ts"
+import { seatOf } from "../../../core/host/sequencer/Requests.ts"
 import * as Actions from "../../../core/room/Actions.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Outcome } from "../../../protocol/Committed.ts"
@@ -90,7 +90,7 @@ export class ClientRequests {
   private seat({ node: _, options: __, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {
     const { room, tokenHash } = request
     const wasThere = this.rooms.present().has(room)
-    const failed = (): void => this.refused({ _tag: "seat-refused", reign, room, tokenHash, ...faultRefusal })
+    const failed = (): void => this.refused({ _tag: "seat-refused", reign, room, tokenHash, reason: "refused" })
     if (!wasThere && !this.open(room, opening, failed)) {
       return this.refused({ _tag: "seat-refused", reign, room, tokenHash, reason: "too-many-rooms" })
     }

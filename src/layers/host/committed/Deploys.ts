@@ -1,6 +1,7 @@
 /** A committed node's part in a deploy: which rules should run (see `core/replication/updates/Rollout`), and who should lead. */
 import { Context, Effect, Layer } from "effect"
 import { isSame, originOf } from "../../../core/host/RulesId.ts"
+import { closedNotice, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import * as Rollout from "../../../core/replication/updates/Rollout.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -133,13 +134,18 @@ const make = Effect.gen(function*() {
     return false
   })
 
-  const problemOf = (room: RoomId): string | null => {
-    if (rooms.awaiting() !== null) return failure
+  const problemOf = (room: RoomId): RoomProblem | null => {
+    if (rooms.awaiting() !== null) {
+      return failure === null ? null : { detail: failure, notice: closedNotice(game, room, rooms.origin.rules.version) }
+    }
     const logged = rooms.reign()
     const { reign, role } = election.now()
     // A node that is catching up passes problems that have long been solved.
     const isCurrent = role !== "electing" && logged !== null && reign !== null && compare(logged, reign) >= 0
-    return isCurrent ? rooms.log()!.blocked.get(room) ?? null : null
+    const detail = isCurrent ? rooms.log()!.blocked.get(room) ?? null : null
+    if (detail === null) return null
+    const savedBy = rooms.log()!.all.rooms.get(room)?.stranded?.rules.version ?? null
+    return { detail, notice: closedNotice(game, room, savedBy) }
   }
 
   const status = (): Rollout.UpdateStatus => {

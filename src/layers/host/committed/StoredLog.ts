@@ -57,7 +57,7 @@ export const originOf = (stored: Stored, rules: RulesId, sessions: Bounds): Orig
   return { rules, tip: { steps, state: tip.state } }
 }
 
-/** Why other rules cannot continue a log of an earlier release. The advice follows a colon, and is not for players. */
+/** Why other rules cannot continue a log of an earlier release. */
 export const unknownMatch = ({ name }: AnyGame, { version }: RulesId): string =>
   `The match of ${name} version ${version} cannot be updated yet: it is in the format of an earlier release of hostless, `
   + `without its last state. Nothing is lost. Start the game that saved it once on all nodes with this release, and then update it.`

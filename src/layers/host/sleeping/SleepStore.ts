@@ -175,10 +175,11 @@ export const open = Effect.fnUntraced(
       isVerified: ({ file }: IndexEntry): boolean => file === null || files.has(SleeperFile.keyIn(file)),
       isWhole: [...files.values()].every(({ sleeper }) => sleeper !== null),
       /** Set if this node knows of a later state of the room than it can open. The room must then stay closed. */
-      gapIn: (room: RoomId): Barred | null =>
-        index.get(room) === undefined && files.get(SleeperFile.keyOf(room))?.sleeper === null
-          ? { reason: "no-room", detail: `The saved state of room "${room}" is damaged.` }
-          : null,
+      gapIn: (room: RoomId): Barred | null => {
+        if (index.get(room) !== undefined || files.get(SleeperFile.keyOf(room))?.sleeper !== null) return null
+        const detail = `The saved state of room "${room}" is damaged.`
+        return { reason: "no-room", notice: detail, detail }
+      },
       /** Stores the file durably, unless this node has one that is as new. */
       keep: (file: File) => withFiles(file.sleeper.room, (key) => write(key, file)),
       /** The room's file, whose `sleeper` is the index entry that it was read for. Null if it is missing or damaged. */

@@ -216,7 +216,7 @@ class Watchers {
       const state = this.stored.gapIn(room)
         ?? (file?.state == null || this.rules === null ? null : reopened(this.rules, file.sleeper.version, file.state))
       if (state === null || !("detail" in state)) return null
-      return new SeatError({ reason: state.reason, explanation: state.detail })
+      return new SeatError({ reason: state.reason, explanation: state.notice })
     })
   }
 

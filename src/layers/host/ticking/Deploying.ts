@@ -3,6 +3,7 @@ import { Effect, Option } from "effect"
 import { describe, isSame, mayRun, rulesOf, withRules } from "../../../core/host/RulesId.ts"
 import { hasPlayers } from "../../../core/host/sequencer/Lifecycle.ts"
 import type { HeldRooms } from "../../../core/replication/RoomStore.ts"
+import { closedNotice, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import { Deploy } from "../../../core/replication/updates/Deploy.ts"
 import * as Rollout from "../../../core/replication/updates/Rollout.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -94,14 +95,15 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
     config.quorum ? [] : deploy.missing(present).filter(({ untilMs }) => nowMs() < untilMs).map(({ peerId }) => peerId)
 
   /** Only the host has run the migration, but every node with its rules finds the same problem. Corrected ones find none. */
-  const problemOf = (room: RoomId): string | null => {
+  const problemOf = (room: RoomId): RoomProblem | null => {
     const state = store.get(room)?.state
     if (state?.stranded === undefined || state.ended || !isSame(rules, state.rules ?? rules)) return null
     if (!problems.has(state)) {
       const change = changes.of(state, 0, (version) => version <= (config.undoVersion ?? 0))
       problems.set(state, change?._tag === "stranded" ? change.problem : null)
     }
-    return problems.get(state) ?? null
+    const detail = problems.get(state) ?? null
+    return detail === null ? null : { detail, notice: closedNotice(game, room, state.stranded.rules.version) }
   }
 
   const opaque = (): ReadonlyArray<RoomState> =>

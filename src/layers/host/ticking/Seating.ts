@@ -2,7 +2,6 @@
 import { Effect, type PubSub } from "effect"
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
-import { faultRefusal } from "../../../core/host/sequencer/Requests.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../../protocol/Input.ts"
@@ -87,10 +86,10 @@ export const make = (
     const absent = isBackendRoom(room) ? "no-room" : "too-many-rooms"
     const decision = live === undefined ? absent : sequencer.request(live, from, message)
     const verdict = typeof decision === "string" ? opened : yield* ordering.order(hosting, room, decision)
-    const why = verdict?.isSeatRefused ? faultRefusal : typeof decision === "string" && { reason: decision } as const
-    if (!wantsSeat || !why || verdict?.isUndecided) return
+    const reason = verdict?.isSeatRefused ? "refused" : typeof decision === "string" ? decision : null
+    if (!wantsSeat || reason === null || verdict?.isUndecided) return
     const { tokenHash } = message
-    const refusal: SeatRefused = { _tag: "seat-refused", reign: hosting.reign, room, tokenHash, ...why }
+    const refusal: SeatRefused = { _tag: "seat-refused", reign: hosting.reign, room, tokenHash, reason }
     yield* from === self ? refusals.publish(refusal) : links.send(from, "input", refusal)
   })
 

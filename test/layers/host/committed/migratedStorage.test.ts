@@ -55,7 +55,7 @@ const tapOnce = <E>(game: AnyGame, groups: Layer.Layer<RaftGroupStorage, E>) =>
       return { taps, steps, seats: room()!.seats.length }
     })
     const problem = Effect.suspend(() =>
-      Effect.fromNullable(Context.get(context, Replica).update!().problemOf(mainRoom))
+      Effect.fromNullable(Context.get(context, Replica).update!().problemOf(mainRoom)?.detail)
     )
     return yield* Effect.race(play, Effect.retry(problem, Schedule.spaced(50)))
   }).pipe(Effect.scoped, Effect.orDie, Effect.provide(Logger.remove(Logger.defaultLogger)))

@@ -9,6 +9,7 @@ import type * as Server from "../../src/server/index.ts"
 import { relaxed } from "../journeys/process/machine.ts"
 import { eventually, Lan, RealNode, Run } from "../journeys/process/nodes.ts"
 import { linkPort, programsFor } from "./golden.ts"
+import { importFrom } from "./project.ts"
 import { commandOf, up } from "./releases.ts"
 
 export type DiceKind = "tick" | "committed" | "predicted"
@@ -63,8 +64,8 @@ const statusOf = ({ url }: RealNode): Promise<Status> =>
 export const deploy = async (root: string, shape: Shape, storage: string, phase: "record" | "open") => {
   const { args = [], dice: kind, isPostgres, names, ordering = "tick", runnerAt } = shape
   const [lan, project] = [new Lan(), join(programsFor(root), "letters")]
-  const { connect, listOwnRooms }: typeof Client = await import(join(root, "dist", "client", "index.js"))
-  const { connectRooms }: typeof Server = await import(join(root, "dist", "server", "index.js"))
+  const { connect, listOwnRooms } = await importFrom<typeof Client>(root, "hostless/client")
+  const { connectRooms } = await importFrom<typeof Server>(root, "hostless/server")
   const { letters } = await import(join(project, "rules.js"))
   const { dice } = kind === undefined ? { dice: null } : await import(join(project, "..", "dice", "rules.js"))
   const rules = kind === undefined ? join(project, "rules.js") : join(project, "..", "dice", "game.js")

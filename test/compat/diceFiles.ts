@@ -8,6 +8,7 @@ import { Run, temporaryDirectory } from "../journeys/process/nodes.ts"
 import { deploy } from "./deployment.ts"
 import { diceStories, playOn, playOnIn, type Recorded } from "./dice.ts"
 import { programsFor, restore } from "./golden.ts"
+import { importFrom } from "./project.ts"
 import { commandOf } from "./releases.ts"
 
 export interface DiceFile {
@@ -71,7 +72,7 @@ export const diceFiles: Readonly<Record<string, DiceFile>> = {
     story: "server",
     write: saving("rooms", "recording", "jammed", "--out"),
     read: async (root, file) => {
-      const { testRoom }: typeof Testkit = await import(join(root, "dist", "testkit", "index.js"))
+      const { testRoom } = await importFrom<typeof Testkit>(root, "hostless/testkit")
       const { dice } = await import(join(programsFor(root), "dice", "rules.js"))
       const recording = readFileSync(file, "utf8")
       expect(() => testRoom(dice(2, "tick", { hasBug: true }), { recording })).toThrow("A mistake in the rules.")

@@ -6,6 +6,7 @@ import type * as Testkit from "../../src/tools/testkit/index.ts"
 import { temporaryDirectory } from "../journeys/process/nodes.ts"
 import { deploy } from "./deployment.ts"
 import { programsFor } from "./golden.ts"
+import { importFrom } from "./project.ts"
 import { type Promised, seenIn } from "./promised.ts"
 import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
 
@@ -28,7 +29,7 @@ describe.each(releases().filter((one) => frozenIn(one, "data").includes("asleep.
   })
 
   test("its recording repeats the failure, and continues once the rules are fixed", async () => {
-    const { testRoom }: typeof Testkit = await import(join(head, "dist", "testkit", "index.js"))
+    const { testRoom } = await importFrom<typeof Testkit>(head, "hostless/testkit")
     const { letters } = await import(join(programsFor(head), "letters", "rules.js"))
     const recording = read("jammed.hostless-recording")
     expect(() => testRoom(letters(1, "tick", "answer"), { recording })).toThrow("A mistake in the rules.")

@@ -1,5 +1,6 @@
 /** Reads a built checkout of hostless, and installs it in scratch projects. */
 import { mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from "node:fs"
+import { createRequire } from "node:module"
 import { join } from "node:path"
 
 /** The regular files below a directory, with forward slashes. */
@@ -8,6 +9,10 @@ export const filesIn = (directory: string): ReadonlyArray<string> =>
     .filter((path) => statSync(join(directory, path)).isFile())
     .map((path) => path.replaceAll("\\", "/"))
     .sort()
+
+/** Imports an entry point, such as `hostless/client`, of the built checkout at `root`. */
+export const importFrom = <A>(root: string, specifier: string): Promise<A> =>
+  import(createRequire(join(root, "package.json")).resolve(specifier))
 
 /** Turns `directory` into an ES module project with the built checkout at `root` and its dependencies installed. */
 export const install = (root: string, directory: string): string => {

@@ -33,7 +33,10 @@ for (const title of ["server-crashed", "committed-crashed", "runner-crashed", "p
     if (story.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
     const storage = await restore(frozen("0.4.0", "stories", `${title}.${story.isPostgres ? "sql" : "zip"}`))
     const where = story.isPostgres ? ["--storage", storage] : ["--data-dir", join(storage, "one")]
-    const [game, rehearse] = [await deploy(head, story, storage, "open"), rehearser(story.ordering)]
+    // The story itself may be running at the runner's usual address.
+    const shape = story.runnerAt === undefined ? story : { ...story, runnerAt: "127.3.9.41" }
+    const game = await deploy(head, shape, storage, "open")
+    const rehearse = rehearser(story.ordering)
     await game.start(1)
     await (await game.enter("Bo", { room: "main" })).send("say again")
 

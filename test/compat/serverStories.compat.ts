@@ -1,0 +1,3 @@
+import { testStoriesOf } from "./storyTests.ts"
+
+testStoriesOf("servers")

@@ -38,8 +38,7 @@ export type CheckpointPart = typeof CheckpointPart.Type
 
 /** `subscribe` is always answered with a checkpoint, even if nothing has changed since the last one. */
 export const CheckpointMessage = Schema.Union(
-  // Clients before 0.6.0 do not confirm parts.
-  Schema.TaggedStruct("subscribe", { confirms: optional(Schema.Literal(true)) }),
+  Schema.TaggedStruct("subscribe", {}),
   Schema.TaggedStruct("received", {}),
   Schema.TaggedStruct("unsubscribe", {}),
   CheckpointPart

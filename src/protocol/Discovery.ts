@@ -26,7 +26,7 @@ const Cookie = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
  * announces itself (`answer`), and sent once on a clean shutdown (`bye`).
  */
 export const Announcement = Schema.Struct({
-  // Only this version is decoded. The type is wider, so that a discovery layer written for another one still compiles.
+  // Only this version is decoded. The type is wider, so that a custom discovery layer compiles with every release.
   hostless: Schema.Literal<[number]>(protocolVersion),
   kind: Schema.Literal("announce", "answer", "bye"),
   cluster: Name,

@@ -36,7 +36,7 @@ const current = optional(CurrentToken)
 const account = optional(Account)
 /** Other hashes by which a guest, or a former guest, is known: those of its client's first token and of its guest id. */
 const aliases = optional(Schema.Array(TokenHash).pipe(Schema.maxItems(2)))
-/** What the player has brought along. It needs `eventFormat` 3. */
+/** What the player has brought along. */
 const playerOptions = optional(RoomOptions)
 /** A reign's random number. See `core/room/Nonces.ts`. */
 const nonce = optional(Count)

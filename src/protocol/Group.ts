@@ -12,8 +12,8 @@ export const dissolvedMax = 16
 
 const Members = Schema.Array(PeerId).pipe(Schema.maxItems(membersMax))
 
-/** Whether any player is present. If it is missing, one counts as present. */
-const seated = optional(Schema.Boolean)
+/** Whether any player is present. */
+const seated = Schema.Boolean
 
 /** Decides which group survives when two meet (see `core/election/Weight`). The higher group id wins a tie. */
 export const GroupWeight = Schema.Struct({ recoveries: Count, seated, voters: Count, seq: Count, group: GroupId })
@@ -49,8 +49,7 @@ export const Presence = Schema.TaggedStruct("presence", {
   seq: Count,
   seated,
   stake: optional(Stake),
-  /** Releases before 0.5.0 send neither this nor the next two fields. */
-  phase: optional(Phase),
+  phase: Phase,
   /** The id from the cluster's founding. Unlike the group's id, it outlasts a recovery. */
   cluster: optional(GroupId),
   /** Set if the sender has deliberate membership. */

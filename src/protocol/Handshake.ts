@@ -4,18 +4,14 @@
  * small packets (a VPN, a wrong MTU), and a link over one would carry heartbeats but no room state. So `hello` and
  * `welcome` are padded, like QUIC's first packets (RFC 9000, section 14.1).
  *
- * In a private cluster these messages follow a Noise handshake and are encrypted. `auth` is always `none` and `proof`
- * always null.
+ * In a private cluster these messages follow a Noise handshake and are encrypted.
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
-import { Head } from "./Event.ts"
 import { Count, GroupId, Name, PeerId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { RulesId } from "./RulesId.ts"
 import { SlowRules } from "./SlowRules.ts"
-
-export const AuthSuite = Schema.Literal("none")
 
 /** 128 random bits in hex. */
 export const Nonce = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
@@ -28,8 +24,6 @@ export const Introduction = Schema.Struct({
   gameVersion: Schema.Int,
   /** The oldest version whose matches this one continues. Set if the game has migrations. */
   migratesFrom: optional(Count),
-  /** @deprecated Only release 0.4.0 sends it. */
-  unmigrated: optional(Head),
   /** A hash of the game's schemas, which catches changes made without a new game version. */
   gameShape: Count,
   /** A hash of the rules' code. Only pages that `hostless build` has written have one. */
@@ -38,8 +32,6 @@ export const Introduction = Schema.Struct({
   rules: optional(RulesId),
   /** The highest version that the node's operator has taken back. */
   undoes: optional(Count),
-  /** The newest format of events that the node can read. Releases up to 0.4.0 name none, and are refused. */
-  eventFormat: optional(Count),
   /** How the cluster elects its host. */
   election: Schema.Literal("bully", "raft"),
   quorum: Schema.Boolean,
@@ -50,7 +42,7 @@ export const Introduction = Schema.Struct({
   incarnation: Count,
   /** Random for each start. It distinguishes two processes with the same id, whatever their addresses. */
   process: Nonce,
-  /** Set by a tab that knows light clients. See `EngineRun`. */
+  /** Set by a tab. See `EngineRun`. */
   engineRun: optional(Count),
   name: Name,
   /** The node's own idea of its address. Directly linked peers use the connection's remote address instead. */
@@ -65,14 +57,13 @@ export const Introduction = Schema.Struct({
   preempts: Schema.Boolean,
   /** For runners and gateways, the cluster that the node has found, and whether it holds that cluster's log. */
   founding: optional(Schema.NullOr(Schema.Struct({ id: GroupId, by: Name, hasLog: Schema.Boolean }))),
-  nonce: Nonce,
-  auth: AuthSuite
+  nonce: Nonce
 })
 export type Introduction = typeof Introduction.Type
 
 /**
  * Why a link was refused.
- * - `version`: the protocol version differs, or the release is too old.
+ * - `version`: the protocol version differs.
  * - `cluster`, `game`: the cluster, or the game or its version differs.
  * - `settings`: a setting that must be the same on all nodes differs.
  * - `self`: the node dialled itself.
@@ -106,10 +97,10 @@ export const Hello = Schema.TaggedStruct("hello", { me: Introduction, pad: Pad }
 export const Welcome = Schema.TaggedStruct("welcome", {
   me: Introduction,
   nonce: Nonce,
-  proof: Schema.NullOr(Schema.String),
   pad: Pad
 })
-export const Confirm = Schema.TaggedStruct("confirm", { nonce: Nonce, proof: Schema.NullOr(Schema.String) })
+export const Confirm = Schema.TaggedStruct("confirm", { nonce: Nonce })
+/** Nodes of other protocol versions read this message, so its form and the reason `version` must never change. */
 export const Refused = Schema.TaggedStruct("refused", {
   reason: RefusalReason,
   detail: Schema.String.pipe(Schema.maxLength(256))
@@ -118,10 +109,7 @@ export const Refused = Schema.TaggedStruct("refused", {
 export const Goodbye = Schema.TaggedStruct("goodbye", { reason: Schema.String.pipe(Schema.maxLength(64)) })
 
 /** A keepalive, sent periodically on an established link. A link that does not deliver it is considered dead. */
-export const Here = Schema.TaggedStruct("here", {
-  /** 0.5.0 ignores it. */
-  slow: optional(SlowRules)
-})
+export const Here = Schema.TaggedStruct("here", { slow: optional(SlowRules) })
 
 /** Asks whether a link's process still runs, when another process claims its id. The answer repeats the number. */
 export const LinkPing = Schema.TaggedStruct("ping", { number: Count })

@@ -4,7 +4,6 @@ import { Card } from "./Card.ts"
 import { announcementBytesMax } from "./Discovery.ts"
 import { Count, PeerId } from "./Ids.ts"
 import { NetworkReport } from "./NetworkReport.ts"
-import { optional } from "./Optional.ts"
 import { membersMax } from "./Reign.ts"
 
 /**
@@ -33,13 +32,13 @@ export const Signal = Schema.TaggedStruct("signal", {
   candidates: Schema.Array(Schema.String.pipe(Schema.maxLength(candidateLengthMax))).pipe(
     Schema.maxItems(candidatesMax)
   ),
-  /** Missing if the sender predates sessions, so that its link ends with the connection. */
-  session: optional(Schema.Struct({
+  /** The session, which outlives its connections. */
+  session: Schema.Struct({
     /** The number of the session's first connection. */
     number: Count,
     /** For the first connection, the sender's public key. For a later one, a MAC of its number and description. */
     proof: bytes(32)
-  }))
+  })
 })
 export type Signal = typeof Signal.Type
 

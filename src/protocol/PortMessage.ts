@@ -31,7 +31,7 @@ const Request = Schema.Union(
   Schema.TaggedStruct("confirm", {}),
   Schema.TaggedStruct("own-stop", { stop: Stop }),
   Schema.TaggedStruct("search", { search: Search }),
-  /** These matches go on without the account. The peer removes their history. Since 0.6.0. */
+  /** These matches go on without the account. The peer removes their history. */
   Schema.TaggedStruct("forget", { account: Account.fields.id, matches: Schema.Array(MatchRef) }),
   Schema.TaggedStruct("own-failures", { query: FailureQuery }),
   /** The peer stores these, and returns its own of `bucket`. */

@@ -1,7 +1,4 @@
-/**
- * Calls to a runner about rooms. They share the callee `rooms` with the room list, whose request is empty. A runner of
- * 0.3.0 therefore answers each with its list, which tells the caller that it cannot serve them.
- */
+/** Calls to a runner about rooms. They share the callee `rooms` with the room list, whose request is empty. */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { ArchiveQuery } from "./ArchiveQuery.ts"
@@ -16,7 +13,7 @@ import { ChangeAnswer, RoomChange } from "./RoomChange.ts"
 import { FailureQuery, SavedFailure } from "./SavedFailure.ts"
 import { OwnRoomsAfter } from "./SessionRequests.ts"
 
-/** The calls behind `RoomPort`, since 0.5.0. Those that name a room go to its owner, and the others to any runner. */
+/** The calls behind `RoomPort`. Those that name a room go to its owner, and the others to any runner. */
 export const PortCall = Schema.Union(
   Schema.TaggedStruct("change", { room: RoomId, change: RoomChange }),
   Schema.TaggedStruct("read", { room: RoomId }),
@@ -28,7 +25,7 @@ export const PortCall = Schema.Union(
   Schema.TaggedStruct("recent", { room: RoomId }),
   /** Every runner is asked for its own. */
   Schema.TaggedStruct("failures", { query: FailureQuery }),
-  /** Since 0.6.0. A `stop` goes to every runner, and a `restore` to the room's owner. */
+  /** A `stop` goes to every runner, and a `restore` to the room's owner. */
   Schema.TaggedStruct("operate", { operation: Operation }),
   /** Which rooms do you host? With `stores`, bring their listings up to date first. */
   Schema.TaggedStruct("awake", { stores: Schema.Boolean })

@@ -83,7 +83,7 @@ export const ShardMessage = Schema.Union(
     /** Empty if there are `changes`, which apply to the lobby with the previous `number`. */
     rooms: upTo(roomsMax, RoomSummary),
     changes: optional(listChangesOf(RoomSummary).pipe(Schema.maxItems(roomsMax))),
-    number: optional(Count),
+    number: Count,
     /** `paused`: the runner has no lease, so it hosts nothing. `storage`: its rooms play, but its storage fails. */
     problem: optional(Schema.Literal("paused", "storage")),
     /** Also set while the runner is `paused`. */
@@ -94,8 +94,6 @@ export const ShardMessage = Schema.Union(
     hasMoreRooms: optional(Schema.Literal(true)),
     /** The runner refuses this gateway, which lacks `onAuth`. */
     needsAccounts: optional(Schema.Literal(true)),
-    /** Always set. Without it, a gateway of 0.5.0 refuses account ids of over 128 characters. */
-    readsLongIds: optional(Schema.Literal(true)),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),
   // Every runner broadcasts the registry, so receivers decode `body` only if the version is new.

@@ -51,7 +51,7 @@ const Put = Schema.Struct({ file: File, evicts: Schema.Boolean })
 export type Put = typeof Put.Type
 const batchOf = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(filesPerBatchMax))
 
-/** `isDamaged`: the node had this copy, but can no longer read it. It is listed only for a request `withDamaged`. */
+/** `isDamaged`: the node had this copy, but can no longer read it. */
 const ListedMark = Schema.Struct({ ...Mark.fields, isDamaged: flag })
 export type ListedMark = typeof ListedMark.Type
 
@@ -60,8 +60,7 @@ export const Request = Schema.Union(
   Schema.TaggedStruct("hashes", { isStored: Schema.Boolean }),
   Schema.TaggedStruct("list", {
     bucket: Schema.Int.pipe(Schema.between(0, bucketCount - 1)),
-    after: Schema.NullOr(RoomId),
-    withDamaged: flag
+    after: Schema.NullOr(RoomId)
   }),
   // `left` counts the rooms that have yet to be copied, including these.
   Schema.TaggedStruct("get-all", { rooms: batchOf(RoomId) }),
@@ -73,9 +72,7 @@ export type Request = typeof Request.Type
 export const Reply = Schema.Union(
   Schema.TaggedStruct("hashes", {
     hashes: Schema.Array(Count).pipe(Schema.itemsCount(bucketCount)),
-    isStored: Schema.Boolean,
-    /** Always set. Without it, a host of 0.5.0 sends requests that this release does not know. */
-    takesBatches: flag
+    isStored: Schema.Boolean
   }),
   Schema.TaggedStruct("list", { marks: Schema.Array(ListedMark).pipe(Schema.maxItems(marksPerReplyMax)) }),
   /** The files of as many of the first rooms as fit. */

@@ -118,7 +118,7 @@ export const ShardingStatus = Schema.Struct({
   isReady: Schema.Boolean,
   /** Set only by a gateway: like `isReady`, but also true while only the storage is failing. */
   isServing: optional(Schema.Boolean),
-  /** Why this node is not ready. Missing if it is, and in the status of releases before 0.3.0. */
+  /** Why this node is not ready. Missing if it is. */
   notReady: optional(Schema.String),
   /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
@@ -173,8 +173,8 @@ export const Status = Schema.Struct({
   unanswered: Schema.Array(Unanswered),
   /** Why this node cannot connect over the internet. Missing if there is no such problem. */
   diagnoses: optional(Schema.Array(Diagnosis)),
-  /** Nodes heard in the last 10 s that speak another protocol version. Missing in the status of releases before 0.3.0. */
-  otherProtocols: optional(Schema.Array(OtherProtocol)),
+  /** Nodes heard in the last 10 s that speak another protocol version. */
+  otherProtocols: Schema.Array(OtherProtocol),
   /** This node's rules, and those that its rooms run. They differ during a deploy. */
   rules: optional(Schema.Struct({ own: RulesId, inForce: Schema.NullOr(RulesId) })),
   /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */

@@ -5,12 +5,6 @@ import { optional } from "./Optional.ts"
 import { pendingMax, Settlement } from "./Outbox.ts"
 import { bytesUpTo } from "./PlainData.ts"
 
-/**
- * Format 2 has the events `suspended`, `resumed`, `restarted` and `adopted`, the fields `failed`, `isMove` and `countsPauses`,
- * and the changes that a backend makes. In format 3, a seat may have `options`, and a rule may set a field to `undefined`.
- */
-export const eventFormat = 3
-
 export const recordingBytesMax = 256 * 1024
 
 const Text = Schema.String.pipe(Schema.maxLength(64))

@@ -76,8 +76,8 @@ export const NodeRecord = Schema.Struct({
   messages: bytesUpTo(bodyBytesMax),
   /** The contents of some messages, by their index in `messages`. */
   details: Schema.Array(Schema.Tuple(Count, Text)),
-  /** The captions of some of those messages. 0.2.0 sends none. */
-  captions: optional(Schema.Array(Schema.Tuple(Count, Text))),
+  /** The captions of some of those messages. */
+  captions: Schema.Array(Schema.Tuple(Count, Text)),
   notes: Schema.Array(Note)
 })
 export type NodeRecord = typeof NodeRecord.Type

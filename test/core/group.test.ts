@@ -22,6 +22,8 @@ const sight = (of: string | null, leader: number | null, more: Partial<Presence>
   voters: of === null ? [] : [id(9)],
   learners: [],
   seq: 0,
+  seated: true,
+  phase: "played",
   recoveries: 0,
   age: [0, 0],
   dissolved: [],

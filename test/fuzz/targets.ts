@@ -128,8 +128,8 @@ const tellLink = (role: "acceptor" | "dialer", input: Uint8Array): void => {
 const shaken = (role: "acceptor" | "dialer"): Uint8Array => {
   const me = introductionOf(2)
   const said: ReadonlyArray<HandshakeMessage> = role === "acceptor"
-    ? [{ _tag: "hello", me }, { _tag: "confirm", nonce, proof: null }]
-    : [{ _tag: "welcome", me, nonce, proof: null }]
+    ? [{ _tag: "hello", me }, { _tag: "confirm", nonce }]
+    : [{ _tag: "welcome", me, nonce }]
   return Buffer.concat(said.map((message) => encodeFrame(["handshake", message], "msgpack")))
 }
 

@@ -36,7 +36,8 @@ export const dataChannels: Target = {
   run: (input) => {
     const stream = new RtcStream({
       control: (command) => assert.ok(!("bytes" in command) || command.bytes.length <= messageBytesMax),
-      closing: () => {}
+      closing: () => {},
+    nowMs: () => 0
     })
     const channel = new Multipath({ message: () => {}, hint: () => {} }, false, 0)
     const path = new Carrier("direct", null, (bytes) => assert.notEqual(Packets.decode(bytes), null))

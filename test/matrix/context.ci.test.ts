@@ -5,7 +5,6 @@ import { describe, it, onTestFinished, vi } from "vitest"
 import { z } from "zod"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
 import { define, game, move, Schema, setDeadline } from "../../src/entries/games.ts"
-import * as OwnIntroduction from "../../src/layers/network/links/OwnIntroduction.ts"
 import { Dice, payMs, turnMs } from "../games/form/dice.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { failureOf } from "./guests.ts"
@@ -221,28 +220,6 @@ it.each(["servers", "runners"] as const)("no client receives the private parts o
       ...keys
     ]
     assert.deepEqual(secrets.filter(has), [])
-  })
-})
-
-it.each(["servers", "runners"] as const)("a player's options are refused while 0.5.0 is linked: %s", (way) => {
-  const older = new Set(["A"])
-  const { make } = OwnIntroduction
-  const spy = vi.spyOn(OwnIntroduction, "make").mockImplementation((...given) =>
-    Effect.map(make(...given), (own) => older.has(own.name) ? { ...own, eventFormat: 2 } : own)
-  )
-  onTestFinished(() => spy.mockRestore())
-  return story(way, Dice, null, async (running, _, logs) => {
-    const rooms = ["a", "b", "c", "d", "e", "f"]
-    const through = running.nodes.at(-1)!
-    let ada = await running.join("Ada", { room: rooms.pop()!, through })
-    while (await running.host(ada.id) === "A") ada = await running.join("Ada", { room: rooms.pop()!, through })
-    const charmed = { room: ada.id, through, playerOptions: { charm: "clover" } }
-    assert.match(await failureOf(running.visit("Bo", charmed)), /^refused/)
-    assert.match(logs.join(), /options, which hostless 0.5.0 cannot store/)
-    older.clear()
-    await running.restart("A")
-    await running.settle()
-    assert.equal((await running.visit("Cy", charmed)).players.length, 2)
   })
 })
 

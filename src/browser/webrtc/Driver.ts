@@ -95,7 +95,7 @@ export const Kind = {
   goodbye: 4,
   /** A meeting message, sent through the mesh. */
   meeting: 5,
-  /** Asks for a `report` with the same number. The number 0 only says that the sender answers these. */
+  /** Asks for a `report` with the same number. */
   ask: 16,
   /** The stream has been read up to the `ask` with this number. */
   report: 17

@@ -10,40 +10,40 @@ import { isContainer } from "./StateHash.ts"
 /** The search ends at a value that is too deep, because a cycle would make it endless. The state check refuses it. */
 type Found = "none" | "some" | "too deep"
 
-const searchPart = (part: unknown, before: unknown, depthLeft: number, seesScalars: boolean): Found =>
+const searchPart = (part: unknown, before: unknown, depthLeft: number): Found =>
   typeof part === "object"
-    ? search(part, before, depthLeft, seesScalars)
-    : seesScalars && isAltered(part, before)
+    ? search(part, before, depthLeft)
+    : isAltered(part, before)
     ? "some"
     : "none"
 
-const searchList = (list: ReadonlyArray<unknown>, before: unknown, depthLeft: number, seesScalars: boolean): Found => {
+const searchList = (list: ReadonlyArray<unknown>, before: unknown, depthLeft: number): Found => {
   const { fresh, gone } = narrowed(Array.isArray(before) ? before : noEntries, list)
   let found: Found = "none"
   for (let at = 0; at < fresh.length && found === "none"; at++) {
-    found = searchPart(fresh[at], at < gone.length ? gone[at] : undefined, depthLeft, seesScalars)
+    found = searchPart(fresh[at], at < gone.length ? gone[at] : undefined, depthLeft)
   }
   return found
 }
 
-const searchRecord = (record: Fields, before: unknown, depthLeft: number, seesScalars: boolean): Found => {
+const searchRecord = (record: Fields, before: unknown, depthLeft: number): Found => {
   const known = isRecord(before) ? before : noFields
   for (const key of keysToCheck(known, record)) {
     const field = record[key]
     if (field === undefined) return "some"
     // Most fields are numbers, which need no lookup of their earlier value.
-    const found = searchPart(field, typeof field === "number" ? undefined : known[key], depthLeft, seesScalars)
+    const found = searchPart(field, typeof field === "number" ? undefined : known[key], depthLeft)
     if (found !== "none") return found
   }
   return "none"
 }
 
-const search = (value: unknown, before: unknown, depthLeft: number, seesScalars: boolean): Found => {
+const search = (value: unknown, before: unknown, depthLeft: number): Found => {
   if (value === before || !isContainer(value)) return "none"
   if (depthLeft === 0) return "too deep"
   return Array.isArray(value)
-    ? searchList(value, before, depthLeft - 1, seesScalars)
-    : searchRecord(value as Fields, before, depthLeft - 1, seesScalars)
+    ? searchList(value, before, depthLeft - 1)
+    : searchRecord(value as Fields, before, depthLeft - 1)
 }
 
 /** `copies` keeps an object that occurs twice from being copied twice, which also ends cycles. */
@@ -66,7 +66,4 @@ const cleaned = (value: unknown, before: unknown, depthLeft: number, copies: Map
  * `before` are skipped. An `undefined` entry of an array stays, and is not plain data.
  */
 export const asStored = (state: unknown, before?: unknown): unknown =>
-  searchPart(state, before, stateDepthMax, true) === "some" ? cleaned(state, before, stateDepthMax, new Map()) : state
-
-export const hasUndefinedField = (state: unknown, before: unknown): boolean =>
-  search(state, before, stateDepthMax, false) === "some"
+  searchPart(state, before, stateDepthMax) === "some" ? cleaned(state, before, stateDepthMax, new Map()) : state

@@ -11,7 +11,7 @@ const readAnswer = bodyReader(RoomAnswer)
 export const later: RoomAnswer = { _tag: "later" }
 const unreadable: RoomAnswer = {
   _tag: "refused",
-  detail: "A runner's answer cannot be decoded. Check that all nodes run the same release of hostless."
+  detail: "A runner's answer cannot be decoded."
 }
 
 /** No answer in time counts as `later`. */

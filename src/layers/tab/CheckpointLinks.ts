@@ -15,7 +15,7 @@ import { type Channel, TabLinks } from "./TabLinks.ts"
 import { TabRole } from "./TabRole.ts"
 import { Tunnels } from "./Tunnels.ts"
 
-/** A light client that confirms parts. It is replaced when the client subscribes again. */
+/** A light client that takes checkpoints. The record is replaced when the client subscribes again. */
 export interface Subscriber {
   readonly pacing: Pacing
   /** Opens when the client has confirmed a part, or is gone. */
@@ -45,9 +45,9 @@ const make = Effect.gen(function*() {
 
   const subscribers = new Map<PeerId, Subscriber>()
 
-  const list = (client: PeerId, isSubscribed: boolean, confirms = false): void => {
+  const list = (client: PeerId, isSubscribed: boolean): void => {
     subscribers.get(client)?.confirmed.unsafeOpen()
-    if (confirms) subscribers.set(client, { pacing: new Pacing(), confirmed: Effect.unsafeMakeLatch(false) })
+    if (isSubscribed) subscribers.set(client, { pacing: new Pacing(), confirmed: Effect.unsafeMakeLatch(false) })
     else subscribers.delete(client)
     if (isSubscribed) rota.add(client)
     else rota.remove(client)
@@ -59,7 +59,7 @@ const make = Effect.gen(function*() {
     CheckpointMessage,
     (from, message) => {
       if (message._tag === "received") return subscribers.get(from)?.confirmed.unsafeOpen()
-      if (message._tag === "subscribe") return list(from, true, message.confirms)
+      if (message._tag === "subscribe") return list(from, true)
       if (message._tag === "unsubscribe") return list(from, false)
       if (message.asks) channel.send(from, { _tag: "received" })
       if (source?.id !== from || role.phase() !== "light") return
@@ -75,7 +75,7 @@ const make = Effect.gen(function*() {
   const subscribe = (): void => {
     if (source === null) return
     source.isAnswered = false
-    channel.send(source.id, { _tag: "subscribe", confirms: true })
+    channel.send(source.id, { _tag: "subscribe" })
   }
   const choose = (): void => {
     const server = role.phase() === "light" ? tunnels.server() : null

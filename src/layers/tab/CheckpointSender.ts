@@ -27,7 +27,6 @@ import { TabLinks } from "./TabLinks.ts"
 /** Gives a move the time to be shown, and its views the time to leave. */
 const settleMs = 50
 const retryMs = 250
-const partEveryMs = 30
 const smallBytes = 2 * 1024
 /** A client whose link has more than this waiting misses its turn. */
 const backlogBytesMax = 4 * partBytesMax
@@ -106,21 +105,14 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
     receiving.delete(to)
     due.unsafeOpen()
   })
-  const transfer = Effect.fnUntraced(function*(client: PeerId, checkpoint: Checkpoint) {
-    const subscriber = subscribers.get(client)
+  const transfer = (client: PeerId, checkpoint: Checkpoint): void => {
     // A small checkpoint is no burden on any link.
-    if (subscriber !== undefined && checkpoint.bytes > smallBytes) {
-      receiving.add(subscriber)
-      return void run(transferInBursts(client, subscriber, checkpoint))
-    }
-    for (const part of partsOf(checkpoint)) {
-      if (part.header === null) {
-        do yield* Effect.sleep(partEveryMs)
-        while (!canTake(client))
-      }
-      if (!channel.send(client, part)) return
-    }
-  })
+    if (checkpoint.bytes <= smallBytes) return partsOf(checkpoint).forEach((part) => channel.send(client, part))
+    // The rota lists only subscribers.
+    const subscriber = subscribers.get(client)!
+    receiving.add(subscriber)
+    run(transferInBursts(client, subscriber, checkpoint))
+  }
   const serveNext = Effect.gen(function*() {
     due.unsafeClose()
     const turn = rota.next(isFree)
@@ -132,7 +124,8 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
     if (checkpoint === null) return yield* Effect.sleep(retryMs)
     rota.served({ ...turn, atMs }, { bytes: checkpoint.bytes, encodingMs: nowMs() - atMs })
     noteUnshown()
-    yield* checkpoint.bytes > checkpointBytesMax ? warnOfSize : transfer(turn.client, checkpoint)
+    if (checkpoint.bytes > checkpointBytesMax) yield* warnOfSize
+    else transfer(turn.client, checkpoint)
   })
 
   yield* Effect.addFinalizer(() =>

@@ -183,7 +183,7 @@ const counters = (status: Status, ink: Ink): string => {
 }
 
 const otherProtocols = (status: Status, ink: Ink): ReadonlyArray<string> =>
-  status.otherProtocols?.map((node) => ink.odd(Advice.ofOtherProtocol(node))) ?? []
+  status.otherProtocols.map((node) => ink.odd(Advice.ofOtherProtocol(node)))
 
 const otherRules = ({ rules }: Status, ink: Ink): ReadonlyArray<string> =>
   rules?.inForce == null || RulesId.isSame(rules.own, rules.inForce) ? [] : [ink.odd(readable(

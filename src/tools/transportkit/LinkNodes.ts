@@ -12,7 +12,6 @@ import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts
 import { PeerId } from "../../protocol/Ids.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import { encodeMessage } from "../../protocol/LinkBody.ts"
-import { eventFormat } from "../../protocol/Suspension.ts"
 import { Discovery, type DiscoveryService, type Place } from "../../services/Discovery.ts"
 import { MessageQueues, type Queues } from "../../services/MessageQueues.ts"
 import type { BeatChannel } from "../../services/network/BeatChannel.ts"
@@ -156,8 +155,6 @@ export const introductionOf = (n: number, other: Partial<Introduction> = {}): In
   page: null,
   preempts: true,
   nonce,
-  auth: "none",
-  eventFormat,
   ...other
 })
 
@@ -165,7 +162,7 @@ export const introductionOf = (n: number, other: Partial<Introduction> = {}): In
 export const shake = Effect.fnUntraced(function*(raw: RawConnection, me: Introduction) {
   raw.say("handshake", { _tag: "hello", me })
   const welcome = yield* raw.awaits("welcome")
-  raw.say("handshake", { _tag: "confirm", nonce: welcome.me.nonce, proof: null })
+  raw.say("handshake", { _tag: "confirm", nonce: welcome.me.nonce })
   return welcome.me
 })
 

@@ -59,7 +59,7 @@ const shakeBy = Effect.fnUntraced(function*(raw: RawConnection, me: Introduction
     }
     return null
   })
-  say({ _tag: "confirm", nonce, proof: null })
+  say({ _tag: "confirm", nonce })
 })
 
 export const relayed = (test: Test, describe: Describe): void => {

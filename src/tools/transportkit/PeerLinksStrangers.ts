@@ -12,7 +12,6 @@ export const strangers = (test: Test, describe: Describe): void => {
   describe("a stranger is refused", () => {
     const refusals: ReadonlyArray<readonly [RefusalReason, string, Partial<Introduction>]> = [
       ["version", "another protocol version", { version: protocolVersion + 1 }],
-      ["version", "a release before 0.5.0", { eventFormat: 1 }],
       ["cluster", "another cluster", { cluster: "other" }],
       ["game", "another game", { game: "chess" }],
       ["game", "another version of the game", { gameVersion: 2 }],
@@ -75,7 +74,7 @@ export const strangers = (test: Test, describe: Describe): void => {
 
     const nonsense: ReadonlyArray<readonly [string, (raw: RawConnection) => void]> = [
       ["speaks before the handshake", (raw) => raw.say("bully", probe(1))],
-      ["confirms what nobody welcomed", (raw) => raw.say("handshake", { _tag: "confirm", nonce, proof: null })],
+      ["confirms what nobody welcomed", (raw) => raw.say("handshake", { _tag: "confirm", nonce })],
       ["sends a malformed hello", (raw) => raw.say("handshake", { _tag: "hello", me: {} as never })]
     ]
     for (const [name, act] of nonsense) {
@@ -94,7 +93,7 @@ export const strangers = (test: Test, describe: Describe): void => {
       const raw = yield* dial(node.links.place)
       raw.say("handshake", { _tag: "hello", me: introductionOf(1) })
       yield* raw.awaits("welcome")
-      raw.say("handshake", { _tag: "confirm", nonce, proof: null })
+      raw.say("handshake", { _tag: "confirm", nonce })
       assert.strictEqual((yield* raw.awaits("refused")).reason, "invalid")
     })
 
@@ -131,7 +130,7 @@ export const dialled = (test: Test, describe: Describe): void => {
       world.announce(idOf(2), yield* listen(2, (raw) => dialled.push(raw)))
       const raw = yield* untilSome(dialled)
       yield* raw.awaits("hello")
-      raw.say("handshake", { _tag: "welcome", me: introductionOf(2), nonce, proof: null })
+      raw.say("handshake", { _tag: "welcome", me: introductionOf(2), nonce })
       assert.strictEqual((yield* raw.awaits("refused")).reason, "invalid")
       assert.strictEqual(node.told.length, 0)
     })
@@ -141,7 +140,7 @@ export const dialled = (test: Test, describe: Describe): void => {
       const raw = yield* dial(node.links.place)
       raw.say("handshake", { _tag: "hello", me: introductionOf(1) })
       const { me } = yield* raw.awaits("welcome")
-      raw.say("handshake", { _tag: "confirm", nonce: me.nonce, proof: null })
+      raw.say("handshake", { _tag: "confirm", nonce: me.nonce })
       raw.say("replication", large(1_000_000))
       yield* receive(node, "replication", 1)
     })

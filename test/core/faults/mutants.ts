@@ -12,20 +12,6 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
     "returned"
   ],
   [
-    "refusing undefined fields beside an older node",
-    "an undefined field is not sent to a node of 0.5.0",
-    "host/faults/Trial",
-    "this.refuseUndefinedFields(verdict)",
-    "void 0"
-  ],
-  [
-    "retrying rooms after an upgrade",
-    "a room resumes when the last node of 0.5.0 has gone",
-    "host/faults/RuleRunner",
-    "this.retries.forget()",
-    "void 0"
-  ],
-  [
     "reporting a slow trial",
     "the next host does not run a loop",
     "host/faults/RuleRunner",

@@ -55,18 +55,6 @@ const scenarios = {
     const host = seated({ onAction: () => [{ banner: undefined }] })
     return host.act("clear")!.length === 0 && !("banner" in (host.state.game as [object])[0])
   },
-  "an undefined field is not sent to a node of 0.5.0": () => {
-    const host = seated({ onAction: () => [{ banner: undefined }] })
-    host.ruleRunner.olderPeers.add("old" as never)
-    return host.act("clear")!.length === 1
-  },
-  "a room resumes when the last node of 0.5.0 has gone": () => {
-    const host = seated({ step: () => [{ banner: undefined }] })
-    host.ruleRunner.olderPeers.add("old" as never)
-    const wasSuspended = host.tick(9).state.suspended !== undefined
-    host.ruleRunner.onUnlinked("old" as never)
-    return wasSuspended && host.tick(2).state.suspended === undefined
-  },
   "a suspended room keeps its seats": () => {
     const host = seated({ away: fail })
     host.order({ _tag: "away", seat: 1 })

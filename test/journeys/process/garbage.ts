@@ -47,7 +47,6 @@ export const introduction = (target: Target, address: string): Introduction => (
   game: Gather.name,
   gameVersion: Gather.version,
   gameShape: shapeHash([Gather.State, Gather.Input]),
-  eventFormat: 2,
   election: "bully",
   quorum: false,
   peerId: `00000000${randomUUID().slice(8)}` as PeerId,
@@ -59,8 +58,7 @@ export const introduction = (target: Target, address: string): Introduction => (
   clientPort: null,
   page: null,
   preempts: false,
-  nonce: hex(),
-  auth: "none"
+  nonce: hex()
 })
 
 export const framed = (body: Uint8Array): Uint8Array => {

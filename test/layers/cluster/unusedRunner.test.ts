@@ -51,7 +51,7 @@ describe("a runner that has not held a room", () => {
     assert.deepEqual([0, outageMs, 2 * outageMs].map((ms) => act(next, ms)), ["challenge", undefined, "expel"])
   })
 
-  it("is not expelled early if an older release has dropped the mark meanwhile", () => {
+  it("is not expelled early if it has lost its mark meanwhile", () => {
     const { act, next, storage } = setUp()
     act(next, 0)
     const members = storage.registry.members.map(({ isUnused: _, ...member }) => member)

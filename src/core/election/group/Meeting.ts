@@ -14,9 +14,9 @@ const ranks = { founding: 0, unplayed: 1, played: 2 }
 
 /**
  * Where durable servers are involved, only a group without play may dissolve, and weights decide only between two of
- * those. A group whose phase is missing counts as played.
+ * those.
  */
-export const verdict = (own: Phase = "played", theirs: Phase = "played"): "yield" | "weigh" | "stay" => {
+export const verdict = (own: Phase, theirs: Phase): "yield" | "weigh" | "stay" => {
   if (own === "played" || own === "unknown" || theirs === "unknown") return "stay"
   return own === theirs ? "weigh" : ranks[own] < ranks[theirs] ? "yield" : "stay"
 }

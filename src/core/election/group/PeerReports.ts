@@ -7,10 +7,10 @@ import * as Weight from "../Weight.ts"
 /** Each peer's latest report, or null if it has not sent one. */
 export type PeerReports = ReadonlyMap<PeerId, Presence | null>
 
-export const weightOf = ({ group, recoveries, seated = true, seq, voters }: Presence): GroupWeight | null =>
+export const weightOf = ({ group, recoveries, seated, seq, voters }: Presence): GroupWeight | null =>
   group === null ? null : { group, recoveries, seated, seq, voters: voters.length }
 
-export const gameOf = ({ recoveries, seated = true, seq, voters }: GroupWeight): Weight.Weight => ({
+export const gameOf = ({ recoveries, seated, seq, voters }: GroupWeight): Weight.Weight => ({
   recoveries,
   seated,
   members: voters,

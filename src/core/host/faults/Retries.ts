@@ -39,11 +39,6 @@ export class Retries {
     )
   }
 
-  /** Makes every suspended room due for another try, unless its rules have looped. */
-  forget(): void {
-    this.tried.clear()
-  }
-
   /** While a developer's code is broken, the event that makes a running room wait for the next save. */
   whileBroken(state: RoomState): ReadonlyArray<Draft> | null {
     if (developmentOf(this.rules)?.status() !== "broken" || state.closing === true) return null

@@ -68,8 +68,6 @@ export class RuleRunner {
   readonly applier: Applier
   readonly recorder: Recorder
   readonly stop: PlayStop
-  /** The linked nodes of 0.5.0. */
-  readonly olderPeers = new Set<PeerId>()
   private readonly trial: Trial
   private readonly loops = new Map<RoomId, Halt & { readonly isAtStart: boolean }>()
   private readonly holds = new Map<RoomId, { readonly by: PeerId; readonly untilMs: number; isLogged: boolean }>()
@@ -80,7 +78,7 @@ export class RuleRunner {
   constructor(private readonly game: CheckedRules & Named, private readonly deps: Dependencies) {
     this.stop = new PlayStop(deps.nowMs)
     this.recorder = new Recorder(game, deps.wallMs)
-    this.trial = new Trial(game, stateBytesMax, this.recorder, this.olderPeers)
+    this.trial = new Trial(game, stateBytesMax, this.recorder)
     this.retries = new Retries(game, deps.wallMs, deps.nowMs)
     this.views = new ViewCache(game, deps.self, { failed: this.viewFailed, loops: this.isLooping })
     this.applier = new Applier(game, this.views, deps.failedAlone, this.recorder)
@@ -97,11 +95,6 @@ export class RuleRunner {
       atMs: Math.max(0, Math.round(wallMs())),
       disposable: hasOperator && !isStored ? mainRoom : null
     }
-  }
-
-  /** A peer's link has closed. If no node of 0.5.0 is left, rules that failed for its sake get another try. */
-  onUnlinked(peer: PeerId): void {
-    if (this.olderPeers.delete(peer) && this.olderPeers.size === 0) this.retries.forget()
   }
 
   /** Takes a peer's `reportSlow`. If that peer is never heard again, the room gets its turn after all. */

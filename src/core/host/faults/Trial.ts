@@ -7,7 +7,6 @@ import type { Event, EventOf } from "../../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../../protocol/Ids.ts"
 import type { PackedRecording } from "../../../protocol/Recording.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
-import { hasUndefinedField } from "../../data/StoredForm.ts"
 import { withFailed } from "../../room/Actions.ts"
 import { normalised, stateOf } from "../../room/Commands.ts"
 import * as Room from "../../room/Room.ts"
@@ -123,9 +122,7 @@ export class Trial {
   constructor(
     private readonly game: CheckedRules,
     bytesMax: number,
-    private readonly recorder: Recorder | null = null,
-    /** The nodes of 0.5.0 that will apply the events too. */
-    private readonly olderPeers: ReadonlySet<unknown> = new Set()
+    private readonly recorder: Recorder | null = null
   ) {
     this.states = new StateCheck(game, bytesMax)
     const named = (name: string, rule: Rule): Rule => (...given) => {
@@ -185,22 +182,9 @@ export class Trial {
       ?? Room.apply(this.rules, state, event, proposal.reign)
     if (typeof next !== "string" && next.suspended === undefined) {
       this.check(verdict, next)
-      if (this.olderPeers.size > 0) this.refuseUndefinedFields(verdict)
-      if (this.olderPeers.size > 0 && event._tag === "seated" && event.options !== undefined) {
-        throw new TypeError("The player has options, which hostless 0.5.0 cannot store. Upgrade every node.")
-      }
       if (event._tag === "resumed" && state?.suspended?.rule === "view") sharedView(this.rules, next.game)
     }
     return next
-  }
-
-  /** A node of 0.5.0 would keep such a field, and store it as null, which no release could load again. */
-  private refuseUndefinedFields(verdict: Verdict): void {
-    for (const [rule, result] of this.results) {
-      if (reasonOf(result) !== null || !hasUndefinedField(stateOf(result), verdict.state?.game)) continue
-      verdict.rule = rule
-      throw new TypeError("A field of the state is undefined, which hostless 0.5.0 cannot store. Upgrade every node.")
-    }
   }
 
   /** An event may call several rules, and the first invalid result is to blame. */

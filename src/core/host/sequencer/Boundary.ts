@@ -4,7 +4,7 @@
  * the logs of earlier releases are applied as they were written.
  */
 import type { Schema } from "effect"
-import { isReadable, nameOf, Profile, type SeatId } from "../../../protocol/Ids.ts"
+import { nameOf, Profile, type SeatId } from "../../../protocol/Ids.ts"
 import { type Applicant, RoomOptions } from "../../../protocol/Match.ts"
 import { check, type Checked, fitsExactly, stripped } from "../../data/ClientValues.ts"
 import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
@@ -82,12 +82,9 @@ export const actions = (given: ReadonlyArray<unknown>, bytesMax?: number): Check
   return { value }
 }
 
-/**
- * A valid name without characters that this engine does not know, which nodes of earlier releases would reject. Games
- * use names as keys, and a state with the key `__proto__` cannot be sent or stored.
- */
+/** A valid name. Games use names as keys, and a state with the key `__proto__` cannot be sent or stored. */
 export const playerName = (name: string): string => {
-  const valid = fitsExactly(Profile.fields.name, name) && isReadable(name) ? name : nameOf(String(name), 24) || "Player"
+  const valid = fitsExactly(Profile.fields.name, name) ? name : nameOf(String(name), 24) || "Player"
   return valid === "__proto__" ? "_proto_" : valid
 }
 

@@ -163,6 +163,5 @@ export const hasSlot = (
   openRooms < hardLimit &&
   (demand === "due" || openRooms < limit || openRooms - Math.min(suspended(), suspendedMax) < limit)
 
-/** The `hardLimit` of a runner or gateway. A process of 0.5.0 cannot read a list of more than `roomsMax`. */
-export const shardedLimit = (limit: number, hasOlderPeers: boolean): number =>
-  limit <= roomsMax || hasOlderPeers ? roomsMax : shardedRoomsMax
+/** The `hardLimit` of a runner or gateway. */
+export const shardedLimit = (limit: number): number => limit <= roomsMax ? roomsMax : shardedRoomsMax

@@ -2,7 +2,7 @@
 import type { RulesId } from "../../../protocol/RulesId.ts"
 
 export interface LogUse extends Pick<RulesId, "oldest" | "version"> {
-  /** The highest version so far, which 0.5.0 needs. The other fields describe the latest rules. */
+  /** The highest version so far. Format 1 of `group.json` requires it. The other fields describe the latest rules. */
   readonly highest: number
 }
 

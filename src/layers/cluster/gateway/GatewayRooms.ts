@@ -145,7 +145,7 @@ const earlyRetries = (rooms: AttachedRooms) => {
 export const make = Effect.fnUntraced(
   function*(group: string, post: Post, placement: RoomPlacementService, measure: Measure) {
     const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
-    const roomsMax = shardedLimit((yield* Capacity).rooms, false)
+    const roomsMax = shardedLimit((yield* Capacity).rooms)
     const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * roomsMax)
     const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(roomsMax)
     const refusals = yield* PubSub.sliding<Stream.Stream.Success<RequestTarget["refusals"]>>(refusalsMax)

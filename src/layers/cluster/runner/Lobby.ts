@@ -41,8 +41,7 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
       ...(problem && { problem }),
       ...(trouble() !== null && { isStorageFailing: true as const }),
       ...(trouble() === null && membership.awaitsHandover(nowMs()) && { awaitsHandover: true as const }),
-      ...(isCut && { hasMoreRooms: true as const }),
-      readsLongIds: true
+      ...(isCut && { hasMoreRooms: true as const })
     } as const
     for (const gateway of upToDate) if (!linked.has(gateway)) upToDate.delete(gateway)
     const others = [...linked].filter((gateway) => !upToDate.has(gateway))

@@ -89,7 +89,7 @@ const entityLayer = ({ group, ruleRunner }: RunnerContext, shards: Shards, wake:
 
     const status = Effect.suspend((): Effect.Effect<Placement, PlacementError> => {
       const shard = isRoom(room) ? shards.owned.get(shardOf(group, room)) : undefined
-      const limit = shardedLimit(capacity.rooms, ruleRunner.olderPeers.size > 0)
+      const limit = shardedLimit(capacity.rooms)
       shards.flush()
       return shard === undefined ? away : Effect.succeed({
         reign: shards.reignOf(shard),

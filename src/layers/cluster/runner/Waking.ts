@@ -38,10 +38,6 @@ const refusals = {
   "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
 }
 const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
-const heldBack = new PlacementError({
-  reason: "too-many-rooms",
-  detail: "A runner holds at most 1,024 rooms while a process of hostless 0.5.0 is linked. Finish the upgrade."
-})
 const storageFull = new PlacementError({
   reason: "too-many-rooms",
   detail: "The Raft storage is full of sleeping rooms. Close some, or use PostgreSQL."
@@ -101,13 +97,11 @@ export const make = Effect.fnUntraced(
     /** Ask again after every wait. */
     const admit = (shard: OwnedShard, room: RoomId, demand: Demand): Effect.Effect<void, PlacementError> => {
       if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return away
-      const hasOlderPeers = context.ruleRunner.olderPeers.size > 0
       const openRooms = shards.rooms.size + claiming.size
-      const limit = shardedLimit(capacity.rooms, hasOlderPeers)
-      if (claiming.has(room) || hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, limit)) {
-        return Effect.void
-      }
-      return hasOlderPeers && openRooms < capacity.rooms ? heldBack : refuse("too-many-rooms")
+      const limit = shardedLimit(capacity.rooms)
+      return claiming.has(room) || hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, limit)
+        ? Effect.void
+        : refuse("too-many-rooms")
     }
 
     const load = Effect.fnUntraced(

@@ -67,7 +67,7 @@ export const make = (
 
   /** After a recovery, a server with play follows its own cluster, and no other that it happens to meet. */
   const candidates = (): PeerReports => {
-    const isForeign = (sight: Presence | null): boolean => sight?.phase !== undefined && sight.cluster !== state.home
+    const isForeign = (sight: Presence | null): boolean => sight !== null && sight.cluster !== state.home
     return state.home !== undefined && keepsPlay()
       ? new Map([...peers.sights].filter(([, sight]) => !isForeign(sight)))
       : peers.sights

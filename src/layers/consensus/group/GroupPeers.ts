@@ -93,7 +93,7 @@ export class GroupPeers {
   private learnKind(peer: PeerId): void {
     const known = this.known.get(peer)
     const sight = this.sights.get(peer)
-    if (known !== undefined && sight?.phase !== undefined) known.isDurable = sight.isDurable === true
+    if (known !== undefined && sight != null) known.isDurable = sight.isDurable === true
   }
 
   /** The leader that peers report for the group's newest term, ignoring terms older than `term`. */

@@ -124,7 +124,7 @@ export class Vetting {
     private readonly nowMs: () => number
   ) {
     this.started = { revision: revisionOf(game), atMs: ruleRunner.policy().atMs }
-    this.trial = new Trial(game, Infinity, ruleRunner.recorder, ruleRunner.olderPeers)
+    this.trial = new Trial(game, Infinity, ruleRunner.recorder)
     this.renewals = new Renewals(game, rooms.rules)
     this.isInput = guard(game.Input)
     rooms.watch({

@@ -10,7 +10,6 @@ import { type Identity, NodeIdentity } from "../../../services/network/NodeIdent
 import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
-import { inline } from "../../network/queues/Subscribers.ts"
 import * as FailureReports from "./FailureReports.ts"
 
 export interface Supervision {
@@ -64,10 +63,6 @@ export const ofHost = Effect.gen(function*() {
   const supervision = yield* ofNode
   const { ruleRunner } = supervision
   const links = yield* Complete.PeerLinks
-  yield* links.watch(inline((change) => {
-    if (change._tag === "down") ruleRunner.onUnlinked(change.peerId)
-    else if (change.peer.eventFormat !== undefined) ruleRunner.olderPeers.add(change.peer.peerId)
-  }))
   supervision.reportSlow = links.reportSlow
   links.onSlow((from, { isRunning, room }) => ruleRunner.onSlow(from, room, isRunning))
   return ruleRunner

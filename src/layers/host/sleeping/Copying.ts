@@ -102,7 +102,7 @@ const compareBucket = Effect.fnUntraced(function*(exchange: Exchange, bucket: nu
   let after: RoomId | null = null
   let isLast = hash === 0
   while (!isLast) {
-    const request = { _tag: "list", bucket, after, withDamaged: true } as const
+    const request = { _tag: "list", bucket, after } as const
     const marks: ReadonlyArray<ListedMark> = (yield* calls.call(peer, reign, request)).marks
     for (const mark of marks) {
       const own = index.get(mark.room)
@@ -201,10 +201,10 @@ export const makeRequestHandler = (parts: Parts, election: ElectionService, prog
       case "hashes":
         progress.begin(reign.host, context.store.get(mainRoom)?.state.seq)
         if (request.isStored) yield* known.remember(reign.host)
-        return { _tag: "hashes", hashes: stored.index.hashes, isStored, takesBatches: true }
+        return { _tag: "hashes", hashes: stored.index.hashes, isStored }
       case "list": {
-        const { after, bucket, withDamaged = false } = request
-        return { _tag: "list", marks: stored.index.marks(bucket, after, withDamaged && stored.isWhole) }
+        const { after, bucket } = request
+        return { _tag: "list", marks: stored.index.marks(bucket, after, stored.isWhole) }
       }
       case "get-all": {
         const files = yield* readBatch(stored, request.rooms)

@@ -16,7 +16,6 @@ import { Effect, Schema, Scope } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import * as Fs from "node:fs/promises"
 import type { Server, Socket } from "node:net"
-import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { DetailedError } from "../../../services/node/DetailedError.ts"
 import * as Guarded from "../sockets/Guarded.ts"
@@ -55,9 +54,9 @@ const attempt = <A>(evaluate: () => Promise<A>): Effect.Effect<A, LockError> =>
 /** The errors of a file system that cannot hold sockets. */
 const unsupported: ReadonlySet<string | undefined> = new Set(["EPERM", "ENOTSUP", "EOPNOTSUPP", "EINVAL", "ENOSYS"])
 
-/** The directory for the sockets of `real` in a temporary directory. */
-const standIn = (temporary: string, real: string): string =>
-  join(temporary, `hostless-${createHash("sha256").update(real).digest("hex").slice(0, 16)}`)
+/** The directory for the sockets of `real`, if its file system cannot hold them. */
+const standIn = (real: string): string =>
+  join("/tmp", `hostless-${createHash("sha256").update(real).digest("hex").slice(0, 16)}`)
 
 const listen = (server: Server, path: string): Effect.Effect<void, NodeJS.ErrnoException> =>
   Effect.async((resume) => {
@@ -109,22 +108,11 @@ export const acquire = (directory: string): Effect.Effect<void, LockError, Scope
 
 const acquireSocket = Effect.fnUntraced(function*(directory: string) {
   const real = yield* attempt(() => Fs.realpath(directory))
-  yield* checkOlderRelease(real)
   if (yield* lockIn(real)) return
   // The owner is checked, because another user could create the directory first and hold the lock for ever.
-  const shared = standIn("/tmp", real)
+  const shared = standIn(real)
   yield* attempt(() => OwnDirectory.makeInShared(shared))
   if (!(yield* lockIn(shared))) return yield* failed("its file system does not support Unix sockets")
-})
-
-/** Older releases lock a directory with a long path in the temporary directory. One of them may still be running. */
-const checkOlderRelease = Effect.fnUntraced(function*(real: string) {
-  const sockets = standIn(tmpdir(), real)
-  const names = yield* Effect.orElseSucceed(
-    attempt(async () => (await Fs.lstat(sockets)).uid === process.getuid?.() ? Fs.readdir(sockets) : []),
-    (): ReadonlyArray<string> => []
-  )
-  for (const name of names) if (lockName.test(name) && (yield* ask(join(sockets, name))) === "held") return yield* taken
 })
 
 /** Takes the lock with a socket in `sockets`. Returns false if its file system cannot hold one. */

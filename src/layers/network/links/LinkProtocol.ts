@@ -102,16 +102,6 @@ const differ = (reason: RefusalReason, what: string, ours: unknown, theirs: unkn
   detail: `${what} ${ours} here, ${theirs} there`
 })
 
-/** The `eventFormat` of 0.5.0, the oldest release that links with this one. Earlier ones name none. */
-const eventFormatMin = 2
-
-/** Both sides log this, so it must not say "here" or "there". */
-const tooOld: Refusal = {
-  reason: "version",
-  detail: "one node runs hostless 0.4.0 or earlier, which cannot link with 0.6.0 or later: "
-    + "upgrade all nodes to 0.5.0 first, or stop them all before you upgrade"
-}
-
 /** Nodes that do not name their rules, such as runners, need the same version and schemas. */
 const compareRules = (me: Introduction, other: Introduction): Refusal | null => {
   if (me.rules !== undefined && other.rules !== undefined && isRelated(me.rules, other.rules)) return null
@@ -134,7 +124,6 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
   if (other.version !== me.version) return versionsDiffer(me.version, other.version)
   if (other.cluster !== me.cluster) return differ("cluster", "cluster", me.cluster, other.cluster)
   if (other.game !== me.game) return differ("game", "game", me.game, other.game)
-  if ((other.eventFormat ?? 1) < eventFormatMin) return tooOld
   const ofRules = compareRules(me, other)
   if (ofRules !== null) return ofRules
   if (other.accounts !== me.accounts) {
@@ -200,14 +189,14 @@ export class Handshake {
         const refusal = this.introduce(message.me, "hello")
         if (refusal !== null) return { _tag: "refuse", refusal }
         this.awaited = "confirm"
-        return { _tag: "go-on", say: { _tag: "welcome", me: this.me, nonce: message.me.nonce, proof: null, pad } }
+        return { _tag: "go-on", say: { _tag: "welcome", me: this.me, nonce: message.me.nonce, pad } }
       }
       case "welcome": {
         if (message.nonce !== this.me.nonce) return refuse("invalid", "wrong nonce in welcome")
         const refusal = this.introduce(message.me, "welcome")
         if (refusal !== null) return { _tag: "refuse", refusal }
         this.awaited = "none"
-        return { _tag: "up", say: { _tag: "confirm", nonce: message.me.nonce, proof: null }, other: message.me }
+        return { _tag: "up", say: { _tag: "confirm", nonce: message.me.nonce }, other: message.me }
       }
       case "confirm": {
         if (this.awaited !== "confirm" || this.other === null) return refuse("invalid", "unexpected confirm")

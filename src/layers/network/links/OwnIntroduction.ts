@@ -4,7 +4,6 @@ import { rulesOf } from "../../../core/host/RulesId.ts"
 import { processOf } from "../../../core/network/Twins.ts"
 import { protocolVersion } from "../../../protocol/Discovery.ts"
 import type { Introduction } from "../../../protocol/Handshake.ts"
-import { eventFormat } from "../../../protocol/Suspension.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { ClientPort } from "../../../services/clients/ClientPort.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
@@ -34,7 +33,6 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     ...(rules && { rules }),
     ...(config.undoVersion !== undefined && { undoes: config.undoVersion }),
     gameShape: application.shape ?? 0,
-    eventFormat,
     // A quorum runs on Raft.
     election: config.quorum ? "raft" : config.election,
     quorum: config.quorum,
@@ -47,8 +45,7 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     beatPort: (yield* BeatChannel).port,
     clientPort: yield* ClientPort,
     page: yield* SharedPage,
-    preempts: config.preempt,
-    auth: "none"
+    preempts: config.preempt
   }
   return me
 })

@@ -4,7 +4,6 @@
  * clients there.
  */
 import type { Introduction } from "../../../protocol/Handshake.ts"
-import { eventFormat } from "../../../protocol/Suspension.ts"
 import type { Peer } from "../../../services/PeerLinks.ts"
 import * as Networks from "../sockets/Networks.ts"
 import type { Link } from "./Link.ts"
@@ -50,7 +49,7 @@ export const reached = (
 
 /** The peer at the other end of a link. */
 export const peerOf = (other: Introduction, { via, wire }: Link, own: string | null): Peer => {
-  const { engineRun, eventFormat: theirs = 1, incarnation, name, peerId, preempts, rules, undoes } = other
+  const { engineRun, incarnation, name, peerId, preempts, rules, undoes } = other
   const seen = wire.ends?.there ?? wire.seen ?? null
   return {
     peerId,
@@ -61,7 +60,6 @@ export const peerOf = (other: Introduction, { via, wire }: Link, own: string | n
     via,
     ...(rules && { rules }),
     ...(undoes !== undefined && { undoes }),
-    ...(engineRun !== undefined && { engineRun }),
-    ...(theirs < eventFormat && { eventFormat: theirs })
+    ...(engineRun !== undefined && { engineRun })
   }
 }

@@ -50,10 +50,8 @@ const addTypes = (types: Set<CandidateType>, candidates: ReadonlyArray<string>):
 }
 
 export class RtcConnections {
-  /** Null until the peer's first signal has arrived, and if the peer has no sessions. */
+  /** Null until the peer's first signal has arrived. */
   keys: SessionKeys.SessionKeys | null = null
-  /** Whether the peer predates sessions. It sends its stream bare, on one connection. */
-  isBare = false
   /** The open connections, each with the time at which it opened. */
   readonly open = new Map<RtcConnection, number>()
   private pending: RtcConnection | null = null
@@ -89,13 +87,13 @@ export class RtcConnections {
 
   /** Whether the peer has sent a signal for this session. */
   get isAnswered(): boolean {
-    return this.keys !== null || this.isBare
+    return this.keys !== null
   }
 
   onSignal(signal: Signal): void {
-    const { connection: number, sdp, session: { proof } = {} } = signal
+    const { connection: number, sdp, session: { proof } } = signal
     if (number === this.session.number) this.agree(proof)
-    else if (proof === undefined || this.keys?.verify(number, sdp, proof) !== true) return
+    else if (this.keys?.verify(number, sdp, proof) !== true) return
     if (this.session.role === "answer" && number > this.newest && this.around.mayAnswer()) this.begin(number)
     this.session.findings.remote ??= new Set()
     addTypes(this.session.findings.remote, signal.candidates)
@@ -140,13 +138,12 @@ export class RtcConnections {
     return kept.path.route === "direct" || isHidden ? "final" : "turn"
   }
 
-  private agree(key: Uint8Array | undefined): void {
+  private agree(key: Uint8Array): void {
     if (this.isAnswered) return
     const { keyPair, meeting, randomBytes } = this.around
     const { number, remote, role } = this.session
     const name = `${role === "offer" ? meeting.endpoint : remote} ${number}`
-    if (key === undefined) this.isBare = true
-    else this.keys = SessionKeys.agree(keyPair, key, [`${meeting.endpoint} ${name}`, `${remote} ${name}`], randomBytes)
+    this.keys = SessionKeys.agree(keyPair, key, [`${meeting.endpoint} ${name}`, `${remote} ${name}`], randomBytes)
   }
 
   private begin(number: number): void {

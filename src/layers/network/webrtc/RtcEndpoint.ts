@@ -243,7 +243,7 @@ export class RtcEndpoint implements SessionOwner {
   }
 
   private onSignal(from: string, remote: Remote, signal: Signal): void {
-    const number = signal.session?.number ?? signal.connection
+    const { number } = signal.session
     const known = this.sessions.get(from)?.find((one) => one.role !== signal.role && one.number === number)
     if (known !== undefined) return known.connections.onSignal(signal)
     if (this.accept === null || signal.role !== "offer" || signal.connection !== number) return

@@ -74,8 +74,7 @@ export class RtcSession implements Session {
 
   /** The path in use, or null. */
   get path(): Carrier | null {
-    if (this.phase !== "running") return null
-    return this.connections.isBare ? this.bare?.path ?? null : this.channel.ladder.chosen
+    return this.phase === "running" ? this.channel.ladder.chosen : null
   }
 
   /** The connection in use if it is direct, and so can carry packets for others. */
@@ -105,7 +104,7 @@ export class RtcSession implements Session {
   readonly isLive = (): boolean => this.open !== null && this.path !== null && !this.isHealing
 
   get isCalm(): boolean {
-    return this.connections.isBare || (this.channel.ladder.isCalm(this.owner.nowMs()) && !this.isHealing)
+    return this.channel.ladder.isCalm(this.owner.nowMs()) && !this.isHealing
   }
 
   /** Call about ten times a second unless it is calm, and whenever a detour has appeared or gone. */
@@ -153,7 +152,6 @@ export class RtcSession implements Session {
   // -------------------------------------------------------------------------------------------- for its connections
 
   opened({ path }: RtcConnection): void {
-    if (this.connections.isBare) return void this.stream()
     if (this.open === null) path.expect(this.owner.nowMs() - this.channel.ladder.beganAt)
     path.isUp = true
     this.channel.ladder.paths.add(path)
@@ -162,8 +160,7 @@ export class RtcSession implements Session {
 
   received({ path }: RtcConnection, bytes: Uint8Array, isReliable: boolean): void {
     // The page's main thread, which says goodbye, knows nothing of sessions.
-    if (isReliable && (this.connections.isBare || bytes[0] === Kind.goodbye)) return this.onMessage(bytes)
-    if (this.connections.isBare) return this.open?.stream.onHint(bytes)
+    if (isReliable && bytes[0] === Kind.goodbye) return this.onMessage(bytes)
     const packet = decode(bytes)
     if (packet?.kind === PacketKind.forward || packet?.kind === PacketKind.forwarded) {
       this.owner.detours.receive(this.remote, packet, isReliable)
@@ -177,16 +174,12 @@ export class RtcSession implements Session {
   }
 
   ended({ isOpen, path }: RtcConnection, detail: string): void {
-    const { isBare, open } = this.connections
+    const { open } = this.connections
     const isOnPurpose = detail === channelClosed && open.size === 0 && this.owner.nowMs() - path.heardAt < freshMs
-    if (this.open === null || (isOpen && (isBare || isOnPurpose))) this.close(detail)
+    if (this.open === null || (isOpen && isOnPurpose)) this.close(detail)
   }
 
   // ------------------------------------------------------------------------------------------------------ the stream
-
-  private get bare(): RtcConnection | undefined {
-    return this.connections.open.keys().next().value
-  }
 
   private onPacket(path: Carrier, packet: Packet): void {
     if (this.phase === "closed") return
@@ -207,7 +200,6 @@ export class RtcSession implements Session {
 
   private readonly control = (command: RtcCommand): void => {
     if (this.phase === "closed") return
-    if (this.connections.isBare) return this.bare?.control(command)
     const now = this.owner.nowMs()
     if (command._tag === "hint") {
       this.channel.ladder.heartbeat(now)
@@ -235,7 +227,7 @@ export class RtcSession implements Session {
       this.phase = "lingering"
       this.cancelDeadline = owner.after(lingerMs, () => this.close("closed"))
     }
-    const stream = new RtcStream({ control, closing, ...!this.connections.isBare && { nowMs: () => owner.nowMs() } })
+    const stream = new RtcStream({ control, closing, nowMs: () => owner.nowMs() })
     this.open = { stream, neighbour }
     owner.opened(this, stream)
     return this.open

@@ -6,7 +6,7 @@
  * including the ports between a page and its Worker.
  *
  * Credit alone would let a snapshot fill a narrow link for many seconds, and the heartbeats behind it would be late. So the
- * stream also keeps to a `SendWindow`, unless the peer is too old to send reports.
+ * stream also keeps to a `SendWindow`.
  */
 import { Kind, type RtcCommand } from "../../../browser/webrtc/Driver.ts"
 import { SendWindow } from "../../../core/network/SendWindow.ts"
@@ -32,8 +32,8 @@ export interface StreamOwner {
   readonly control: (command: RtcCommand) => void
   /** The stream accepts no more data, and the connection should close soon. */
   readonly closing: () => void
-  /** A monotonic clock. Without it, the stream is not paced. */
-  readonly nowMs?: () => number
+  /** A monotonic clock. */
+  readonly nowMs: () => number
 }
 
 const ignored: StreamHandler = { receive: () => {}, hint: () => {}, drained: () => {}, ended: () => {} }
@@ -47,10 +47,11 @@ export class RtcStream {
   private unreadBytes = 0
   private uncreditedBytes = 0
   private readonly hints = { sent: 0, received: 0 }
-  private window: SendWindow | null = null
-  private hasOffered = false
+  private readonly window: SendWindow
 
-  constructor(private readonly owner: StreamOwner) {}
+  constructor(private readonly owner: StreamOwner) {
+    this.window = new SendWindow(owner.nowMs)
+  }
 
   /** Whether data is waiting for credit or for a report. Write more only after `drained`. */
   get isFull(): boolean {
@@ -59,8 +60,6 @@ export class RtcStream {
 
   write(chunks: ReadonlyArray<Uint8Array>): void {
     if (this.phase !== "open") return
-    if (!this.hasOffered && this.owner.nowMs !== undefined) this.signal(Kind.ask, 0)
-    this.hasOffered = true
     for (const chunk of chunks) {
       this.unsent.push(chunk)
       this.unsentBytes += chunk.length
@@ -101,9 +100,9 @@ export class RtcStream {
         if (bytes.length !== 1 + numberBytes) return this.onEnded("reset", "the peer sent an invalid credit")
         return this.onCredit(viewOf(bytes).getUint32(1))
       case Kind.ask:
-        return this.onAsk(bytes[1] ?? 0)
+        return this.phase === "open" ? this.signal(Kind.report, bytes[1] ?? 0) : undefined
       case Kind.report:
-        return this.window?.reported(bytes[1] ?? 0) ? this.resume() : undefined
+        return this.window.reported(bytes[1] ?? 0) ? this.resume() : undefined
       case Kind.end:
         return this.onEnded("closed", "closed by the other side")
       case Kind.goodbye:
@@ -144,13 +143,6 @@ export class RtcStream {
   private onCredit(bytes: number): void {
     this.unreadBytes = Math.max(0, this.unreadBytes - bytes)
     this.resume()
-  }
-
-  private onAsk(number: number): void {
-    const { nowMs } = this.owner
-    if (this.phase !== "open") return
-    if (number !== 0) this.signal(Kind.report, number)
-    else if (nowMs !== undefined) this.window ??= new SendWindow(nowMs)
   }
 
   private signal(kind: number, number: number): void {

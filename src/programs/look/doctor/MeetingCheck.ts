@@ -17,8 +17,6 @@ import * as Unreachable from "../../cli/Unreachable.ts"
 
 const connectMs = 3_500
 const answerMs = 1_500
-/** Nodes answer a roll call at once. Those of earlier releases announce themselves at least this often. */
-const listenMs = 5_500
 
 /** One connection to the server, and what has arrived on it. */
 interface Visitor {
@@ -155,7 +153,8 @@ export const run = Effect.fnUntraced(function*(urls: ReadonlyArray<string>, invi
   const tryOne = Effect.fnUntraced(function*(url: string) {
     const trying: Effect.Effect<MeetingResult, never, Scope.Scope> = tryServer(url, room, invitation && heard)
     const [result, exceeded] = yield* Effect.all([trying, exceededAt(url)], { concurrency: 2 })
-    if (invitation !== null && result.outcome === "delivered") yield* within(listenMs, heard)
+    // Nodes answer a roll call at once.
+    if (invitation !== null && result.outcome === "delivered") yield* within(answerMs, heard)
     const certificate = result.outcome === "unreachable" ? yield* Unreachable.certificateAt(url) : null
     return { ...result, exceeded, certificate }
   })

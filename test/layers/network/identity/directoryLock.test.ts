@@ -78,20 +78,6 @@ describe.skipIf(process.platform === "win32")("the lock of a directory", () => {
       assert.notInclude(Fs.readdirSync(directory), "lock-0123456789abcdef")
     }))
 
-  it.scopedLive("respects an older release's lock in the temporary directory", () =>
-    Effect.gen(function*() {
-      const directory = deep()
-      const sockets = removedAtEnd(standIn(tmpdir(), directory))
-      Fs.mkdirSync(sockets, { mode: 0o700 })
-      const older = createServer((socket) => socket.end("h"))
-      yield* Effect.async((resume) =>
-        void older.listen(join(sockets, "lock-0123456789abcdef"), () => resume(Effect.void))
-      )
-      assert.strictEqual((yield* refusal(directory)).reason, "locked")
-      yield* Effect.async((resume) => void older.close(() => resume(Effect.void)))
-      yield* DirectoryLock.acquire(directory)
-    }))
-
   it.live("reaches a deep directory through a temporary link where there is no /proc", () =>
     Effect.gen(function*() {
       const directory = deep()

@@ -27,8 +27,8 @@ const connectionsWith = Effect.fnUntraced(function*(peer: number) {
   const me = introductionOf(peer)
   const messages: Record<"hello" | "welcome" | "confirm", HandshakeMessage> = {
     hello: { _tag: "hello", me },
-    welcome: { _tag: "welcome", me, nonce, proof: null },
-    confirm: { _tag: "confirm", nonce, proof: null }
+    welcome: { _tag: "welcome", me, nonce },
+    confirm: { _tag: "confirm", nonce }
   }
   const idle = () => {}
   const wire = () => ({ remote: "peer", ends: null, wake: idle, end: idle, destroy: idle })

@@ -133,6 +133,6 @@ describe("invalid messages", () => {
 
 it("a dialer learns when an address belongs to an already linked node, and stops dialling it", () => {
   const handshake = new Handshake("dialer", introductionOf(1), () => ({ reason: "duplicate", detail: "linked" }))
-  assert.strictEqual(handshake.receive({ _tag: "welcome", me: introductionOf(2), nonce, proof: null })._tag, "refuse")
+  assert.strictEqual(handshake.receive({ _tag: "welcome", me: introductionOf(2), nonce })._tag, "refuse")
   assert.strictEqual(handshake.other?.peerId, idOf(2))
 })

@@ -36,18 +36,17 @@ const foreignPeer = (place: { readonly address: string; readonly port: number })
     length.writeUInt32BE(body.length)
     return Buffer.concat([length, body])
   }
-  const me = { version: ${protocolVersion}, cluster: "test", game: "none", gameVersion: 1, gameShape: 0, eventFormat: 2, election: "bully",
+  const me = { version: ${protocolVersion}, cluster: "test", game: "none", gameVersion: 1, gameShape: 0, election: "bully",
     quorum: false, peerId: "${idOf(1)}", incarnation: 0,
     process: "${
   "cd".repeat(16)
 }", name: "foreign", address: "127.0.0.1", beatPort: null, clientPort: null, page: null, preempts: true, nonce: "${
   "ab".repeat(16)
-}",
-    auth: "none" }
+}" }
   const socket = net.connect(${place.port}, "${place.address}", () => socket.write(frame({ _tag: "hello", me })))
   socket.once("data", (data) => {
     const [, welcome] = JSON.parse(data.subarray(5))
-    socket.write(frame({ _tag: "confirm", nonce: welcome.me.nonce, proof: null }))
+    socket.write(frame({ _tag: "confirm", nonce: welcome.me.nonce }))
   })
 `
 

@@ -29,7 +29,7 @@ it("only a hello opens a relayed connection, not a late frame of one that has cl
     relay.take(idOf(2), { _tag: "carry", way: [1, 2, 3].map(idOf), dialled: true, channel: 1, frame })
     return opened
   }
-  assert.strictEqual(openedAfter({ _tag: "confirm", nonce, proof: null }), 0)
+  assert.strictEqual(openedAfter({ _tag: "confirm", nonce }), 0)
   assert.strictEqual(openedAfter({ _tag: "hello", me: introductionOf(1) }), 1)
 })
 

@@ -32,7 +32,7 @@ const house = Effect.gen(function*() {
       link.receive(encodeMessage("handshake", message, "msgpack"))
     }
   }
-  return { mesh, begin, link: (there: string, n: number) => begin(there, n, { _tag: "confirm", nonce, proof: null }) }
+  return { mesh, begin, link: (there: string, n: number) => begin(there, n, { _tag: "confirm", nonce }) }
 })
 
 const alone = BeatChannelNone.layer.pipe(Layer.provideMerge(Layer.mergeAll(

@@ -1,7 +1,6 @@
 /** The ladder of routes, between nodes with real links, in virtual time. */
 import { Effect, type Scope } from "effect"
 import { strict as assert } from "node:assert"
-import { Kind } from "../../../../src/browser/webrtc/Driver.ts"
 import { hourMs } from "../../../../src/core/network/routes/HourlyQuota.ts"
 import { handleEach } from "../../../../src/layers/network/queues/HandleEach.ts"
 import { cutOffMsMax } from "../../../../src/layers/network/webrtc/RtcSession.ts"
@@ -208,45 +207,6 @@ for (const route of ["player", "meet"]) {
       internet.closePage(2)
       yield* Effect.sleep(3 * Homes.delayMs)
       assert.deepStrictEqual(a.changesOf(2), ["up", "closed"])
-    })
-  )
-}
-
-for (const older of [1, 2]) {
-  scenarios.set(
-    `a node links to one without sessions, which ${older === 1 ? "dials" : "answers"}`,
-    Effect.fnUntraced(function*() {
-      const { driversOf } = yield* Homes.make()
-      const node = yield* bare(driversOf(3 - older))
-      const { meeting } = yield* bare(driversOf(older))
-      const got: Array<Uint8Array> = []
-      const echo = (stream: RtcStream): void => {
-        stream.handler = { ...stream.handler, receive: (chunk) => stream.write([chunk]) }
-      }
-      const role = older === 1 ? "offer" : "answer"
-      const control = driversOf(older).rtc(role, (event) => {
-        if (event._tag === "open") control({ _tag: "message", bytes: Uint8Array.of(Kind.piece, 7) })
-        if (event._tag === "message") got.push(event.bytes)
-        if (event._tag !== "description") return
-        meeting.send(node.meeting.endpoint, {
-          _tag: "signal",
-          connection: 1,
-          role,
-          sdp: event.sdp,
-          candidates: ["old"]
-        })
-      })
-      meeting.listen({
-        message: (_from, body) => {
-          if (body._tag !== "signal") return
-          control({ _tag: "description", sdp: body.sdp })
-          control({ _tag: "candidate", candidate: body.candidates[0]! })
-        }
-      })
-      if (older === 1) node.listen(echo)
-      else node.dial(meeting.endpoint, echo, assert.fail)
-      yield* Effect.sleep(500)
-      assert.deepStrictEqual(got, [Uint8Array.of(Kind.piece, 7)])
     })
   )
 }

@@ -41,7 +41,8 @@ const offer = (connection: number): MeetingBody => ({
   connection,
   role: "offer",
   sdp: "-1",
-  candidates: []
+  candidates: [],
+  session: { number: connection, proof: new Uint8Array(32).fill(9) }
 })
 
 scenarios.set(

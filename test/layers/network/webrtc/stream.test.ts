@@ -8,7 +8,8 @@ const side = () => {
   const got = { chunks: [] as Array<Uint8Array>, hints: [] as Array<number>, ends: [] as Array<string> }
   const stream = new RtcStream({
     control: (command) => "bytes" in command && sent[command._tag].push(command.bytes),
-    closing: () => {}
+    closing: () => {},
+    nowMs: () => 0
   })
   stream.handler = {
     receive: (chunk) => got.chunks.push(chunk),

@@ -21,15 +21,9 @@ export const Ok = Schema.TaggedStruct("ok", { ...marks, epoch: Epoch })
  * Claims the host role. Repeated until it is answered.
  *
  * `over` lists the reigns whose hosts have agreed to end them (by handover or healing); their followers accept the
- * claim without checking whether their host is alive. `after` is the newest reign that the claimant knew of, or this
- * reign once it has begun. With a quorum, a node that has accepted a newer reign than `after` was not counted, and
- * neither was its log.
+ * claim without checking whether their host is alive.
  */
-export const Coordinator = Schema.TaggedStruct("coordinator", {
-  ...marks,
-  ...Declaration.fields,
-  after: Schema.NullOr(ReignRef)
-})
+export const Coordinator = Schema.TaggedStruct("coordinator", { ...marks, ...Declaration.fields })
 
 /** The sender has accepted this reign; all older ones are fenced off. */
 export const Accepted = Schema.TaggedStruct("accepted", { ...marks, reign: ReignRef })
@@ -93,11 +87,6 @@ export const HandOver = Schema.TaggedStruct("hand-over", {
   cuts: Cuts
 })
 
-/**
- * Tells a member that is waiting for a majority that an operator has decided to continue without the missing members.
- */
-export const Recover = Schema.TaggedStruct("recover", marks)
-
 export const BullyMessage = Schema.Union(
   Election,
   Hosted,
@@ -112,7 +101,6 @@ export const BullyMessage = Schema.Union(
   ProbeAnswer,
   HealOffer,
   HealYield,
-  HandOver,
-  Recover
+  HandOver
 )
 export type BullyMessage = typeof BullyMessage.Type

@@ -38,8 +38,6 @@ export interface Peer extends
   readonly via: any
   /** In a private cluster: the public key that the peer proved in the handshake, as 64 hex digits. */
   readonly key?: string | undefined
-  /** Set if the peer runs an earlier release: the newest format of events that it can read. @internal */
-  readonly eventFormat?: number | undefined
   /** Without it, the peer has this node's version and schemas. @internal */
   readonly rules?: RulesId | undefined
   /** See `Introduction`. @internal */

@@ -13,7 +13,7 @@ import {
   reignOf,
   Script
 } from "./bully/Script.ts"
-import { defaults } from "./bully/Simulation.ts"
+import { defaults, idOf } from "./bully/Simulation.ts"
 
 const same = assert.deepStrictEqual
 
@@ -320,6 +320,12 @@ describe("preemption", () => {
     same(host.timeout("repeat"), ["wishes 1"])
     host.well = [1, 2]
     same(host.timeout("repeat"), ["wishes 2"])
+  })
+
+  it("never picks a node that is about to stop", () => {
+    const host = joined()
+    host.take({ _tag: "leaving", peer: idOf(3) })
+    same(host.timeout("preempt"), [])
   })
 
   it("never picks a lower node, and never happens with --no-preempt on either side", () => {

@@ -2,7 +2,6 @@
 import { assert, describe, it } from "vitest"
 import { claimMax, stepMax, wordMax } from "../../src/core/election/EpochLimits.ts"
 import { countMax } from "../../src/protocol/Ids.ts"
-import type { Reign } from "../../src/protocol/Reign.ts"
 import { lie } from "../../src/tools/simulation/faults/Lies.ts"
 import { chanceOf, fc } from "../setup/chance.ts"
 import { soaked } from "../setup/soak.ts"
@@ -78,34 +77,27 @@ it("is only outbid within the range that peers accept, whatever the previous rei
 
 describe("a lying node", () => {
   const chance = chanceOf("lies")
-  const isElection = (message: Message) => message._tag !== "replicate" && message._tag !== "held"
+  const isElection = (message: Message) => message._tag !== "replicate"
 
-  for (const quorum of [false, true]) {
-    it(`cannot block the others, ${quorum ? "with" : "without"} a quorum`, () => {
-      fc.assert(
-        fc.property(scenario({ preempt: true, quorum, startMsMax: 300, fresh: false }), (scenario) => {
-          const simulation = new Simulation({ ...scenario, faults: scenario.faults.slice(0, 6) })
-          simulation.run(quorum ? 6_000 : 1_000)
-          const liar = simulation.places[0]!
-          simulation.hasLiar = true
-          simulation.network.distort(
-            liar.id,
-            (message) => isElection(message) ? lie(message, chance) as Message : message
-          )
-          simulation.play()
-          simulation.run(3_000)
-          simulation.network.distort(liar.id, null)
-          simulation.befall({ _tag: "crash", node: 0 })
-          simulation.run(8_000)
-          const living = new Set(simulation.living.map(({ id }) => id))
-          const hasMajority = ({ members }: Reign) => members.filter((id) => living.has(id)).length > members.length / 2
-          if (!quorum || simulation.living.every(({ state }) => hasMajority(state.newest!))) {
-            assert.isNull(simulation.unsettled(), simulation.describe())
-          }
-          for (const { state } of simulation.living) assert.isBelow(state.accepted!.epoch, countMax * 0.6)
-        }),
-        { numRuns: soaked(150, 2_000) }
-      )
-    }, 600_000)
-  }
+  it("cannot block the others", () => {
+    fc.assert(
+      fc.property(scenario({ preempt: true, startMsMax: 300, fresh: false }), (scenario) => {
+        const simulation = new Simulation({ ...scenario, faults: scenario.faults.slice(0, 6) })
+        simulation.run(1_000)
+        const liar = simulation.places[0]!
+        simulation.network.distort(
+          liar.id,
+          (message) => isElection(message) ? lie(message, chance) as Message : message
+        )
+        simulation.play()
+        simulation.run(3_000)
+        simulation.network.distort(liar.id, null)
+        simulation.befall({ _tag: "crash", node: 0 })
+        simulation.run(8_000)
+        assert.isNull(simulation.unsettled(), simulation.describe())
+        for (const { state } of simulation.living) assert.isBelow(state.accepted!.epoch, countMax * 0.6)
+      }),
+      { numRuns: soaked(150, 2_000) }
+    )
+  }, 600_000)
 })

@@ -16,7 +16,6 @@ const calmForMs = 6_000
 /** Runs a scenario, and fails if it violates an invariant or does not settle. */
 const play = (scenario: Scenario): Simulation => {
   const simulation = new Simulation(scenario)
-  if (scenario.quorum) simulation.run(6_000)
   simulation.play()
   simulation.run(settledWithinMs)
   assert.isNull(simulation.unsettled(), simulation.describe())
@@ -29,7 +28,7 @@ describe("bully", () => {
   for (const preempt of [true, false]) {
     it(`settles on one host after any faults, ${preempt ? "with" : "without"} preemption`, () => {
       fc.assert(
-        fc.property(scenario({ preempt, quorum: false, startMsMax: 600, fresh: true }), (scenario) => {
+        fc.property(scenario({ preempt, startMsMax: 600, fresh: true }), (scenario) => {
           const simulation = play(scenario)
           const reign = simulation.living.find((process) => process.hosts)!.state.accepted!
           simulation.run(calmForMs)
@@ -37,18 +36,6 @@ describe("bully", () => {
           const later = simulation.living.find((process) => process.hosts)!.state.accepted!
           if (preempt) assert.strictEqual(later.host, simulation.living.map((process) => process.id).sort().at(-1))
           else assert.deepStrictEqual(later, reign)
-        }),
-        { numRuns: runs }
-      )
-    }, 3_600_000)
-
-    it(`with a quorum loses nothing that a majority held, ${preempt ? "with" : "without"} preemption`, () => {
-      fc.assert(
-        fc.property(scenario({ preempt, quorum: true, startMsMax: 100, fresh: false }), (scenario) => {
-          const simulation = play(scenario)
-          const before = simulation.committed!.seq
-          simulation.run(1_000)
-          assert.isAbove(simulation.committed!.seq, before, "a host with a majority goes on")
         }),
         { numRuns: runs }
       )

@@ -98,8 +98,7 @@ describe("a replica's store is reported unless", () => {
 describe("a bully election is reported unless", () => {
   const reign = { ...reignOf(2), root: reignOf(1), members: [node] }
   reports(bullyInvariants, () => Bully.initial(node, {} as Bully.Options, reign), {
-    "the accepted reign's epoch is believed": (state) => set(state, { believed: 1 }),
-    "the newest reign is not older than the accepted one": (state) => set(state, { newest: { ...reign, epoch: 1 } })
+    "the accepted reign's epoch is believed": (state) => set(state, { believed: 1 })
   })
 })
 

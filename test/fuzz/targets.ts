@@ -303,7 +303,7 @@ const election: Target = {
     return streamsOf(BullyMessage).flatMap((messages, i) => [messages, Buffer.concat([happenings[i % 8]!, messages])])
   },
   run: (input) => {
-    const options = { preempt: true, quorum: false, listenMs: 300, headStartMs: 40, okMs: 100, coordinatorMs: 500 }
+    const options = { preempt: true, listenMs: 300, headStartMs: 40, okMs: 100, coordinatorMs: 500 }
     let state = Bully.initial(idOf(2), {
       ...options,
       repeatMs: 100,
@@ -334,7 +334,7 @@ const election: Target = {
       if (message !== null) take({ _tag: "received", from: peer, message })
       else if (timer !== undefined && waiting.delete(timer)) take({ _tag: "timer", name: timer })
       else if (said === "up" && !state.peers.has(peer)) take({ _tag: "up", peer, preempts: true })
-      else if (said === "down" && state.peers.has(peer)) take({ _tag: "down", peer, left: false })
+      else if (said === "down" && state.peers.has(peer)) take({ _tag: "down", peer })
       else if ((said === "suspected" || said === "recovered") && state.peers.has(peer)) take({ _tag: said, peer })
     }
   }

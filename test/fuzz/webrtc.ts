@@ -37,7 +37,7 @@ export const dataChannels: Target = {
     const stream = new RtcStream({
       control: (command) => assert.ok(!("bytes" in command) || command.bytes.length <= messageBytesMax),
       closing: () => {},
-    nowMs: () => 0
+      nowMs: () => 0
     })
     const channel = new Multipath({ message: () => {}, hint: () => {} }, false, 0)
     const path = new Carrier("direct", null, (bytes) => assert.notEqual(Packets.decode(bytes), null))

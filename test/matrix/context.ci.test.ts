@@ -1,7 +1,6 @@
 /** Games from `game()`, behind the public client. */
-import { Effect } from "effect"
 import assert from "node:assert/strict"
-import { describe, it, onTestFinished, vi } from "vitest"
+import { describe, it } from "vitest"
 import { z } from "zod"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
 import { define, game, move, Schema, setDeadline } from "../../src/entries/games.ts"

@@ -50,7 +50,7 @@ const search = (value: unknown, before: unknown, depthLeft: number): Found => {
 const cleaned = (value: unknown, before: unknown, depthLeft: number, copies: Map<unknown, unknown>): unknown => {
   if (!isContainer(value)) return storedScalar(value)
   if (copies.has(value)) return copies.get(value)
-  if (kindOf(value) !== null || search(value, before, depthLeft, true) !== "some") return value
+  if (kindOf(value) !== null || search(value, before, depthLeft) !== "some") return value
   const known = isContainer(before) ? before as Fields : noFields
   const part = (field: unknown, key: string | number): unknown => cleaned(field, known[key], depthLeft - 1, copies)
   copies.set(value, value)

@@ -28,6 +28,12 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    */
   readonly election: "bully" | "raft"
   /**
+   * Whether a host needs a majority of the cluster's members. The nodes then elect it through a Raft group, and lose no
+   * acknowledged play. It must be the same on all nodes of a cluster.
+   * @default false
+   */
+  readonly quorum: boolean
+  /**
    * How a cluster with a majority treats this node. Use `deliberate` for a server that keeps its identity and its logs: it
    * keeps its vote when it stops, founds a cluster only with a majority of its peers, and never gives up play to merge
    * with another cluster.

@@ -1,31 +1,20 @@
 /**
- * A minimal replicated log, used to check the election's safety. A new host asks its followers for their log heads,
+ * A minimal replicated log, which gives the election its weights and the cuts of its handovers. A new host asks its followers for their log heads,
  * adopts the furthest, then appends and replicates entries.
  */
-import { majority } from "../../../src/core/raft/Quorum.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { compare, equals, ref, type Reign, type ReignRef } from "../../../src/protocol/Reign.ts"
 
-/** A log head, which links to the entries before it. */
+/** A log head. */
 export interface Entry {
   readonly seq: number
   readonly reign: ReignRef
-  readonly before: Entry | null
 }
 
 export type LogMessage =
   | { readonly _tag: "sync-request"; readonly reign: ReignRef }
   | { readonly _tag: "sync-answer"; readonly reign: ReignRef; readonly end: Entry | null }
   | { readonly _tag: "replicate"; readonly reign: ReignRef; readonly end: Entry }
-  | { readonly _tag: "held"; readonly reign: ReignRef; readonly end: Entry }
-
-/** Whether a log that ends here has the entry. */
-export const has = (end: Entry | null, entry: Entry | null): boolean => {
-  if (entry === null) return true
-  let at = end
-  while (at !== null && at.seq > entry.seq) at = at.before
-  return at === entry
-}
 
 const furtherThan = (a: Entry | null, b: Entry | null): boolean => {
   if (a === null) return false
@@ -36,13 +25,8 @@ const furtherThan = (a: Entry | null, b: Entry | null): boolean => {
 /** What the log needs from its node. */
 export interface LogOwner {
   readonly id: PeerId
-  readonly quorum: boolean
   readonly livePeers: () => ReadonlyArray<PeerId>
   readonly send: (to: PeerId, message: LogMessage) => void
-  /** Called when a majority holds this entry or, without a quorum, one other node does. */
-  readonly committed: (entry: Entry, reign: ReignRef) => void
-  /** Called when a host continues from this head. */
-  readonly began: (reign: Reign, end: Entry | null) => void
 }
 
 export class Log {
@@ -53,7 +37,6 @@ export class Log {
   /** This node's last reign in which every peer answered. */
   private asked: ReignRef | null = null
   private answers = new Map<PeerId, Entry | null>()
-  private held = new Map<PeerId, Entry>()
   /** A sync request from a reign that this node has not accepted yet. */
   private early: { readonly from: PeerId; readonly reign: ReignRef } | null = null
 
@@ -71,7 +54,6 @@ export class Log {
       this.reign = reign
       this.running = false
       this.answers = new Map()
-      this.held = new Map()
       if (this.early !== null && equals(this.early.reign, reign)) this.answer(this.early.from)
     }
     if (role !== "host" || this.running || this.reign === null) return
@@ -91,10 +73,6 @@ export class Log {
   settle(): void {
     if (this.running || this.role !== "host" || this.reign === null) return
     if (this.owner.livePeers().some((peer) => !this.answers.has(peer))) return
-    if (this.owner.quorum) {
-      const there = this.reign.members.filter((id) => id === this.owner.id || this.answers.has(id)).length
-      if (there < majority(this.reign.members.length)) return
-    }
     for (const end of this.answers.values()) if (furtherThan(end, this.end)) this.end = end
     this.begin()
   }
@@ -102,7 +80,6 @@ export class Log {
   private begin(): void {
     this.running = true
     this.asked = ref(this.reign!)
-    this.owner.began(this.reign!, this.end)
     for (const peer of this.answers.keys()) this.replicate(peer)
   }
 
@@ -111,23 +88,12 @@ export class Log {
     if (this.role !== "host") return
     for (const peer of this.owner.livePeers()) if (!this.answers.has(peer)) this.ask(peer)
     if (!this.running) return
-    this.end = { seq: (this.end?.seq ?? 0) + 1, reign: ref(this.reign!), before: this.end }
+    this.end = { seq: (this.end?.seq ?? 0) + 1, reign: ref(this.reign!) }
     for (const peer of this.answers.keys()) this.replicate(peer)
-    if (this.owner.quorum) this.count()
   }
 
   private replicate(peer: PeerId): void {
     if (this.end !== null) this.owner.send(peer, { _tag: "replicate", reign: ref(this.reign!), end: this.end })
-  }
-
-  /** The newest entry of this reign that a majority holds is safe. */
-  private count(): void {
-    const { members } = this.reign!
-    const ends = members
-      .map((id) => id === this.owner.id ? this.end : this.held.get(id) ?? null)
-      .sort((a, b) => (b?.seq ?? 0) - (a?.seq ?? 0))
-    const entry = ends[majority(members.length) - 1] ?? null
-    if (entry !== null && equals(entry.reign, this.reign)) this.owner.committed(entry, this.reign!)
   }
 
   private answer(to: PeerId): void {
@@ -153,14 +119,6 @@ export class Log {
       case "replicate":
         if (this.role !== "peer" || from !== this.reign!.host) return
         this.end = message.end
-        this.owner.send(from, { _tag: "held", reign: message.reign, end: message.end })
-        return
-      case "held":
-        if ((this.held.get(from)?.seq ?? 0) < message.end.seq) this.held.set(from, message.end)
-        if (!this.running) return
-        if (this.owner.quorum) this.count()
-        else if (has(this.end, message.end)) this.owner.committed(message.end, this.reign!)
-        return
     }
   }
 

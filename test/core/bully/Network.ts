@@ -17,14 +17,14 @@ export interface Endpoint {
   /** The time until which it does not reconnect to this peer. */
   readonly putOff: Map<PeerId, number>
   readonly linkUp: (connection: Connection, peer: Endpoint) => void
-  readonly linkDown: (connection: Connection, peer: Endpoint, left: boolean) => void
+  readonly linkDown: (connection: Connection, peer: Endpoint) => void
   readonly receive: (from: Endpoint, message: Message) => void
 }
 
 type Item =
   | { readonly _tag: "confirm" }
   | { readonly _tag: "message"; readonly message: Message }
-  | { readonly _tag: "end"; readonly left: boolean }
+  | { readonly _tag: "end" }
 
 /** The delay before reconnecting to a dropped peer. */
 const putOffMs = 1_000
@@ -75,16 +75,16 @@ export class Connection {
       if (item._tag === "confirm") this.net.establish(this, to)
       else if (!this.up.has(to)) continue
       else if (item._tag === "message") to.receive(from, item.message)
-      else this.close(to, item.left)
+      else this.close(to)
     }
   }
 
   /** This end is closed. */
-  close(side: Endpoint, left: boolean): void {
+  close(side: Endpoint): void {
     if (!this.up.delete(side)) return
     const other = this.other(side)
     if (side.links.get(other.id) === this) side.links.delete(other.id)
-    if (side.alive) side.linkDown(this, other, left)
+    if (side.alive) side.linkDown(this, other)
   }
 }
 
@@ -159,7 +159,7 @@ export class Network {
 
   establish(connection: Connection, side: Endpoint): void {
     const other = connection.other(side)
-    side.links.get(other.id)?.close(side, false)
+    side.links.get(other.id)?.close(side)
     connection.up.add(side)
     side.links.set(other.id, connection)
     side.linkUp(connection, other)
@@ -176,8 +176,8 @@ export class Network {
     const connection = from.links.get(to)
     if (connection === undefined) return
     if (!left) from.putOff.set(to, this.agenda.now + putOffMs)
-    connection.push(from, { _tag: "end", left })
-    connection.close(from, false)
+    connection.push(from, { _tag: "end" })
+    connection.close(from)
   }
 
   /** Kills the process. Its messages in flight may be lost. */
@@ -192,6 +192,6 @@ export class Network {
 
   /** Closes the surviving end of a link to a dead process. */
   private reset(connection: Connection, side: Endpoint): void {
-    if (!this.isCut(connection.other(side).id, side.id)) connection.close(side, false)
+    if (!this.isCut(connection.other(side).id, side.id)) connection.close(side)
   }
 }

@@ -4,7 +4,7 @@ import { step } from "../../../src/core/election/bully/Step.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { equals, ref, type Reign, type ReignRef } from "../../../src/protocol/Reign.ts"
 import type { Agenda } from "./Agenda.ts"
-import { type Entry, Log, type LogMessage } from "./Log.ts"
+import { Log, type LogMessage } from "./Log.ts"
 import type { Connection, Endpoint, Message, Network } from "./Network.ts"
 
 const checkEveryMs = 40
@@ -25,8 +25,6 @@ interface Watched {
 export interface Witness {
   readonly accepted: (process: Process, reign: Reign) => void
   readonly stepped: (process: Process, input: Bully.Input) => void
-  readonly committed: (entry: Entry, reign: ReignRef) => void
-  readonly began: (process: Process, reign: Reign, end: Entry | null) => void
   /** The delay before this node accepts a handover, or null if it never does. */
   readonly takeOverAfterMs: () => number | null
   readonly muted: (from: PeerId, to: PeerId) => boolean
@@ -59,11 +57,8 @@ export class Process implements Endpoint {
     this.state = Bully.initial(id, options, acceptedBefore)
     this.log = new Log({
       id,
-      quorum: options.quorum,
       livePeers: () => [...this.watched].filter(([, peer]) => !peer.suspect).map(([peer]) => peer),
-      send: (to, message) => network.send(this, to, message),
-      committed: (entry, reign) => witness.committed(entry, reign),
-      began: (reign, end) => witness.began(this, reign, end)
+      send: (to, message) => network.send(this, to, message)
     })
   }
 
@@ -125,10 +120,10 @@ export class Process implements Endpoint {
     })
   }
 
-  linkDown(_connection: Connection, peer: Endpoint, left: boolean): void {
+  linkDown(_connection: Connection, peer: Endpoint): void {
     this.awake(() => {
       this.watched.delete(peer.id)
-      this.feed({ _tag: "down", peer: peer.id, left })
+      this.feed({ _tag: "down", peer: peer.id })
       this.log.gone(peer.id)
     })
   }
@@ -247,5 +242,5 @@ export class Process implements Endpoint {
   }
 }
 
-const logTags = new Set<string>(["sync-request", "sync-answer", "replicate", "held"])
+const logTags = new Set<string>(["sync-request", "sync-answer", "replicate"])
 const isLog = (message: Message): message is LogMessage => logTags.has(message._tag)

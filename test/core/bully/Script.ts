@@ -125,8 +125,8 @@ export class Script {
   }
 
   /** The peer's process died. */
-  down(peer: number, left = false): ReadonlyArray<string> {
-    return this.take({ _tag: "down", peer: idOf(peer), left })
+  down(peer: number): ReadonlyArray<string> {
+    return this.take({ _tag: "down", peer: idOf(peer) })
   }
 
   silent(peer: number): ReadonlyArray<string> {
@@ -189,12 +189,11 @@ export class Script {
 
 export const coordinator = (
   reign: Reign,
-  { after = null, cause = "crash", over = [] }: {
+  { cause = "crash", over = [] }: {
     readonly cause?: ReignCause
     readonly over?: ReadonlyArray<ReignRef>
-    readonly after?: ReignRef | null
   } = {}
-): BullyMessage => ({ _tag: "coordinator", reign, cause, over, after })
+): BullyMessage => ({ _tag: "coordinator", reign, cause, over })
 
 export const accepted = (reign: ReignRef): BullyMessage => ({
   _tag: "accepted",

@@ -4,7 +4,6 @@ import type * as Bully from "../../../src/core/election/bully/State.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { compare, equals, ref, type Reign, type ReignRef } from "../../../src/protocol/Reign.ts"
 import { Agenda } from "./Agenda.ts"
-import { type Entry, has } from "./Log.ts"
 import { Network } from "./Network.ts"
 import { Process } from "./Process.ts"
 
@@ -12,7 +11,6 @@ export const idOf = (n: number): PeerId => `${n.toString(16).padStart(8, "0")}-0
 
 export const defaults: Bully.Options = {
   preempt: true,
-  quorum: false,
   listenMs: 300,
   headStartMs: 40,
   okMs: 100,
@@ -41,7 +39,6 @@ export type Fault =
 
 export interface Scenario {
   readonly preempt: boolean
-  readonly quorum: boolean
   readonly seed: number
   readonly latencyMs: number
   readonly jitterMs: number
@@ -67,10 +64,6 @@ export class Simulation {
   private readonly muted = new Map<string, number>()
   private random: number
   private calm = false
-  /** The newest entry that must not be lost (with a quorum). */
-  committed: Entry | null = null
-  /** Whether a node lies. If so, a majority's claim to hold an entry proves nothing. */
-  hasLiar = false
   steps = 0
   /** Fresh ids that have already been used. */
   private readonly used = new Set<number>()
@@ -117,24 +110,22 @@ export class Simulation {
   }
 
   private start(place: number, id: PeerId, acceptedBefore: Reign | null): void {
-    const { preempt, quorum } = this.scenario
+    const { preempt } = this.scenario
     const process = new Process(
       id,
-      { ...defaults, preempt, quorum },
+      { ...defaults, preempt },
       this.agenda,
       this.network,
       {
         accepted: (by, reign) => this.accepted(by, reign),
         stepped: (by, input) => this.stepped(by, input),
-        committed: (entry) => this.commit(entry),
-        began: (by, reign, end) => this.began(by, reign, end),
         takeOverAfterMs: () => this.takeOverAfterMs(),
         muted: (from, to) => (this.muted.get(from + to) ?? 0) > this.agenda.now
       },
       this.scenario.nodes[place]!.seated,
       acceptedBefore
     )
-    // A node that keeps its id also keeps its log, because entries held by a majority must survive a full restart.
+    // A node that keeps its id also keeps its log.
     const before = this.places[place]
     if (before?.id === id) process.log.end = before.log.end
     this.places[place] = process
@@ -260,21 +251,6 @@ export class Simulation {
     }
     for (const what of invariants(by.state)) this.fail(`${by.id}, ${phase._tag}, after ${input._tag}: ${what}`)
     if (!equals(accepted, this.kept.get(by.id) ?? null)) this.fail(`${by.id} has accepted what it did not keep`)
-  }
-
-  private commit(entry: Entry): void {
-    if (!this.scenario.quorum || this.hasLiar || has(this.committed, entry)) return
-    if (!has(entry, this.committed)) this.fail(`${nameOf(entry.reign)} commits entry ${entry.seq} on another log`)
-    this.committed = entry
-  }
-
-  /** With a quorum, every host continues from everything that a majority held. */
-  private began(by: Process, reign: Reign, end: Entry | null): void {
-    if (this.scenario.quorum && !this.hasLiar && !has(end, this.committed)) {
-      this.fail(
-        `${by.id} begins ${nameOf(reign)} without entry ${this.committed!.seq} of ${nameOf(this.committed!.reign)}`
-      )
-    }
   }
 
   /** Why the cluster has not settled on one host, or null if it has. */

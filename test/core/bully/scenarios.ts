@@ -26,11 +26,10 @@ const pause = fc.oneof(
 )
 
 export const scenario = (
-  options: { readonly preempt: boolean; readonly quorum: boolean; readonly startMsMax: number; readonly fresh: boolean }
+  options: { readonly preempt: boolean; readonly startMsMax: number; readonly fresh: boolean }
 ): fc.Arbitrary<Scenario> =>
   fc.record({
     preempt: fc.constant(options.preempt),
-    quorum: fc.constant(options.quorum),
     seed: fc.integer({ min: 1, max: 0x7fffffff }),
     latencyMs: fc.constantFrom(0.2, 1, 5, 20),
     jitterMs: fc.constantFrom(0, 1, 10),

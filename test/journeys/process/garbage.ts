@@ -257,7 +257,7 @@ export const beyondCounts = ({ peerId }: Target): ReadonlyArray<Uint8Array> => {
   const reign = { ...most, members: [], root: most }
   return [
     encodeMessage("bully", { _tag: "refused", claimed: most, reign, hostLive: false } as never, "msgpack"),
-    encodeMessage("bully", { _tag: "coordinator", reign, cause: "start", over: [], after: null } as never, "msgpack"),
+    encodeMessage("bully", { _tag: "coordinator", reign, cause: "start", over: [] } as never, "msgpack"),
     encodeMessage("sync", { _tag: "sync-request", reign: most } as never, "msgpack")
   ]
 }

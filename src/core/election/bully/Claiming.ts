@@ -6,7 +6,6 @@ import type { Draft } from "./Draft.ts"
 import { shouldOutbid, trustsEpoch } from "./Epochs.ts"
 import { resume, sendCoordinator } from "./Hosting.ts"
 import { type Grounds, livePeers } from "./State.ts"
-import { baseOf, hasVotes, isBystander, isStranger, membersOf, recovered } from "./Votes.ts"
 
 /**
  * An overloaded higher node can answer OK forever without completing a claim, so after this many rounds a node claims
@@ -28,7 +27,7 @@ export const holdBack = (draft: Draft): void => {
 export const elect = (draft: Draft, candidates: Iterable<PeerId> = livePeers(draft.state)): void => {
   if (draft.awaitsMatch) return awaitHost(draft)
   if (draft.isHeldBack) return holdBack(draft)
-  const higher = [...candidates].filter((id) => id > draft.state.self && !isStranger(draft.state, id))
+  const higher = [...candidates].filter((id) => id > draft.state.self)
   const isOverdue = (draft.state.deferrals ?? 0) >= deferralsMax
   if (higher.length === 0 || isOverdue) return claim(draft, draft.state.lossCause)
   withdraw(draft)
@@ -53,85 +52,55 @@ export const withdraw = (draft: Draft): void => {
  * Announces a reign above all epochs seen. With the previous hosts' consent (`over`) it begins at once, otherwise when
  * every live peer has accepted it.
  */
-export const claim = (
-  draft: Draft,
-  cause: ReignCause,
-  ended: ReadonlyArray<ReignRef> = [],
-  members: ReadonlyArray<PeerId> = membersOf(draft.state)
-): void => {
+export const claim = (draft: Draft, cause: ReignCause, over: ReadonlyArray<ReignRef> = []): void => {
   if (draft.awaitsMatch) return awaitHost(draft)
-  if (draft.isHeldBack && ended.length === 0) return holdBack(draft)
-  if (ended.length === 0) draft.raise(draft.moment.unseenEpoch?.() ?? 0)
-  const { accepted, highest, self } = draft.state
+  if (draft.isHeldBack && over.length === 0) return holdBack(draft)
+  if (over.length === 0) draft.raise(draft.moment.unseenEpoch?.() ?? 0)
+  const { accepted, highest, options, self } = draft.state
+  const peers = livePeers(draft.state)
   const ref: ReignRef = { epoch: (highest + 1) as Epoch, host: self }
-  const base = baseOf(draft.state)
-  const kept = base === null ? { root: ref } : Reigns.storedPartOf(base)
-  // Consent to end the accepted reign does not cover a newer one.
-  const over = Reigns.equals(base, accepted) || base === null ? ended : []
-  announce(draft, { ...kept, ...ref, members: members.slice(0, Reigns.membersMax) }, { cause, over })
-}
-
-/** With `quorum`, continues without the members that cannot be reached. */
-export const recover = (draft: Draft): void => {
-  const { accepted, highest, lossCause, newest, peers, self } = draft.state
-  const reign = recovered(draft.state, { epoch: (highest + 1) as Epoch, host: self })
-  if (reign === null) return
-  // A non-member has no log to continue from, so it forwards the request.
-  if (!reign.members.includes(self)) return draft.send(reign.members.at(-1)!, { _tag: "recover" })
-  const known = [newest, accepted, ...reign.members.map((id) => peers.get(id)?.reported ?? null)]
-  const over = distinct(known.filter((one) => one !== null).map(Reigns.ref)).slice(0, Reigns.overMax)
-  announce(draft, reign, { cause: lossCause, over })
+  const kept = accepted === null ? { root: ref } : Reigns.storedPartOf(accepted)
+  const reign: Reign = { ...kept, ...ref, members: [self, ...peers].sort().slice(0, Reigns.membersMax) }
+  draft.raise(reign.epoch)
+  draft.set({ pending: null, deferrals: 0 })
+  if (over.length > 0) {
+    begin(draft, reign, { cause, over })
+    for (const id of peers) sendCoordinator(draft, id)
+    return
+  }
+  const answers = { accepted: new Set<PeerId>(), holding: new Map<PeerId, ReignRef>() }
+  draft.enter({ _tag: "claiming", reign, cause, ...answers }, draft.timeoutMs("coordinatorMs"))
+  for (const id of peers) sendClaim(draft, id)
+  draft.outputs.push({ _tag: "timer", name: "repeat", ms: options.repeatMs })
+  settleClaim(draft)
 }
 
 const distinct = (refs: ReadonlyArray<ReignRef>): ReadonlyArray<ReignRef> =>
   refs.filter((ref, at) => refs.findIndex((other) => Reigns.equals(ref, other)) === at)
 
-const announce = (draft: Draft, reign: Reign, { cause, over }: Grounds): void => {
-  const { options } = draft.state
-  draft.raise(reign.epoch)
-  draft.set({ pending: null, deferrals: 0 })
-  if (over.length > 0 && !options.quorum) {
-    begin(draft, reign, { cause, over })
-    for (const id of livePeers(draft.state)) sendCoordinator(draft, id)
-    return
-  }
-  const base = baseOf(draft.state)
-  const after = base === null ? null : Reigns.ref(base)
-  const answers = { accepted: new Set<PeerId>(), holding: new Map<PeerId, ReignRef>(), aside: new Set<PeerId>() }
-  draft.enter({ _tag: "claiming", reign, cause, over, after, ...answers }, draft.timeoutMs("coordinatorMs"))
-  for (const id of livePeers(draft.state)) sendClaim(draft, id)
-  draft.outputs.push({ _tag: "timer", name: "repeat", ms: options.repeatMs })
-  settleClaim(draft)
-}
-
-/** Begins the claimed reign once all required answers are in. */
+/** Begins the claimed reign once every live peer has answered. */
 export const settleClaim = (draft: Draft): void => {
   const { phase } = draft.state
   if (phase._tag !== "claiming") return
-  const { accepted, holding, reign } = phase
-  if (phase.over.length > 0 && hasVotes(draft.state, phase)) return begin(draft, reign, phase)
-  const matters = (id: PeerId): boolean => reign.members.includes(id) || !isBystander(draft.state, id)
-  const others = livePeers(draft.state).filter((id) => !accepted.has(id) && matters(id))
+  const { accepted, cause, holding, reign } = phase
+  const others = livePeers(draft.state).filter((id) => !accepted.has(id))
   if (others.some((id) => !holding.has(id))) return
   const held = others.map((id) => holding.get(id)!)
   if (held.length > 0) {
     // Their hosts have yielded to this claim. Naming those reigns is enough for their followers to switch.
     const yielded = held.every((ref) => accepted.has(ref.host))
-    return yielded ? claim(draft, phase.cause, distinct([...phase.over, ...held])) : wait(draft)
+    return yielded ? claim(draft, cause, distinct(held)) : wait(draft)
   }
   if (draft.moment.isCutOff === true && accepted.size === 0) wait(draft)
-  else if (hasVotes(draft.state, phase)) begin(draft, reign, phase)
-  // A founder's members are only the peers that accepted its claim.
-  else if (phase.after === null) claim(draft, phase.cause, [], [reign.host, ...accepted].sort())
-  else wait(draft)
+  else begin(draft, reign, { cause, over: [] })
 }
 
 /** Sends COORDINATOR for a claim that is not settled yet. */
 export const sendClaim = (draft: Draft, to: PeerId): void => {
   const { phase } = draft.state
-  if (phase._tag !== "claiming") return
-  const { after, cause, over, reign } = phase
-  draft.send(to, { _tag: "coordinator", reign, cause, over, after })
+  if (phase._tag === "claiming") {
+    draft.send(to, { _tag: "coordinator", reign: phase.reign, cause: phase.cause, over: [] })
+  }
 }
 
 const begin = (draft: Draft, reign: Reign, grounds: Grounds): void => {
@@ -143,7 +112,7 @@ const begin = (draft: Draft, reign: Reign, grounds: Grounds): void => {
 export const takeBack = (draft: Draft): void => {
   draft.raise(draft.state.highest + 1)
   // The successor's answer may be stuck in a queue. A reign begun without it would outrank the play of its own.
-  if (draft.moment.isCutOff === true && !draft.state.options.quorum) return wait(draft)
+  if (draft.moment.isCutOff === true) return wait(draft)
   // Not by consent: the successor may have ordered events, so the logs must be synced first.
   claimHigherEpoch(draft, "silence")
 }
@@ -157,6 +126,6 @@ export const overtake = (draft: Draft, from: PeerId, reign: ReignRef): void => {
 
 /** Continues this node's reign above all epochs seen. */
 const claimHigherEpoch = (draft: Draft, cause: ReignCause): void => {
-  const { accepted, options } = draft.state
-  return accepted === null ? elect(draft) : claim(draft, cause, options.quorum ? [] : [Reigns.ref(accepted)])
+  const { accepted } = draft.state
+  return accepted === null ? elect(draft) : claim(draft, cause, [Reigns.ref(accepted)])
 }

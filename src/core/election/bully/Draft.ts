@@ -4,7 +4,7 @@ import type { Epoch, PeerId } from "../../../protocol/Ids.ts"
 import * as Reigns from "../../../protocol/Reign.ts"
 import * as Timeouts from "../health/Timeouts.ts"
 import type { Grounds, Moment, Options, Output, PeerState, Phase, State } from "./State.ts"
-import { hasQuorum, livePeers, reigns } from "./State.ts"
+import { livePeers, reigns } from "./State.ts"
 
 export class Draft {
   readonly outputs: Array<Output> = []
@@ -48,7 +48,7 @@ export class Draft {
     this.outputs.push({ _tag: "accept", reign })
     this.raise(reign.epoch)
     this.set({ believed: reign.epoch, deferrals: 0 })
-    this.set({ accepted: reign, void: false, newest: reign, cause, over, pending: null, askers: new Set() })
+    this.set({ accepted: reign, void: false, cause, over, pending: null, askers: new Set() })
   }
 
   refuse(to: PeerId, claimed: Reigns.ReignRef): void {
@@ -64,7 +64,7 @@ export class Draft {
   get hostAlive(): boolean {
     const { accepted, peers, phase, self } = this.state
     if (accepted === null) return false
-    if (accepted.host === self) return phase._tag !== "claiming" && reigns(this.state) && hasQuorum(this.state)
+    if (accepted.host === self) return phase._tag !== "claiming" && reigns(this.state)
     if (phase._tag !== "following") return false
     const host = peers.get(accepted.host)
     return host?.live === true && (host.reported === null || Reigns.compare(host.reported, accepted) <= 0)

@@ -1,9 +1,8 @@
 /** How far a node believes the epochs that its peers report (see `EpochLimits`). */
 import type { PeerId } from "../../../protocol/Ids.ts"
-import { equals, type Reign, type ReignRef } from "../../../protocol/Reign.ts"
+import { equals, type ReignRef } from "../../../protocol/Reign.ts"
 import * as EpochLimits from "../EpochLimits.ts"
 import type { Draft } from "./Draft.ts"
-import { newestAfter } from "./Votes.ts"
 
 /** No honest peer is bound to this many higher reigns in a row. One that claims so is disconnected. */
 const overruledMax = 16
@@ -13,11 +12,8 @@ export const see = (draft: Draft, epoch: number): void =>
   draft.raise(Math.min(epoch, EpochLimits.wordMax(draft.state.accepted?.epoch ?? 0)))
 
 /** Notes a reign that a peer has accepted. */
-export const learn = (draft: Draft, from: PeerId, reign: Reign): void => {
-  if (!trustsEpoch(draft, from, reign)) return see(draft, reign.epoch)
-  draft.raise(reign.epoch)
-  draft.set({ newest: newestAfter(draft.state, from, reign) })
-}
+export const learn = (draft: Draft, from: PeerId, reign: ReignRef): void =>
+  trustsEpoch(draft, from, reign) ? draft.raise(reign.epoch) : see(draft, reign.epoch)
 
 /** A peer reports that it is bound to a higher reign. Returns whether to answer with a still higher one. */
 export const shouldOutbid = (draft: Draft, from: PeerId): boolean => {

@@ -31,16 +31,14 @@ export const offerHeal = (draft: Draft, to: PeerId, lighter: Reigns.ReignRef | n
 
 export const onHealOffer = (draft: Draft, from: PeerId, { lighter, reign, weight }: typeof HealOffer.Type): void => {
   see(draft, reign.epoch)
-  const { accepted, options } = draft.state
+  const { accepted } = draft.state
   if (!hosts(draft.state) || accepted === null || reign.host !== from) return
   const own = weightOf(draft)
-  const isMember = options.quorum && accepted.members.includes(from)
-  if (!isMember && Weight.outranks(own, weight, draft.moment.weight.outranksUpTo)) return offerHeal(draft, from, reign)
+  if (Weight.outranks(own, weight, draft.moment.weight.outranksUpTo)) return offerHeal(draft, from, reign)
   if (Reigns.equals(lighter, accepted)) return yieldTo(draft, from, reign)
   if (Reigns.compare(accepted, reign) < 0) return offerHeal(draft, from)
-  // This is the higher reign, which wins a tie. With a quorum, it has already succeeded that of any of its members.
-  const hasSucceeded = isMember && (own.recoveries ?? 0) === (weight.recoveries ?? 0)
-  return hasSucceeded || Weight.compare(own, weight) >= 0 ? offerHeal(draft, from, reign) : yieldTo(draft, from, reign)
+  // This is the higher reign, which wins a tie.
+  return Weight.compare(own, weight) >= 0 ? offerHeal(draft, from, reign) : yieldTo(draft, from, reign)
 }
 
 const yieldTo = (draft: Draft, to: PeerId, reign: Reigns.ReignRef): void => {

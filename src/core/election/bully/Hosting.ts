@@ -1,6 +1,5 @@
 /** What a host does during its reign: it announces the reign to its peers, and makes way for a higher node. */
 import type { PeerId } from "../../../protocol/Ids.ts"
-import { ref } from "../../../protocol/Reign.ts"
 import { preemptor } from "../Preemption.ts"
 import type { Draft } from "./Draft.ts"
 import { follows, hosts } from "./State.ts"
@@ -17,14 +16,14 @@ export const resume = (draft: Draft): void => {
   armPreemption(draft)
 }
 
-/** Sends COORDINATOR to a peer that may not know this node's reign. The reign has begun, so no other can precede it. */
+/** Sends COORDINATOR to a peer that may not know this node's reign. */
 export const sendCoordinator = (draft: Draft, to: PeerId): void => {
   const { accepted, cause, over } = draft.state
   if (accepted === null) return
   const unanswered = (draft.state.peers.get(to)?.unanswered ?? 0) + 1
   if (unanswered % resendsMax === 0) draft.outputs.push({ _tag: "renew", peer: to })
   draft.peer(to, { toldAt: draft.moment.now, unanswered })
-  draft.send(to, { _tag: "coordinator", reign: accepted, cause, over, after: ref(accepted) })
+  draft.send(to, { _tag: "coordinator", reign: accepted, cause, over })
 }
 
 /** Repeats COORDINATOR to the peers that do not follow yet. */
@@ -54,10 +53,10 @@ export const armPreemption = (draft: Draft): void => {
 
 /** Asks for a handover if a peer should preempt this host. */
 export const requestPreemption = (draft: Draft): void => {
-  const { departed, options, peers, phase, self } = draft.state
+  const { options, peers, phase, self } = draft.state
   if (phase._tag !== "hosting" || !options.preempt) return
-  const ready = [...peers].filter(([id, { live, preempts, upSince }]) =>
-    live && preempts && !departed.has(id) && draft.moment.now - upSince >= options.preemptAfterMs
+  const ready = [...peers].filter(([, { isLeaving, live, preempts, upSince }]) =>
+    live && preempts && !isLeaving && draft.moment.now - upSince >= options.preemptAfterMs
   )
   const to = preemptor(self, ready.map(([id]) => id), draft.state, draft.moment)
   if (to !== undefined && hosts(draft.state)) draft.outputs.push({ _tag: "request-handover", to })

@@ -1,21 +1,15 @@
 /** The invariants of an election's state. They hold after every step, whatever the inputs. */
 import type { PeerId } from "../../../protocol/Ids.ts"
-import * as Reigns from "../../../protocol/Reign.ts"
 import { livePeers, type State } from "./State.ts"
 
 /** Describes each violated invariant. */
 export const invariants = (state: State): ReadonlyArray<string> => {
-  const { accepted, believed, departed, highest, newest, peers, self } = state
+  const { accepted, believed, highest, peers, self } = state
   const broken: Array<string> = []
   const must = (holds: boolean, what: string): unknown => holds || broken.push(what)
   must(!peers.has(self), "a node is not its own peer")
-  must(departed.size <= Reigns.membersMax, "at most membersMax departed peers are remembered")
   must(accepted === null || highest >= accepted.epoch, "the accepted reign's epoch has been seen")
   must(accepted === null || believed >= accepted.epoch, "the accepted reign's epoch is believed")
-  must(
-    accepted === null || (newest !== null && Reigns.compare(newest, accepted) >= 0),
-    "the newest reign is not older than the accepted one"
-  )
   inPhase(state, must)
   return broken
 }

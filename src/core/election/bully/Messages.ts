@@ -2,16 +2,15 @@
 import type { BullyMessage } from "../../../protocol/Bully.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import * as Reigns from "../../../protocol/Reign.ts"
-import { claim, overtake, recover, settleClaim, wait } from "./Claiming.ts"
+import { claim, overtake, settleClaim, wait } from "./Claiming.ts"
 import type { Draft } from "./Draft.ts"
 import { learn, see, shouldOutbid, trustsEpoch } from "./Epochs.ts"
 import { follow, lose, probeHost } from "./Following.ts"
 import { offerHeal, onHealOffer, onHealYield } from "./Healing.ts"
 import { sendCoordinator } from "./Hosting.ts"
 import type { Claiming } from "./State.ts"
-import { follows, hasQuorum, isLive, reigns } from "./State.ts"
+import { follows, isLive, reigns } from "./State.ts"
 import { verified } from "./Verification.ts"
-import { baseOf, isBystander, isForeign, isOutdated } from "./Votes.ts"
 
 type MessageOf<T extends BullyMessage["_tag"]> = Extract<BullyMessage, { readonly _tag: T }>
 
@@ -56,8 +55,6 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
       return onWithdrawn(draft, message.reign)
     case "heal-offer":
       return onHealOffer(draft, from, message)
-    case "recover":
-      return recover(draft)
     case "heal-yield":
       return onHealYield(draft, from, message)
     case "hand-over":
@@ -103,7 +100,7 @@ const onHosted = (draft: Draft, from: PeerId, reign: Reigns.ReignRef): void => {
 // -------------------------------------------------------------------- claims
 
 const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinator">): void => {
-  const { after, over, reign } = message
+  const { over, reign } = message
   // Only the claimant itself may send a claim.
   if (reign.host !== from) return
   if (!trustsEpoch(draft, from, reign)) return see(draft, reign.epoch)
@@ -120,8 +117,7 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
   }
   const hasConsent = accepted?.host === from || over.some((ref) => Reigns.equals(ref, accepted))
   const isStale = accepted !== null && reign.epoch <= accepted.epoch
-  if (isStale || (!hasConsent && isOutdated(draft.state, reign, after))) {
-    if (isForeign(draft.state, reign)) draft.set({ foreign: reign })
+  if (isStale) {
     draft.refuse(from, reign)
     return offerHeal(draft, from)
   }
@@ -129,7 +125,6 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
   switch (phase._tag) {
     case "hosting":
     case "handing":
-      if (!hasQuorum(draft.state)) return follow(draft, reign, message)
       // Two hosts have just discovered each other, so they negotiate.
       draft.refuse(from, reign)
       return offerHeal(draft, from)
@@ -188,12 +183,11 @@ const onClaimRefused = (
   phase: Claiming
 ): void => {
   const { accepted, self } = draft.state
-  if (other === null || (isBystander(draft.state, from) && isForeign(draft.state, other))) return
+  if (other === null) return
   if (!hostLive || other.host === self) {
-    // Another node has taken this epoch, or this claim succeeds an outdated reign.
-    const base = baseOf(draft.state)
-    if (other.epoch < phase.reign.epoch && (base === null || Reigns.equals(base, phase.after))) return
-    return shouldOutbid(draft, from) ? claim(draft, phase.cause, phase.over) : settleClaim(draft)
+    if (other.epoch < phase.reign.epoch) return
+    // Another node has taken this epoch.
+    return shouldOutbid(draft, from) ? claim(draft, phase.cause) : settleClaim(draft)
   }
   if (other.host === from) {
     // The refusal comes from the host itself.
@@ -231,7 +225,7 @@ const onReignAnswer = (draft: Draft, from: PeerId, message: MessageOf<"reign-ans
     const { accepted, phase, self } = draft.state
     const concerned = phase._tag === "verifying" || (phase._tag === "following" && accepted?.host === from)
     const isNews = reign.host !== self && isNewer(reign, accepted) && trustsEpoch(draft, from, reign)
-    if (concerned && isNews && !isForeign(draft.state, reign)) {
+    if (concerned && isNews) {
       if (isLive(draft.state, reign.host)) return follow(draft, reign, { cause: "silence", over: [] })
       // The current host is unreachable from this node.
       draft.set({ void: true })

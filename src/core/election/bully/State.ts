@@ -9,19 +9,11 @@ import type { BullyMessage, Weight } from "../../../protocol/Bully.ts"
 import type { Cut } from "../../../protocol/Event.ts"
 import type { Epoch, PeerId } from "../../../protocol/Ids.ts"
 import { equals, type Reign, type ReignCause, type ReignRef } from "../../../protocol/Reign.ts"
-import { majority } from "../../raft/Quorum.ts"
 
 /** Times in milliseconds. */
 export interface Options {
   /** Whether this node wants to host when it has the highest id. */
   readonly preempt: boolean
-  /**
-   * Whether a host needs a majority of the last reign's members. All nodes of a cluster must agree on it.
-   *
-   * A node then elects its host through a Raft group, and loses no acknowledged play. `bullyStep` on its own counts
-   * votes among the last known members, which does not rule out two hosts if they change during a split.
-   */
-  readonly quorum: boolean
   /**
    * Whether to run the algorithm as published: a node that loses its host sends ELECTION at once, and claims only when
    * `okMs` passes without an OK. Nodes of one cluster may differ in this.
@@ -59,6 +51,8 @@ export interface PeerState {
   /** The link is up, and the peer is not suspected. */
   readonly live: boolean
   readonly preempts: boolean
+  /** It is about to stop, so it must not preempt. */
+  readonly isLeaving: boolean
   /** When its link came up. */
   readonly upSince: number
   /** The accepted reign that it last reported. */
@@ -110,19 +104,17 @@ export type Phase =
   }
   /** A host that yielded to a heavier reign waits for the winner's claim. */
   | { readonly _tag: "yielding"; readonly to: ReignRef }
-  /** Cannot host now (refused by a peer with a live host, or no majority): tries again after a while. */
+  /** Cannot host now, for example because a peer with a live host has refused it, and tries again after a while. */
   | { readonly _tag: "waiting" }
 
-export interface Claiming extends Grounds {
+/** A claim without the consent of any host. */
+export interface Claiming {
   readonly _tag: "claiming"
+  readonly cause: ReignCause
   readonly reign: Reign
-  /** The newest reign known when the claim was made. */
-  readonly after: ReignRef | null
   readonly accepted: ReadonlySet<PeerId>
   /** Peers that follow a host that this node can reach too, with their reigns. That host's own answer decides. */
   readonly holding: ReadonlyMap<PeerId, ReignRef>
-  /** @deprecated Always empty. */
-  readonly aside: ReadonlySet<PeerId>
 }
 
 /** `cause` and `over` are those of the accepted reign. */
@@ -134,13 +126,6 @@ export interface State extends Grounds {
   readonly accepted: Reign | null
   /** The accepted reign's host has reported that it does not host that reign. Never true while following. */
   readonly void: boolean
-  /**
-   * With a quorum: the newest reign accepted by this node or by one of that reign's members. Claims are counted there. It
-   * is never older than `accepted`.
-   */
-  readonly newest: Reign | null
-  /** With a quorum: the last reign from a different lineage whose claim this node refused. */
-  readonly foreign: Reign | null
   /** The highest epoch seen anywhere, own claims included, so at least the accepted one. The next claim is above it. */
   readonly highest: Epoch
   /**
@@ -150,11 +135,6 @@ export interface State extends Grounds {
   readonly believed: number
   /** Never includes `self`. Every peer that `phase` waits for is here. */
   readonly peers: ReadonlyMap<PeerId, PeerState>
-  /**
-   * Nodes that have left or are leaving, at most `membersMax`. With a quorum, they are removed from the next reign's
-   * members.
-   */
-  readonly departed: ReadonlySet<PeerId>
   /** Why the host was lost, for the next claim. */
   readonly lossCause: ReignCause
   /** Elections that a higher node has answered with OK since this node last claimed or followed a reign. */
@@ -170,7 +150,7 @@ export type TimerName = "phase" | "repeat" | "probe" | "preempt"
 export type Input =
   | { readonly _tag: "start" }
   | { readonly _tag: "up"; readonly peer: PeerId; readonly preempts: boolean }
-  | { readonly _tag: "down"; readonly peer: PeerId; readonly left: boolean }
+  | { readonly _tag: "down"; readonly peer: PeerId }
   | { readonly _tag: "suspected"; readonly peer: PeerId }
   /** The peer is about to stop. */
   | { readonly _tag: "leaving"; readonly peer: PeerId }
@@ -186,8 +166,6 @@ export type Input =
   | { readonly _tag: "caught-up" }
   /** The host wants this peer to take over, and has ordered no events beyond the cuts. */
   | { readonly _tag: "hand-over"; readonly to: PeerId; readonly cuts: ReadonlyArray<Cut> }
-  /** An operator has decided that the missing members are gone for good. */
-  | { readonly _tag: "recover" }
   /** This node has everything up to the cuts of the handover that it was offered. */
   | { readonly _tag: "take-over"; readonly over: ReignRef }
 
@@ -249,14 +227,11 @@ export const initial = (self: PeerId, options: Options, acceptedBefore: Reign | 
   phase: { _tag: "listening" },
   accepted: acceptedBefore,
   void: false,
-  newest: acceptedBefore,
-  foreign: null,
   cause: "start",
   over: [],
   highest: (acceptedBefore?.epoch ?? 0) as Epoch,
   believed: acceptedBefore?.epoch ?? 0,
   peers: new Map(),
-  departed: new Set(),
   lossCause: "start",
   deferrals: 0,
   pending: null,
@@ -275,20 +250,8 @@ export const follows = (state: State, peer: PeerId): boolean => {
   return known?.live === true && equals(known.reported, state.accepted)
 }
 
-/**
- * Whether a majority of the accepted reign's members follows it. Being reachable is not enough, because they may follow
- * a newer host. Always true without a quorum.
- */
-export const hasQuorum = (state: State): boolean => {
-  const { accepted, options, self } = state
-  if (!options.quorum || accepted === null) return true
-  const following = accepted.members.filter((id) => id === self || follows(state, id)).length
-  return following >= majority(accepted.members.length)
-}
-
 /** Whether this node orders events now. */
-export const hosts = (state: State): boolean =>
-  state.phase._tag === "hosting" && state.accepted !== null && hasQuorum(state)
+export const hosts = (state: State): boolean => state.phase._tag === "hosting" && state.accepted !== null
 
 /**
  * Whether this node has or is claiming a reign. If not, a peer that claims to follow it is mistaken, and is corrected.

@@ -5,7 +5,7 @@
  */
 import type { PeerId } from "../../../protocol/Ids.ts"
 import * as Reigns from "../../../protocol/Reign.ts"
-import { claim, elect, overtake, recover, sendClaim, settleClaim, takeBack, wait } from "./Claiming.ts"
+import { claim, elect, overtake, sendClaim, settleClaim, takeBack, wait } from "./Claiming.ts"
 import { Draft } from "./Draft.ts"
 import { lose, rejoin } from "./Following.ts"
 import { armPreemption, requestPreemption, resendCoordinator, sendCoordinator } from "./Hosting.ts"
@@ -13,7 +13,6 @@ import { onMessage } from "./Messages.ts"
 import type { Input, Moment, Output, State, TimerName } from "./State.ts"
 import { isLive, livePeers, reigns } from "./State.ts"
 import { onStalled, settleVerification, verified } from "./Verification.ts"
-import { changedMembers } from "./Votes.ts"
 
 export const step = (
   state: State,
@@ -33,14 +32,13 @@ const onInput = (draft: Draft, input: Input): void => {
     case "up":
       return onUp(draft, input.peer, input.preempts)
     case "down":
-      return onDown(draft, input.peer, input.left)
+      return onDown(draft, input.peer)
     case "suspected":
       // Forget its reported reign: it may follow another host when it comes back.
       draft.peer(input.peer, { live: false, reported: null })
       return onLoss(draft, input.peer, "silence")
     case "leaving":
-      depart(draft, input.peer)
-      return renewMembers(draft)
+      return draft.peer(input.peer, { isLeaving: true })
     case "recovered":
       draft.peer(input.peer, { live: true, refused: false, upSince: moment.now })
       return onReturn(draft, input.peer)
@@ -71,8 +69,6 @@ const onInput = (draft: Draft, input: Input): void => {
         claim(draft, "handover", [Reigns.ref(input.over)])
       }
       return
-    case "recover":
-      return recover(draft)
   }
 }
 
@@ -83,6 +79,7 @@ const onUp = (draft: Draft, id: PeerId, preempts: boolean): void => {
   peers.set(id, {
     live: true,
     preempts,
+    isLeaving: false,
     upSince: draft.moment.now,
     reported: null,
     toldAt: -Infinity,
@@ -91,9 +88,7 @@ const onUp = (draft: Draft, id: PeerId, preempts: boolean): void => {
     overruled: 0,
     claimDueAt: -Infinity
   })
-  const departed = new Set(draft.state.departed)
-  departed.delete(id)
-  draft.set({ peers, departed })
+  draft.set({ peers })
   onReturn(draft, id)
 }
 
@@ -119,20 +114,7 @@ const onReturn = (draft: Draft, id: PeerId): void => {
   }
 }
 
-const depart = (draft: Draft, id: PeerId): void => {
-  const departed = new Set(draft.state.departed).add(id)
-  // A reign cannot have more members than this, so drop the oldest.
-  for (const oldest of departed) if (departed.size > Reigns.membersMax) departed.delete(oldest)
-  draft.set({ departed })
-}
-
-const renewMembers = (draft: Draft): void => {
-  const members = changedMembers(draft.state)
-  if (members !== null) claim(draft, "handover", [Reigns.ref(draft.state.accepted!)], members)
-}
-
-const onDown = (draft: Draft, id: PeerId, left: boolean): void => {
-  if (left) depart(draft, id)
+const onDown = (draft: Draft, id: PeerId): void => {
   const peers = new Map(draft.state.peers)
   peers.delete(id)
   draft.set({ peers })
@@ -159,8 +141,6 @@ const onLoss = (draft: Draft, id: PeerId, cause: "crash" | "silence"): void => {
       // No higher node is left to wait for.
       if (livePeers(draft.state).every((other) => other < draft.state.self)) claim(draft, draft.state.lossCause)
       return
-    case "hosting":
-      return renewMembers(draft)
     case "handing":
       if (phase.to === id) takeBack(draft)
       return
@@ -197,10 +177,8 @@ const repeat = (draft: Draft): void => {
   const { options, phase } = draft.state
   if (phase._tag === "claiming") {
     for (const id of livePeers(draft.state)) if (!phase.accepted.has(id)) sendClaim(draft, id)
-  } else if (phase._tag === "hosting") {
-    resendCoordinator(draft)
-    renewMembers(draft)
-  } else return
+  } else if (phase._tag === "hosting") resendCoordinator(draft)
+  else return
   draft.outputs.push({ _tag: "timer", name: "repeat", ms: options.repeatMs })
 }
 

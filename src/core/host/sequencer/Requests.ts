@@ -30,9 +30,6 @@ export type Request = InputMessage extends infer Message
 /** The events to append, possibly none, or the reason for refusing a seat. */
 export type Decision = ReadonlyArray<Draft> | "full" | "started" | "locked" | "removed"
 
-/** Refuses a seat because the rules have failed. Earlier releases read only the `reason`. */
-export const faultRefusal = { reason: "locked", isFault: true } as const
-
 /** A suspended room keeps this much for `onAnswer`. Further answers wait at their node. */
 const answersWeightMax = 256 * 1024
 

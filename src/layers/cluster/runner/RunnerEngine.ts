@@ -59,7 +59,14 @@ import type { Wake } from "./Waking.ts"
 const unguardedGateway =
   "Refusing a gateway that admits everybody: this runner has onAuth. Start it with the same --server."
 
-const gatewayRefusal = { _tag: "lobby", rooms: [], gateways: [], problem: "paused", needsAccounts: true } as const
+const gatewayRefusal = {
+  _tag: "lobby",
+  number: 0,
+  rooms: [],
+  gateways: [],
+  problem: "paused",
+  needsAccounts: true
+} as const
 
 /**
  * A gateway without `onAuth` would admit everybody, so a runner that has the hook does not serve it. Returns a function
@@ -81,7 +88,7 @@ const makeGatewayGuard = Effect.fnUntraced(function*(post: Post.Post) {
 const isRoom = Schema.is(RoomId)
 
 /** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
-const entityLayer = ({ group, ruleRunner }: RunnerContext, shards: Shards, wake: Wake) =>
+const entityLayer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
   RoomEntity.toLayer(Effect.gen(function*() {
     const known = yield* KnownRegistry
     const capacity = yield* Capacity

@@ -65,7 +65,7 @@ const makeBacklog = Effect.gen(function*() {
     /** Whether to apply an input. Until `caught-up`, messages and timeouts are dropped; peers repeat what matters. */
     admits: ({ _tag }: Input): boolean => {
       if (_tag === "caught-up") isBehind = false
-      return !isBehind || (_tag !== "received" && _tag !== "timer" && _tag !== "recover")
+      return !isBehind || (_tag !== "received" && _tag !== "timer")
     }
   }
 })
@@ -112,7 +112,7 @@ const mailOf = (change: HealthChange): ReadonlyArray<Mail> => {
     case "down": {
       // The same process reconnected, so the peer was never lost.
       if (change.reason === "renewed") return []
-      const down: Mail = { input: { _tag: "down", peer: change.peerId, left: change.reason === "left" } }
+      const down: Mail = { input: { _tag: "down", peer: change.peerId } }
       // An abandoned peer may still be alive, so it is reported as silent first.
       return change.reason === "abandoned" ? [{ input: { _tag: "suspected", peer: change.peerId } }, down] : [down]
     }
@@ -176,7 +176,7 @@ export const layer = Layer.scoped(
     const timers = yield* Timers.make<Bully.TimerName>(
       (name, setting) => mailbox.offer({ input: { _tag: "timer", name }, setting }),
       // A host without peers has nobody to announce its reign to.
-      () => state.phase._tag === "hosting" && !config.quorum ? detector.restWhileAlone() : null
+      () => state.phase._tag === "hosting" ? detector.restWhileAlone() : null
     )
     inspector?.bully(() => ({ state, timer: timers.progress("phase") }))
 

@@ -22,7 +22,7 @@ describe("a COORDINATOR that overtakes its link", () => {
   const host = idOf(2)
   const ref = { epoch: 3 as Epoch, host }
   const reign = { ...ref, members: [idOf(1), host], root: ref }
-  const message = { _tag: "coordinator", reign, cause: "start", over: [], after: ref } as const
+  const message = { _tag: "coordinator", reign, cause: "start", over: [] } as const
 
   it("makes a restarted node follow once the link is up", () => {
     const inOrder = Overtaking.make()

@@ -113,7 +113,7 @@ describe("a room with counters near their maximum", () => {
       const node = yield* cluster.start(1)
       yield* advance(200)
       yield* puppet.follow(ref(reign))
-      yield* puppet.say(1, "bully", { _tag: "coordinator", reign, cause: "start", over: [], after: null })
+      yield* puppet.say(1, "bully", { _tag: "coordinator", reign, cause: "start", over: [] })
       yield* advance(20)
       const seq = Math.floor(countMax * share) as Seq
       const snapshot: Room.RoomState = {

@@ -39,8 +39,6 @@ describe("a reign", () => {
       yield* advance(500)
       assert.notStrictEqual(election.now().role, "host")
       assert.isNull(election.now().reign)
-      // It has announced its claim but not its reign, because the claim had no predecessor.
-      for (const { after } of Puppet.ofKind(puppet.heard.bully, "coordinator")) assert.isNull(after)
       assert.isEmpty(kept)
       yield* disk.open
       yield* advance(100)
@@ -56,7 +54,7 @@ describe("a reign", () => {
       yield* disk.close
       const claim = { epoch: 9 as Epoch, host: puppet.peerId }
       const reign: Reign = { ...claim, members: [idOf(2), puppet.peerId], root: claim }
-      yield* puppet.say(2, "bully", { _tag: "coordinator", reign, cause: "start", over: [], after: null })
+      yield* puppet.say(2, "bully", { _tag: "coordinator", reign, cause: "start", over: [] })
       yield* advance(100)
       assert.isNull(election.now().reign)
       assert.isEmpty(Puppet.ofKind(puppet.heard.bully, "accepted"))

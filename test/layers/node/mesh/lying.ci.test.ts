@@ -29,7 +29,7 @@ describe("a liar that stays just within every rate limit", () => {
     return {
       claimed,
       bully: [
-        { _tag: "coordinator", reign, cause: "start", over: [], after: null },
+        { _tag: "coordinator", reign, cause: "start", over: [] },
         { _tag: "refused", claimed: ref(known), reign, hostLive: true },
         { _tag: "hosted", reign: claimed },
         { _tag: "ok", epoch: claimed.epoch },

@@ -152,7 +152,7 @@ const followerAndPuppet = Effect.gen(function*() {
   const node = yield* cluster.start(1)
   yield* advance(200)
   yield* puppet.follow(ref(reign))
-  yield* puppet.say(1, "bully", { _tag: "coordinator", reign, cause: "start", over: [], after: null })
+  yield* puppet.say(1, "bully", { _tag: "coordinator", reign, cause: "start", over: [] })
   yield* puppet.say(1, "sync", { _tag: "sync-request", reign: ref(reign) })
   yield* advance(20)
   return { cluster, puppet, node }
@@ -198,8 +198,7 @@ const healedOver = Effect.fnUntraced(function*(puppet: Puppet.Puppet) {
     _tag: "coordinator",
     reign: next,
     cause: "heal",
-    over: [ref(reign)],
-    after: ref(reign)
+    over: [ref(reign)]
   })
   yield* advance(20)
   puppet.heard.progress.length = 0
@@ -218,7 +217,7 @@ describe("a follower", () => {
       yield* puppet.say(1, "sync", { _tag: "sync-request", reign: ref(reign) })
       yield* advance(20)
       assert.isEmpty(puppet.heard.progress)
-      yield* puppet.say(1, "bully", { _tag: "coordinator", reign, cause: "start", over: [], after: null })
+      yield* puppet.say(1, "bully", { _tag: "coordinator", reign, cause: "start", over: [] })
       yield* advance(20)
       assert.deepStrictEqual(puppet.heard.progress, [{
         _tag: "sync-answer",
@@ -348,8 +347,7 @@ describe("a follower", () => {
         _tag: "coordinator",
         reign: older,
         cause: "crash",
-        over: [ref(reign)],
-        after: null
+        over: [ref(reign)]
       })
       yield* advance(20)
       assert.strictEqual(Room.hash(yield* stateOf(node)), hash)

@@ -50,7 +50,7 @@ const joining = encodeBody({
   version: protocolVersion,
   subscription: 1,
   room: mainRoom,
-  seat: { token: "1".repeat(32), profile: { name: "Ada", color: "#123456" } }
+  seat: { token: "1".repeat(32), sender: "2".repeat(32), profile: { name: "Ada", color: "#123456" } }
 }, "msgpack")
 
 export const page: Target = {

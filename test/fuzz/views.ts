@@ -31,6 +31,7 @@ const drafts: ReadonlyArray<Room.Draft> = [
 
 export const viewStream = (): Uint8Array => {
   const out = new BitWriter()
+  out.encoding = "edits"
   let state: Room.RoomState | null = null
   let before: RoomView | undefined
   const frames = drafts.map((draft, at) => {

@@ -2,6 +2,7 @@
 import { Layer } from "effect"
 import type { ClientError, Room } from "../../src/browser/client/index.ts"
 import { listIn, type ListOptions } from "../../src/browser/client/listOwnRooms.ts"
+import { PieceReader } from "../../src/core/client/session/PieceReader.ts"
 import type { AnyGame } from "../../src/entries/games.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
@@ -40,10 +41,14 @@ export class Guests {
   raw() {
     const heard: Array<{ _tag: string; reason?: string; result?: { reason: string } }> = []
     let isClosed = false
+    const pieces = new PieceReader()
     const socket = this.running.servers.endpoints("guest", {})[0]!.open({
       opened() {},
       closed: () => void (isClosed = true),
-      message: (body) => void heard.push(decodeBody(body as Uint8Array) as never)
+      message: (piece) => {
+        const body = pieces.take(piece, 0, (read) => socket.send(encodeBody(read, "msgpack")))
+        if (body !== null) heard.push(decodeBody(body) as never)
+      }
     })
     return { heard, isClosed: () => isClosed, send: (message: object) => socket.send(encodeBody(message, "msgpack")) }
   }

@@ -206,26 +206,6 @@ const table = {
     }
   },
 
-  "a room ticks while a client of an earlier release watches it": {
-    usual: ["LAN", "runners"],
-    isGeneral: true,
-    tell: async ({ quiet, running, world }) => {
-      const sam = await running.visit("Sam", { spectate: true })
-      const { connection, play, session: { node, room, subscription } } = clientOf(sam)
-      const watch = (known: object) =>
-        connection.send({ _tag: "join", version: node!.version, room, subscription, seat: null, ...known } as never)
-      await quiet(500)
-      watch({})
-      for (let count = 0; count < 10; count++) {
-        await world.sleep(300)
-        near("silence", clientOf(sam).clock.nowMs() - play.viewedAtMs, 0, 250)
-      }
-      watch({ faults: true })
-      await world.sleep(2_000)
-      await quiet(1_000)
-    }
-  },
-
   "a last move that no follower has received is sent again": {
     usual: ["quorum"],
     tell: async ({ ada, bo, quiet, running, until, world }) => {

@@ -29,7 +29,7 @@ describe("views as standalone bodies", () => {
 
   it("are rejected if truncated or if a counter is out of range", () =>
     fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), (rest) => {
-      const read = readFromNode(Uint8Array.of(3, ...rest))
+      const read = readFromNode(Uint8Array.of(8, ...rest))
       if (read === null) return
       assert.strictEqual(read._tag, "view")
       if (read._tag !== "view") return

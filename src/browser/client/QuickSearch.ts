@@ -51,7 +51,7 @@ export class QuickSearch {
   start(given: JoinOptions, options: RoomOptions, resumes: boolean): Promise<void> {
     const { seats, wanted: { room, token } } = this.seating
     const isHeld = token !== null && isQuickRoom(room)
-    // Earlier releases did not store the options.
+    // A search that an earlier release has stored may lack its options.
     const isSame = (seats.searched ?? keyOf(options)) === keyOf(options)
     this.options = options
     return this.search(

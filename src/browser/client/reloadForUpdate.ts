@@ -40,7 +40,7 @@ const reloadWhenServed = (): void => {
 }
 
 /**
- * Call this when an error has `isOutdated`, or the connection's status is `outdated`. The reloaded page returns to the same
+ * Call this when an error's reason or the connection's status is `outdated`. The reloaded page returns to the same
  * seat. Calling it again in the same page only returns the same result.
  * @example
  * ```ts

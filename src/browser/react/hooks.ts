@@ -109,7 +109,7 @@ const noRoom = (): () => void => () => {}
 
 /** Reloads the page if the game has been updated, while connecting or later. Null until then. See `reloadForUpdate`. */
 export const useReload = <G extends AnyGame>(
-  { error, room }: { readonly room: WatchedRoom<G> | null; readonly error: ClientError | null }
+  { error, room }: { readonly room: Room<G> | null; readonly error: ClientError | null }
 ): Reload | null => {
   const read = (): boolean => (room?.connection.error ?? error)?.isOutdated === true
   const isOutdated = useSyncExternalStore(room?.subscribe ?? noRoom, read, read)
@@ -136,9 +136,6 @@ export interface BasicRoom<G extends AnyGame> extends
 {
   readonly connection: Omit<ConnectionState, "isSaved" | "majority">
 }
-
-/** The hooks do not need `restart`, which a mock written for 0.4.0 lacks. */
-interface WatchedRoom<G extends AnyGame> extends Omit<Room<G>, "restart"> {}
 
 const useValue = <G extends AnyGame, Name extends keyof RoomState>(room: BasicRoom<G>, name: Name): Room<G>[Name] => {
   const read = (): Room<G>[Name] => (room as Room<G>)[name]
@@ -182,12 +179,11 @@ export const useConnection = <G extends AnyGame>(room: BasicRoom<G>): RoomState[
   useValue(room, "connection")
 
 /** Whether this player may lock the room and remove players, and whether it is locked. */
-export const useModeration = <G extends AnyGame>(room: WatchedRoom<G>): RoomState["moderation"] =>
-  useValue(room, "moderation")
+export const useModeration = <G extends AnyGame>(room: Room<G>): RoomState["moderation"] => useValue(room, "moderation")
 
 /** The latest rollback, or null, and a function that clears it once the player has seen it. */
 export const useRollback = <G extends AnyGame>(
-  room: WatchedRoom<G>
+  room: Room<G>
 ): readonly [rollback: Rollback | null, dismiss: () => void] => {
   const [rollback, setRollback] = useState<Rollback | null>(null)
   useEffect(() => room.onRollback(setRollback), [room])
@@ -195,7 +191,7 @@ export const useRollback = <G extends AnyGame>(
 }
 
 /** The latest change of host since the component was mounted, or null. */
-export const useHostChange = <G extends AnyGame>(room: WatchedRoom<G>): HostChange | null => {
+export const useHostChange = <G extends AnyGame>(room: Room<G>): HostChange | null => {
   const [change, setChange] = useState<HostChange | null>(null)
   useEffect(() => room.onHostChange(setChange), [room])
   return change
@@ -212,7 +208,7 @@ export const useFrame = <G extends AnyGame>(
 
 /** Calls the listener with each of the game's events, without rendering the component. See `Room.onEvent`. */
 export const useEvent = <G extends AnyGame>(
-  room: WatchedRoom<G>,
+  room: Room<G>,
   listener: (event: EventOf<G>, info: EventInfo) => void,
   options: EventOptions<EventOf<G>> = {}
 ): void => {

@@ -4,7 +4,7 @@ import * as PlayerKeys from "../../core/network/noise/PlayerKeys.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { RoomSummary, Welcome } from "../../protocol/Session.ts"
 import { SecureRandom } from "../../services/network/SecureRandom.ts"
-import type { ServerList, ServerListError } from "../../services/network/ServerList.ts"
+import { type ServerList, ServerListError } from "../../services/network/ServerList.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import * as ServerConnection from "./ServerConnection.ts"
 import { SessionDriver } from "./SessionDriver.ts"
@@ -19,20 +19,21 @@ export interface ServerRooms {
 const checkEveryMs = 20
 const ignore = (): void => {}
 
-/** Waits, without a timeout, for a server that knows a host. */
+/** Waits, without a timeout, for a server that knows a host. Fails at a server with another protocol version. */
 export const ask = (address: string, playerKey?: PlayerKey): Effect.Effect<ServerRooms, ServerListError, ServerList> =>
   Effect.scoped(Effect.gen(function*() {
     const endpoint = yield* ServerConnection.endpointAt(address)
     const clock = yield* Effect.clock
     if (playerKey !== undefined) endpoint.seal(PlayerKeys.ofPlayer(playerKey, yield* SecureRandom))
-    const welcome = yield* Deferred.make<typeof Welcome.Type>()
+    const welcome = yield* Deferred.make<typeof Welcome.Type, ServerListError>()
+    const fail = (detail: string): void => Deferred.unsafeDone(welcome, new ServerListError({ detail }))
     const driver = new SessionDriver({
       endpoint,
       dateMs: () => clock.unsafeCurrentTimeMillis(),
       games: {},
       welcomed: (message) => Deferred.unsafeDone(welcome, Effect.succeed(message)),
-      behind: ignore,
-      outdated: ignore,
+      behind: fail,
+      outdated: fail,
       inputRefused: ignore,
       learn: ignore
     }, { sender: randomToken() })

@@ -1,5 +1,5 @@
 /** Drives a thin client's pure session and carries out its outputs. Synchronous. */
-import { Deferred, Effect } from "effect"
+import { Deferred, Effect, Struct } from "effect"
 import type { PositionStore } from "../../core/client/session/Positions.ts"
 import { PositionWriter } from "../../core/client/session/PositionWriter.ts"
 import * as Session from "../../core/client/session/State.ts"
@@ -60,6 +60,8 @@ export class SessionDriver {
   readonly notices = new Subscribers<Notice>("notices", noticesMax, "sliding")
   readonly clusters = new Subscribers<ClusterView>("cluster view", 1, "sliding")
   readonly seats = new Subscribers<SeatId>("seats", 1, "sliding")
+  /** Each change of the fault of the session's room. */
+  readonly faults = new Subscribers<Session.Fault | null>("faults", 1, "sliding")
   readonly barWatchers = new Set<(error: SeatError) => void>()
   /** Final. */
   outdated: SeatError | null = null
@@ -72,6 +74,7 @@ export class SessionDriver {
     after: (delayMs, run) => this.deps.endpoint.after(delayMs, run)
   })
   cluster = nobody
+  fault: Session.Fault | null = null
   session: Session.State
   server: ServerSession | null = null
   /** The current server's address. */
@@ -106,10 +109,18 @@ export class SessionDriver {
     const { endpoint } = this.deps
     const before = Session.wakeAtMs(this.session)
     const { outputs, state } = step(this.session, input, endpoint.nowMs())
+    const isNewFault = state.fault !== this.session.fault
     this.session = state
+    if (isNewFault) this.faultChanged()
     for (const output of outputs) this.perform(output)
     const atMs = Session.wakeAtMs(state)
     if (atMs !== null && atMs !== before) endpoint.after(atMs - endpoint.nowMs(), () => this.put({ _tag: "wake" }))
+  }
+
+  private faultChanged(): void {
+    const { fault } = this.session
+    this.fault = fault === undefined ? null : Struct.omit(fault, "subscription")
+    this.faults.publish(this.fault)
   }
 
   private perform(output: Session.Output): void {

@@ -1,6 +1,6 @@
 /** `hostless join`: a thin client of a cluster of servers, played in a terminal, by a bot or with no UI. */
 import { Command, Options } from "@effect/cli"
-import { Console, Effect, Layer, Option, Stream } from "effect"
+import { Console, Effect, Layer, Option, Runtime, Stream } from "effect"
 import { hostname } from "node:os"
 import type { Player } from "../../core/client/session/State.ts"
 import * as BotProfiles from "../../core/host/BotProfiles.ts"
@@ -108,6 +108,7 @@ const play = Effect.fnUntraced(function*(given: Given) {
       playing,
       Console.error("A match is in progress in this room. You will play in the next one.")
     )
+  if (given.ui !== "terminal") yield* reportFaults(room)
   switch (given.ui) {
     case "terminal": {
       const scene = sceneOf(game)
@@ -124,6 +125,19 @@ const play = Effect.fnUntraced(function*(given: Given) {
         Effect.mapError(startError)
       )
   }
+})
+
+/** Prints when an error in the rules pauses the room, and when it continues. */
+const reportFaults = Effect.fnUntraced(function*(room: RoomId) {
+  const client = yield* GameClient
+  const run = Runtime.runSync(yield* Effect.runtime<never>())
+  let isPaused = false
+  yield* client.follow(room, () => {}, (fault) => {
+    if (isPaused === (fault !== null)) return
+    isPaused = fault !== null
+    const paused = `Room ${room} is paused because of an error in the game. It continues once the servers have a fix.`
+    run(Console.error(isPaused ? paused : `Room ${room} continues.`))
+  })
 })
 
 /** Opens the room. Fails if it is already open with different options. */

@@ -1,8 +1,5 @@
-import { Struct } from "effect"
 import { assert, it } from "vitest"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
-import { encodeBody } from "../../../src/protocol/Frame.ts"
-import { readPiece } from "../../../src/protocol/Pieces.ts"
 import { bodyReader } from "../../../src/protocol/Reading.ts"
 import { NodeMessage } from "../../../src/protocol/Session.ts"
 import { Sessions } from "../../../src/services/clients/Sessions.ts"
@@ -14,22 +11,22 @@ const read = bodyReader(NodeMessage)
 it("sends each client as much of the room list as it needs", () =>
   withGuests("LAN", notebook("tick"), null, async (guests, world) => {
     const join = (room, options = {}) => guests.join({ room, entrance: 0, ...options })
-    /** A client whose socket can be blocked, and that can miss a message or be silent about its wish. */
-    const tapped = async (options = {}, isReleased = false) => {
+    /** A client whose socket can be blocked, and that can miss a message. */
+    const tapped = async (options = {}) => {
       const tap = { bytes: 0, buffered: 0, misses: 0, drain: () => {} }
       const open = (events) => {
         world.after(1, events.opened)
         const send = (body) => {
-          const message = read(readPiece(body)?.bytes ?? body)
+          const message = read(body)
           if (/^(cluster|changes)$/.test(message?._tag)) {
             tap.bytes += body.length
             if (tap.misses-- > 0) return
           }
-          const isHidden = isReleased && message?._tag === "welcome"
-          const copy = isHidden ? encodeBody(Struct.omit(message, "listsChanges"), "msgpack") : body.slice()
+          const copy = body.slice()
           world.after(1, () => events.message(copy))
         }
         const socket = {
+          hasFlowControl: true,
           isOpen: () => true,
           bufferedBytes: () => tap.buffered,
           send,
@@ -45,26 +42,25 @@ it("sends each client as much of the room list as it needs", () =>
     }
 
     for (let at = 0; at < 8; at++) await join(`room-${at}`)
-    const [usual, without, released] = [await tapped(), await tapped({ roomList: false }), await tapped({}, true)]
+    const [usual, without, other] = [await tapped(), await tapped({ roomList: false }), await tapped()]
     await world.sleep(2_000)
-    usual.bytes = without.bytes = released.bytes = 0
+    usual.bytes = without.bytes = 0
     await join("room-3")
     await world.sleep(1_200)
     assert.equal(without.bytes, 0)
     assert.isBelow(usual.bytes, 50)
-    assert.isAbove(released.bytes, 800)
     assert.equal(usual.room.rooms.find(({ id }) => id === "room-3").players, 2)
 
     usual.buffered = 100_000
     for (const room of ["a", "z"]) await Promise.all([join(room), world.sleep(1_200)])
-    assert.notDeepEqual(usual.room.rooms, released.room.rooms)
+    assert.notDeepEqual(usual.room.rooms, other.room.rooms)
     usual.buffered = 0
     usual.drain()
     await world.sleep(10)
-    assert.deepEqual(usual.room.rooms, released.room.rooms)
+    assert.deepEqual(usual.room.rooms, other.room.rooms)
 
     usual.misses = 1
     for (const room of ["b", "y"]) await Promise.all([join(room), world.sleep(1_200)])
-    assert.deepEqual(usual.room.rooms, released.room.rooms)
+    assert.deepEqual(usual.room.rooms, other.room.rooms)
     assert.match(await join("own", { roomList: "never" }).catch(String), /roomList must be/)
   }))

@@ -15,7 +15,7 @@ const two = { ...one, version: 2 }
 it("an old client is outdated at a new gateway, and a new one passes over an old gateway", () =>
   withPools(async ({ join, pool, world }) => {
     const [old, next] = [await pool(one), await pool(two)]
-    await expect(join(one, () => [next])).rejects.toMatchObject({ reason: "version", isOutdated: true })
+    await expect(join(one, () => [next])).rejects.toMatchObject({ reason: "outdated", isOutdated: true })
 
     const [balancer, storage] = [{ target: old }, new WebStorage()]
     const ada = await join(one, () => [balancer.target], { storage })
@@ -26,7 +26,7 @@ it("an old client is outdated at a new gateway, and a new one passes over an old
     balancer.target = next
     old.hangUp()
     assert.deepEqual(await Promise.all(sent), ["unknown", "cancelled"])
-    assert.deepEqual([ada.connection.status, ada.connection.error?.reason], ["outdated", "version"])
+    assert.deepEqual([ada.connection.status, ada.connection.error?.reason], ["outdated", "outdated"])
     assert.equal(storage.getItem("hostless:app:notebook:seat"), stored)
 
     const bo = await join(two, () => [old, next], { spectate: true })
@@ -37,7 +37,7 @@ it("an old client is outdated at a new gateway, and a new one passes over an old
     balancer.target = next
     assert.equal((await joining).connection.status, "connected")
     const error = await join(two, () => [old], { timeoutMs: 2_000 }).catch((thrown) => thrown)
-    assert.deepEqual([error.reason, error.isOutdated], ["version", undefined])
+    assert.deepEqual([error.reason, error.isOutdated], ["version", false])
     assert.include(error.message, "runs notebook version 1, but this app has version 2")
   }))
 

@@ -1,6 +1,6 @@
-/** The ways in which a difference travels in the second edition. */
+/** The ways in which a difference travels in the encoding `edits`. */
 import type { Schema } from "effect"
-import { BitWriter, readEdition, Unreadable } from "../../../src/core/data/codec/Bits.ts"
+import { BitWriter, readAs, Unreadable } from "../../../src/core/data/codec/Bits.ts"
 import { compile } from "../../../src/core/data/codec/Codec.ts"
 import { Memo } from "../../../src/core/data/codec/Memo.ts"
 import { apply, diff, isPatch } from "../../../src/core/data/Delta.ts"
@@ -14,14 +14,14 @@ export interface Carrier {
 
 const packed = (schema: Schema.Schema.AnyNoContext, isExact: boolean, memo: Memo | null): Carrier => {
   const codec = compile(schema, { isExact })
-  const out = Object.assign(new BitWriter(), { edition: 2, memo })
+  const out = Object.assign(new BitWriter(), { encoding: "edits", memo })
   return {
     write: (value, base) => {
       out.clear()
       codec.write(out, value, base)
       return out.taken()
     },
-    read: (bytes, base) => readEdition(2, bytes, (from) => codec.read(from, base))
+    read: (bytes, base) => readAs("edits", bytes, (from) => codec.read(from, base))
   }
 }
 
@@ -30,7 +30,7 @@ export const carriers = {
   private: (schema) => packed(schema, false, new Memo()),
   exact: (schema) => packed(schema, true, null),
   patch: (_) => ({
-    write: (value, base) => encodeBody(diff(base, value, 2), "msgpack"),
+    write: (value, base) => encodeBody(diff(base, value, "edits"), "msgpack"),
     read: (bytes, base) => {
       const patch = decodeBody(bytes)
       return isPatch(patch) ? apply(base, patch) : new Unreadable("invalid patch")

@@ -1,4 +1,4 @@
-/** In the second edition, a difference costs about what has changed, and always decodes to the same value. */
+/** In the encoding `edits`, a difference costs about what has changed, and always decodes to the same value. */
 import { Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
@@ -121,7 +121,7 @@ describe.each(["shared", "private", "exact", "patch"] as const)("edits (%s)", (n
   })
 })
 
-describe("the second edition", () => {
+describe("the encoding edits", () => {
   it("uses each entry of a base at most once", () => {
     const lists = fc.array(fc.nat(5), { maxLength: 80, size: "max" })
     const forms = fc.constantFrom<(id: number) => unknown>((id) => id, (id) => ({ id }), (x) => x ? { x } : null)

@@ -2,7 +2,7 @@
 import { Arbitrary, Schema } from "effect"
 import { inspect, isDeepStrictEqual } from "node:util"
 import { assert, beforeEach, describe, it, vi } from "vitest"
-import { type BitReader, BitWriter, readEdition, Unreadable } from "../../../src/core/data/codec/Bits.ts"
+import { type BitReader, BitWriter, readAs, Unreadable } from "../../../src/core/data/codec/Bits.ts"
 import { type Codec, compile } from "../../../src/core/data/codec/Codec.ts"
 import { FastCheck as fc } from "../../setup/chance.ts"
 import { soaked } from "../../setup/soak.ts"
@@ -17,7 +17,7 @@ const written = <A>(codec: Codec<A>, value: A, base?: A): Uint8Array => {
 }
 
 const read = <A>(codec: Codec<A>, bytes: Uint8Array, base?: A): A | Unreadable =>
-  readEdition(out.edition, bytes, (from: BitReader) => codec.read(from, base))
+  readAs(out.encoding, bytes, (from: BitReader) => codec.read(from, base))
 
 /** A schema, and values of it. */
 const cases = anySchema.chain((schema) =>
@@ -29,9 +29,9 @@ const cases = anySchema.chain((schema) =>
   })
 )
 
-describe.each([1, 2] as const)("a codec of any schema, in edition %s", (edition) => {
+describe.each(["stored", "edits"] as const)("a codec of any schema, in the encoding %s", (encoding) => {
   beforeEach(() => {
-    out.edition = edition
+    out.encoding = encoding
   })
 
   it("round-trips values with or without a base, and reports whether they changed", () => {

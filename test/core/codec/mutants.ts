@@ -1,9 +1,8 @@
-/** Mutants of the second edition of the view encoding. */
+/** Mutants of the encoding `edits`. */
 import { type Edit, edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Rule } from "./rules.ts"
 
 const edits: Record<Rule, Edit> = {
-  "is used only if it is announced": edit("protocol/Edition.ts", "announced >= latestEdition", "announced > 0"),
   "reuses bits only for the same base": edit("core/data/codec/Memo.ts", "known.base !== base || ", ""),
   "reuses bits only for the same schema": edit("core/data/codec/Memo.ts", " || known.writer !== writer", ""),
   "does not reveal how equal objects were shuffled": edit(

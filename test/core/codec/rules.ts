@@ -4,13 +4,11 @@ import { isDeepStrictEqual } from "node:util"
 import { BitWriter, readAll, Unreadable } from "../../../src/core/data/codec/Bits.ts"
 import { readLayout, writeLayout } from "../../../src/core/data/codec/Edited.ts"
 import { apply } from "../../../src/core/data/Delta.ts"
-import { editionFor } from "../../../src/protocol/Edition.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { carriers } from "./carriers.ts"
 import { kinds, large, rollOf } from "./worlds.ts"
 
 export const rules = {
-  "is used only if it is announced": () => editionFor(undefined) === 1 && editionFor(3) === 2,
   "reuses bits only for the same base": () => {
     const { read, write } = carriers.private(Schema.Array(kinds.things.Entry))
     const [next, ...bases] = [0, 1, 2].map((x) => Array.from({ length: 20 }, (_, id) => ({ id, x, y: 0 })))

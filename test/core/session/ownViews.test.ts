@@ -27,7 +27,7 @@ it("private views decode on a lossy transport, however late the confirmations ar
   for (const lag of [0, 5, basesMax - 2, basesMax - 1, basesMax + 1]) {
     const host = new Host(game)
     const feed = new RoomFeed(reader.codec, 20, { encoded: 0 })
-    const sender = Object.assign(new ViewSender(true), { readsBits: true, edition: 2 as const })
+    const sender = Object.assign(new ViewSender(true), { readsBits: true })
     sender.own.viewer = () => ({ seat, ack: [0 as never, 0], privateView: feed.number ** 2 })
     const arrives = (number: number): boolean => number % 7 !== 3
     let views = Views.none

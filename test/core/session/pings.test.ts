@@ -7,17 +7,11 @@ const inputs = Inputs.make({ epoch: 1 as never, inputs: [[1 as never, {}]] })
 
 describe("a client's pings", () => {
   it("travel with the first input of each period, and alone in a period without inputs", () => {
-    const pings = Object.assign(new Pings(), { inInputs: true })
+    const pings = new Pings()
     assert.deepStrictEqual([pings.withInputs(inputs, 100).at, pings.withInputs(inputs, 200).at], [100, undefined])
     assert.isNull(pings.periodic(1_000))
     assert.deepStrictEqual(pings.periodic(2_000), { _tag: "ping", at: 2_000, answer: "later" })
     assert.strictEqual(pings.withInputs(inputs, 2_100).at, 2_100)
-  })
-
-  it("always travel alone to a node of an earlier release", () => {
-    const pings = new Pings()
-    assert.strictEqual(pings.withInputs(inputs, 100), inputs)
-    assert.strictEqual(pings.periodic(1_000)?.at, 1_000)
   })
 
   it("fill only the silences between other messages in a match", () => {

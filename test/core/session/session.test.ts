@@ -19,7 +19,7 @@ const player = (digit: number): Session.Player => ({ token: String(digit).repeat
 
 /** A node with its rooms, and a connection with `delayMs` of latency each way. */
 class World {
-  session = Session.initial({ version: 1, isView })
+  session = Session.initial({ sender: "5".repeat(32) as never, isView })
   nowMs = 0
   delayMs = 60
   epoch = 1
@@ -67,7 +67,8 @@ class World {
     this.joined = this.base = null
     this.number = 0
     this.put({ _tag: "connected" })
-    this.say({ _tag: "welcome", version: 1, cluster: "test", game, tickRate: 60, peerId: "", name: "N" })
+    const deploy = { version: 1, inForce: 1 }
+    this.say({ _tag: "welcome", cluster: "test", game, deploy, tickRate: 60, peerId: "", name: "N" })
   }
 
   private take(message: ClientMessage): void {
@@ -302,7 +303,7 @@ describe("a client's session", () => {
 })
 
 it("a client learns that the servers are unavailable only if its own room is affected", () => {
-  const session = Session.initial({ version: 1, isView })
+  const session = Session.initial({ sender: "5".repeat(32) as never, isView })
   const host = { peerId: node, name: "Server 1", self: false, rttMs: null }
   const seen = (room: string, more: object) => {
     const message = {

@@ -111,6 +111,7 @@ it("acknowledge a player's inputs even when nothing else changed", () => {
   const codec = viewCodec(Gather)
   const isView = Schema.is(RoomView)
   const out = new BitWriter()
+  out.encoding = "edits"
   let state: Room.RoomState | null = null
   const next = (draft: Room.Draft): SharedView => {
     state = Room.apply(Gather, state, Room.numbered(draft, state), reign) as Room.RoomState

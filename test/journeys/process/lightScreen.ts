@@ -3,6 +3,7 @@
  * counts them.
  */
 import type { WebSocket } from "ws"
+import { PieceReader } from "../../../src/core/client/session/PieceReader.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { decodeBody, encodeBody } from "../../../src/protocol/Frame.ts"
 
@@ -14,11 +15,14 @@ export class LightScreen {
   refusal: string | null = null
 
   constructor(readonly socket: WebSocket) {
+    const pieces = new PieceReader()
     // A client that never sends anything is disconnected.
     socket.once("open", () => this.say({ _tag: "ping", at: 0 }))
-    socket.on("error", () => {}).on("message", (data: Buffer) => {
+    socket.on("error", () => {}).on("message", (piece: Buffer) => {
+      const body = pieces.take(new Uint8Array(piece), 0, (read) => this.say(read))
+      if (body === null) return
       if (this.isSeated || this.refusal !== null) return void this.views++
-      const said = decodeBody(new Uint8Array(data)) as { readonly _tag: string; readonly detail?: string }
+      const said = decodeBody(body) as { readonly _tag: string; readonly detail?: string }
       this.isSeated = said._tag === "seated"
       if (said._tag === "refused") this.refusal = said.detail ?? ""
     })
@@ -35,7 +39,8 @@ export class LightScreen {
 
   /** `n` must be unique for each player. */
   join(room: string, n: number): void {
-    const seat = { token: n.toString(16).padStart(32, "0"), profile: { name: `Ada ${n}`, color: "#3355aa" } }
+    const token = n.toString(16).padStart(32, "0")
+    const seat = { token, sender: token, profile: { name: `Ada ${n}`, color: "#3355aa" } }
     this.say({ _tag: "join", version: protocolVersion, subscription: 1, room, seat })
   }
 

@@ -38,7 +38,9 @@ test("a node cannot direct players or heartbeats to any address but its own", as
   const { elsewhere, nodes } = await eventually(
     "all to be told of",
     async () =>
-      screen.messages.flatMap((message) => message._tag === "cluster" ? [message] : [])
+      screen.messages.flatMap((message) =>
+        message._tag === "cluster" ? [message] : message._tag === "changes" ? message.details ?? [] : []
+      )
         .findLast((message) => message.nodes.length === named.length + 1) ?? null
   )
   for (const { name, page } of elsewhere) {

@@ -2,6 +2,7 @@
 import { Arbitrary, Effect, Option, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert } from "vitest"
+import { PieceReader } from "../../../src/core/client/session/PieceReader.ts"
 import * as Replay from "../../../src/core/diagnosis/replay/Replay.ts"
 import { verify } from "../../../src/core/diagnosis/replay/Verify.ts"
 import * as Boundary from "../../../src/core/host/sequencer/Boundary.ts"
@@ -75,7 +76,11 @@ const sendInput = Effect.fnUntraced(function*(tab: Tab, input: unknown, format: 
 
 /** A connection that sends these messages, stays for a moment and is gone. */
 const visit = Effect.fnUntraced(function*({ dial }: Cluster, round: number, messages: Array<object>, format: Format) {
-  const socket = dial(round, (body) => assert.isNotNull(readFromNode(body)))
+  const pieces = new PieceReader()
+  const socket = dial(round, (piece) => {
+    const body = pieces.take(piece, 0, (read) => socket.send(encodeBody(read, "msgpack")))
+    if (body !== null) assert.isNotNull(readFromNode(body))
+  })
   for (const message of messages) yield* Effect.delay(Effect.sync(() => socket.send(encoded(message, format))), 60)
   socket.close()
 })

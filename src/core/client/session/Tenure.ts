@@ -76,10 +76,7 @@ export class Tenure {
     return !state.ended && state.seats.some((record) => own.holds(record) && !(adopts && isGuestSeat(record)))
   }
 
-  /**
-   * The fields of a `take-seat`. Null if it would seat a client that is leaving, and while a host of an earlier release would
-   * answer an adoption with a second seat.
-   */
+  /** The fields of a `take-seat`. Null if it would seat a client that is leaving. */
   request(state: RoomState | null, node: PeerId, salt: string): Request | null {
     const { account, clientToken, renewal } = this.player
     const record = this.recordIn(state)
@@ -87,7 +84,6 @@ export class Tenure {
     const request = this.claim.request(record, node, salt)
     if (record !== undefined || clientToken === undefined || !(this.adopts || isGuest(account))) return request
     const proof = this.adopts && state?.ended === false && new Claim(clientToken, renewal).guestProof(state.seats)
-    if (!proof) return { ...request, alias: hashToken(clientToken) }
-    return state?.rules === undefined ? null : { ...request, proof }
+    return proof ? { ...request, proof } : { ...request, alias: hashToken(clientToken) }
   }
 }

@@ -146,7 +146,7 @@ class TerminalPlayer {
     const halt = this.cluster === null ? null : Halt.ofCluster(this.cluster)
     const banner = bannerOf({
       link: { _tag: "open" },
-      silentMs: view === null ? null : nowMs - this.play.viewedAtMs,
+      silentMs: view === null || this.fault !== null ? null : nowMs - this.play.viewedAtMs,
       host: this.cluster?.host?.name ?? null,
       tooSlow: this.cluster?.tooSlow ?? [],
       told: this.cluster !== null && this.cluster.nodes.length > 0,
@@ -247,14 +247,12 @@ export const play = Effect.fnUntraced(function*(
     Effect.scoped(seated),
     watching("a match is in progress: you will play in the next one")
   )
-  yield* Effect.forkScoped(Effect.catchAll(playing, ({ detail, explanation, reason }) =>
-    watching(
-      reason === "ended"
-        ? explanation ?? "the room has ended because the game's rules failed"
-        : reason === "full"
-        ? "no seat is free: you are watching"
-        : detail
-    )))
+  yield* Effect.forkScoped(
+    Effect.catchAll(
+      playing,
+      ({ detail, reason }) => watching(reason === "full" ? "no seat is free: you are watching" : detail)
+    )
+  )
   const frames = Effect.repeat(
     Effect.sync(() => player.frame(terminal, nowMs())),
     Schedule.fixed(frameMs)

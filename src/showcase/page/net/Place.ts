@@ -76,14 +76,11 @@ const isSecret = guard(Secret)
 /** A private cluster's player key works in place of the page's key. */
 const isKey = (text: string | null): boolean => isSecret(text) || /^p1-[0-9a-z]{32}$/.test(text ?? "")
 
-/**
- * Reads the secrets from a URL's fragment, the only part that browsers never send to a server. The first release put
- * the key in the query, so the page still reads it from there. Nodes neither create such links nor accept such a key.
- */
+/** Reads the secrets from a URL's fragment, the only part that browsers never send to a server. */
 export const secretsIn = (
-  { hash, search }: Pick<URL, "hash" | "search">
+  { hash }: Pick<URL, "hash">
 ): { readonly key: string | null; readonly ticket: string | null } => {
-  const key = secretIn(hash, "key") ?? secretIn(search, "key")
+  const key = secretIn(hash, "key")
   const ticket = secretIn(hash, "ticket")
   return { key: isKey(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
 }

@@ -1,6 +1,7 @@
 /** Clients that write their own `inputs` messages, and the servers that they play on. Everything runs in virtual time. */
 import { Context, Effect, Layer, Schema, Scope } from "effect"
 import type { Endpoint } from "../../../../src/browser/client/index.ts"
+import { PieceReader } from "../../../../src/core/client/session/PieceReader.ts"
 import * as Session from "../../../../src/core/client/session/State.ts"
 import { step } from "../../../../src/core/client/session/Step.ts"
 import type { ReceivedView } from "../../../../src/core/client/session/Views.ts"
@@ -9,7 +10,6 @@ import { type AnyGame, define } from "../../../../src/games/Game.ts"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import * as VirtualLan from "../../../../src/layers/node/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../../src/layers/node/virtual/VirtualNode.ts"
-import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../../../src/protocol/Ids.ts"
 import { guard } from "../../../../src/protocol/Validation.ts"
@@ -101,7 +101,8 @@ const isView = guard(RoomView)
 
 /** Takes a seat. Each input's value is its number. */
 export const byHand = async (world: World, endpoint: Endpoint, letter: string) => {
-  let session = Session.initial({ version: protocolVersion, isView })
+  const pieces = new PieceReader()
+  let session = Session.initial({ sender: letter.repeat(32) as SeatToken, isView })
   const put = (input: Session.Input): void => {
     const { outputs, state } = step(session, input, world.nowMs)
     session = state
@@ -133,7 +134,10 @@ export const byHand = async (world: World, endpoint: Endpoint, letter: string) =
   }
   const socket = endpoint.open({
     opened: () => {},
-    message: (body) => put({ _tag: "received", message: readFromNode(body)! }),
+    message: (piece) => {
+      const body = pieces.take(piece, world.nowMs, (read) => socket.send(encodeBody(read, "msgpack")))
+      if (body !== null) put({ _tag: "received", message: readFromNode(body)! })
+    },
     closed: () => hand.isClosed = true
   })
   const player = { token: letter.repeat(32) as SeatToken, profile: { name: letter, color: "#d84a63" } }

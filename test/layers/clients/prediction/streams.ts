@@ -17,13 +17,17 @@ import { Dust, type Dusty, stirred } from "./dust.ts"
 
 const isView = Schema.is(RoomView)
 
-/** `theirs` is the client's copy of the rules. An `isOld` node knows only the first edition. */
-export const streamOf = (game: AnyGame, theirs = game, { isLossy = false, isOld = false } = {}) => {
+/** `theirs` is the client's copy of the rules. */
+export const streamOf = (game: AnyGame, theirs = game, { isLossy = false } = {}) => {
   const feed = new RoomFeed(viewCodec(game), game.tickRate, { encoded: 0 })
   const sender = Object.assign(new ViewSender(isLossy), { foresees: true })
   const seen = { warnings: [] as Array<string>, requests: -1, clock: 0 }
   let state = opened(game)
-  let session: Session.State = { ...Session.initial({ version: 1, isView }), isWelcome: true, room: state.room }
+  let session: Session.State = {
+    ...Session.initial({ sender: "5".repeat(32) as never, isView }),
+    isWelcome: true,
+    room: state.room
+  }
   const put = (input: Session.Input): void => {
     const next = step(session, input, state.clock * 1_000 / game.tickRate)
     session = next.state
@@ -34,9 +38,8 @@ export const streamOf = (game: AnyGame, theirs = game, { isLossy = false, isOld 
         seen.clock = state.clock
       }
       if (output._tag !== "send" || output.message._tag !== "resync") continue
-      const { differences: _, edition: __, ...old } = output.message
       assert.ok(++seen.requests < 10, "endless: the client keeps asking for the state")
-      sender.announced(isOld ? old : output.message, feed.codec.hash)
+      sender.announced(output.message, feed.codec.hash)
       sender.reset()
     }
   }
@@ -70,8 +73,8 @@ const below = (bytes: number, max: number): void => assert.ok(bytes > 0 && bytes
 const drifting: AnyGame = { ...Dust, step: (state) => stirred(state, 77) }
 const fail = (): never => assert.fail("not here")
 
-const fallsBack = (theirs: AnyGame, requests: number, form: unknown, reason: RegExp, isOld = false): void => {
-  const { presses, seen, sender } = streamOf(Dust, theirs, { isOld })
+const fallsBack = (theirs: AnyGame, requests: number, form: unknown, reason: RegExp): void => {
+  const { presses, seen, sender } = streamOf(Dust, theirs)
   presses(100)
   assert.deepEqual([seen.requests, seen.warnings.length, seen.clock, sender.readsBits], [requests, 1, 100, form])
   assert.match(seen.warnings[0]!, reason)
@@ -175,7 +178,6 @@ export const stories = {
   "a client that keeps diverging gets differences": () => fallsBack(drifting, 3, "differences", /differs at tick 3/),
   "so does one whose step throws": () => fallsBack({ ...Dust, step: fail }, 3, "differences", /not here/),
   "one whose view throws gets plain views": () => fallsBack({ ...Dust, view: fail }, 1, false, /not here/),
-  "so does one whose node is too old": () => fallsBack({ ...Dust, step: fail }, 6, false, /not here/, true),
 
   "a state of another history has no calls": () => {
     const start = opened(Dust)

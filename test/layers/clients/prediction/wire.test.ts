@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { assert, describe, expect, it } from "vitest"
 import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
-import { BitWriter, readAll } from "../../../../src/core/data/codec/Bits.ts"
+import { BitWriter, readAs } from "../../../../src/core/data/codec/Bits.ts"
 import { compile } from "../../../../src/core/data/codec/Codec.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import { type AnyGame, define, Wire } from "../../../../src/entries/games.ts"
@@ -38,9 +38,10 @@ const carried = <A>(
   held = base
 ) => {
   const out = new BitWriter()
+  out.encoding = "edits"
   codec.write(out, value, base)
   const bytes = out.taken()
-  return { bytes, value: readAll(bytes, (from) => codec.read(from, held)) as A }
+  return { bytes, value: readAs("edits", bytes, (from) => codec.read(from, held)) as A }
 }
 
 describe("the state on the wire", () => {
@@ -55,9 +56,9 @@ describe("the state on the wire", () => {
     assert.deepStrictEqual(second.game, Skaters.view(turned.game as never))
   })
 
-  it("takes a byte while step explains it", () => {
+  it("takes two bytes and a checksum while step explains it", () => {
     const [base, next] = [moving, after(Skaters, moving, ...ticks(6))].map((state) => Room.view(Skaters, state))
-    assert.lengthOf(carried(viewCodec(Skaters), next!, base).bytes, 1)
+    assert.lengthOf(carried(viewCodec(Skaters), next!, base).bytes, 6)
   })
 
   it("is all that the option adds to a view, and a game with secrets never sends it", () => {

@@ -30,7 +30,7 @@ const server = (length = 3_000) => {
     rooms = rooms.map((one) => changed.find(({ room }) => room === one.room) ?? one)
     Effect.runSync(updates.publish({ epoch, host: null, nodes: [], rooms, log: null, pages: [] } as never))
   }
-  const connect = (at: number, wish: boolean) => {
+  const connect = (at: number, roomList: boolean) => {
     const screen = {
       room: nameOf(at),
       rooms: [] as ReadonlyArray<RoomSummary>,
@@ -50,7 +50,7 @@ const server = (length = 3_000) => {
     }
     screens.add(screen)
     updates.admit(screen as never)
-    updates.subscribe(screen as never, wish)
+    updates.subscribe(screen as never, roomList)
     return screen
   }
   publish()

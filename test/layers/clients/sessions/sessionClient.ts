@@ -2,6 +2,7 @@
 import { Schema } from "effect"
 import { once } from "node:events"
 import { WebSocket } from "ws"
+import { PieceReader } from "../../../../src/core/client/session/PieceReader.ts"
 import type { Reception } from "../../../../src/core/client/session/Views.ts"
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { decodeBody, encodeBody } from "../../../../src/protocol/Frame.ts"
@@ -35,10 +36,12 @@ export class ScreenClient {
   private readonly waiting = new Set<() => void>()
 
   constructor(readonly socket: WebSocket) {
+    const pieces = new PieceReader()
     socket.on("message", (data: Buffer, isBinary) => {
       // The answer to a text message.
       if (!isBinary) return
-      const body = new Uint8Array(data)
+      const body = pieces.take(new Uint8Array(data), 0, (read) => this.say(read))
+      if (body === null) return
       const message = decodeMessage(decodeBody(body))
       this.frames.push(body)
       this.messages.push(message)
@@ -68,7 +71,7 @@ export class ScreenClient {
   }
 
   join(room: string, token: string | null = null, name = "Ada"): void {
-    const seat = token === null ? null : { token, profile: { name, color: "#3355aa" } }
+    const seat = token === null ? null : { token, sender: token, profile: { name, color: "#3355aa" } }
     this.say({ _tag: "join", version: protocolVersion, subscription: ++this.subscription, room, seat })
   }
 

@@ -25,7 +25,7 @@ export const joining = (room: string, token: string | null = null, version: numb
   version,
   subscription: 1,
   room,
-  seat: token === null ? null : { token, profile: { name: "Ada", color: "#3355aa" } }
+  seat: token === null ? null : { token, sender: token, profile: { name: "Ada", color: "#3355aa" } }
 })
 
 /** Runs every fiber until it blocks. */
@@ -46,6 +46,7 @@ export class DeskScreen {
   constructor(screens: Context.Tag.Service<Sessions>, isLossy = false, from = "127.0.0.1") {
     const keep = (into: Array<FromNode>) => (body: Uint8Array) => void into.push(readFromNode(body)!)
     const socket: SessionSocket = {
+      hasFlowControl: true,
       isOpen: () => this.ends.length === 0,
       bufferedBytes: () => this.buffered,
       send: keep(this.messages),

@@ -43,7 +43,6 @@ describe("Sessions: pongs", () => {
       Effect.gen(function*() {
         const { open, tick } = yield* house()
         const screen = open()
-        assert.isTrue(screen.last("welcome")!.pingsInInputs)
         yield* screen.join("main", token(1))
         yield* screen.say({ ...inputs(1, 1), at: 7 })
         yield* Effect.delay(tick, 10)
@@ -175,7 +174,7 @@ describe("Sessions: views", () => {
         assert.lengthOf(views(screen), 2)
         yield* tick
         assert.lengthOf(views(screen), 3)
-        assert.lengthOf(screen.all("cluster"), 1)
+        assert.lengthOf(screen.all("cluster", "changes"), 1)
       })
   )
 
@@ -245,7 +244,7 @@ describe("Sessions: views", () => {
       yield* tick
       assert.lengthOf(views(screen), 2, "that much may be on its way")
       screen.buffered++
-      const clusters = screen.all("cluster").length
+      const clusters = screen.all("changes").length
       for (let i = 0; i < 3; i++) {
         yield* tick
         game.misses([`Node ${i}`])
@@ -253,10 +252,10 @@ describe("Sessions: views", () => {
       yield* settle
       screen.drained()
       assert.lengthOf(views(screen), 2)
-      assert.lengthOf(screen.all("cluster"), clusters)
+      assert.lengthOf(screen.all("changes"), clusters)
       screen.buffered = 64 * 1024
       screen.drained()
-      assert.lengthOf(screen.all("cluster"), clusters + 1, "the newest one only")
+      assert.lengthOf(screen.all("changes"), clusters + 1, "the newest one only")
       const [, , last, ...more] = views(screen)
       assert.isEmpty(more)
       assert.strictEqual(last?._tag, "snapshot")
@@ -447,7 +446,7 @@ describe("Sessions: allowed messages", () => {
     }))
 
   inTime(
-    "a page of another version is refused with a reason, and gets no room or seat",
+    "a client of another version is refused with a reason, and gets no room or seat",
     () =>
       Effect.gen(function*() {
         const { game, open, tick } = yield* house()
@@ -455,7 +454,7 @@ describe("Sessions: allowed messages", () => {
         for (const version of [0, protocolVersion + 1]) yield* screen.join("main", token(1), version)
         yield* tick
         assert.deepStrictEqual(screen.all("refused").map(({ reason }) => reason), ["version", "version"])
-        assert.include(screen.last("refused")!.detail, "Reload the page")
+        assert.include(screen.last("refused")!.detail, "Reload or update it")
         assert.isEmpty(views(screen))
         assert.strictEqual(game.rooms.get("main")!.seats.size, 0)
       })

@@ -1,8 +1,8 @@
 /** A browser tab: the real client session, over an in-memory connection or a WebSocket. */
 import { Effect } from "effect"
+import { PieceReader } from "../../../../src/core/client/session/PieceReader.ts"
 import * as Session from "../../../../src/core/client/session/State.ts"
 import { step } from "../../../../src/core/client/session/Step.ts"
-import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../../../src/protocol/Ids.ts"
 import type { ClientMessage } from "../../../../src/protocol/Session.ts"
@@ -38,10 +38,11 @@ export class Tab {
   private connections: number
   private stalledUntilMs = 0
   private frames = 0
+  private pieces = new PieceReader()
 
   constructor(private readonly dial: Dial, number: number, private readonly nowMs: () => number) {
     this.connections = number
-    this.session = Session.initial({ version: protocolVersion, isView, sender: tokenOf(1_000 + number) })
+    this.session = Session.initial({ isView, sender: tokenOf(1_000 + number) })
   }
 
   get view(): RoomView | undefined {
@@ -99,7 +100,9 @@ export class Tab {
     if (this.nowMs() < this.stalledUntilMs) return
     if (this.connection?.socket.isAlive() !== true) this.connect()
     const { inbox, outbox, socket } = this.connection!
-    for (const body of inbox.splice(0)) {
+    for (const piece of inbox.splice(0)) {
+      const body = this.pieces.take(piece, this.nowMs(), (read) => this.send(read))
+      if (body === null) continue
       this.received.push(body)
       this.put({ _tag: "received", message: readFromNode(body)! })
     }
@@ -111,6 +114,7 @@ export class Tab {
   private connect(): void {
     const inbox: Array<Uint8Array> = []
     this.connection = { socket: this.dial(this.connections++, (body) => inbox.push(body)), inbox, outbox: [] }
+    this.pieces = new PieceReader()
     this.put({ _tag: "connected" })
   }
 }

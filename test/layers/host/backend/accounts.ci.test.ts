@@ -61,6 +61,7 @@ it("shows a client nothing without a valid token for that room", () =>
     )
     const seat = {
       token: "a".repeat(32),
+      sender: "b".repeat(32),
       profile: { name: "Eve", color: "#000000" },
       account: { id: "ada", data: null }
     }
@@ -87,6 +88,7 @@ it("ignores an account that a client names at a node without onAuth", () =>
   withGuests("Raft", game, { onEffect }, async (guests, world) => {
     const seat = {
       token: "a".repeat(32),
+      sender: "b".repeat(32),
       profile: { name: "Eve", color: "#000000" },
       account: { id: "ada", data: null }
     }

@@ -6,7 +6,7 @@ import { withGuests } from "../../../matrix/guests.ts"
 import { market } from "./shop.ts"
 
 const join = (name: string, room = "main") => {
-  const seat = { token: "a".repeat(32), profile: { name, color: "#000000" } }
+  const seat = { token: "a".repeat(32), sender: "b".repeat(32), profile: { name, color: "#000000" } }
   return { _tag: "join", version: protocolVersion, subscription: 1, room, seat }
 }
 

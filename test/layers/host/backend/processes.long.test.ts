@@ -45,7 +45,7 @@ test.each(["servers", "runners"] as const)("%s: nothing without a token, and no 
   const heard: Array<string> = []
   socket.on("message", (data) => heard.push((decodeBody(data as Buffer) as { _tag: string })._tag))
   await once(socket, "open")
-  const seat = { token: "a".repeat(32), profile: { name: "Eve", color: "#000000" } }
+  const seat = { token: "a".repeat(32), sender: "b".repeat(32), profile: { name: "Eve", color: "#000000" } }
   const enter = { _tag: "join", version: protocolVersion, subscription: 1, room: "den", seat }
   for (const message of [enter, { _tag: "sign-in", token: "forged", room: "den" }, { ...enter, seat: null }]) {
     socket.send(encodeBody(message, "msgpack"))

@@ -27,12 +27,12 @@ export const watched = (game: AnyGame, seats = 1) => {
 /** An object of a checked view gains a secret in place, and then a client is sent more views. */
 const leakThrough = (part: "shared" | "private") => () => {
   for (const isLate of [true, false]) {
-    for (const [readsBits, edition] of [[false, 1], [false, 2], [true, 1], [true, 2]] as const) {
+    for (const readsBits of [false, true]) {
       const { game: world } = worldOf()
       const game = { ...world, ...part === "shared" ? { privateView: () => [] } : { view: () => [] } }
       const { host, views } = watched(game)
       const feed = new RoomFeed(viewCodec(game), 10, { encoded: 0 })
-      const sender = Object.assign(new ViewSender(false), { readsBits, edition })
+      const sender = Object.assign(new ViewSender(false), { readsBits })
       sender.own.viewer = () => ({ seat: first, ack: [0 as never, 0], privateView: views.own(host.state, first) })
       const send = (): string => {
         const view = views.shared(host.tick().state)

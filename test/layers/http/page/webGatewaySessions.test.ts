@@ -95,7 +95,10 @@ describe("WebGateway: sessions", () => {
       yield* Effect.promise(() => Promise.all([here.message("snapshot"), there.message("snapshot")]))
       game.interrupt()
       yield* Effect.promise(() =>
-        here.until("no host", () => here.messages.some((told) => told._tag === "cluster" && told.host === null))
+        here.until(
+          "no host",
+          () => here.messages.some((told) => told._tag === "changes" && told.details?.host === null)
+        )
       )
       game.succeed(peer(2), { cause: "crash", nothingLost: true, failoverMs: 20 }, nodes[0]!)
       game.lose("main" as RoomId, { ticks: 60, scores: [{ name: "Ada", before: 4, after: 2 }] })

@@ -9,7 +9,7 @@ import * as PeerLinksTcp from "../../src/layers/network/links/PeerLinksTcp.ts"
 import * as MessageQueuesBounded from "../../src/layers/network/queues/MessageQueuesBounded.ts"
 import { PeerId } from "../../src/protocol/Ids.ts"
 import { RaftLog } from "../../src/services/consensus/RaftLog.ts"
-import { StateMachine, type StateMachineService } from "../../src/services/consensus/StateMachine.ts"
+import { type BasicStateMachine, StateMachine } from "../../src/services/consensus/StateMachine.ts"
 import { Application } from "../../src/services/node/Application.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import type { Answered, Setup } from "./Protocol.ts"
@@ -20,7 +20,7 @@ const idOf = (n: number): PeerId => PeerId.make(`0000000${n}-0000-4000-8000-0000
 export const nowMs = (): number => performance.timeOrigin + performance.now()
 
 /** A state machine that counts the commands it applies. */
-const counting = (): StateMachineService => {
+const counting = (): BasicStateMachine => {
   const count = new DataView(new ArrayBuffer(8))
   return {
     apply: () => {

@@ -11,7 +11,7 @@ import type { Conversation, MessageOf } from "../../src/protocol/Conversation.ts
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import { toJson } from "../../src/protocol/PlainData.ts"
 import { MessageQueues } from "../../src/services/MessageQueues.ts"
-import { type LinkChange, type Links, type Peer, PeerLinks } from "../../src/services/PeerLinks.ts"
+import { type LinkChange, type Peer, PeerLinks } from "../../src/services/PeerLinks.ts"
 import { MaelstromNetwork, type PeerFrame } from "./MaelstromNetwork.ts"
 import { peerIdOf } from "./PeerNames.ts"
 import { peerType } from "./Protocol.ts"
@@ -72,7 +72,7 @@ const make = Effect.gen(function*() {
     Effect.flatMap(network.take, (frames) => Effect.forEach(frames, receive, { discard: true }))
   ))
 
-  const links: Links = {
+  return PeerLinks.make({
     place: { address: network.self, port: 0 },
     peers: Effect.succeed(peers),
     changes: changes.stream(up),
@@ -86,13 +86,10 @@ const make = Effect.gen(function*() {
     // There are no alternative routes, and no connections to reopen or close.
     reach: () => Effect.void,
     renew: () => Effect.void,
-    received: () => 0,
     disconnect: () => Effect.void,
     reject: (peer, detail) => reject(byId.get(peer)?.name ?? peer, detail),
-    unanswered: Effect.succeed([]),
     counters: Effect.sync(() => ({ ...counters }))
-  }
-  return links
+  })
 })
 
 export const layer: Layer.Layer<PeerLinks, never, MaelstromNetwork | MessageQueues> = Layer.scoped(PeerLinks, make)

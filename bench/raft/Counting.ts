@@ -1,7 +1,7 @@
 /** The benchmark's state machine, which counts commands and returns the count. */
-import type { StateMachineService } from "../../src/services/consensus/StateMachine.ts"
+import type { BasicStateMachine } from "../../src/services/consensus/StateMachine.ts"
 
-export class Counting implements StateMachineService {
+export class Counting implements BasicStateMachine {
   count = 0
 
   readonly apply = (): Uint8Array => {

@@ -43,7 +43,7 @@ export class Hub {
       counters.framesOut++
       return true
     }
-    return {
+    return PeerLinks.make({
       place: { address: "here", port: 0 },
       peers: Effect.succeed(peers),
       changes: Stream.concat(Stream.fromIterable(up), Stream.never),
@@ -55,11 +55,9 @@ export class Hub {
         }),
       reach: () => Effect.void,
       renew: () => Effect.void,
-      received: () => 0,
       disconnect: () => Effect.void,
       reject: (_, detail) => Effect.dieMessage(detail),
-      unanswered: Effect.succeed([]),
       counters: Effect.sync(() => ({ ...counters }))
-    }
+    })
   }
 }

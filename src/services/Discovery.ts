@@ -1,6 +1,6 @@
 /** Finds other nodes without configured addresses. */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
-import type { Announcement } from "../protocol/Discovery.ts"
+import type { Announcement, OtherProtocol } from "../protocol/Discovery.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import { DetailedError } from "./node/DetailedError.ts"
 
@@ -23,6 +23,15 @@ export interface Place {
   readonly port: number
 }
 
+/** The nodes that this one has noticed but cannot link with, because their protocol has another version. */
+export interface OtherProtocols {
+  /** Records a node. Returns the warning to log if it is new, and otherwise null. */
+  readonly add: (node: OtherProtocol) => Effect.Effect<void> | null
+  /** The nodes heard recently, by address. */
+  readonly list: () => ReadonlyArray<OtherProtocol>
+}
+
+/** Your own discovery needs only the required members. The others describe what some built-in ones can do. */
 export interface DiscoveryService {
   /**
    * Announces this node until the scope closes: immediately, then periodically, and directly to each new node. Sends
@@ -43,18 +52,19 @@ export interface DiscoveryService {
   readonly places: Stream.Stream<Place>
   /**
    * The addresses that this node was given, with one entry for each place that a name resolves to, or null for none.
-   * @internal
    */
   readonly listed?: () => ReadonlyArray<{ readonly given: string; readonly place: Place | null }>
-  /** Asks all nodes to answer, without announcing this one. Tells the `stranded` that it cannot reach them. @internal */
+  /** Asks all nodes to answer, without announcing this one. Tells the `stranded` that it cannot reach them. */
   readonly seek?: (stranded: ReadonlyArray<Place>) => void
-  /** Set if the node links with only some of those that it hears, or does not always announce itself. @internal */
+  /** Set if the node links with only some of those that it hears, or does not always announce itself. */
   readonly dialling?: {
     readonly isWanted: (peerId: PeerId) => boolean
     readonly isAnnounced: () => boolean
     /** The last announcement of each node that should be dialled now. It does not show that the node is still there. */
     readonly requests: Stream.Stream<Announcement>
   }
+  /** Set if this discovery hears nodes of other protocol versions. The links add those that they refuse. */
+  readonly otherProtocols?: OtherProtocols
   /** Other clusters and games heard in the last 10 s, at most 64. */
   readonly otherGames: Effect.Effect<ReadonlyArray<OtherGame>>
   /** The number of datagrams that were not valid announcements. */

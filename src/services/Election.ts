@@ -35,9 +35,9 @@ export interface ElectionService {
   /** A synchronous `standing`, for callers that must read it and act on it in one step. */
   readonly now: () => Standing
   /** Whether this node still takes its host's events while it is `electing`, because no other host is in sight. */
-  readonly awaitsHost?: () => boolean
+  readonly awaitsHost: () => boolean
   /** Whether the standing already reflects the stall that ended at this time (see `Stalls.lastEnd`). */
-  readonly hasNoticed?: (stallEndMs: number) => boolean
+  readonly hasNoticed: (stallEndMs: number) => boolean
   /** Emits the current standing, then every change in order. */
   readonly changes: Stream.Stream<Standing>
   /** The same values as `changes`, delivered to an observer. */
@@ -76,7 +76,7 @@ export interface ElectionService {
    * meanwhile. Returns false if no member is being waited for.
    */
   readonly recover: Effect.Effect<boolean>
-  /** Set if a Raft group elects the host. @internal */
+  /** Set if a Raft group elects the host. */
   readonly servers?: Servers | undefined
   /** Describes the election for the status report. */
   readonly status: Effect.Effect<ElectionStatus>

@@ -16,6 +16,8 @@ export interface ServerCounters extends Pick<Counters, "inputsDuplicate" | "even
 export interface Server {
   /** Sends a local client's request to the current host. The request is dropped if there is no host. */
   readonly submit: (say: (reign: ReignRef) => InputMessage) => Effect.Effect<void>
+  /** `submit` for a socket's callback. Returns false, and does nothing, if that would have to wait. */
+  readonly submitNow: (say: (reign: ReignRef) => InputMessage) => boolean
   /** The host's seat refusals for this node's clients. */
   readonly refusals: Stream.Stream<SeatRefused>
   /** Peers known to hold the latest events of every room. Empty unless this node is the host. */
@@ -31,7 +33,7 @@ export interface Server {
    * Offers to hand over to one of the `followers`, without this node stopping. Returns false, and changes nothing, if
    * this node is not the host or the peer cannot take over now.
    */
-  readonly handOver?: (to: PeerId) => Effect.Effect<boolean>
+  readonly handOver: (to: PeerId) => Effect.Effect<boolean>
   readonly counters: Effect.Effect<ServerCounters>
 }
 

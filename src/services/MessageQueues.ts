@@ -42,6 +42,16 @@ export interface Queues {
    * closing.
    */
   readonly drain: <C extends Conversation>(conversation: C) => Effect.Effect<ReadonlyArray<Envelope<C>>>
+  /**
+   * Becomes the conversation's consumer until it is interrupted. `handle` runs inside `deliver`, with all messages that
+   * arrived together, because waking a fiber would cost more than its work. The effect dies if `handle` throws.
+   */
+  readonly listen: <C extends Conversation>(
+    conversation: C,
+    handle: (all: ReadonlyArray<Envelope<C>>) => void
+  ) => Effect.Effect<never>
+  /** Passes the queued messages to the listeners. The links call it after they have offered all that they have read. */
+  readonly deliver: () => void
   /** Creates an outbox for a link. */
   readonly outbox: () => Outbox
   /** The number of queued messages per conversation. */

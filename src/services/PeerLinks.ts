@@ -1,8 +1,8 @@
 /** Links to the other nodes of the cluster. */
-import { Context, type Effect, type Stream } from "effect"
+import { Context, Effect, type Stream } from "effect"
 import type { Conversation, MessageOf } from "../protocol/Conversation.ts"
 import type { Diagnosis } from "../protocol/Diagnosis.ts"
-import type { Unanswered } from "../protocol/Discovery.ts"
+import type { OtherProtocol, Unanswered } from "../protocol/Discovery.ts"
 import type { Introduction } from "../protocol/Handshake.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { RoutesStatus } from "../protocol/Routes.ts"
@@ -28,21 +28,15 @@ export interface Peer extends
    * sees. Empty if there is none, as with a broker.
    */
   readonly address: string
-  /**
-   * The nodes that relay the link, starting with the one nearest to this node. Empty for a direct link.
-   *
-   * The built-in transports give a `ReadonlyArray<PeerId>`. A custom one may also give a single `PeerId` or null, so read
-   * it with `carriersOf`. It is untyped so that code written for either form compiles.
-   */
-  // oxlint-disable-next-line typescript/no-explicit-any -- no other type is both an array and `PeerId | null`
-  readonly via: any
+  /** The nodes that relay the link, starting with the one nearest to this node. Empty for a direct link. */
+  readonly via: ReadonlyArray<PeerId>
   /** In a private cluster: the public key that the peer proved in the handshake, as 64 hex digits. */
   readonly key?: string | undefined
-  /** Without it, the peer has this node's version and schemas. @internal */
+  /** Without it, the peer has this node's version and schemas. */
   readonly rules?: RulesId | undefined
-  /** See `Introduction`. @internal */
+  /** See `Introduction`. */
   readonly undoes?: number | undefined
-  /** See `Introduction`. @internal */
+  /** See `Introduction`. */
   readonly engineRun?: number | undefined
 }
 
@@ -88,7 +82,7 @@ export type LinkChange =
     readonly _tag: "down"
     readonly peerId: PeerId
     readonly reason: DownReason
-    /** Set if the peer has closed the link, but is still running. @internal */
+    /** Set if the peer has closed the link, but is still running. */
     readonly isDropped?: true
   }
 
@@ -98,7 +92,7 @@ export interface Links {
   /** The address on which this node accepts links. */
   readonly place: Place
   /** Whether messages must stay human-readable (`--wire json`) rather than bit-packed. */
-  readonly isReadable?: boolean
+  readonly isReadable: boolean
   /** Present in a private cluster only. */
   readonly admission?: Admission | undefined
   /** All peers whose link is up. Each peer has at most one link. */
@@ -113,14 +107,14 @@ export interface Links {
    * dropped.
    */
   readonly send: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => Effect.Effect<boolean>
-  /** `send` for plain callbacks. @internal */
-  readonly sendNow?: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => boolean
-  /** Notifies all peers without waiting for the event loop, which the rules are blocking. @internal */
-  readonly reportSlow?: (notice: SlowRules) => void
-  /** Sets the listener for the notices of peers. @internal */
-  readonly onSlow?: (listener: (from: PeerId, notice: SlowRules) => void) => void
-  /** The bytes in the outbox of the peer's link. @internal */
-  readonly backlogBytes?: (peer: PeerId) => number
+  /** `send` for plain callbacks. */
+  readonly sendNow: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => boolean
+  /** Notifies all peers without waiting for the event loop, which the rules are blocking. */
+  readonly reportSlow: (notice: SlowRules) => void
+  /** Sets the listener for the notices of peers. */
+  readonly onSlow: (listener: (from: PeerId, notice: SlowRules) => void) => void
+  /** The bytes in the outbox of the peer's link. */
+  readonly backlogBytes: (peer: PeerId) => number
   /** Sends one message to several peers, encoding it once. Peers without a link are skipped. */
   readonly broadcast: <C extends Conversation>(
     to: Iterable<PeerId>,
@@ -131,11 +125,8 @@ export interface Links {
    * Opens a relayed link to a peer through the chain of directly linked nodes in `via`. Completes when the attempt
    * fails or the link is up, replacing any earlier link. Interrupting cancels the attempt. The link goes down when one
    * of its hops does, or when a link with fewer hops comes up.
-   *
-   * A single `PeerId` stands for one carrier. A transport without `received` is only ever given that form, and one with it
-   * only arrays. This is a method so that an implementation may declare just the form that it gets.
    */
-  reach(peer: PeerId, via: ReadonlyArray<PeerId> | PeerId): Effect.Effect<void>
+  readonly reach: (peer: PeerId, via: ReadonlyArray<PeerId>) => Effect.Effect<void>
   /**
    * Redials the peer if this node dialled the link or the link is relayed. The new connection replaces the old one once
    * it is established. Use it after an outage: the old connection, or a dial in progress, only resumes at its next
@@ -144,16 +135,14 @@ export interface Links {
   readonly renew: (peer: PeerId) => Effect.Effect<void>
   /**
    * The bytes received over the peer's link, excluding hints that were sent separately. It is 0 if there is no link.
-   * Without it, a link that stalls while heartbeats still arrive is not detected.
-   * @default () => 0
+   * It reveals a link that stalls while heartbeats still arrive.
    */
-  readonly received?: (peer: PeerId) => number
+  readonly received: (peer: PeerId) => number
   /**
    * How long an answer may take on the peer's link, in milliseconds, judging by its handshake. It is 0 for a fast link.
    * The failure detector uses it until it has measured a round trip.
-   * @default () => 0
    */
-  readonly allowanceMs?: (peer: PeerId) => number
+  readonly allowanceMs: (peer: PeerId) => number
   /** Closes the peer's link. The peer may redial after a delay. */
   readonly disconnect: (peer: PeerId, reason: DownReason) => Effect.Effect<void>
   /**
@@ -162,28 +151,62 @@ export interface Links {
   readonly reject: (peer: PeerId, detail: string) => Effect.Effect<void>
   /**
    * Nodes that announce themselves but for several seconds have neither answered a dial nor dialled this node.
-   * @default Effect.succeed([])
    */
-  readonly unanswered?: Effect.Effect<ReadonlyArray<Unanswered>>
+  readonly unanswered: Effect.Effect<ReadonlyArray<Unanswered>>
   /**
    * The addresses that this node was given, one entry for each that a name resolves to. `address` is null until the name
    * resolves, and `peerId` until a node has answered there. That node may be this one.
-   * @internal
    */
-  readonly listed?: () => ReadonlyArray<
+  readonly listed: () => ReadonlyArray<
     { readonly given: string; readonly address: string | null; readonly peerId: PeerId | null }
   >
   /**
    * The route to each peer, the state of the servers that routes depend on, and why connections fail. Null
    * without WebRTC.
-   * @default Effect.succeed(null)
    */
-  readonly routes?: Effect.Effect<RoutesStatus & { readonly diagnoses?: ReadonlyArray<Diagnosis> } | null>
+  readonly routes: Effect.Effect<RoutesStatus & { readonly diagnoses?: ReadonlyArray<Diagnosis> } | null>
+  /** The nodes heard recently that cannot link with this one, because their protocol has another version. */
+  readonly otherProtocols: () => ReadonlyArray<OtherProtocol>
   readonly counters: Effect.Effect<LinkCounters>
 }
 
-export class PeerLinks extends Context.Tag("hostless/PeerLinks")<PeerLinks, Links>() {}
+/** What a transport that is written from scratch must implement. `PeerLinks.make` adds the rest. */
+export type BasicLinks =
+  & Pick<
+    Links,
+    | "broadcast"
+    | "changes"
+    | "counters"
+    | "disconnect"
+    | "peers"
+    | "place"
+    | "reach"
+    | "reject"
+    | "renew"
+    | "send"
+    | "watch"
+  >
+  & Partial<Links>
+
+export class PeerLinks extends Context.Tag("hostless/PeerLinks")<PeerLinks, Links>() {
+  /** Completes a transport's service. `send` must not wait. */
+  static make(basic: BasicLinks): Links {
+    return {
+      isReadable: false,
+      sendNow: (to, conversation, message) => Effect.runSync(basic.send(to, conversation, message)),
+      reportSlow: () => {},
+      onSlow: () => {},
+      backlogBytes: () => 0,
+      received: () => 0,
+      allowanceMs: () => 0,
+      unanswered: Effect.succeed([]),
+      listed: () => [],
+      routes: Effect.succeed(null),
+      otherProtocols: () => [],
+      ...basic
+    }
+  }
+}
 
 /** The peers that relay a link, starting next to this node. Empty for a direct link. */
-export const carriersOf = ({ via }: { readonly via: ReadonlyArray<PeerId> | PeerId | null }): ReadonlyArray<PeerId> =>
-  typeof via === "string" ? [via] : via ?? []
+export const carriersOf = ({ via }: Pick<Peer, "via">): ReadonlyArray<PeerId> => via

@@ -23,7 +23,6 @@ export {
   type HeldSeat,
   ModerationError,
   type Notice,
-  type RelayedBatch,
   SeatError,
   type ShownView
 } from "./clients/GameClient.ts"
@@ -56,7 +55,7 @@ export {
   type RaftLogService
 } from "./consensus/RaftLog.ts"
 export { RaftStorage, RaftStorageError, type RaftStorageService, type StoredWrite } from "./consensus/RaftStorage.ts"
-export { StateMachine, type StateMachineService } from "./consensus/StateMachine.ts"
+export { type BasicStateMachine, StateMachine, type StateMachineService } from "./consensus/StateMachine.ts"
 export { Discovery, DiscoveryError, type DiscoveryService, type OtherGame, type Place, unbound } from "./Discovery.ts"
 export { type Cut, Election, type ElectionService, type HandOverRequest, type Role, type Standing } from "./Election.ts"
 export { GameServer, refusalsMax, type Server, type ServerCounters } from "./GameServer.ts"

@@ -15,12 +15,12 @@ import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
-import type { GameClient, HeldSeat, SeatError, ShownView } from "../../services/clients/GameClient.ts"
+import { GameClient, type HeldSeat, type SeatError, type ShownView } from "../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import { DetailedError } from "../../services/node/DetailedError.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { every, repeatedly } from "../../services/node/Supervisor.ts"
+import { LocalView } from "./LocalView.ts"
 import { freshToken, tokenFor, tokensInMemory } from "./Tokens.ts"
 
 export { freshToken, tokenFor }
@@ -75,8 +75,6 @@ export interface BotOptions {
   readonly renewal?: Renewal
   /** Called synchronously, before each input is sent and after each acknowledgement is seen. */
   readonly record?: (entry: BotRecord) => void
-  /** Called once the bot has its seat. @internal */
-  readonly onSeat?: (held: HeldSeat) => void
 }
 
 /**
@@ -105,7 +103,7 @@ interface Seen {
 }
 
 /** Sends a bot's actions one at a time. After each, the bot must not think until it sees a view with the result. */
-const turnOf = Effect.fnUntraced(function*(held: Complete.HeldSeat, failure: (detail: string) => BotFailedError) {
+const turnOf = Effect.fnUntraced(function*(held: HeldSeat, failure: (detail: string) => BotFailedError) {
   const actions = yield* Mailbox.make<unknown>()
   let latestSeq = 0
   let neededSeq = 0
@@ -166,7 +164,7 @@ export const play = (
   options: BotOptions
 ): Effect.Effect<never, NoBotError | BotFailedError | SeatError, GameClient | CurrentGame> =>
   Effect.scoped(Effect.gen(function*() {
-    const client = yield* Complete.GameClient
+    const client = yield* GameClient
     const { Action, bot, Input, name, ordering, privateView, tickRate } = yield* CurrentGame
     const isCommitted = ordering === "committed"
     if (bot === undefined) return yield* new NoBotError({ game: name })
@@ -174,10 +172,8 @@ export const play = (
     // Each bot has its own random sequence, so that bots on one node behave differently.
     const chance = source(yield* Random.nextIntBetween(1, 0x7fffffff))
 
-    const taken = yield* client.take(options.room, playerOf(options, yield* freshToken))
-    const held = Complete.ofSeat(taken)
+    const held = yield* client.take(options.room, playerOf(options, yield* freshToken))
     yield* Effect.addFinalizer(() => held.leave)
-    options.onSeat?.(taken)
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
@@ -216,7 +212,7 @@ export const play = (
         options.record?.({ _tag: "acknowledged", epoch: shown.epoch, seat, number, hash, verdict })
       }
       if (verdict === "disputed") yield* client.dispute(options.room, seat, `number ${number} with hash ${hash}`)
-      const { paused, placed } = client.placement(shown) ?? {}
+      const { paused, placed } = LocalView.stateOf(shown) ?? {}
       // The bot's memory is of play that the inspector may have undone.
       if (placed?.seq !== placedAt) {
         placedAt = placed?.seq

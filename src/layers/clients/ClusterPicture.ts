@@ -13,12 +13,13 @@ import type { ClusterView } from "../../services/clients/GameClient.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
 import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { Replica } from "../../services/host/Replica.ts"
 import { SharedPage } from "../../services/http/SharedPage.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import * as Complete from "../../services/node/Complete.ts"
-import type { Peer } from "../../services/PeerLinks.ts"
+import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
+import { Journal } from "../../services/storage/Journal.ts"
 import * as NodeStates from "../consensus/election/NodeStates.ts"
 import * as NoHostReason from "../consensus/election/NoHostReason.ts"
 import * as StorageWait from "../host/faults/StorageWait.ts"
@@ -50,7 +51,7 @@ export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
 /** Returns a function that finds what a deploy means for this node's clients. */
 const deployReader = Effect.gen(function*() {
   const own = rulesOf(yield* CurrentGame)
-  const replica = yield* Complete.Replica
+  const replica = yield* Replica
   const { name } = yield* NodeIdentity
   const deploys = new Deploys(own, (yield* ClusterConfig).undoVersion)
   const rulesAt = (peer?: Peer) => peer?.rules ?? own
@@ -72,16 +73,16 @@ export const make = Effect.gen(function*() {
   const game = yield* CurrentGame
   const identity = yield* NodeIdentity
   const election = yield* Election
-  const links = yield* Complete.PeerLinks
+  const links = yield* PeerLinks
   const detector = yield* FailureDetector
-  const replica = yield* Complete.Replica
+  const replica = yield* Replica
   const waitedFor = yield* NoHostReason.make
   const nodeStates = yield* NodeStates.make
   const page = yield* SharedPage
   const clientPort = yield* ClientPort
   const moderator = yield* Moderator
   const readDeploy = yield* deployReader
-  const journal = yield* Complete.Journal
+  const journal = yield* Journal
   const storageWait = yield* StorageWait.make
   const undoneRooms = select(replica, (state) => state.undo === undefined ? undefined : state)
   const summaries = select(replica, (state): RoomSummary => ({

@@ -1,18 +1,18 @@
 /** `GameClient` on a node. Views come from the node's own replica, and inputs go to the current host. */
-import { Duration, Effect, Layer, SubscriptionRef } from "effect"
+import { Duration, Effect, SubscriptionRef } from "effect"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
-import { type ClusterView, GameClient, SeatError } from "../../services/clients/GameClient.ts"
+import { type ClusterView, SeatError } from "../../services/clients/GameClient.ts"
+import { ServedClient } from "../../services/clients/ServedClient.ts"
 import { Election } from "../../services/Election.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { Replica, type ReplicaService } from "../../services/host/Replica.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import { every, supervised } from "../../services/node/Supervisor.ts"
 import { inline } from "../network/queues/Subscribers.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
-import type { Rooms } from "./RoomAccess.ts"
 
 export { hashToken } from "./Tokens.ts"
 
@@ -29,7 +29,7 @@ interface Waiter {
 class BarredByRules {
   private readonly waiters = new Set<Waiter>()
 
-  constructor(private readonly replica: Complete.Replica & Pick<Rooms, "barred">) {}
+  constructor(private readonly replica: ReplicaService) {}
 
   readonly barred = (room: RoomId): Effect.Effect<SeatError> => {
     const own = Effect.async<SeatError>((resume) => {
@@ -37,7 +37,7 @@ class BarredByRules {
       this.waiters.add(waiter)
       return Effect.sync(() => this.waiters.delete(waiter))
     })
-    return this.replica.barred === undefined ? own : Effect.raceFirst(this.replica.barred(room), own)
+    return Effect.raceFirst(this.replica.barred(room), own)
   }
 
   /** Call it with each new view. */
@@ -66,13 +66,12 @@ const rulesEveryMs = 50
 const isDeploying = ({ deploy, nodes }: ClusterView): boolean =>
   (deploy !== undefined && deploy.inForce === undefined) || nodes.some(({ lacksRules }) => lacksRules)
 
-export const layer = Layer.scoped(
-  GameClient,
+export const layer = ServedClient.layer(
   Effect.gen(function*() {
     const game = yield* CurrentGame
     const election = yield* Election
     const detector = yield* FailureDetector
-    const replica = yield* Complete.Replica
+    const replica = yield* Replica
     const server = yield* GameServer
     const { lookAround, nameOf } = yield* ClusterPicture.make
     const bars = new BarredByRules(replica)

@@ -15,6 +15,7 @@ import {
   ActionError,
   type Client,
   GameClient,
+  type HeldSeat,
   ModerationError,
   type SeatError,
   type ShownView
@@ -60,6 +61,8 @@ const takeOverSession = (driver: SessionDriver, { Input }: AnyGame): Client["tak
       Effect.sync(() => {
         if (driver.holder === holder) run()
       })
+    const ownIn: HeldSeat["own"] = ({ own, view }) =>
+      driver.holder === holder && own?.seat === Session.seatIn(driver.session, view) ? own : null
     return {
       seat,
       seats: Stream.merge(
@@ -71,8 +74,8 @@ const takeOverSession = (driver: SessionDriver, { Input }: AnyGame): Client["tak
         { haltStrategy: "either" }
       ),
       within: ({ view }) => driver.holder === holder ? Session.seatIn(driver.session, view) : null,
-      privateView: ({ own, view }) =>
-        driver.holder === holder && own?.seat === Session.seatIn(driver.session, view) ? own.privateView : null,
+      own: ownIn,
+      privateView: (shown) => ownIn(shown)?.privateView ?? null,
       input: (inputs, ticks) =>
         unlessGone(() => {
           // A node drops the unknown fields of its own programs' inputs, but refuses those of a remote client.
@@ -131,6 +134,10 @@ const clientOverSession = (driver: SessionDriver, game: AnyGame): Client => {
         }
         driver.barWatchers.add(watcher)
         return Effect.sync(() => driver.barWatchers.delete(watcher))
+      }),
+    restart: (room) =>
+      Effect.sync(() => {
+        if (room === driver.session.room) driver.send({ _tag: "restart" })
       }),
     spectatorAction: (room, name, action) =>
       Effect.suspend(() => {

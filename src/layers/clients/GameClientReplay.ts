@@ -1,5 +1,5 @@
 /**
- * Wraps a `GameClient` so that replays appear as rooms, and provides `Replays` to open and control them. All other
+ * Wraps a node's `GameClient` so that replays appear as rooms, and provides `Replays` to open and control them. All other
  * rooms pass through to the wrapped client.
  */
 import { Context, Effect, Layer, Stream } from "effect"
@@ -7,15 +7,9 @@ import { Playback } from "../../core/diagnosis/replay/Playback.ts"
 import type { Sequel } from "../../core/diagnosis/replay/Sequel.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing, showingPrefix } from "../../protocol/RoomName.ts"
-import {
-  ActionError,
-  type Client,
-  GameClient,
-  type HeldSeat,
-  SeatError,
-  type ShownView
-} from "../../services/clients/GameClient.ts"
+import { ActionError, SeatError, type ShownView } from "../../services/clients/GameClient.ts"
 import { Replays, type ReplaysService } from "../../services/clients/Replays.ts"
+import { type Served, ServedClient, type ServedSeat } from "../../services/clients/ServedClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { repeatedly, supervised } from "../../services/node/Supervisor.ts"
@@ -42,18 +36,31 @@ const notifyListeners = ({ listeners, playback }: Stage, isNews: () => boolean =
   }
 }
 
-const seatIn = (playback: Playback, sequel: Sequel): HeldSeat => ({
+const noActions = (): ActionError =>
+  new ActionError({ reason: "refused", detail: "This room does not accept actions." })
+
+const seatIn = (playback: Playback, sequel: Sequel): ServedSeat => ({
   seat: sequel.seat,
   seats: Stream.concat(Stream.make(sequel.seat), Stream.never),
   within: () => playback.sequel === sequel ? sequel.seat : null,
   input: (inputs) => Effect.sync(() => sequel.offer(inputs)),
   act: (act, ballot) => Effect.sync(() => sequel.append({ _tag: "acted", seat: sequel.seat, act, ballot })),
   present: () => Effect.void,
-  leave: Effect.void
+  leave: Effect.void,
+  followSeats: (listener) => Effect.zipRight(Effect.sync(() => listener(sequel.seat)), Effect.never),
+  inputNow: () => false,
+  action: () => Effect.fail(noActions()),
+  relay: () => Effect.void,
+  own: () => null,
+  privateView: () => null,
+  name: () => undefined,
+  grant: () => undefined,
+  handOver: () => {},
+  moveOn: () => {}
 })
 
 export const layer = Layer.scopedContext(Effect.gen(function*() {
-  const live = yield* GameClient
+  const live = yield* ServedClient
   const game = yield* CurrentGame
   const nowMs = yield* Monotonic.reader
   const stages = new Map<RoomId, Stage>()
@@ -77,7 +84,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   })
   yield* supervised("replay playback", repeatedly(isWatched.whenOpen(Effect.delay(frame, frameMs))))
 
-  const follow: Client["follow"] = (room, listener, onFault) =>
+  const follow: Served["follow"] = (room, listener, onFault) =>
     !isShowing(room) ? live.follow(room, listener, onFault) : Effect.suspend(() => {
       const stage = stages.get(room)
       if (stage === undefined) return Effect.void
@@ -87,7 +94,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       return Effect.addFinalizer(() => Effect.sync(() => stage.listeners.delete(listener)))
     }).pipe(Effect.uninterruptible)
 
-  const client: Client = {
+  const client: Served = {
     ...live,
     follow,
     watch: (room) =>
@@ -99,9 +106,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         : live.watch(room),
     open: (room, options) => isShowing(room) ? Effect.void : live.open(room, options),
     spectatorAction: (room, name, action) =>
-      isShowing(room) || live.spectatorAction === undefined
-        ? Effect.fail(new ActionError({ reason: "refused", detail: "This room does not accept actions." }))
-        : live.spectatorAction(room, name, action),
+      isShowing(room) ? Effect.fail(noActions()) : live.spectatorAction(room, name, action),
     take: (room, player) =>
       !isShowing(room) ? live.take(room, player) : Effect.suspend(() => {
         const playback = stages.get(room)?.playback
@@ -130,5 +135,5 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       }),
     featured: Effect.sync(() => featured)
   }
-  return Context.make(GameClient, client).pipe(Context.add(Replays, replays))
+  return Context.add(ServedClient.contextOf(client), Replays, replays)
 }))

@@ -9,7 +9,8 @@ import type * as Action from "../../protocol/Action.ts"
 import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
-import { ActionError, type Client, type RelayedBatch } from "../../services/clients/GameClient.ts"
+import { ActionError } from "../../services/clients/GameClient.ts"
+import type { RelayedBatch } from "../../services/clients/ServedClient.ts"
 import type { ReplicaService } from "../../services/host/Replica.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { background } from "../../services/node/Supervisor.ts"
@@ -32,7 +33,7 @@ export const requestOf =
 
 export interface Dependencies {
   readonly game: AnyGame
-  readonly replica: Pick<ReplicaService, "follow"> & { readonly barred?: Client["barred"] }
+  readonly replica: Pick<ReplicaService, "barred" | "follow">
   /** Starts a background task that ends with the node. */
   readonly run: (task: Effect.Effect<void>) => unknown
 }
@@ -106,7 +107,7 @@ export class LocalActions {
       yield* background(
         "barred room watcher",
         Effect.map(
-          this.deps.replica.barred?.(this.room) ?? Effect.never,
+          this.deps.replica.barred(this.room),
           ({ reason }) => this.update(ActionQueue.abandon(this.queue, "all", `the room was refused (${reason})`))
         )
       )

@@ -1,4 +1,4 @@
-/** All of `GameClient` except the cluster view. Views come from a replica, and requests go to the host. */
+/** All of `ServedClient` except the cluster view. Views come from a replica, and requests go to the host. */
 import { Duration, Effect, Option, Stream, Struct } from "effect"
 import type { Fault } from "../../core/client/session/State.ts"
 import type { RuleRunner } from "../../core/host/faults/RuleRunner.ts"
@@ -15,38 +15,28 @@ import { Claim } from "../../core/room/SeatTokens.ts"
 import * as Secrets from "../../core/room/Secrets.ts"
 import { attemptOf } from "../../core/room/Suspended.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
-import type { RoomView } from "../../protocol/View.ts"
-import type { Client, Notice, ShownView } from "../../services/clients/GameClient.ts"
+import type { Notice, ShownView } from "../../services/clients/GameClient.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
+import type { Served } from "../../services/clients/ServedClient.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { runner } from "../../services/node/Supervisor.ts"
-import * as Supervision from "../host/faults/Supervision.ts"
+import { Supervision } from "../host/faults/Supervision.ts"
 import { LocalActions, requestOf } from "./LocalActions.ts"
+import { LocalView } from "./LocalView.ts"
 import * as Moderating from "./Moderating.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import * as RoomNotices from "./RoomNotices.ts"
 import * as SeatsHeld from "./SeatsHeld.ts"
 import { hashToken } from "./Tokens.ts"
 
-/** A view together with its room state, which is private because clients must not see the hashes of seat tokens. */
-class LocalView implements ShownView {
-  readonly #state: Room.RoomState
-
-  constructor(readonly epoch: ShownView["epoch"], readonly view: RoomView, state: Room.RoomState) {
-    this.#state = state
-  }
-
-  static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
-}
-
-const reigns: NonNullable<Client["reigns"]> = (shown) => {
+const reigns: Served["reigns"] = (shown) => {
   const state = LocalView.stateOf(shown)
   return state && marksOf(state)
 }
 
-const seatFinder: NonNullable<Client["seatFinder"]> = (token) => {
+const seatFinder: Served["seatFinder"] = (token) => {
   const hash = hashToken(token)
   return (shown) => LocalView.stateOf(shown)?.seats.find(({ tokenHash }) => tokenHash === hash)?.seat
 }
@@ -77,7 +67,7 @@ const viewing = (
   }
 }
 
-const seatQueries = (replica: Rooms): Pick<Client, "hasSeat" | "isRemoved"> => ({
+const seatQueries = (replica: Rooms): Pick<Served, "hasSeat" | "isRemoved"> => ({
   hasSeat: (room, token) =>
     replica.now(room)?.seats.map(({ tokenHash }) => tokenHash).includes(hashToken(token)) === true,
   isRemoved: (room, token) => {
@@ -89,7 +79,7 @@ const seatQueries = (replica: Rooms): Pick<Client, "hasSeat" | "isRemoved"> => (
 const roomRequests = (
   replica: Rooms,
   server: RequestTarget
-): Pick<Client, "keepTicking" | "restart"> => ({
+): Pick<Served, "keepTicking" | "restart"> => ({
   restart: (room) =>
     Effect.flatMap(
       replica.state(room),
@@ -121,13 +111,13 @@ export const make = Effect.fnUntraced(
     )
     const disputes = { count: 0 }
 
-    const supervision = yield* Supervision.ofNode
+    const supervision = yield* Supervision
     const { ruleRunner } = supervision
-    supervision.submit = (say) => server.submit(say)
+    yield* supervision.reportHalts((say) => server.submit(say))
     const watching = (room: RoomId) =>
       Effect.acquireRelease(Effect.sync(() => ruleRunner.views.watch(room)), Effect.sync)
 
-    const viewer: NonNullable<Client["viewer"]> = (token, renewal) => {
+    const viewer: NonNullable<Served["viewer"]> = (token, renewal) => {
       const ownIn = Secrets.viewer(game, new Claim(token, renewal), () => {}, ruleRunner.views.own)
       return (shown) => {
         const state = LocalView.stateOf(shown)
@@ -150,7 +140,7 @@ export const make = Effect.fnUntraced(
       }
     )
 
-    const client: Omit<Client, "cluster"> = {
+    const client: Omit<Served, "cluster"> = {
       open: (room, options) =>
         Effect.gen(function*() {
           while ((yield* replica.state(room)) === null) {
@@ -191,14 +181,15 @@ export const make = Effect.fnUntraced(
       isOutdated,
       ...seatQueries(replica),
       ...roomRequests(replica, server),
-      ...(barred && { barred }),
+      barred,
+      runners: null,
       seatFinder,
       placement: LocalView.stateOf,
       reigns,
       viewFailed: (shown, rule, error) => ruleRunner.viewFailed(LocalView.stateOf(shown)!, rule, error),
       admitted: (shown) => LocalView.stateOf(shown)?.backend?.admitted,
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
-      ...(Secrets.hasSecrets(game) && { viewer }),
+      viewer: Secrets.hasSecrets(game) ? viewer : null,
       spectatorAction: (room, name, action) =>
         Effect.suspend(() => {
           const actions = spectators.get(room)

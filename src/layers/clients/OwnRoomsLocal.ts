@@ -5,7 +5,7 @@ import { pageOfOwnRooms } from "../../protocol/OwnRoomOrder.ts"
 import { OwnRooms } from "../../services/clients/OwnRooms.ts"
 import { Election } from "../../services/Election.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
-import * as Complete from "../../services/node/Complete.ts"
+import { Replica } from "../../services/host/Replica.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
 import { heldRooms } from "./RoomAccess.ts"
 
@@ -14,7 +14,7 @@ const checkEveryMs = 50
 export const layer = Layer.effect(
   OwnRooms,
   Effect.gen(function*() {
-    const [game, election, replica, sleeping] = yield* Effect.all([CurrentGame, Election, Complete.Replica, Sleeping])
+    const [game, election, replica, sleeping] = yield* Effect.all([CurrentGame, Election, Replica, Sleeping])
     /** A node that has neither a room nor a host has only just started. */
     const held = Effect.gen(function*() {
       for (;; yield* Effect.sleep(checkEveryMs)) {

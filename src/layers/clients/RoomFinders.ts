@@ -1,5 +1,5 @@
 /** `RoomFinder` on a node, and the part of it that a gateway shares. */
-import { Clock, Duration, Effect, Layer, Option, Schedule } from "effect"
+import { Clock, Duration, Effect, Layer, Schedule } from "effect"
 import { emptyRoomMs } from "../../core/host/sequencer/Lifecycle.ts"
 import { hasBegun, idOf, isStalled, mayDisband, moveOf } from "../../core/host/WaitingRooms.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
@@ -15,12 +15,12 @@ import { RoomFinder, type RoomFinderService } from "../../services/clients/RoomF
 import { Election } from "../../services/Election.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { Replica } from "../../services/host/Replica.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import { background, runner } from "../../services/node/Supervisor.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
 import { Rooms as CommittedRooms } from "../host/committed/Rooms.ts"
-import * as Supervision from "../host/faults/Supervision.ts"
+import { Supervision } from "../host/faults/Supervision.ts"
 import { select } from "../network/queues/Select.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
@@ -53,7 +53,7 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
   let shown: RoomState | null = null
   let isReporting = false
   let askedAtMs = -Infinity
-  const { views } = (yield* Supervision.ofNode).ruleRunner
+  const { views } = (yield* Supervision).ruleRunner
   let unviewable = { rooms: views.failing([]), atMs: -Infinity }
   const quickRooms = select(replica, ({ room }) => isQuickRoom(room) || undefined)
   const joinable = select(
@@ -164,46 +164,52 @@ export const make = Effect.fnUntraced(function*(
   })
 })
 
-export const layer = Layer.scoped(
-  RoomFinder,
-  Effect.gen(function*() {
-    const [client, election, server] = yield* Effect.all([GameClient, Election, GameServer])
-    const replica = yield* Complete.Replica
-    const sleeping = yield* Sleeping
-    const ticking = Option.getOrNull(yield* Effect.serviceOption(RoomOrdering))
-    const committed = Option.getOrNull(yield* Effect.serviceOption(CommittedRooms))
-    const isBlocked = (room: RoomId): boolean =>
-      replica.update().opaque?.().some((state) => state.room === room) === true ||
-      (ticking?.blocking?.rooms.isClosed(room) ?? committed?.log()?.blocked.has(room) ?? false)
-    const isThere = (room: RoomId): boolean =>
-      replica.now(room)?.ended === false || sleeping?.has(room) === true || isBlocked(room)
-    const pause = Effect.sleep(Duration.millis(checkEveryMs))
+/** `isClosed` is true for a room that exists, but that the engine cannot load. */
+const makeOnNode = Effect.fnUntraced(function*(isClosed: (room: RoomId) => boolean) {
+  const [client, election, server] = yield* Effect.all([GameClient, Election, GameServer])
+  const replica = yield* Replica
+  const sleeping = yield* Sleeping
+  const isBlocked = (room: RoomId): boolean =>
+    replica.update().opaque?.().some((state) => state.room === room) === true ||
+    isClosed(room)
+  const isThere = (room: RoomId): boolean =>
+    replica.now(room)?.ended === false || sleeping?.has(room) === true || isBlocked(room)
+  const pause = Effect.sleep(Duration.millis(checkEveryMs))
 
-    const exists = Effect.fnUntraced(function*(room: RoomId) {
-      for (let waitedMs = 0; !isThere(room); yield* pause) {
-        const { reign, role } = election.now()
-        const isCurrent = role !== "electing" && replica.update().hasRules &&
-          (isBlocked(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
-        waitedMs = isCurrent ? waitedMs + checkEveryMs : 0
-        if (waitedMs > appearsWithinMs) return false
-      }
-      return true
-    })
-
-    /** A host ends an empty room unless somebody has asked for it within `emptyRoomMs`. */
-    const askFor = (room: RoomId) =>
-      Effect.suspend(() => {
-        const state = replica.now(room)
-        return state?.ended !== false || state.seats.length > 0
-          ? Effect.void
-          : server.submit((reign) => ({ _tag: "open-room", reign, room, options: state.options ?? {} }))
-      })
-
-    return yield* make(replica, server, {
-      exists,
-      isTaken: (room) => Effect.sync(() => isThere(room)),
-      open: client.open,
-      keepOpen: (room) => background("room keeper", Effect.repeat(askFor(room), Schedule.spaced(emptyRoomMs / 4)))
-    })
+  const exists = Effect.fnUntraced(function*(room: RoomId) {
+    for (let waitedMs = 0; !isThere(room); yield* pause) {
+      const { reign, role } = election.now()
+      const isCurrent = role !== "electing" && replica.update().hasRules &&
+        (isBlocked(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
+      waitedMs = isCurrent ? waitedMs + checkEveryMs : 0
+      if (waitedMs > appearsWithinMs) return false
+    }
+    return true
   })
+
+  /** A host ends an empty room unless somebody has asked for it within `emptyRoomMs`. */
+  const askFor = (room: RoomId) =>
+    Effect.suspend(() => {
+      const state = replica.now(room)
+      return state?.ended !== false || state.seats.length > 0
+        ? Effect.void
+        : server.submit((reign) => ({ _tag: "open-room", reign, room, options: state.options ?? {} }))
+    })
+
+  return yield* make(replica, server, {
+    exists,
+    isTaken: (room) => Effect.sync(() => isThere(room)),
+    open: client.open,
+    keepOpen: (room) => background("room keeper", Effect.repeat(askFor(room), Schedule.spaced(emptyRoomMs / 4)))
+  })
+})
+
+export const layerTicking = Layer.scoped(
+  RoomFinder,
+  Effect.flatMap(RoomOrdering, ({ blocking }) => makeOnNode((room) => blocking.rooms.isClosed(room)))
+)
+
+export const layerCommitted = Layer.scoped(
+  RoomFinder,
+  Effect.flatMap(CommittedRooms, (rooms) => makeOnNode((room) => rooms.log()?.blocked.has(room) ?? false))
 )

@@ -67,14 +67,14 @@ export interface RoomNotices {
   readonly onRefused: (room: RoomId, tokenHash: TokenHash, listener: Listener) => Stop
   /** Reports once that this node cannot serve the room. */
   readonly onBarred: (room: RoomId, listener: Listener) => Stop
-  /** The same as an effect. Undefined if no room is ever barred. */
+  /** The same as an effect. */
   readonly barred: Rooms["barred"]
 }
 
 export const make = Effect.fnUntraced(function*(replica: Rooms, server: RequestTarget) {
   const refusals = new Listeners()
   const ends = new Listeners()
-  const bars = replica.barred && new Bars(replica.barred, yield* runner("barred room watcher"))
+  const bars = new Bars(replica.barred, yield* runner("barred room watcher"))
   yield* supervised(
     "seat refusal router",
     Stream.runForEach(
@@ -87,15 +87,13 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: RequestT
     Effect.sync(() => {
       if (notice._tag === "ended") ends.notify(notice.room, () => endOf(notice.why))
     }))
-  // The notices of a custom replica may end.
-  yield* supervised("room end router", Effect.zipRight(routeEnds, Effect.never))
+  yield* supervised("room end router", routeEnds)
   return {
     onRefused: (room, tokenHash, listener) => {
       const stops = [refusals.add(keyOf(room, tokenHash), listener), ends.add(room, listener)]
       return () => stops.forEach((stop) => stop())
     },
-    onBarred: (room, listener) => bars?.add(room, listener) ?? (() => {}),
-    barred: bars &&
-      ((room) => Effect.async((resume) => Effect.sync(bars.add(room, (error) => resume(Effect.succeed(error))))))
+    onBarred: (room, listener) => bars.add(room, listener),
+    barred: (room) => Effect.async((resume) => Effect.sync(bars.add(room, (error) => resume(Effect.succeed(error)))))
   } satisfies RoomNotices as RoomNotices
 })

@@ -6,9 +6,6 @@ import { background } from "../../services/node/Supervisor.ts"
 
 type Listener = (seat: SeatId) => void
 
-/** A seat of this node, whose numbers can be followed without running its stream. */
-export type WithNumbers = HeldSeat & { readonly numbers?: SeatNumbers }
-
 export class SeatNumbers {
   private latest: SeatId | null = null
   private listeners: ReadonlyArray<Listener> = []
@@ -47,9 +44,3 @@ export class SeatNumbers {
     )
   }
 }
-
-/** Calls `listener` with each of the seat's numbers. It runs the stream only if another layer has replaced it. */
-export const forEachSeat = ({ numbers, seats }: WithNumbers, listener: Listener): Effect.Effect<never, SeatError> =>
-  numbers?.stream === seats
-    ? numbers.listen(listener)
-    : Effect.zipRight(Stream.runForEach(seats, (seat) => Effect.sync(() => listener(seat))), Effect.never)

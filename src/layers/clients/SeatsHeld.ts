@@ -14,23 +14,17 @@ import type { Claim } from "../../core/room/SeatTokens.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
-import {
-  type Client,
-  type HeldSeat,
-  type RelayedBatch,
-  SeatError,
-  type ShownView
-} from "../../services/clients/GameClient.ts"
+import { SeatError, type ShownView } from "../../services/clients/GameClient.ts"
+import type { RelayedBatch, ServedSeat } from "../../services/clients/ServedClient.ts"
 import type { Replica } from "../../services/host/Replica.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { background, supervised } from "../../services/node/Supervisor.ts"
-import { shortcutOf, withShortcut } from "../network/queues/Shortcuts.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { keyOf, type RoomNotices } from "./RoomNotices.ts"
-import { SeatNumbers, type WithNumbers } from "./SeatNumbers.ts"
+import { SeatNumbers } from "./SeatNumbers.ts"
 import { randomToken } from "./Tokens.ts"
 
 const leaveAgainMs = 500
@@ -233,26 +227,25 @@ const countHolder = (
 
 type Request = Parameters<RequestTarget["submit"]>[0]
 
-/** A seat's `input`. `submit` sends a request once the seat is here. */
+/** A seat's `input` and `inputNow`. `submit` sends a request once the seat is here. */
 const inputSender = (
   server: RequestTarget,
   room: RoomId,
   standing: () => HeldSeats.Standing,
   submit: (of: (seat: SeatId) => Request) => Effect.Effect<void>
-): HeldSeat["input"] => {
-  const submitNow = shortcutOf(server.submit)
+): Pick<ServedSeat, "input" | "inputNow"> => {
   const requestFor =
     (seat: SeatId, inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>): Request => (reign) => (
       { _tag: "inputs", reign, room, seat, inputs, ...(ticks !== undefined && { ticks }) }
     )
-  return withShortcut(
-    (inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>) =>
+  return {
+    input: (inputs, ticks) =>
       inputs.length === 0 ? Effect.void : submit((ownSeat) => requestFor(ownSeat, inputs, ticks)),
-    (inputs, ticks?) => {
+    inputNow: (inputs, ticks) => {
       const stands = standing()
-      return stands._tag === "here" && submitNow(requestFor(stands.seat, inputs, ticks))
+      return stands._tag === "here" && server.submitNow(requestFor(stands.seat, inputs, ticks))
     }
-  )
+  }
 }
 
 /** Asks the host for the player's seat. */
@@ -280,8 +273,11 @@ const asking = ({ acting, peerId: node, replica, server }: SeatDeps, room: RoomI
       }))
   })
 
-const take = (deps: SeatDeps): Client["take"] =>
-  Effect.fnUntraced(function*(room, player) {
+/** A seat without its secrets, which `OverReplica` adds. */
+type BareSeat = Omit<ServedSeat, "own" | "privateView">
+
+const take = (deps: SeatDeps) =>
+  Effect.fnUntraced(function*(room: RoomId, player: Player) {
     const { config, monitor, peerId, replica, server, stateOf } = deps
     const tenure = new Tenure(player)
     const { claim, claim: { tokenHash } } = tenure
@@ -370,14 +366,14 @@ const take = (deps: SeatDeps): Client["take"] =>
       })
     return {
       seat,
-      numbers,
+      followSeats: (listener) => numbers.listen(listener),
       seats: numbers.stream,
       handOver: () => void (isHandedOver = true),
       moveOn: (withinMs) => void ([held, moveMs] = [HeldSeats.left(held), withinMs]),
       grant: () => tenure.grant,
       name: () => record()?.profile.name,
       within: (shown) => claim.ownedAmong(stateOf(shown)?.seats ?? [])?.seat ?? null,
-      input: inputSender(server, room, standing, submit),
+      ...inputSender(server, room, standing, submit),
       act: (act, ballot) => submit((ownSeat) => (reign) => ({ _tag: "act", reign, room, seat: ownSeat, act, ballot })),
       action: (action) => actions.send(action, null),
       relay,
@@ -389,7 +385,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         const isHere = (): boolean => record()?.node === peerId
         return deps.leaving.begin(keyOf(room, tokenHash), { room, isSeated: isHere, request: quit("leave") })
       })
-    } satisfies WithNumbers
+    } satisfies BareSeat
   })
 
 /** `stateOf` returns the room state behind one of this node's views. */

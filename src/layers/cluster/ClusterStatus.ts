@@ -9,12 +9,11 @@ import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
 import { summaryOf } from "../clients/ClusterPicture.ts"
 import { roomOf } from "../engine/NodeStatusLive.ts"
 import { playersIn } from "../engine/PlayerStatuses.ts"
-import * as Supervision from "../host/faults/Supervision.ts"
-import * as OtherProtocols from "../network/sockets/OtherProtocols.ts"
+import { Supervision } from "../host/faults/Supervision.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import * as RoomList from "./RoomList.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
@@ -58,10 +57,10 @@ const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
 
 export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?: RoomList.Answering) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
-  const { ruleRunner } = yield* Supervision.ofNode
+  const { ruleRunner } = yield* Supervision
   const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
   const knownVoters = yield* KnownVoters
-  const otherProtocols = yield* OtherProtocols.ofNode
+  const { otherProtocols } = yield* PeerLinks
   const startedMs = yield* Clock.currentTimeMillis
   const reasonOf = ({ notReady }: Own): string | null => {
     const promotion = knownVoters.waitsFor()
@@ -92,7 +91,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
       waitsFor: waitsFor ?? promotion,
       ...(now.storage && { storage: now.storage }),
       ...(now.closedRooms && { closedRooms: now.closedRooms }),
-      otherProtocols: otherProtocols.list(),
+      otherProtocols: otherProtocols(),
       game: game.name,
       tickRate: game.tickRate,
       epoch: known.now.version as Epoch,
@@ -102,7 +101,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
       peers: (yield* links.peers).map((peer) => {
         const { address, name, peerId } = peer
         const { rttMs = null, state = "up" } = health.get(peerId) ?? {}
-        return { peerId, name, address, state, rttMs, behind: null, via: carriersOf(peer)[0] ?? null }
+        return { peerId, name, address, state, rttMs, behind: null, via: peer.via[0] ?? null }
       }),
       players: playersIn(game, ruleRunner, rooms),
       rooms: rooms.map((state) => roomOf(game, state, new Map())),

@@ -49,9 +49,6 @@ const readNames = bodyReader(Schema.Array(RoomId))
 const readListed = bodyReader(Schema.Array(ListedRoom))
 const readPage = bodyReader(SearchPage)
 
-/** Every runner has this service. It is looked up, because the layers' released requirements cannot grow. */
-const knownVoters = Effect.orDie(Effect.serviceOptional(KnownVoters))
-
 const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService => {
   const ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) =>
     Effect.orElseFail(anyhow(request, read), () => new ClusterStorageError({ reason: "away", detail: whyAway() }))
@@ -61,7 +58,9 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
     commit: (command) => ask({ _tag: "commit", command }, readRegistry),
     append: (group, rows) => ask({ _tag: "append", group, rows }, readBoolean),
     journal: (group, room) => ask({ _tag: "journal", group, room }, readRows),
+    probe: null,
     rooms: {
+      restoredAtMs: () => 0,
       groups: ask({ _tag: "groups" }, readGroups),
       transfer: (transfer) => ask({ _tag: "transfer", transfer }, readBoolean),
       due: (query) => ask({ _tag: "due", query }, readDue),
@@ -145,7 +144,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
   Layer.scoped(
     ClusterStorage,
     Effect.gen(function*() {
-      const known = yield* knownVoters
+      const known = yield* KnownVoters
       yield* VoterRequests.logChanges(known)
       const life = yield* VoterLife.make(known, voters, yield* RaftStorage, options)
       const [answer, askOthers] = yield* Effect.all([byOwnLog(life.log), byOthers(known)])
@@ -191,7 +190,7 @@ export const clientLayer = (_voters: ReadonlyArray<PeerId>) =>
   Layer.effect(
     ClusterStorage,
     Effect.flatMap(
-      knownVoters,
+      KnownVoters,
       (known) => Effect.map(byOthers(known), (ask) => storageOf(ask, () => noMajority(known)))
     )
   )

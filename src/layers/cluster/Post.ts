@@ -8,7 +8,6 @@ import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { queued } from "../network/queues/HandleEach.ts"
-import { shortcutOf } from "../network/queues/Shortcuts.ts"
 import * as ClusterActivity from "./ClusterActivity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
@@ -27,9 +26,9 @@ export const make = Effect.gen(function*() {
   const health = new Map<PeerId, "up" | "suspect">()
   /** The registry version that each peer is known to have, reset with each new link. */
   const versions = new Map<PeerId, number>()
-  const sendNow = shortcutOf(links.send)
   const send = <C extends "shards" | "input">(to: PeerId, conversation: C, message: MessageOf<C>): void => {
-    if (!run.isIdle() || !sendNow(to, conversation, message)) run(links.send(to, conversation, message))
+    if (run.isIdle()) links.sendNow(to, conversation, message)
+    else run(links.send(to, conversation, message))
   }
 
   return {

@@ -10,7 +10,7 @@ import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
-import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as LinkRoutes from "../network/links/LinkRoutes.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
@@ -34,7 +34,7 @@ const make = Effect.gen(function*() {
     const sightings = [...names].filter(([peerId]) => peerId !== self.peerId).map(([peerId, name]): Sighting => {
       const link = health.get(peerId)?.state === "up" ? peers.find((one) => one.peerId === peerId) : undefined
       const isRunner = members.some((one) => one.peerId === peerId)
-      return { peerId, name, isRunner, via: link === undefined ? null : carriersOf(link).map(nameOf) }
+      return { peerId, name, isRunner, via: link === undefined ? null : link.via.map(nameOf) }
     })
     const changes = cuts.look(sightings, Monotonic.nowMs(clock), clock.unsafeCurrentTimeMillis())
     for (const change of changes) for (const listener of listeners) listener(change)

@@ -16,16 +16,15 @@ import * as SleepingRooms from "../host/sleeping/SleepingRooms.ts"
 import * as Blocking from "../host/ticking/Blocking.ts"
 import * as GameServerSequencing from "../host/ticking/GameServerSequencing.ts"
 import * as ReplicaFolding from "../host/ticking/ReplicaFolding.ts"
-import { backend } from "./EngineBackend.ts"
+import * as EngineBackend from "./EngineBackend.ts"
 import { aroundPlaced, health } from "./EngineParts.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
-import { hidePrivate } from "./PrivateServices.ts"
 import * as StoredPlay from "./StoredPlay.ts"
 
 export { around, health } from "./EngineParts.ts"
 
 /** `EngineBully.game`, with a backend and sleeping rooms. */
-const game = backend.pipe(
+const game = EngineBackend.ticking.pipe(
   Layer.provide(StorageWait.layer),
   Layer.provide(StoredPlay.ticking),
   Layer.provideMerge(NodeStatusLive.layer),
@@ -33,8 +32,7 @@ const game = backend.pipe(
   Layer.provideMerge(GameServerSequencing.layer),
   Layer.provideMerge(Layer.provide(ReplicaFolding.layer, SleepingRooms.journal)),
   Layer.provideMerge(SleepingRooms.layer),
-  Layer.provideMerge(RoomPortHosted.layer),
-  hidePrivate
+  Layer.provideMerge(RoomPortHosted.layer)
 )
 
 /** The same engines without the handover on release, so that they stop like a crashed process. */

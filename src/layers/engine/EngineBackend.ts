@@ -3,8 +3,13 @@ import { Layer } from "effect"
 import * as OwnRoomsLocal from "../clients/OwnRoomsLocal.ts"
 import * as RoomFinders from "../clients/RoomFinders.ts"
 import * as DeliveryOnHost from "../host/backend/DeliveryOnHost.ts"
-import { hidePrivate } from "./PrivateServices.ts"
 
-export const backend = hidePrivate(
-  Layer.provide(Layer.merge(RoomFinders.layer, OwnRoomsLocal.layer), DeliveryOnHost.layer)
+export const ticking = Layer.provide(
+  Layer.merge(RoomFinders.layerTicking, OwnRoomsLocal.layer),
+  DeliveryOnHost.layerTicking
+)
+
+export const committed = Layer.provide(
+  Layer.merge(RoomFinders.layerCommitted, OwnRoomsLocal.layer),
+  DeliveryOnHost.layerCommitted
 )

@@ -6,10 +6,9 @@ import { Layer } from "effect"
 import { labelled } from "../../services/node/NodeLabels.ts"
 import * as StorageWait from "../host/faults/StorageWait.ts"
 import * as RoomPortCommitted from "../host/port/RoomPortCommitted.ts"
-import { backend } from "./EngineBackend.ts"
+import * as EngineBackend from "./EngineBackend.ts"
 import { aroundPlaced } from "./EngineParts.ts"
 import * as EngineRaftLog from "./EngineRaftLog.ts"
-import { hidePrivate } from "./PrivateServices.ts"
 
 export { forPlayers, type Options } from "./EngineRaftLog.ts"
 
@@ -19,8 +18,8 @@ export const layer = (options: EngineRaftLog.Options = {}) =>
 
 /** The same engine without the handover on release, so that it stops like a crashed process. */
 export const abrupt = (options: EngineRaftLog.Options = {}) =>
-  backend.pipe(
+  EngineBackend.committed.pipe(
     Layer.provide(StorageWait.layer),
-    Layer.provideMerge(hidePrivate(RoomPortCommitted.layer)),
+    Layer.provideMerge(RoomPortCommitted.layer),
     Layer.provideMerge(EngineRaftLog.abrupt(options))
   )

@@ -2,6 +2,7 @@
 import { Context, Effect, Layer } from "effect"
 import { Rejections } from "../../services/clients/Rejections.ts"
 import { ClusterMembers, type MembersService } from "../../services/network/ClusterMembers.ts"
+import * as Supervision from "../host/faults/Supervision.ts"
 import * as FailureDetectorBeats from "../network/health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../network/health/StallsWatch.ts"
 import * as LinkRoutes from "../network/links/LinkRoutes.ts"
@@ -19,8 +20,9 @@ const members = Layer.unwrapEffect(
   Effect.map(OuterMembers, (outer) => outer === null ? MembersLinks.layer : Layer.succeed(ClusterMembers, outer))
 )
 
-/** Admission of peers and their failure detection, routing of relayed links, and detection of this node's own stalls. */
+/** Admission of peers and their failure detection, routing of relayed links, and detection of this node's own stalls and failing rules. */
 export const health = LinkRoutes.layer.pipe(
+  Layer.provideMerge(Supervision.layer),
   Layer.provideMerge(FailureDetectorBeats.layer),
   Layer.provideMerge(StallsWatch.layer),
   Layer.provideMerge(members),

@@ -5,10 +5,11 @@ import { type Candidate, isAsFit } from "../../core/tab/HostChoice.ts"
 import type { Reach } from "../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"
+import { GameServer } from "../../services/GameServer.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
@@ -17,8 +18,8 @@ const checkEveryMs = 1_000
 
 export const run = Effect.gen(function*() {
   const election = yield* Election
-  const detector = yield* Complete.FailureDetector
-  const server = yield* Complete.GameServer
+  const detector = yield* FailureDetector
+  const server = yield* GameServer
   // With preemption the highest id hosts, and would take the role back.
   if ((yield* ClusterConfig).preempt && (yield* election.status).by === "bully") return
   const { peerId: self } = yield* NodeIdentity

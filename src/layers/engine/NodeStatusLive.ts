@@ -21,19 +21,17 @@ import { BeatChannel } from "../../services/network/BeatChannel.ts"
 import { FailureDetector, type PeerHealth } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { NodeStatus } from "../../services/node/NodeStatus.ts"
 import { ProgramTimes } from "../../services/node/ProgramTimes.ts"
 import { background } from "../../services/node/Supervisor.ts"
-import { carriersOf, type Peer } from "../../services/PeerLinks.ts"
+import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
 import * as NodeStates from "../consensus/election/NodeStates.ts"
 import * as NoHostReason from "../consensus/election/NoHostReason.ts"
 import * as StorageWait from "../host/faults/StorageWait.ts"
-import * as Supervision from "../host/faults/Supervision.ts"
+import { Supervision } from "../host/faults/Supervision.ts"
 import { inline } from "../network/queues/Subscribers.ts"
-import * as OtherProtocols from "../network/sockets/OtherProtocols.ts"
 import { playersIn, playersWith } from "./PlayerStatuses.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
@@ -85,7 +83,7 @@ const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
     const peers: Array<PeerStatus> = []
     for (const [peerId, peer] of here) {
       const { rttMs = null } = health.get(peerId) ?? {}
-      const via = carriersOf(peer)[0] ?? routes?.peers.find((one) => one.peerId === peerId)?.via ?? null
+      const via = peer.via[0] ?? routes?.peers.find((one) => one.peerId === peerId)?.via ?? null
       peers.push({ peerId, name: peer.name, address: peer.address, ...states.of(peerId), rttMs, via })
     }
     for (const [peerId, { at, peer }] of gone) {
@@ -131,15 +129,15 @@ export const layer = Layer.scoped(
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
     const rules = rulesOf(game)
-    const { ruleRunner } = yield* Supervision.ofNode
+    const { ruleRunner } = yield* Supervision
     const identity = yield* NodeIdentity
     const discovery = yield* Discovery
     const heartbeats = yield* BeatChannel
-    const { counters: linkCounters, routes: linkRoutes, unanswered } = yield* Complete.PeerLinks
-    const otherProtocols = yield* OtherProtocols.ofNode
+    const { counters: linkCounters, routes: linkRoutes, unanswered } = yield* PeerLinks
+    const { otherProtocols } = yield* PeerLinks
     const detector = yield* FailureDetector
     const election = yield* Election
-    const replica = yield* Complete.Replica
+    const replica = yield* Replica
     // The status names the rules only if the replica knows of them.
     const reportsRules = (yield* Replica).update !== undefined
     const server = yield* GameServer
@@ -208,7 +206,7 @@ export const layer = Layer.scoped(
         missing: reason.missing,
         unanswered: yield* unanswered,
         ...(diagnoses.length > 0 && { diagnoses }),
-        otherProtocols: otherProtocols.list(),
+        otherProtocols: otherProtocols(),
         tooSlow: (yield* detector.tooSlow).map(noHost.nameOf),
         ...(trouble && { trouble }),
         seq: main?.seq ?? (0 as Status["seq"]),

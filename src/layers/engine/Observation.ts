@@ -26,7 +26,6 @@ import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Replica, type ReplicaService } from "../../services/host/Replica.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { FailureDetector, type HealthChange } from "../../services/network/FailureDetector.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import * as NodeLabels from "../../services/node/NodeLabels.ts"
 import { background, supervised } from "../../services/node/Supervisor.ts"
 import * as NoHostReason from "../consensus/election/NoHostReason.ts"
@@ -90,13 +89,12 @@ class Takeover {
   }
 }
 
-/** Creates the host's regular check of its rooms. It does nothing without a `CurrentGame`. */
+/** Creates the host's regular check of its rooms. */
 const makeAudit = Effect.gen(function*() {
-  const game = yield* Effect.serviceOption(CurrentGame)
+  const game = yield* CurrentGame
   const election = yield* Election
-  const replica = yield* Complete.Replica
-  if (Option.isNone(game)) return Effect.void
-  const audit = StateAudit.make(game.value, game.value.ordering === "tick")
+  const replica = yield* Replica
+  const audit = StateAudit.make(game, game.ordering === "tick")
   const rooms = select(replica, (state) => state)
   return Effect.suspend(() => election.now().role === "host" ? Effect.flatMap(rooms, audit) : Effect.void)
 })

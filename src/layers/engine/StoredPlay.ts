@@ -21,7 +21,7 @@ export const ticking = Layer.effectDiscard(Effect.gen(function*() {
   const [game, { servers }, { blocking, store }] = yield* Effect.all([CurrentGame, Election, RoomOrdering])
   const sleeping = yield* Sleeping
   servers?.findPlay(() => {
-    if (blocking?.rooms.heads.length) return true
+    if (blocking.rooms.heads.length) return true
     if (store.ids().some((room) => hasPlay(game, store.get(room)!.state))) return true
     for (const { isUnplayed, listing } of sleeping?.all() ?? []) {
       if (listing === null || isUnplayed !== true || takesInputs(game)) return true

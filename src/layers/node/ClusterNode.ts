@@ -33,7 +33,6 @@ import { KnownVoters } from "../cluster/voters/KnownVoters.ts"
 import * as RunnerDirectory from "../cluster/voters/RunnerDirectory.ts"
 import * as SeenVoters from "../cluster/voters/SeenVoters.ts"
 import * as VoterRequests from "../cluster/voters/VoterRequests.ts"
-import { hidePrivate } from "../engine/PrivateServices.ts"
 import * as PageOperations from "../http/page/PageOperations.ts"
 import * as PageServerHttp from "../http/page/PageServerHttp.ts"
 import * as WebGatewayHttp from "../http/page/WebGatewayHttp.ts"
@@ -134,8 +133,8 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
     }),
     LanNode.limitsOf(options, ofServer),
     RuleTimeouts.layer,
-    hidePrivate(Layer.succeed(Deployment, { hasOperator: true, isStored: true })),
-    hidePrivate(DiskHealth.layer),
+    Layer.succeed(Deployment, { hasOperator: true, isStored: true }),
+    DiskHealth.layer,
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 

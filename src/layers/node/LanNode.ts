@@ -23,7 +23,6 @@ import * as RaftGroupStorageKept from "../consensus/group/RaftGroupStorageKept.t
 import * as RaftGroupStorageMemory from "../consensus/group/RaftGroupStorageMemory.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
-import { hidePrivate } from "../engine/PrivateServices.ts"
 import * as Shutdown from "../engine/Shutdown.ts"
 import * as TraceKept from "../engine/TraceKept.ts"
 import * as SleepDiskFiles from "../host/sleeping/SleepDiskFiles.ts"
@@ -246,9 +245,7 @@ const diskHealthOf = ({ dataDir, journal }: Options, isServer: boolean): Layer.L
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
     Layer.provideMerge(
-      hidePrivate(
-        SleepDiskFiles.layer({ dataDir: options.dataDir, isServer: capacity === ofServer, keep: options.journal?.keep })
-      ),
+      SleepDiskFiles.layer({ dataDir: options.dataDir, isServer: capacity === ofServer, keep: options.journal?.keep }),
       journalOf(options)
     ),
     Layer.mergeAll(
@@ -269,9 +266,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
       CurrentGame.layer(options.game),
       limitsOf(options, capacity),
       RuleTimeouts.layer,
-      hidePrivate(
-        Layer.succeed(Deployment, { hasOperator: capacity === ofServer, isStored: options.dataDir !== undefined })
-      ),
+      Layer.succeed(Deployment, { hasOperator: capacity === ofServer, isStored: options.dataDir !== undefined }),
       // Each node in a process needs its own supervisor.
       Layer.fresh(Supervisor.layer),
       options.dataDir === undefined

@@ -49,7 +49,7 @@ const contentsOf = ({ blocking, store }: RoomOrderingService, rules: RulesId): C
     return (mayRun(rules, state) ? shown : state) ?? []
   }),
   ends: store.heads().filter(({ ended }) => ended === true),
-  blocked: blocking?.rooms.heads ?? []
+  blocked: blocking.rooms.heads ?? []
 })
 
 const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: Latest) {

@@ -17,7 +17,6 @@ import * as Monotonic from "../../services/node/Monotonic.ts"
 import { every, supervised } from "../../services/node/Supervisor.ts"
 import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { inline } from "../network/queues/Subscribers.ts"
-import { presenceAt } from "../network/webrtc/Presence.ts"
 import { Directory } from "./Directory.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
 import { PartyLinks } from "./PartyLinks.ts"
@@ -74,7 +73,7 @@ const make = Effect.gen(function*() {
   const { game, replicas = usualReplicas, store } = setup
   const heard = yield* HeardReplicas
   const epochs = new UsedEpochs()
-  const { crowd } = presenceAt(yield* Meeting)
+  const { crowd } = (yield* Meeting).presence
   const values = yield* StoredValues.make(store, "company record")
   /** Undefined if there is no entry. A damaged one counts as the value that makes the tab most `cautious`. */
   const read = <A, I>(key: string, schema: Schema.Schema<A, I>, cautious: A): Effect.Effect<A | undefined> =>

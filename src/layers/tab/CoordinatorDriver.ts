@@ -9,9 +9,11 @@ import type { Card } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare } from "../../protocol/Reign.ts"
 import { Election } from "../../services/Election.ts"
+import { GameServer } from "../../services/GameServer.ts"
+import { Replica } from "../../services/host/Replica.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import { heldRooms } from "../clients/RoomAccess.ts"
@@ -27,9 +29,9 @@ const withoutHost = { host: undefined, holdsMatch: undefined, isBehind: undefine
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [election, detector, server, replica] = yield* Effect.all([
     Election,
-    Complete.FailureDetector,
-    Complete.GameServer,
-    Complete.Replica
+    FailureDetector,
+    GameServer,
+    Replica
   ])
   // A promotion takes several exchanges.
   const slackMs = 4 * slackWithin((yield* ClusterConfig).suspectAfterMs)

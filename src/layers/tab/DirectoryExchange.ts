@@ -9,7 +9,6 @@ import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { inline } from "../network/queues/Subscribers.ts"
 import * as DriverClock from "../network/webrtc/DriverClock.ts"
-import { presenceAt } from "../network/webrtc/Presence.ts"
 import { Directory } from "./Directory.ts"
 import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
 
@@ -20,7 +19,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [directory, links, meeting, party] = yield* Effect.all([Directory, TabLinks, Meeting, WiderParty])
   const clock = yield* DriverClock.make
   const table = new CardTable(directory.own().id)
-  const { crowd } = presenceAt(meeting)
+  const { crowd } = meeting.presence
   const slackMs = slackWithin((yield* ClusterConfig).suspectAfterMs)
   let bidAtMs = -Infinity
 

@@ -5,8 +5,6 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { Offered, Queues } from "../../services/MessageQueues.ts"
 import type { LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import type { Incoming } from "../network/links/LinkProtocol.ts"
-import { type Inbox, inboxesOf } from "../network/queues/Inbox.ts"
-import { shortcutOf, withShortcut } from "../network/queues/Shortcuts.ts"
 import { Subscribers } from "../network/queues/Subscribers.ts"
 
 const changesMax = 16_384
@@ -15,11 +13,8 @@ export class EngineLinks {
   /** See `Heartbeat` for `restarts`. */
   private readonly peers = new Map<PeerId, { readonly peer: Peer; readonly restarts: number }>()
   private readonly changes = new Subscribers<LinkChange>("engine links", changesMax, "dying")
-  private readonly inboxes: ReadonlyArray<Inbox>
 
-  constructor(private readonly all: Links, private readonly queues: Queues, readonly undoes: number | undefined) {
-    this.inboxes = Object.values(inboxesOf(queues) ?? {})
-  }
+  constructor(private readonly all: Links, private readonly queues: Queues, readonly undoes: number | undefined) {}
 
   up(peer: Peer, restarts: number): void {
     this.peers.set(peer.peerId, { peer, restarts })
@@ -39,12 +34,11 @@ export class EngineLinks {
   }
 
   deliver(): void {
-    for (const inbox of this.inboxes) inbox.deliver()
+    this.queues.deliver()
   }
 
   service(): Links {
     const { all, changes, peers } = this
-    const sendNow = shortcutOf(all.send)
     const ups = (): Iterable<LinkChange> => Array.from(peers.values(), ({ peer }) => ({ _tag: "up", peer }))
     const ifUp = (peerId: PeerId, effect: Effect.Effect<void>): Effect.Effect<void> =>
       Effect.suspend(() => peers.has(peerId) ? effect : Effect.void)
@@ -52,16 +46,15 @@ export class EngineLinks {
       const restarts = conversation === "beat" ? peers.get(to)!.restarts : 0
       return restarts === 0 ? message : { ...message, restarts }
     }
+    const sendNow: Links["sendNow"] = (to, conversation, message) =>
+      peers.has(to) && all.sendNow(to, conversation, stamped(to, conversation, message))
     return {
       ...all,
       peers: Effect.sync(() => Array.from(peers.values(), ({ peer }) => peer)),
       changes: changes.stream(ups),
       watch: (observer) => changes.watch(ups, observer),
-      send: withShortcut<Links["send"]>(
-        (to, conversation, message) =>
-          Effect.sync(() => peers.has(to) && all.sendNow!(to, conversation, stamped(to, conversation, message))),
-        (to, conversation, message) => !peers.has(to) || sendNow(to, conversation, stamped(to, conversation, message))
-      ),
+      send: (to, conversation, message) => Effect.sync(() => sendNow(to, conversation, message)),
+      sendNow,
       broadcast: (to, conversation, message) =>
         all.broadcast(Iterable.filter(to, (peerId) => peers.has(peerId)), conversation, message),
       // Another replica may hear of a promotion first. The link that already exists must not give way to a relayed one.

@@ -4,11 +4,11 @@ import { areNarrow } from "../../core/election/health/Congestion.ts"
 import { isSame, rulesOf } from "../../core/host/RulesId.ts"
 import { successorOf } from "../../core/tab/HostChoice.ts"
 import { Election } from "../../services/Election.ts"
+import { GameServer } from "../../services/GameServer.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
@@ -23,7 +23,7 @@ const standInMs = 3_000
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const election = yield* Election
   const detector = yield* FailureDetector
-  const server = yield* Complete.GameServer
+  const server = yield* GameServer
   const presence = yield* TabPresence
   const { peerId: self } = yield* NodeIdentity
   const links = yield* PeerLinks

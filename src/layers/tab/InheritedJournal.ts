@@ -10,7 +10,6 @@ import type { Checkpoint } from "../../protocol/Checkpoint.ts"
 import { mainRoom } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { IdentityError, NodeIdentity } from "../../services/network/NodeIdentity.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import type { JournalService } from "../../services/storage/Journal.ts"
 import { undoneMessage } from "../host/ticking/UndonePlay.ts"
 import { Company } from "./Company.ts"
@@ -40,7 +39,7 @@ const open = Effect.fnUntraced(function*(checkpoint: Checkpoint) {
   return blocked.some(({ room }) => room === mainRoom) ? null : { ends: contents.ends, rooms: [...rooms], blocked }
 })
 
-const takeIn = Effect.fnUntraced(function*(journal: Complete.Journal, contents: Contents) {
+const takeIn = Effect.fnUntraced(function*(journal: JournalService, contents: Contents) {
   const own: Contents = { blocked: [], ...journal.found }
   const { blocked, ends, rooms, undone } = inherit(own, contents)
   for (const state of own.rooms) {
@@ -80,7 +79,7 @@ export const prepare = Effect.gen(function*() {
       abandonedMs: company.hadLightClients() ? checkpointLagMs : 0
     }
     if (checkpoint === null || contents === null) return { ...journal, found }
-    const inherited = yield* takeIn(Complete.ofJournal(journal), contents)
+    const inherited = yield* takeIn(journal, contents)
     yield* journal.onceKept(Effect.sync(() => stored.supersede(checkpoint.position)))
     return { ...journal, found: { ...found, ...inherited } }
   })

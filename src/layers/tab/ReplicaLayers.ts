@@ -17,7 +17,6 @@ import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { Activity, tabIdleMs } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import { background, repeatedly, supervised } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Journal, noJournal } from "../../services/storage/Journal.ts"
@@ -131,7 +130,7 @@ const partyRoomsReporter = Layer.scopedDiscard(Effect.gen(function*() {
     GameClient,
     Directory,
     PartyLinks,
-    Complete.Replica
+    Replica
   ])
   const changed = yield* Effect.makeLatch(true)
 

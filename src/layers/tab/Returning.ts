@@ -10,10 +10,9 @@ import { comparePositions, type MatchPosition, positionOf } from "../../protocol
 import { equals } from "../../protocol/Reign.ts"
 import { Election } from "../../services/Election.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
-import type { PeerHealth } from "../../services/network/FailureDetector.ts"
+import { FailureDetector, type PeerHealth } from "../../services/network/FailureDetector.ts"
 import { paced } from "../../services/node/Activity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import { HeldBack } from "../consensus/election/HeldBack.ts"
@@ -78,7 +77,7 @@ export const make = Effect.gen(function*() {
 
   const watch = Effect.fnUntraced(function*({ store }: RoomOrdering["Type"]) {
     const election = yield* Election
-    const detector = yield* Complete.FailureDetector
+    const detector = yield* FailureDetector
     position = () => positionOf(store.heads())
     const hasHost = (): boolean => election.now().role !== "electing"
     let health = yield* detector.health

@@ -9,12 +9,10 @@ import { SelfPromotion, type Situation } from "../../core/tab/roles/SelfPromotio
 import { givenUpWithinMs } from "../../core/tab/TunnelLiveness.ts"
 import { Meeting } from "../../services/network/Meeting.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import * as Complete from "../../services/node/Complete.ts"
 import { runner } from "../../services/node/Supervisor.ts"
 import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { inline } from "../network/queues/Subscribers.ts"
 import * as DriverClock from "../network/webrtc/DriverClock.ts"
-import { presenceAt } from "../network/webrtc/Presence.ts"
 import { Directory, linkedCards } from "./Directory.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
 import { put } from "./Store.ts"
@@ -127,10 +125,10 @@ const meetingStateOf = (relays: ReadonlyArray<RelayStatus>): Situation["meeting"
  * nobody has asked it to.
  */
 const bidForPromotion = Effect.fnUntraced(function*(clock: Clock, start: () => void) {
-  const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Complete.Meeting])
+  const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Meeting])
   const { admits } = yield* WiderParty
   const config = yield* ClusterConfig
-  const { crowd } = presenceAt(yield* Meeting)
+  const { crowd } = (yield* Meeting).presence
   const policy = new SelfPromotion(clock.random(), config.suspectAfterMs)
   let hasPlayed = false
   let wasLeft = false

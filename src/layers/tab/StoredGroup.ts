@@ -129,7 +129,7 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
     begin: Effect.fnUntraced(function*(kept, first) {
       const { root, use } = yield* choose
       const keys = keysOf(root)
-      const start = first === undefined ? [] : changesOf(keys, { ...first, keepTo: 0 })
+      const start = changesOf(keys, { ...first, keepTo: 0 })
       yield* orFail(store.write([removeAll(root), put(keys.group, kept), put(keys.use, use), ...start], true))
       return storageAt(root)
     })

@@ -87,7 +87,7 @@ export class Switchboard {
   private readonly linked = new Map<PeerId, Linked>()
   private readonly changes = new Subscribers<TabLinkChange>("tab links", changesMax, "dying")
   private readonly channels = new Channels((to, notice) =>
-    this.linked.get(to)?.peer.knowsLight === true && this.links.sendNow!(to, "call", notice)
+    this.linked.get(to)?.peer.knowsLight === true && this.links.sendNow(to, "call", notice)
   )
   private readonly runs = this.channels.sender<EngineRun>(runChannel)
   private engine: EngineLinks | null = null
@@ -129,7 +129,7 @@ export class Switchboard {
         peer: (peerId) => this.linked.get(peerId)?.peer,
         watch: (observer) => this.changes.watch(() => peers().map((peer) => ({ _tag: "up", peer })), observer),
         channel: this.channels.open,
-        backlogBytes: links.backlogBytes!
+        backlogBytes: links.backlogBytes
       }
       return service
     })

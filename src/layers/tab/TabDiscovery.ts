@@ -12,7 +12,6 @@ import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { announce } from "../network/links/LinkPlace.ts"
 import { inline, Subscribers } from "../network/queues/Subscribers.ts"
 import * as Endpoints from "../network/webrtc/Endpoints.ts"
-import { presenceAt } from "../network/webrtc/Presence.ts"
 import type { HeardReplica, HeardReplicas } from "./HeardReplicas.ts"
 import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
 
@@ -81,7 +80,7 @@ export class TabDiscovery {
   readonly run: Effect.Effect<void, never, Needs> = Effect.gen(this, function*() {
     const { disconnect } = yield* PeerLinks
     const links = yield* TabLinks
-    const presence = presenceAt(yield* Meeting)
+    const presence = (yield* Meeting).presence
     this.crowd = presence.crowd
     this.luck = yield* Random.next
     presence.isLight = (peerId) => links.peer(peerId)?.role === "light"

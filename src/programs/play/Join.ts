@@ -176,7 +176,7 @@ const keptPlayer = Effect.fnUntraced(function*(given: Given) {
   return yield* SeatFile.hold(directory, whose, newPlayer(given), () => barring.unsafePoll() !== null)
 })
 
-const barred = (room: RoomId) => Effect.flatMap(GameClient, (client) => client.barred?.(room) ?? Effect.never)
+const barred = (room: RoomId) => Effect.flatMap(GameClient, (client) => client.barred(room))
 
 /** A player with the requested name and a colour that is free in the room. */
 const newPlayer = Effect.fnUntraced(function*({ color, name, room, ui }: Given) {

@@ -163,7 +163,7 @@ const run = Effect.fnUntraced(
 
 /** The log says how to save the match. A developer who has just edited `State` usually wants a new one. */
 const adviseIfSuspended = Effect.gen(function*() {
-  const { reason } = yield* (yield* GameClient).barred?.(mainRoom) ?? Effect.never
+  const { reason } = yield* (yield* GameClient).barred(mainRoom)
   if (reason !== "migration") return
   yield* Console.error(
     "hostless: These rules cannot continue the match in the main room. To start a new one, stop all nodes and start "

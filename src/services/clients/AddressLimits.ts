@@ -46,7 +46,7 @@ export interface PerAddress {
    * @default 32
    */
   readonly links: number
-  /** @internal The quotas that the operator has set, if the others are defaults. */
+  /** The quotas that the operator has set, if the others are defaults. */
   readonly explicit?: Partial<PerAddress>
 }
 

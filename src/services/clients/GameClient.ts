@@ -6,14 +6,11 @@ import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { Fault } from "../../core/client/session/State.ts"
 import type { Player } from "../../core/client/session/State.ts"
 import type { ReceivedView as ShownView } from "../../core/client/session/Views.ts"
-import type * as Action from "../../protocol/Action.ts"
 import type { EndReason } from "../../protocol/Event.ts"
-import type { RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Act, RoomOptions } from "../../protocol/Match.ts"
 import type { Measure } from "../../protocol/Moderation.ts"
-import type { ReignMarks } from "../../protocol/ReignMarks.ts"
-import type { Grant, Renewal } from "../../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Lost } from "../../protocol/Session.ts"
 import { Refusal } from "../../protocol/Subscription.ts"
 import type { OwnView } from "../../protocol/View.ts"
@@ -58,11 +55,6 @@ export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
 export class ActionError extends DetailedError<ActionError>()("ActionError", {
   reason: Schema.Literal("refused", "invalid", "overflow", "cancelled", "unknown")
 }) {}
-
-/** A batch of actions from a client that keeps its own queue. `sender` is that client's secret. */
-export interface RelayedBatch extends Action.Batch {
-  readonly sender: SeatToken
-}
 
 /** A moderation action had no effect. `detail` says why. */
 export class ModerationError extends DetailedError<ModerationError>()("ModerationError", {}) {}
@@ -118,21 +110,13 @@ export interface HeldSeat {
    * Finds this player's seat in a view, which is also the key of its `acks` entry. Null if the token has no seat there.
    */
   readonly within: (shown: ShownView) => SeatId | null
-  /** For gateways: the name that the seat has now. */
-  readonly name?: () => string | undefined
-  /** For gateways: see `Seated.grant`. @internal */
-  readonly grant?: () => Grant | undefined
-  /** Another client of this node is taking the seat, so releasing it does not make the player away. @internal */
-  readonly handOver?: () => void
-  /** Another node is taking the seat. Once it is released, the player is away only if that takes longer. @internal */
-  readonly moveOn?: (withinMs: number) => void
   /**
    * This seat's private view at the same event as a view from `watch` or `follow`. Null if the game has no
    * `privateView`, or if the token's seat is not in the game there.
    */
-  readonly privateView?: (shown: ShownView) => unknown
-  /** On a node, whose views have no `own`: this seat's own part of a view. */
-  readonly own?: (shown: ShownView) => OwnView | null
+  readonly privateView: (shown: ShownView) => unknown
+  /** This seat's own part of a view: its private view and its events. */
+  readonly own: (shown: ShownView) => OwnView | null
   /**
    * Sends inputs without blocking. Delivery is unreliable, so pass all unacknowledged inputs on every call: oldest
    * first, numbered consecutively after the seat's last applied input. In a game with `prediction`, `ticks` can name
@@ -143,9 +127,7 @@ export interface HeldSeat {
    * Queues one of the game's actions and completes once it has been applied. Actions are applied exactly once, in the
    * order queued, also across a change of host. Interrupting the effect does not withdraw the action.
    */
-  readonly action?: (action: unknown) => Effect.Effect<void, ActionError>
-  /** For gateways: forwards a batch to the host once. Repeat it until `Client.resultIn` finds its result. */
-  readonly relay?: (batch: RelayedBatch) => Effect.Effect<void>
+  readonly action: (action: unknown) => Effect.Effect<void, ActionError>
   /** Sends a match action once. Delivery is unreliable, so repeat it until a view shows it (see `Match.due`). */
   readonly act: (act: Act, ballot: number) => Effect.Effect<void>
   /** Reports whether the player is reachable. While the player is not, the seat is kept but marked as away. */
@@ -197,49 +179,11 @@ export interface Client {
    * Completes once this version of the game turns out to be unable to show the room, with the reason `outdated` or
    * `migration`. No more views follow, and the room's seats fail with the same error.
    */
-  readonly barred?: (room: RoomId) => Effect.Effect<SeatError>
-  /** For gateways: whether this token names a seat in the room. @internal */
-  readonly hasSeat?: (room: RoomId, token: SeatToken) => boolean
-  /** @internal Whether the player with this token has been removed from the room. */
-  readonly isRemoved?: (room: RoomId, token: SeatToken) => boolean
-  /** @internal Returns a function that finds the seat which this token names in a view. */
-  readonly seatFinder?: (token: SeatToken) => (shown: ShownView) => SeatId | undefined
-  /** @internal The only accounts that may see this view, if the backend has restricted its room. */
-  readonly admitted?: (shown: ShownView) => ReadonlyArray<string> | undefined
-  /** @internal Only on a gateway: what its runners have reported. */
-  readonly runners?: {
-    /** All rooms in their memory. */
-    readonly rooms: () => Cluster["rooms"]
-    /** Whether one of them refuses this gateway, because it has no `Accounts`. */
-    readonly needAccounts: () => boolean
-  }
+  readonly barred: (room: RoomId) => Effect.Effect<SeatError>
   /** Asks once for a new game in a room whose fault allows that. Repeat it until the fault is over. */
-  readonly restart?: (room: RoomId) => Effect.Effect<void>
-  /** Asks the host for every tick of the next two seconds, even if the room is idle. @internal */
-  readonly keepTicking?: (room: RoomId) => Effect.Effect<void>
-  /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */
-  readonly isSealed?: (shown: ShownView) => boolean
-  /** Reports a view that cannot be sent, like a failure of this rule. @internal */
-  readonly viewFailed?: (shown: ShownView, rule: string, error: Error) => void
-  /** @internal */
-  readonly reigns?: (shown: ShownView) => ReignMarks | undefined
-  /** Whether the inspector has moved or paused the room. @internal */
-  readonly placement?: (
-    shown: ShownView
-  ) => { readonly placed?: { readonly seq: number }; readonly paused?: object } | undefined
+  readonly restart: (room: RoomId) => Effect.Effect<void>
   /** Like `HeldSeat.action`, for a spectator with this name. */
-  readonly spectatorAction?: (room: RoomId, name: string, action: unknown) => Effect.Effect<void, ActionError>
-  /** Like `HeldSeat.relay`, for a spectator with this name. */
-  readonly relay?: (room: RoomId, name: string, batch: RelayedBatch) => Effect.Effect<void>
-  /** The result of a relayed batch as of this view, or null if it has not been applied yet. */
-  readonly resultIn?: (shown: ShownView, batch: RelayedBatch) => Action.Result | null
-  /**
-   * For gateways: returns a function that finds a token's own part of each view, or null if the token has no seat there.
-   * Missing unless the game has secrets.
-   */
-  readonly viewer?: (token: SeatToken, renewal?: Renewal) => (shown: ShownView) => OwnView | null
-  /** For gateways: whether the player's seat has moved on with a token that the player lacks, so that `take` would fail. */
-  readonly isOutdated?: (room: RoomId, player: Player) => boolean
+  readonly spectatorAction: (room: RoomId, name: string, action: unknown) => Effect.Effect<void, ActionError>
   /** Records a client's report that its acknowledged inputs were not applied exactly once. The status counts these. */
   readonly dispute: (room: RoomId, seat: SeatId, detail: string) => Effect.Effect<void>
   /** The number of `dispute` reports so far. */

@@ -14,9 +14,9 @@ export interface SessionSocket {
    * @default false
    */
   readonly isNearby?: boolean
-  /** Whether the client is the page of another tab. @internal */
+  /** Whether the client is the page of another tab. */
   readonly isTunnelled?: boolean
-  /** The bots of the client's tab, which `runBots` has returned. @internal */
+  /** The bots of the client's tab, which `runBots` has returned. */
   readonly bots?: () => TabBots | undefined
   /**
    * Set if the transport paces its messages itself. Otherwise they may arrive as `Pieces`, which the client must report as read.
@@ -24,7 +24,7 @@ export interface SessionSocket {
    */
   readonly hasFlowControl?: boolean
   readonly isOpen: () => boolean
-  /** Whether the client has sent something that this node has been too busy to read. @internal */
+  /** Whether the client has sent something that this node has been too busy to read. */
   readonly hasUnread?: () => boolean
   /** Bytes queued but not yet transmitted. */
   readonly bufferedBytes: () => number
@@ -53,8 +53,8 @@ export interface AttachedSession {
   readonly drained: () => void
   /** The client violated the transport's protocol. This is only counted. */
   readonly broke: () => void
-  /** Call before `gone` if the client continues at another node. See `HeldSeat.moveOn`. @internal */
-  readonly moving?: (withinMs: number) => void
+  /** Call before `gone` if the client continues at another node. See `HeldSeat.moveOn`. */
+  readonly moving: (withinMs: number) => void
   /** The connection closed. */
   readonly gone: () => void
 }
@@ -69,8 +69,7 @@ export interface SessionsService {
    * then counts as having an address of its own.
    */
   attach(socket: SessionSocket, source?: Source): AttachedSession
-  /** @internal */
-  readonly runBots?: (owner: BotOwner) => TabBots
+  readonly runBots: (owner: BotOwner) => TabBots
   /** The number of connected clients. */
   readonly count: Effect.Effect<number>
 }

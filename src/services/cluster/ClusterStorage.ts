@@ -41,13 +41,12 @@ export interface StoredRooms {
   readonly listed: (accountId: string, after?: RoomId) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
   /** Whether it has no space for another listed room. */
   readonly isFull: Effect.Effect<boolean, ClusterStorageError>
-  /** A backend needs it to list and delete rooms. */
-  readonly search?: ((search: Search) => Effect.Effect<SearchPage, ClusterStorageError>) | undefined
-  /** Does all of it or nothing, and returns which. A backend needs it to delete rooms. */
-  readonly purge?: ((purge: Purge) => Effect.Effect<boolean, ClusterStorageError>) | undefined
-  /** When a dump of the storage was last restored, or 0. It is known after the first `commit`. @internal */
-  readonly restoredAtMs?: () => number
-  /** How much it can hold of unfinished rooms, if that is limited. @internal */
+  readonly search: (search: Search) => Effect.Effect<SearchPage, ClusterStorageError>
+  /** Does all of it or nothing, and returns which. */
+  readonly purge: (purge: Purge) => Effect.Effect<boolean, ClusterStorageError>
+  /** When a dump of the storage was last restored, or 0. It is known after the first `commit`. */
+  readonly restoredAtMs: () => number
+  /** How much it can hold of unfinished rooms, if that is limited. */
   readonly bytesMax?: number
 }
 
@@ -69,11 +68,11 @@ export interface ClusterStorageService {
   /** A room's rows, ordered by epoch and then by sequence number. */
   readonly journal: (group: string, room: RoomId) => Effect.Effect<ReadonlyArray<JournalRow>, ClusterStorageError>
   /**
-   * Fails if a `commit` or an `append` would fail now, and changes nothing. Runners call it about once a second. Without
-   * it, an idle runner appends an empty list of rows instead.
+   * Fails if a `commit` or an `append` would fail now, and changes nothing. Runners call it about once a second. If it is
+   * null, an idle runner appends an empty list of rows instead.
    */
-  readonly probe?: Effect.Effect<void, ClusterStorageError> | undefined
-  readonly rooms?: StoredRooms | undefined
+  readonly probe: Effect.Effect<void, ClusterStorageError> | null
+  readonly rooms: StoredRooms
 }
 
 export class ClusterStorage extends Context.Tag("hostless/ClusterStorage")<ClusterStorage, ClusterStorageService>() {}

@@ -43,21 +43,21 @@ export interface Guard {
   /** This group's weight, which breaks a tie with another group that has as many voters. */
   readonly seq: () => number
   /** This group wins over any group whose `seq` is at most this, however many voters that has. */
-  readonly outranksUpTo?: () => number | undefined
+  readonly outranksUpTo: () => number | undefined
   /** Whether any player is present. A group with one wins over a group without. */
-  readonly seated?: () => boolean
+  readonly seated: () => boolean
   /**
    * For data outside the log: the accepted reign, and the epoch that ordered the newest data. A node with a stake never
    * founds a group alone.
    */
-  readonly stake?: () => { readonly reign: Reign; readonly held: number } | undefined
-  /** Whether this node is a host that has everything which earlier hosts acknowledged. @internal */
-  readonly isSynced?: () => boolean
+  readonly stake: () => { readonly reign: Reign; readonly held: number } | undefined
+  /** Whether this node is a host that has everything which earlier hosts acknowledged. */
+  readonly isSynced: () => boolean
   /**
    * Runs after this node has left a group, or has paused as its leader. Once it completes, `stake` must not change until
    * the node resumes or enters another group.
    */
-  readonly left?: Effect.Effect<void>
+  readonly left: Effect.Effect<void>
 }
 
 export interface RaftGroupService {
@@ -82,7 +82,6 @@ export interface RaftGroupService {
   readonly recover: Effect.Effect<boolean>
   /** Re-evaluates pending membership changes. Call it when the guard's answers may have changed. */
   readonly look: () => void
-  /** @internal */
   readonly servers?: Servers
 }
 

@@ -12,7 +12,7 @@ export interface KeptGroup {
   readonly welcomedAt: number
   /** The groups that this node knows to have dissolved. A member that missed the news learns it from this node. */
   readonly dissolved?: ReadonlyArray<GroupId> | undefined
-  /** The rules under which a committed game's log began. Entries of earlier releases do not name them. @internal */
+  /** The rules under which a committed game's log began. Entries of earlier releases do not name them. */
   readonly rules?: RulesId
 }
 
@@ -27,15 +27,14 @@ export interface EarlierLog {
 
 export interface RaftGroupStorageService {
   /**
-   * Closes the present log and stores a copy that is never loaded again. `begin` must follow.
-   * @internal
+   * Closes the present log and stores a copy that is never loaded again. `begin` must follow. Null if the storage
+   * does not outlive the node.
    */
-  readonly setAside?: Effect.Effect<LogCopy, RaftStorageError>
+  readonly setAside: Effect.Effect<LogCopy, RaftStorageError> | null
   /**
-   * The logs that 0.4.0 has set aside for versions that the running game can migrate. They are never changed. A storage
-   * that has none leaves this out.
+   * The logs that 0.4.0 has set aside for versions that the running game can migrate. They are never changed.
    */
-  readonly earlier?: Effect.Effect<ReadonlyArray<EarlierLog>, RaftStorageError>
+  readonly earlier: Effect.Effect<ReadonlyArray<EarlierLog>, RaftStorageError>
   /** The group that this node was in when it last stopped, with its storage, or null. Read once. */
   readonly last: Effect.Effect<
     {
@@ -46,9 +45,9 @@ export interface RaftGroupStorageService {
   >
   /**
    * Creates the storage for a new group, initialised with `first`. Once that is durable, the previous group is
-   * discarded. Omitting `first` is deprecated, and gives empty storage.
+   * discarded.
    */
-  begin(kept: KeptGroup, first?: Stored): Effect.Effect<RaftStorageService, RaftStorageError>
+  readonly begin: (kept: KeptGroup, first: Stored) => Effect.Effect<RaftStorageService, RaftStorageError>
 }
 
 export class RaftGroupStorage

@@ -21,7 +21,7 @@ export class RaftStorageError extends DetailedError<RaftStorageError>()("RaftSto
  * Only the logs of 0.4.0 have one, and a storage may ignore it.
  */
 export type StoredWrite = Pick<Write, "hardState" | "snapshot" | "keepTo" | "entries"> & Pick<Stored, "tip"> & {
-  /** The data that the snapshot replaces must also leave the files' unused space. @internal */
+  /** The data that the snapshot replaces must also leave the files' unused space. */
   readonly scrubs?: boolean
 }
 

@@ -9,17 +9,20 @@ import { Context, Layer } from "effect"
  * or I/O. The methods are called one at a time from a single fiber. They must be fast and must not throw: answer an
  * invalid command with an error result.
  */
-export interface StateMachineService {
+export interface BasicStateMachine {
   /** Executes a command and returns its result. Each command is applied exactly once, in log order. */
   readonly apply: (command: Uint8Array) => Uint8Array
   /** Serialises the state, in at most the protocol's `snapshotBytesMax` bytes. Do not modify the bytes afterwards. */
   readonly snapshot: () => Uint8Array
   /** Replaces the state with a snapshot from another node or an earlier run. */
   readonly restore: (snapshot: Uint8Array) => void
-  /** Whether the log should be compacted now, however short it is, leaving no bytes of it on the disk. @internal */
-  readonly wantsSnapshot?: () => boolean
-  /** Whether the next snapshot must leave no bytes of the log on the disk, even if it was not asked for. @internal */
-  readonly hasDeleted?: () => boolean
+}
+
+export interface StateMachineService extends BasicStateMachine {
+  /** Whether the log should be compacted now, however short it is, leaving no bytes of it on the disk. */
+  readonly wantsSnapshot: () => boolean
+  /** Whether the next snapshot must leave no bytes of the log on the disk, even if it was not asked for. */
+  readonly hasDeleted: () => boolean
 }
 
 export class StateMachine extends Context.Tag("hostless/StateMachine")<StateMachine, StateMachineService>() {
@@ -37,5 +40,17 @@ export class StateMachine extends Context.Tag("hostless/StateMachine")<StateMach
    * })
    * ```
    */
-  static readonly layer = (make: () => StateMachineService): Layer.Layer<StateMachine> => Layer.sync(StateMachine, make)
+  static readonly layer = (make: () => BasicStateMachine): Layer.Layer<StateMachine> =>
+    Layer.sync(StateMachine, () => StateMachine.make(make()))
+
+  /** Completes a state machine that never asks for a snapshot. */
+  static make(basic: BasicStateMachine): StateMachineService {
+    return {
+      apply: (command) => basic.apply(command),
+      snapshot: () => basic.snapshot(),
+      restore: (snapshot) => basic.restore(snapshot),
+      wantsSnapshot: () => false,
+      hasDeleted: () => false
+    }
+  }
 }

@@ -12,6 +12,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { Trouble } from "../../protocol/Journal.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import type { Counters, ReignStatus } from "../../protocol/Status.ts"
+import type { SeatError } from "../clients/GameClient.ts"
 
 export { shownAs } from "../../core/replication/replica/LogApplier.ts"
 
@@ -45,13 +46,15 @@ export interface ReplicaService {
     | { readonly _tag: "ended"; readonly room: RoomId; readonly why: EndReason }
   >
   /** A current problem with the journal, or a recent divergence between this node's state and the host's. */
-  readonly trouble?: () => Trouble | null
-  /** The other members leave out the rooms that this node's rules may not run. @internal */
-  readonly update?: () => UpdateStatus
-  /** Starts to collect the rooms whose latest state changes. @internal */
-  readonly track?: () => () => Iterable<RoomId> | null
+  readonly trouble: () => Trouble | null
+  /** The other members leave out the rooms that this node's rules may not run. */
+  readonly update: () => UpdateStatus
+  /** Starts to collect the rooms whose latest state changes. */
+  readonly track: () => () => Iterable<RoomId> | null
   /** The last 64 reigns, newest last. */
   readonly reigns: Effect.Effect<ReadonlyArray<ReignStatus>>
+  /** Completes once this node turns out to be unable to serve the room. See `Client.barred`. */
+  readonly barred: (room: RoomId) => Effect.Effect<SeatError>
   readonly counters: Effect.Effect<ReplicaCounters>
 }
 

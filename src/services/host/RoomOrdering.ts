@@ -15,7 +15,7 @@ import type { Epoch, PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 
-/** The rooms that this node cannot open. @internal */
+/** The rooms that this node cannot open. */
 type Blocking = {
   readonly rooms: Pick<BlockedRooms, "heads" | "isClosed" | "outranks" | "takeTurn">
   /** The names that stay closed until their matches get a migration. */
@@ -32,7 +32,7 @@ type Blocking = {
   readonly untilBlocked: (room: RoomId) => Effect.Effect<void>
 }
 
-/** The rules of this node, its peers and its rooms. @internal */
+/** The rules of this node, its peers and its rooms. */
 type Deploying = {
   readonly deploy: Deploy
   readonly changes: Changes
@@ -45,10 +45,8 @@ type Deploying = {
 }
 
 export interface RoomOrderingService {
-  /** @internal */
-  readonly deploying?: Deploying
-  /** @internal */
-  readonly blocking?: Blocking
+  readonly deploying: Deploying
+  readonly blocking: Blocking
   /** Null if no room was restored from a journal. */
   readonly restart: Restart | null
   /** The rooms, for reading only. */
@@ -63,17 +61,12 @@ export interface RoomOrderingService {
     reign: ReignRef,
     states?: ReadonlyArray<RoomState>
   ) => ReadonlyArray<Event>
-  /**
-   * Notifies listeners of an event that was appended directly to the store.
-   * @deprecated Use `append`.
-   */
-  readonly applied?: (room: RoomId, event: Event, reign: ReignRef) => void
   /** Replaces a room's state with a snapshot. Clients are notified if this undoes anything they have seen. */
   readonly adopt: (snapshot: RoomState, reign: ReignRef) => boolean
   /** Discards a room that a peer reports as having ended at `end`. */
   readonly conclude: (end: Head) => void
   /** Takes a room out of memory without ending it, because it sleeps. */
-  readonly evict?: (room: RoomId) => void
+  readonly evict: (room: RoomId) => void
   /**
    * Lets this node's clients see the room up to `seq` once the journal has stored it, unless a newer reign is accepted
    * first.

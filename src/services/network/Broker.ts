@@ -33,8 +33,8 @@ export interface BrokerService {
    * one of this node's subjects, whose subscriber is notified if `to` has no subscribers.
    */
   readonly publish: (to: string, datagram: Uint8Array, from: string) => void
-  /** Writes the published datagrams without waiting for the event loop, if the driver can. @internal */
-  readonly flush?: () => void
+  /** Writes the published datagrams without waiting for the event loop, if the driver can. */
+  readonly flush: () => void
   /**
    * Subscribes to a subject and returns a function that unsubscribes. Completes once the broker has confirmed the
    * subscription, so it waits while the broker is unavailable. The subscription is restored after a reconnect.

@@ -32,9 +32,9 @@ export interface PeerHealth {
   readonly awaits?: ReadonlyArray<PeerId>
   /** The peer's own longest round trip. It is absent on a LAN. */
   readonly reach?: Reach
-  /** Set if the path to the peer has been congested for a while. @internal */
+  /** Set if the path to the peer has been congested for a while. */
   readonly isNarrow?: true
-  /** Set if the peer reports that its paths to all its peers are congested. @internal */
+  /** Set if the peer reports that its paths to all its peers are congested. */
   readonly isCongested?: true
 }
 
@@ -67,24 +67,24 @@ export interface Detector {
   /** Nodes that have sent heartbeats at the normal rate for a while. A node can be neither `well` nor `tooSlow`. */
   readonly well: Effect.Effect<ReadonlyArray<PeerId>>
   /** This node's longest round trip. Null on a LAN, and while a peer is suspected or not yet measured. */
-  readonly reach?: Effect.Effect<Reach | null>
+  readonly reach: Effect.Effect<Reach | null>
   /**
    * How much longer this node should wait before it plays alone, in milliseconds, because its own network seems to have
    * failed. It is 0 otherwise.
    */
-  readonly cutOffMs?: Effect.Effect<number>
+  readonly cutOffMs: Effect.Effect<number>
   /** Emits the current state of each linked peer, then every change in order. */
   readonly changes: Stream.Stream<HealthChange>
   /** The same values as `changes`, delivered to an observer. */
   readonly watch: Watch<HealthChange>
   /** How many events this node is behind its host if it is stalled, otherwise null. */
   readonly behind: Effect.Effect<number | null>
-  /** The number of events that this node holds, and that its host has last reported. Null without a host. @internal */
-  readonly heldCounts?: () => { readonly own: number; readonly hosts: number } | null
-  /** The live peers, and whether each can store moves, if it reports that. @internal */
-  readonly storers?: () => ReadonlyMap<PeerId, boolean | undefined>
-  /** While the node has long had no peers, an effect that waits for a second or for the next link. @internal */
-  readonly restWhileAlone?: () => Effect.Effect<void> | null
+  /** The number of events that this node holds, and that its host has last reported. Null without a host. */
+  readonly heldCounts: () => { readonly own: number; readonly hosts: number } | null
+  /** The live peers, and whether each can store moves, if it reports that. */
+  readonly storers: () => ReadonlyMap<PeerId, boolean | undefined>
+  /** While the node has long had no peers, an effect that waits for a second or for the next link. */
+  readonly restWhileAlone: () => Effect.Effect<void> | null
   /** Sets the reign that this node's heartbeats report. */
   readonly tellReign: (reign: ReignRef | null) => Effect.Effect<void>
   /** Makes this node's heartbeats report that it is shutting down. */
@@ -96,9 +96,8 @@ export interface Detector {
   readonly tellHeld: (held: () => number) => Effect.Effect<void>
   /**
    * Registers a function that returns true while the host holds back its events, so that the network is not blamed.
-   * @internal
    */
-  readonly excuseStall?: (isExpected: () => boolean) => Effect.Effect<void>
+  readonly excuseStall: (isExpected: () => boolean) => Effect.Effect<void>
 }
 
 export class FailureDetector extends Context.Tag("hostless/FailureDetector")<FailureDetector, Detector>() {}

@@ -5,6 +5,9 @@
  */
 import { Context } from "effect"
 import type { IceStatus, RelayStatus } from "../../browser/webrtc/Driver.ts"
+import type { Roster } from "../../core/network/routes/Announcing.ts"
+import type { Crowd } from "../../core/tab/Crowd.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import type { MeetingBody } from "../../protocol/Meeting.ts"
 import type { FrameQuota } from "../../protocol/Routes.ts"
 
@@ -34,7 +37,22 @@ export interface Neighbour {
   readonly remove: () => void
 }
 
+/** What a node's discovery and its links tell each other about who is at the meeting. They are built separately. */
+export interface Presence {
+  /** Kept up to date by a tab. */
+  readonly crowd: Crowd
+  /** Set by the links. */
+  roster: () => Roster
+  /** Set by a tab: whether a linked peer is a light client. */
+  isLight: (peerId: PeerId) => boolean
+  /** Set by the links: the endpoints of those peers. */
+  lightClients: () => ReadonlyArray<string>
+  /** Set by discovery: how much longer than usual a node may be silent and still be there. */
+  slackMs: (endpoint: string) => number
+}
+
 export interface MeetingService {
+  readonly presence: Presence
   /** This node's random name at the meeting. It is new for each start. */
   readonly endpoint: string
   /**
@@ -50,9 +68,9 @@ export interface MeetingService {
   readonly relays: () => ReadonlyArray<RelayStatus>
   readonly frames?: MeetingFrames
   /** Call when the network may have changed. Connections to relays that no longer answer are replaced. */
-  readonly check?: () => void
+  readonly check: () => void
   /** Null until the driver has reported its STUN and TURN servers. */
-  readonly ice?: () => IceStatus | null
+  readonly ice: () => IceStatus | null
 }
 
 export class Meeting extends Context.Tag("hostless/Meeting")<Meeting, MeetingService>() {}

@@ -25,9 +25,8 @@ export interface StallsService {
   /**
    * Lets the detector sleep whenever `rest` returns a wait, which lasts at most `restMs`. It then misses shorter stalls, which
    * matter only to peers.
-   * @internal
    */
-  readonly restWith?: (restMs: number, rest: () => Effect.Effect<void> | null) => void
+  readonly restWith: (restMs: number, rest: () => Effect.Effect<void> | null) => void
 }
 
 export class Stalls extends Context.Tag("hostless/Stalls")<Stalls, StallsService>() {}

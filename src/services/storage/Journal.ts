@@ -25,42 +25,36 @@ export interface JournalService {
    */
   readonly found: Held & {
     readonly isWhole: boolean
-    /** Set if an older build has run on this storage in between. @internal */
+    /** Set if an older build has run on this storage in between. */
     readonly returned?: Return | undefined
-    /** The matches that keep their names closed until they get a migration. @internal */
+    /** The matches that keep their names closed until they get a migration. */
     readonly reserved?: ReadonlyArray<Reservation>
-    /** Set if this tab has followed the match until now, as a light client, so that this is no restart. @internal */
+    /** Set if this tab has followed the match until now, as a light client, so that this is no restart. */
     readonly isCurrent?: boolean
-    /** How much play light clients may have given up when they continued without their replicas. @internal */
+    /** How much play light clients may have given up when they continued without their replicas. */
     readonly abandonedMs?: number
-    /** @deprecated Never set, because the host migrates the rooms. */
-    readonly before?: ReadonlyArray<RoomState>
-    /** @deprecated Never set. These rooms are in `rooms`. */
-    readonly unmigrated?: ReadonlyArray<
-      { readonly old: RoomState; readonly problem?: string; readonly events: ReadonlyArray<Event> | null }
-    >
-    /** The rooms that exist, but cannot be loaded. @internal */
+    /** The rooms that exist, but cannot be loaded. */
     readonly blocked?: ReadonlyArray<Head>
   }
-  /** Durably stores the head that `current` returns for a blocked room, or that the room is no longer blocked. @internal */
-  readonly keepBlocked?: (room: RoomId, current: () => Head | undefined) => Effect.Effect<void>
+  /** Durably stores the head that `current` returns for a blocked room, or that the room is no longer blocked. */
+  readonly keepBlocked: (room: RoomId, current: () => Head | undefined) => Effect.Effect<void>
   /**
    * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the
    * earlier state. Never blocks: once 4,800 of a room's events are queued for the disk, a snapshot replaces them, which
    * leaves a gap in replays.
    */
   readonly append: (state: RoomState, event: Event | null) => void
-  /** Call it when the node follows a host by state records. An event implies it. See `found.isWhole`. @internal */
-  readonly caughtUp?: () => void
+  /** Call it when the node follows a host by state records. An event implies it. See `found.isWhole`. */
+  readonly caughtUp: () => void
   /** Records that a room ended at `end` while this node was not following it. */
   readonly conclude: (end: Head) => void
   /** Leaves a room out of later checkpoints, because it is stored elsewhere. A restart may still find it. */
-  readonly release?: (room: RoomId) => void
+  readonly release: (room: RoomId) => void
   /**
    * Call this before appending a snapshot that undoes play. It keeps the room's history so far as a recording of its own
    * and returns that recording's id, or null if there is no history. `seed` is the snapshot's.
    */
-  readonly keepUndone?: (room: RoomId, seed: number) => string | null
+  readonly keepUndone: (room: RoomId, seed: number) => string | null
   /** The last event of a room that is stored safely enough to show to clients. Infinity if there is no need to wait. */
   readonly keptUpTo: (room: RoomId) => number
   /**
@@ -69,13 +63,13 @@ export interface JournalService {
    * stopped runs nothing until it resumes, unless play continues unsaved.
    */
   readonly onceKept: (effect: Effect.Effect<unknown>) => Effect.Effect<unknown>
-  /** Like `onceKept`, but the logs that need no sync are sent first. @internal */
-  readonly acknowledge?: (
+  /** Like `onceKept`, but the logs that need no sync are sent first. */
+  readonly acknowledge: (
     cuts: ReadonlyArray<Cut>,
     send: (cuts: ReadonlyArray<Cut>) => Effect.Effect<unknown>
   ) => Effect.Effect<unknown>
-  /** False while the journal has stopped, or clients see moves that it has not written. @internal */
-  readonly isSaving?: () => boolean
+  /** False while the journal has stopped, or clients see moves that it has not written. */
+  readonly isSaving: () => boolean
   /**
    * Runs the effect whenever more events have been stored, for the lifetime of the journal. The effect must be fast.
    */
@@ -92,6 +86,12 @@ export const noJournal: JournalService = {
   found: { rooms: [], ends: [], isWhole: false },
   append: () => {},
   conclude: () => {},
+  keepBlocked: () => Effect.void,
+  caughtUp: () => {},
+  release: () => {},
+  keepUndone: () => null,
+  acknowledge: (cuts, send) => send(cuts),
+  isSaving: () => true,
   keptUpTo: () => Infinity,
   onceKept: (effect) => effect,
   watch: () => {},

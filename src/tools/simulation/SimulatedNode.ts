@@ -18,7 +18,7 @@ import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { Supervisor, type SupervisorService } from "../../services/node/Supervisor.ts"
-import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Journal, type JournalService } from "../../services/storage/Journal.ts"
 import type { SimulatedDisk } from "./SimulatedDisk.ts"
 import { type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
@@ -183,7 +183,7 @@ export class SimulatedNode extends SimulatedProcess {
     if (this.detector === null || this.links === null) return new Map()
     const [health, peers] = Effect.runSync(Effect.all([this.detector.health, this.links.peers]))
     const healthy = peers.filter(({ peerId }) => health.get(peerId)?.state === "up")
-    return new Map(healthy.map((peer) => [peer.peerId, carriersOf(peer).length === 0 ? "direct" : "relayed"]))
+    return new Map(healthy.map((peer) => [peer.peerId, peer.via.length === 0 ? "direct" : "relayed"]))
   }
 
   /** Whether it waits because it assumes that its own network has failed. */
@@ -231,9 +231,9 @@ export class SimulatedNode extends SimulatedProcess {
           this.asksToLeave,
           Effect.catchAll(
             (yield* Supervisor).failure,
-            ({ detail, supervised }) =>
+            ({ detail, fiber }) =>
               Effect.sync(() =>
-                supervised === twinCheck && observer.stopsAsTwin?.(this) ? this.leave() : this.breaks(detail)
+                fiber === twinCheck && observer.stopsAsTwin?.(this) ? this.leave() : this.breaks(detail)
               )
           )
         )

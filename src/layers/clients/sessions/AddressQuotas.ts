@@ -7,8 +7,8 @@ import { SeatCharges } from "../../../core/network/admission/SeatCharges.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../../protocol/Ids.ts"
 import type { RoomSummary } from "../../../protocol/Session.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
+import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { Sleeping } from "../../../services/storage/Sleeping.ts"
 import * as ClientAllowances from "./ClientAllowances.ts"
@@ -22,13 +22,13 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   const [capacity, sleeping, gameClient, { lifetime }] = yield* Effect.all([
     Capacity,
     Sleeping,
-    Complete.GameClient,
+    ServedClient,
     CurrentGame
   ])
   const run = yield* runner("seat lookups")
   const clients = yield* ClientAllowances.make(now)
   const { allowances, allows } = clients
-  const isGateway = gameClient.runners !== undefined
+  const isGateway = gameClient.runners !== null
   const seats = new SeatCharges(allowances.seats, (room): void => rooms.touch(room))
   const rooms: RoomCharges = new RoomCharges({
     allowances,

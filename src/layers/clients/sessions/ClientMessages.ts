@@ -28,11 +28,10 @@ import { ClientMessage, type Inputs, type NodeMessage, type Ping, type SendActio
 import { AnyJoin } from "../../../protocol/SessionRequests.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { Rejections } from "../../../services/clients/Rejections.ts"
+import { type Served, ServedClient } from "../../../services/clients/ServedClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { queued } from "../../network/queues/HandleEach.ts"
-import { shortcutOf } from "../../network/queues/Shortcuts.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import * as ClientSeats from "./ClientSeats.ts"
 import { type ClientSession, encode, invalidMessagesMax, refuse } from "./ClientSession.ts"
@@ -98,7 +97,7 @@ const forwardInputs = (
   markChecked(valid, game.Input)
   const named = ticksFor(game, session, ticks?.slice(0, valid.length))
   // An input must not overtake the same client's earlier requests.
-  if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
+  if (!submit.isIdle() || !seating.held.inputNow(valid, named)) submit(seating.held.input(valid, named))
   return true
 }
 
@@ -111,7 +110,7 @@ class ClientActions implements Watcher {
   constructor(
     private readonly session: ClientSession,
     private readonly game: AnyGame,
-    private readonly gameClient: Complete.GameClient,
+    private readonly gameClient: Served,
     private readonly submit: (request: Effect.Effect<void>) => void
   ) {}
 
@@ -130,7 +129,7 @@ class ClientActions implements Watcher {
     this.batch = batch
     this.isAnswered = false
     session.feed?.eager.add(session)
-    const refusal = isShowing(room) || gameClient.resultIn === undefined
+    const refusal = isShowing(room)
       ? "This room does not accept actions."
       : typeof checked === "string"
       ? checked
@@ -144,8 +143,8 @@ class ClientActions implements Watcher {
     if (this.isAnswered) return typeof checked !== "string"
     // A player who is not seated here yet repeats the batch later.
     const request = spectator === null
-      ? session.seating?.held.relay?.(batch)
-      : gameClient.relay?.(room, spectator, batch)
+      ? session.seating?.held.relay(batch)
+      : gameClient.relay(room, spectator, batch)
     if (request !== undefined) this.submit(request)
     return true
   }
@@ -159,7 +158,7 @@ class ClientActions implements Watcher {
   result(): Result | null {
     const { batch, gameClient, session } = this
     const shown = session.feed?.newest
-    return batch?.room !== session.room || shown == null ? null : gameClient.resultIn?.(shown, batch) ?? null
+    return batch?.room !== session.room || shown == null ? null : gameClient.resultIn(shown, batch)
   }
 
   private isRemoved(room: RoomId): boolean {
@@ -242,7 +241,7 @@ export const make = Effect.fnUntraced(function*(
   rest: (session: ClientSession) => void,
   now: () => number
 ) {
-  const gameClient = yield* Complete.GameClient
+  const gameClient = yield* ServedClient
   const game = yield* CurrentGame
   const rejections = yield* Rejections
   const run = yield* runner("client messages")

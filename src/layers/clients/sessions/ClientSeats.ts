@@ -10,10 +10,9 @@ import type { SeatToken } from "../../../protocol/Ids.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 import { isUnlisted } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
+import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
-import { forEachSeat } from "../SeatNumbers.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { type ClientSession, encode, refuse } from "./ClientSession.ts"
 import { SeatAudit } from "./SeatAudit.ts"
@@ -42,7 +41,7 @@ const areTwins = (one: SeatJoin, other: SeatJoin): boolean =>
   one.sender !== other.sender && one.seat.renewal?.next === other.seat.renewal?.next
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
-  const gameClient = yield* Complete.GameClient
+  const gameClient = yield* ServedClient
   const { peerId } = yield* NodeIdentity
   const run = yield* runner("client seats")
   const seatFibers = new Map<ClientSession, Fiber.RuntimeFiber<void>>()
@@ -78,9 +77,8 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
 
   const holdSeat = (session: ClientSession, { room, seat, subscription }: SeatJoin) =>
     gameClient.take(room, seat).pipe(
-      Effect.map(Complete.ofSeat),
       Effect.flatMap((held) =>
-        forEachSeat(held, (number) => {
+        held.followSeats((number) => {
           session.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
           const name = seat.account && held.name()
           const grant = held.grant()

@@ -21,8 +21,8 @@ import { isBackendRoom } from "../../../protocol/Unlisted.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { heartbeatMs } from "../../../protocol/ViewBits.ts"
 import type { SeatError, ShownView } from "../../../services/clients/GameClient.ts"
+import type { ServedSeat } from "../../../services/clients/ServedClient.ts"
 import type { SessionEnd, SessionSocket } from "../../../services/clients/Sessions.ts"
-import type * as Complete from "../../../services/node/Complete.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { SeatAudit } from "./SeatAudit.ts"
 
@@ -59,7 +59,7 @@ export const encode = (message: NodeMessage): Uint8Array => encodeBody(message, 
 
 export interface Seating {
   readonly token: string
-  readonly held: Complete.HeldSeat
+  readonly held: ServedSeat
   /** The seat number for a token can change (see `GameClient`). */
   readonly seat: SeatId
   readonly audit: SeatAudit

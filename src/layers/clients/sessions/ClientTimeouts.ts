@@ -9,7 +9,7 @@ import type { RoomFeed } from "../../../core/client/session/RoomFeed.ts"
 import * as Timeouts from "../../../core/election/health/Timeouts.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
-import type { Client } from "../../../services/clients/GameClient.ts"
+import type { Served } from "../../../services/clients/ServedClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Activity, type ActivityService, paced, tabIdleMs } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
@@ -59,7 +59,7 @@ const requestEveryMs = 200
  * a function to call with each check of a client, which returns the time until the next call.
  */
 export const makeIdleRoomCheck = (
-  gameClient: Client,
+  gameClient: Served,
   run: (effect: Effect.Effect<void>) => void,
   showsTimers: boolean
 ) => {

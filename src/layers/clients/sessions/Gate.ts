@@ -1,7 +1,7 @@
 /** What stands between clients' messages and their handler: `Reception` on a server, and nothing in a tab. */
 import { Effect, type Scope } from "effect"
 import type { ClientMessage, Welcome } from "../../../protocol/Session.ts"
-import type { GameClient } from "../../../services/clients/GameClient.ts"
+import type { ServedClient } from "../../../services/clients/ServedClient.ts"
 import type { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import type { ClientSession } from "./ClientSession.ts"
@@ -31,7 +31,7 @@ export interface GateContext {
   readonly expel: (session: ClientSession) => void
 }
 
-export type GateMaker = (context: GateContext) => Effect.Effect<Gate, never, CurrentGame | GameClient | Scope.Scope>
+export type GateMaker = (context: GateContext) => Effect.Effect<Gate, never, CurrentGame | ServedClient | Scope.Scope>
 
 /** Lets everything through, as a tab does for its own page. */
 export const noGate: GateMaker = () =>

@@ -10,11 +10,11 @@ import type { BotLevel } from "../../../protocol/Session.ts"
 import type { SavedBot } from "../../../protocol/Tunnel.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
-import type { GameClient, HeldSeat } from "../../../services/clients/GameClient.ts"
+import { GameClient } from "../../../services/clients/GameClient.ts"
+import { type Served, ServedClient, type ServedSeat } from "../../../services/clients/ServedClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import * as BotsPlaying from "../BotsPlaying.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
@@ -53,27 +53,36 @@ export const refuse = (session: ClientSession, reason: string): void =>
   session.send(encode({ _tag: "bot-refused", detail: `Cannot add a bot. ${reason}` }))
 
 /** Calls `refused` if the bot never gets a seat. */
-const play = (bot: SavedBot, onSeat: (held: HeldSeat) => void, refused?: (detail: string) => void) => {
+const play = (
+  client: Served,
+  bot: SavedBot,
+  onSeat: (held: ServedSeat) => void,
+  refused?: (detail: string) => void
+) => {
+  const take: Served["take"] = (room, player) => Effect.tap(client.take(room, player), onSeat)
   let wasSeated = false
   return Effect.catchAll(
-    BotsPlaying.play({ ...bot, onSeat, record: () => void (wasSeated = true) }),
+    Effect.provideService(BotsPlaying.play({ ...bot, record: () => void (wasSeated = true) }), GameClient, {
+      ...client,
+      take
+    }),
     (error) => Effect.sync(() => wasSeated || error._tag === "BotFailedError" || refused?.(error.message))
   )
 }
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
-  const gameClient = yield* Complete.GameClient
+  const gameClient = yield* ServedClient
   const { name: game } = yield* CurrentGame
   const { peerId } = yield* NodeIdentity
   const { seatKeptAfterRestartMs } = yield* ClusterConfig
   const store = yield* PageStore
-  const run = yield* runner<GameClient | CurrentGame>("added bots")
+  const run = yield* runner<CurrentGame>("added bots")
   const byRoom = new Map<RoomId, RoomBots>()
   const botsMax = Math.max(botsLeast, Math.floor((yield* Capacity).screens / clientsPerBot))
   const allowance = quotas.allowances.bots
   const sponsors = new WeakMap<object, Sponsor>()
 
-  const seats = new WeakMap<SavedBot, Complete.HeldSeat>()
+  const seats = new WeakMap<SavedBot, ServedSeat>()
   const saved = new Set(store?.found.bots)
   // Bots that stop because the node does must stay in the file.
   let isStopping = false
@@ -123,7 +132,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     refused?: (detail: string) => void
   ): Fiber.RuntimeFiber<unknown, unknown> => {
     const { room } = bot
-    const fiber = run(play(bot, (held) => seats.set(bot, Complete.ofSeat(held)), refused))
+    const fiber = run(play(gameClient, bot, (held) => void seats.set(bot, held), refused))
     const before = byRoom.get(room)
     const inRoom = before ?? { bots: [], people: peopleIn(view) }
     inRoom.bots.push(fiber)

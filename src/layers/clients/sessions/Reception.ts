@@ -7,8 +7,9 @@ import type { RoomId } from "../../../protocol/Ids.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../../../protocol/Unlisted.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
-import { GameClient, SeatError } from "../../../services/clients/GameClient.ts"
+import { SeatError } from "../../../services/clients/GameClient.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
+import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { type Join, playerOf } from "./ClientSeats.ts"
 import { type ClientSession, encode, refuse } from "./ClientSession.ts"
@@ -39,7 +40,7 @@ interface Visitor {
 
 export const make: GateMaker = Effect.fnUntraced(function*(context) {
   const accounts = yield* Accounts
-  const { runners } = yield* GameClient
+  const { runners } = yield* ServedClient
   const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
   const signIns = accounts && (yield* SignIns.make(accounts, context))
   const finding = finder && (yield* RoomSearch.make(finder, context.quotas))

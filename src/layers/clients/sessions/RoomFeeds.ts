@@ -11,8 +11,8 @@ import { admits } from "../../../core/room/BackendRecord.ts"
 import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { SeatError, type ShownView } from "../../../services/clients/GameClient.ts"
+import { type Served, ServedClient } from "../../../services/clients/ServedClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { repeatedly, runner, supervised, watched } from "../../../services/node/Supervisor.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
@@ -27,18 +27,18 @@ const tooLarge: Fault = { kind: "view", canRestart: false }
 const notAdmitted = new SeatError({ reason: "locked", explanation: "This room is reserved for other players." })
 
 /** Why the client must not get this view, or null. */
-const refusalOf = (gameClient: Complete.GameClient, { access }: ClientSession, shown: ShownView): SeatError | null => {
+const refusalOf = (gameClient: Served, { access }: ClientSession, shown: ShownView): SeatError | null => {
   if (admits(gameClient.admitted(shown), access?.account.id)) return null
   const isRemoved = access !== null && gameClient.isRemoved(shown.view.room, tokenOfAccount(access.account))
   return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
 }
 
-const sendPlacement = (gameClient: Complete.GameClient, session: ClientSession, shown: ShownView): void => {
+const sendPlacement = (gameClient: Served, session: ClientSession, shown: ShownView): void => {
   const isPaused = gameClient.placement(shown)?.paused !== undefined
   session.send(encode({ _tag: "room-placed", isPaused }))
 }
 
-const sendReigns = (gameClient: Complete.GameClient, session: ClientSession, shown: ShownView): void => {
+const sendReigns = (gameClient: Served, session: ClientSession, shown: ShownView): void => {
   const reigns = gameClient.reigns(shown)
   if (reigns !== undefined) session.send(encode({ _tag: "reigns", subscription: session.subscription, reigns }))
 }
@@ -75,7 +75,7 @@ const none: ReadonlyArray<ClientSession> = []
 const sessionsOf = (feed: RoomFeed): ReadonlyArray<ClientSession> => [...feed.watchers] as Array<ClientSession>
 
 /** Sends the messages that have to precede the view. */
-const announce = (gameClient: Complete.GameClient, feed: RoomFeed, shown: ShownView, isStored: boolean): void => {
+const announce = (gameClient: Served, feed: RoomFeed, shown: ShownView, isStored: boolean): void => {
   const { newest } = feed
   if (gameClient.placement(shown)?.placed !== (newest ? gameClient.placement(newest)?.placed : undefined)) {
     for (const session of sessionsOf(feed)) sendPlacement(gameClient, session, shown)
@@ -94,7 +94,7 @@ export const make = Effect.fnUntraced(
   ) {
     const game = yield* CurrentGame
     const codec = viewCodec(game)
-    const gameClient = yield* Complete.GameClient
+    const gameClient = yield* ServedClient
     const isStored = (yield* PageStore) !== null || (yield* DiskHealth) !== null
     const run = yield* runner("room feeds")
     const feedFibers = yield* FiberMap.make<RoomId>()

@@ -13,9 +13,9 @@ import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { OwnRooms } from "../../../services/clients/OwnRooms.ts"
 import type { RoomFinderService } from "../../../services/clients/RoomFinder.ts"
+import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
@@ -57,7 +57,7 @@ const seatErrorOf = ({ detail, reason }: Problem): SeatError =>
 
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quotas: AddressQuotas) {
   const game = yield* CurrentGame
-  const gameClient = yield* Complete.GameClient
+  const gameClient = yield* ServedClient
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */

@@ -1,9 +1,9 @@
 /**
- * Implements `Sessions`, the service that serves clients (browser pages and thin clients), on top of `GameClient`. All
+ * Implements `Sessions`, the service that serves clients (browser pages and thin clients), on top of `ServedClient`. All
  * clients of a room share one subscription, and each view is encoded once. Invalid messages are counted, and a client
  * that keeps sending them is disconnected.
  */
-import { Effect, Option, Stream } from "effect"
+import { Effect, Stream } from "effect"
 import type { Resting } from "../../../core/client/session/Pings.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
@@ -19,12 +19,12 @@ import {
   type Notice,
   type SeatError
 } from "../../../services/clients/GameClient.ts"
+import { type Served, ServedClient } from "../../../services/clients/ServedClient.ts"
 import { type AttachedSession, Sessions, type SessionSocket } from "../../../services/clients/Sessions.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Activity } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { background, runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { DevHooks } from "../../host/ticking/DevHooks.ts"
@@ -50,7 +50,7 @@ const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["o
     NodeIdentity
   ])
   const saves = (yield* PageStore) !== null
-  const links = Option.getOrNull(yield* Effect.serviceOption(PeerLinks))
+  const links = yield* PeerLinks
   const { version } = game
   let deploy: Deploy | undefined
 
@@ -76,7 +76,7 @@ const makeWelcomes = Effect.fnUntraced(function*(keptMs: number, offers: Gate["o
     }))
 
   /** A gateway learns of an undo from its runners' handshakes. */
-  const ofGateway = Effect.map(links?.peers ?? Effect.succeed([]), (runners): Deploy | undefined => {
+  const ofGateway = Effect.map(links.peers, (runners): Deploy | undefined => {
     const undone = Math.max(...runners.map(({ undoes = 0 }) => undoes))
     return undone > version ? { version, inForce: version, undone } : undefined
   })
@@ -140,7 +140,7 @@ const notify = (sessions: Iterable<ClientSession>, notice: Notice): void => {
 }
 
 /** Sends the room's last view and the fate of the client's actions, and says why nothing more will come. */
-const notifyBarred = (gameClient: Complete.GameClient, session: ClientSession, error: SeatError): void => {
+const notifyBarred = (gameClient: Served, session: ClientSession, error: SeatError): void => {
   const shown = session.feed?.newest
   const isSealed = shown != null && gameClient.isSealed(shown)
   session.resync()
@@ -159,7 +159,7 @@ interface Feeds {
  */
 const forwardNotices = Effect.fnUntraced(
   function*(
-    gameClient: Complete.GameClient,
+    gameClient: Served,
     admitted: ReadonlySet<ClientSession>,
     now: () => number,
     { sessionsIn, showAll }: Feeds
@@ -228,7 +228,7 @@ const callbacksOf = (session: ClientSession, { broke, gone, hear, now, receive }
 }
 
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
-  const gameClient = yield* Complete.GameClient
+  const gameClient = yield* ServedClient
   const game = yield* CurrentGame
   const { dropAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
   const clock = yield* Effect.clock

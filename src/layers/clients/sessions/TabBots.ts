@@ -1,6 +1,6 @@
 /** Runs `PageBots` for each tab that this node serves. The tab stores its bots, and takes them along to its next replica. */
 import { Deferred, Effect, FiberId } from "effect"
-import type { GameClient } from "../../../services/clients/GameClient.ts"
+import type { ServedClient } from "../../../services/clients/ServedClient.ts"
 import type { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import type { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import type { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
@@ -11,7 +11,7 @@ import * as PageBots from "./PageBots.ts"
 import { PageStore, type Store } from "./PageStore.ts"
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
-  const run = yield* runner<ClusterConfig | CurrentGame | GameClient | NodeIdentity>("bots of tabs")
+  const run = yield* runner<ClusterConfig | CurrentGame | ServedClient | NodeIdentity>("bots of tabs")
   const own = yield* PageBots.make(quotas)
   const running = new WeakMap<TabBots, Effect.Effect<typeof own>>()
 

@@ -6,21 +6,21 @@ import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import { pageOfOwnRooms } from "../../../protocol/OwnRoomOrder.ts"
 import type { ShardMessage, ShardMessageOf } from "../../../protocol/Shards.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
-import { GameClient } from "../../../services/clients/GameClient.ts"
 import { OwnRooms, type OwnRoomsService } from "../../../services/clients/OwnRooms.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
 import { RoomPort } from "../../../services/clients/RoomPort.ts"
+import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import { PlacementError, RoomPlacement, type RoomPlacementService } from "../../../services/cluster/RoomPlacement.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { NodeStatus } from "../../../services/node/NodeStatus.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
+import { type Links, PeerLinks } from "../../../services/PeerLinks.ts"
 import { summaryOf } from "../../clients/ClusterPicture.ts"
 import * as OverReplica from "../../clients/OverReplica.ts"
 import type { RequestTarget, Rooms } from "../../clients/RoomAccess.ts"
 import * as RoomFinders from "../../clients/RoomFinders.ts"
-import { hidePrivate } from "../../engine/PrivateServices.ts"
+import * as Supervision from "../../host/faults/Supervision.ts"
 import { handleInline } from "../../network/queues/Inline.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import { select } from "../../network/queues/Select.ts"
@@ -105,7 +105,7 @@ const checkEveryMs = 250
 const clusterEveryMs = 1_000
 
 /** Returns a function that adds the bytes which have arrived from runners since its last call to the metric. */
-const byteCounter = (links: Complete.PeerLinks, { health }: Post.Post, measure: ClusterMetrics.Measure): () => void => {
+const byteCounter = (links: Links, { health }: Post.Post, measure: ClusterMetrics.Measure): () => void => {
   let received = new Map<PeerId, number>()
   return () => {
     const before = received
@@ -118,7 +118,7 @@ const byteCounter = (links: Complete.PeerLinks, { health }: Post.Post, measure: 
 }
 
 export const layer = Layer.scopedContext(Effect.gen(function*() {
-  const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, Complete.PeerLinks])
+  const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
   const [post, measure] = yield* Effect.all([Post.make, ClusterMetrics.make])
   const group = Ring.groupOf(game)
   const greeting: ShardMessageOf<"gateway"> = {
@@ -228,11 +228,11 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     Context.add(RoomPort, yield* RoomPortCalls.make(group, post)),
     Context.add(RoomFinder, yield* makeRoomFinder(replica, requests, placement)),
     Context.add(OwnRooms, yield* makeOwnRooms(group, post, view.awaitsHandover)),
-    Context.add(GameClient, {
+    Context.merge(ServedClient.contextOf({
       ...client,
       runners,
       cluster: cluster.changes,
       take: (room, player) => Effect.zipRight(use(room), client.take(room, player))
-    })
+    }))
   )
-})).pipe(hidePrivate)
+})).pipe(Layer.provide(Supervision.layerGateway))

@@ -19,13 +19,12 @@ import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import type { RequestTarget, Rooms } from "../../clients/RoomAccess.ts"
-import * as Supervision from "../../host/faults/Supervision.ts"
+import { Supervision } from "../../host/faults/Supervision.ts"
 import { idleUntil } from "../../host/ticking/LastHeard.ts"
 import * as RoomEnds from "../../host/ticking/RoomEnds.ts"
 import { ShownRooms } from "../../host/ticking/ShownRooms.ts"
 import * as StateAudit from "../../host/ticking/StateAudit.ts"
 import { handleEach } from "../../network/queues/HandleEach.ts"
-import { shortcutOf, withShortcut } from "../../network/queues/Shortcuts.ts"
 import type { Measure } from "../ClusterMetrics.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import type { Post } from "../Post.ts"
@@ -101,14 +100,14 @@ const requestsFor = Effect.fnUntraced(function*(
         return reason !== undefined && message._tag === "take-seat"
           ? refusals.publish({ ...message, reason })
           : Effect.void
-      })
+      }),
+    submitNow: (say) => {
+      const message = say(unknown)
+      const state = rooms.stateOf(message.room)
+      if (state !== null) links.sendNow(state.reign.host, "input", { ...message, reign: state.reign })
+      return state !== null
+    }
   }
-  const sendNow = shortcutOf(links.send)
-  withShortcut(requests.submit, (say) => {
-    const message = say(unknown)
-    const state = rooms.stateOf(message.room)
-    return state !== null && sendNow(state.reign.host, "input", { ...message, reign: state.reign })
-  })
   return requests
 })
 
@@ -154,7 +153,7 @@ export const make = Effect.fnUntraced(
     const shownRooms: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
     const logRefusal = StateAudit.refusals(game)
     const keepUndone = yield* UndoneRooms.sender(group)
-    const { applier, recorder } = (yield* Supervision.ofNode).ruleRunner
+    const { applier, recorder } = (yield* Supervision).ruleRunner
     recorder.isOn = false
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({

@@ -51,7 +51,7 @@ export const make = Effect.fnUntraced(function*(
   const { rooms: storage } = yield* ClusterStorage
   /** Not through `Storing`: a slow search is no storage problem. */
   const search = (request: Search): Effect.Effect<SearchPage, ArchiveError> =>
-    Effect.mapError(storage!.search!(request), ({ detail }) => new ArchiveError({ reason: "away", detail }))
+    Effect.mapError(storage.search(request), ({ detail }) => new ArchiveError({ reason: "away", detail }))
 
   /** Visits the names that a search finds, until it has `limit` results or has used up its time. */
   const walk = Effect.fnUntraced(function*<A, E>(
@@ -144,7 +144,6 @@ export const make = Effect.fnUntraced(function*(
     )
   })
 
-  const isSupported = storage?.search !== undefined && storage.purge !== undefined
   const archive = { list, read, due: dueIn(storing, group) } satisfies RoomArchive
-  return { ...archive, isSupported, allGroups, search, find, describe, mentions }
+  return { ...archive, allGroups, search, find, describe, mentions }
 })

@@ -70,7 +70,7 @@ export const make = Effect.fnUntraced(function*(
   })
 
   const give = Effect.fnUntraced(function*({ room, version }: RoomCallOf<"give">, to: PeerId) {
-    if (version < game.version || versions.isWithdrawn(version) || !storing.hasRooms) {
+    if (version < game.version || versions.isWithdrawn(version)) {
       return { _tag: "refused", detail: `Version ${game.version} gives no rooms to version ${version}.` } as RoomAnswer
     }
     const hosted = shards.rooms.get(room) ?? (yield* Effect.merge(wake(room)))
@@ -92,7 +92,7 @@ export const make = Effect.fnUntraced(function*(
   const waiting = (): ReadonlyArray<RoomId> => {
     const successor = versions.successor()
     const { joined } = known.now
-    if (successor === undefined || !storing.hasRooms || !isRetiring(known.now, group)) return []
+    if (successor === undefined || !isRetiring(known.now, group)) return []
     if (staying.successor !== successor || staying.joined !== joined) {
       staying = { successor, joined, isAll: false, rooms: new Set() }
     }

@@ -92,7 +92,7 @@ export const make = Effect.fnUntraced(function*(
       case "stop":
         return { _tag: "stop", isStopped: yield* stopHere(context.ruleRunner, operation) }
       case "space":
-        return { _tag: "space", rooms: null, bytes: storage?.bytesMax ?? null }
+        return { _tag: "space", rooms: null, bytes: storage.bytesMax ?? null }
       case "restore":
         return { _tag: "restore", result: yield* shards.roomLocks.hold(operation.state.room, restore(operation.state)) }
       case "discarded":

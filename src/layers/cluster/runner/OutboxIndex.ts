@@ -122,18 +122,16 @@ export class OutboxIndex {
   /** Replaces a damaged list with all of the shard's rooms, since any of them may have waiting effects. */
   private rebuilt(group: string, shard: number): Effect.Effect<ReadonlyArray<RoomId> | null> {
     return Effect.gen(this, function*() {
-      const { hasRooms, rooms: ask } = this.storing
+      const { rooms: ask } = this.storing
       const rooms: Array<RoomId> = []
-      for (let after: RoomId | null | undefined = hasRooms ? null : undefined; after !== undefined;) {
+      for (let after: RoomId | null | undefined = null; after !== undefined;) {
         const query: NamesQuery = { group, isUnfinished: false, after }
         const names: ReadonlyArray<RoomId> | null = yield* ask("journal", (all) => all.names(query))
         if (names === null) return null
         rooms.push(...names.filter((name) => !isReserved(name) && shardOf(group, name) === shard))
         after = names[duePerPage - 1]
       }
-      const result = hasRooms
-        ? "every room of the shard is checked"
-        : "its effects wait until a client opens their room"
+      const result = "every room of the shard is checked"
       yield* Effect.annotateLogs(Effect.logError("a list of waiting effects is damaged"), { group, shard, result })
       return rooms
     })

@@ -78,8 +78,6 @@ const makeRoomPages = Effect.fnUntraced(
 
 type Answered = Effect.fn.Return<RoomAnswer, PlacementError | ArchiveError>
 
-const noSearch = `This cluster storage has no "rooms.search" and "rooms.purge", which listing and deleting rooms need.`
-
 const failed = (reason: RoomAnswerOf<"failed">["reason"], detail: string): RoomAnswer => ({
   _tag: "failed",
   reason,
@@ -145,7 +143,6 @@ export const make = Effect.fnUntraced(
           Effect.catchTag("PlacementError", (error) => redirect(call.room, error))
         )
       }
-      if (!archive.isSupported) return failed("unsupported", noSearch)
       post.activity.stir()
       if (call._tag === "operate") return { _tag: "operate", outcome: yield* operate(call.operation) }
       if (call._tag === "list") return { _tag: "list", ...yield* pages.list(call.query) }

@@ -31,7 +31,6 @@ export const start = Effect.fnUntraced(function*(
   yield* supervised("copies of expiring rooms", paced(copyEveryMs, idleMs, expired.keepAll))
   // Not through `Storing`: a slow search for old rooms is no storage problem.
   const { rooms: storage } = yield* ClusterStorage
-  if (storage === undefined) return
 
   /** Visits the names that are listed between the two times. */
   const eachListed = Effect.fnUntraced(

@@ -109,7 +109,7 @@ export const make = Effect.fnUntraced(
         yield* transfers.awaitStandby(shard)
         const targets = chosen.map((one) => targetOf(group, one))
         const request = { group, shard: shard.shard, epoch: shard.lock.epoch, targets, rows }
-        yield* succeeded(storing.rooms("append", (storage) => storage.purge!(request)))
+        yield* succeeded(storing.rooms("append", (storage) => storage.purge(request)))
       }
     )
 

@@ -28,7 +28,6 @@ import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { NodeStatus } from "../../../services/node/NodeStatus.ts"
 import { apart, supervised, Supervisor } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
-import { hidePrivate } from "../../engine/PrivateServices.ts"
 import * as Delivery from "../../host/backend/Delivery.ts"
 import * as Supervision from "../../host/faults/Supervision.ts"
 import { freshNonce, saltOf } from "../../host/ticking/Seeds.ts"
@@ -248,7 +247,7 @@ const makeContext = Effect.fnUntraced(
         if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
         else if (phaseOf(state).takesEvents) measure("passivations", 1)
       },
-      ruleRunner: yield* Supervision.ofHost
+      ruleRunner: (yield* Supervision.Supervision).ruleRunner
     } satisfies RunnerContext as RunnerContext
   }
 )
@@ -262,14 +261,15 @@ const listen = Effect.fnUntraced(
     const membershipDriver = yield* MembershipDriver.make(context, storing)
     const lobby = yield* Lobby.make(context, shards, storing)
     const admitsGateway = yield* makeGatewayGuard(post)
-    const supervision = yield* Supervision.ofNode
+    const supervision = yield* Supervision.Supervision
     const { peerId: self } = yield* NodeIdentity
-    supervision.submit = (say, { room }) =>
+    yield* supervision.reportHalts((say, { room }) =>
       Effect.sync(() => {
         const reign = shards.reignOver(room)
         if (reign?.host === self) shards.handleRequest(self, say(reign))
         else if (reign !== null) post.sendInput(reign.host, say(reign))
       })
+    )
     const isRunner = (peer: PeerId) => known.now.members.some(({ peerId }) => peerId === peer)
 
     let before = known.now
@@ -463,4 +463,4 @@ export const layer = (options: Options = {}) =>
       Context.add(RoomPort, yield* RoomPortCalls.make(group, context.post, stored.answer)),
       Context.add(RunnerStorage, placing.storage)
     )
-  })).pipe(hidePrivate)
+  })).pipe(Layer.provide(Supervision.layer))

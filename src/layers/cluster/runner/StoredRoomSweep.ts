@@ -47,7 +47,7 @@ export const make = Effect.fnUntraced(function*(
       undo = versions.undo()
       turn = { ...turn, swept: new WeakSet(), closedVersion: 0 }
     }
-    return storing.hasRooms ? [...shards.owned.values()].filter((shard) => !turn.swept.has(shard)) : []
+    return [...shards.owned.values()].filter((shard) => !turn.swept.has(shard))
   }
 
   const convert: Visit = (shard, one) =>

@@ -35,11 +35,9 @@ import * as Waking from "./Waking.ts"
 const sendEveryMs = 100
 const indexEveryMs = 100
 
-const problemOf = ({ game, undoVersion }: RunnerContext, { hasRooms }: Storing): string | null =>
+const problemOf = ({ game, undoVersion }: RunnerContext): string | null =>
   undoVersion !== undefined && undoVersion <= game.version
     ? `undoVersion must be a version above this runner's, which is ${game.version}.`
-    : !hasRooms && (keepsTime(game) || (game.migrations ?? undoVersion) !== undefined)
-    ? `This cluster storage has no "rooms", which a game with migrations, deadlines or a lifetime needs.`
     : null
 
 const answering = (
@@ -110,7 +108,7 @@ const storeUnhosted = ({ roomLocks, unstored }: Shards, { put }: Transfers.Trans
 
 export const start = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, storing: Storing, index: OutboxIndex | null) {
-    const detail = problemOf(context, storing)
+    const detail = problemOf(context)
     if (detail !== null) return yield* Effect.die(new ClusterStorageError({ reason: "refused", detail }))
     const { game, group } = context
     const versions = yield* Versions.make(context, storing)

@@ -114,7 +114,7 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
   // Without this, an idle runner would only notice that it cannot write when it has to take over.
   let probedAtMs = nowMs()
   const probe = Effect.suspend((): Effect.Effect<unknown> => {
-    if (storage.probe !== undefined) return ask("probe", storage.probe)
+    if (storage.probe !== null) return ask("probe", storage.probe)
     const hasWritten = health.answeredAtMs("write") > probedAtMs
     return hasWritten ? Effect.void : ask("append", storage.append(groupOf(game), []))
   }).pipe(Effect.map(() => probedAtMs = nowMs()))
@@ -136,11 +136,10 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
     commit: (command: Command) => learn("commit", storage.commit(command)),
     append: (group: string, rows: ReadonlyArray<JournalRow>) => ask("append", storage.append(group, rows)),
     journal: (group: string, room: RoomId) => ask("journal", storage.journal(group, room)),
-    hasRooms: storage.rooms !== undefined,
-    /** A request to `StoredRooms`, which counts as a read or a write of the journal. Only if `hasRooms`. */
+    /** A request to `StoredRooms`, which counts as a read or a write of the journal. */
     rooms: <A>(
       operation: "journal" | "append",
       request: (rooms: StoredRooms) => Effect.Effect<A, ClusterStorageError>
-    ) => ask(operation, request(storage.rooms!))
+    ) => ask(operation, request(storage.rooms))
   }
 })

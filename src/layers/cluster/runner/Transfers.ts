@@ -97,7 +97,7 @@ export const make = (
     /** Stores the state in this group, as the successor of `from`. */
     put: Effect.fnUntraced(function*(shard: OwnedShard, from: Namesake | undefined, state: RoomState) {
       const isSealed = from !== undefined && (from.isMoved || Namesakes.isReleased(from))
-      const isTransfer = storing.hasRooms && from !== undefined && (isSealed || from.group !== group)
+      const isTransfer = from !== undefined && (isSealed || from.group !== group)
       if (isTransfer || !phaseOf(state).isOwned) yield* awaitStandby(shard)
       if (index !== null) yield* succeeded(index.include(shard, state))
       const row = snapshotRow(game, shard.shard, shard.lock.epoch, state)

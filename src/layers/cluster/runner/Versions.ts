@@ -74,7 +74,6 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
   const isNewer = (group: string): boolean => compare(known.now, group, own) > 0
 
   const allOthers = Effect.gen(function*() {
-    if (!storing.hasRooms) return []
     const { joined, members: running } = known.now
     const members = `${joined} ${running.length}`
     const groups = stored.members === members ? stored.groups : yield* storing.rooms("journal", (all) => all.groups)
@@ -99,7 +98,7 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
     unmigrated: othersWith((version) => version < rules.oldest && awaitsMigration(game, version)),
     /** When the rooms of this version became available again, after a restore or an older build. */
     availableSinceMs: (version: number): number =>
-      Math.max(storage?.restoredAtMs?.() ?? 0, returnedAtMs(known.now.returned, version)),
+      Math.max(storage.restoredAtMs(), returnedAtMs(known.now.returned, version)),
     isRunning,
     isNewer,
     /**

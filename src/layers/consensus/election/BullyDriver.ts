@@ -11,12 +11,11 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import { equals, ref, type Reign } from "../../../protocol/Reign.ts"
 import { Election, type ElectionService, type Standing } from "../../../services/Election.ts"
 import { type Envelope, MessageQueues } from "../../../services/MessageQueues.ts"
-import type { HealthChange } from "../../../services/network/FailureDetector.ts"
+import { type Detector, FailureDetector, type HealthChange } from "../../../services/network/FailureDetector.ts"
 import { Medium } from "../../../services/network/Medium.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Stalls } from "../../../services/network/Stalls.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { Inspector } from "../../../services/node/Inspector.ts"
 import { Invariants } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
@@ -92,7 +91,7 @@ const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _ta
 
 /** The failure detector's part of a `Moment`. */
 const healthOf = (
-  { cutOffMs, health, tooSlow, well }: Complete.FailureDetector,
+  { cutOffMs, health, tooSlow, well }: Detector,
   hasJustWoken: boolean
 ) =>
   Effect.map(Effect.all([cutOffMs, health, tooSlow, well, HeldBack]), ([waitMs, peers, tooSlow, well, isHeldBack]) => ({
@@ -151,7 +150,7 @@ export const layer = Layer.scoped(
     const inOrder = Overtaking.make()
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
-    const detector = yield* Complete.FailureDetector
+    const detector = yield* FailureDetector
     const stalls = yield* Stalls
     const woken = yield* waking
     const medium = yield* Medium
@@ -250,6 +249,7 @@ export const layer = Layer.scoped(
     return {
       ...standings.service,
       hasNoticed,
+      awaitsHost: () => false,
       handOverRequests: Stream.fromPubSub(handOverRequests),
       offers: Stream.fromPubSub(offers),
       handOver: Effect.fnUntraced(function*(to, cuts) {

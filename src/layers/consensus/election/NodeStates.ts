@@ -4,10 +4,9 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import { equals } from "../../../protocol/Reign.ts"
 import type { PeerStatus, Status } from "../../../protocol/Status.ts"
 import { Election } from "../../../services/Election.ts"
-import type { PeerHealth } from "../../../services/network/FailureDetector.ts"
+import { FailureDetector, type PeerHealth } from "../../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
 
@@ -29,7 +28,7 @@ export interface NodeStates {
 export const make = Effect.gen(function*() {
   const { peerId: self } = yield* NodeIdentity
   const election = yield* Election
-  const detector = yield* Complete.FailureDetector
+  const detector = yield* FailureDetector
   const clock = yield* Clock.clockWith(Effect.succeed)
   /** Since when each node has had no host, or a different host from this node, in monotonic milliseconds. */
   const apartSince = new Map<PeerId, number>()

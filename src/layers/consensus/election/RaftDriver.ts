@@ -263,7 +263,7 @@ const guardOf = (
   self: PeerId,
   isGuest: boolean,
   look: () => void
-): Guard => ({
+): Omit<Guard, "left"> => ({
   mayChange: (voters) => electing.mayChange(voters, callbacks.holders),
   mayJoin: (reign, given) => {
     const before = electing.wants

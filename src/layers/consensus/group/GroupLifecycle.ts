@@ -10,7 +10,6 @@ import { type KeptGroup, RaftGroupStorage } from "../../../services/consensus/Ra
 import type { RaftStorageService } from "../../../services/consensus/RaftStorage.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import type { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { Inspector } from "../../../services/node/Inspector.ts"
 import { watched } from "../../../services/node/Supervisor.ts"
 import type { PeerLinks } from "../../../services/PeerLinks.ts"
@@ -47,20 +46,19 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     watched("stray Raft message drain", Effect.forever(queues.take("raft")))
   )
 
-  const enter = Effect.fnUntraced(function*(kept: KeptGroup, own: RaftStorageService, first?: Stored) {
+  const enter = Effect.fnUntraced(function*(kept: KeptGroup, own: RaftStorageService) {
     yield* FiberHandle.clear(dropping)
     const scope = yield* Scope.make()
     const notes = new GroupNotes.GroupNotes()
     const entered: { membership: GroupMembership | null } = { membership: null }
-    const machine = Complete.ofStateMachine(options.machine(kept.group))
+    const machine = options.machine(kept.group)
     const { log, node, runs } = yield* RaftLogLinks.run({ ...options.raft, group: kept.group, voters: [] }, {
       storage: own,
-      // A custom storage written for the first release ignores the second argument of `begin`.
-      first,
       machine: {
         // A command that follows the dissolution would be acknowledged and then lost.
         apply: (command) => notes.into === null ? machine.apply(command) : new Uint8Array(0),
         wantsSnapshot: () => machine.wantsSnapshot(),
+        hasDeleted: () => machine.hasDeleted(),
         snapshot: () => machine.snapshot(),
         restore: (snapshot) => machine.restore(snapshot)
       },
@@ -89,7 +87,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
   const begin = Effect.fnUntraced(function*(next: KeptGroup, first: Stored) {
     if (state.membership !== null) yield* leave(state.membership)
     const kept = { ...next, ...(peers.dissolved.size > 0 && { dissolved: [...peers.dissolved] }) }
-    yield* enter(kept, yield* storage.begin(kept, first), first)
+    yield* enter(kept, yield* storage.begin(kept, first))
   })
 
   const leave = Effect.fnUntraced(function*(left: GroupMembership) {

@@ -11,8 +11,9 @@ import type { Members, Server } from "../../../core/election/group/Roster.ts"
 import { longestOf } from "../../../core/election/health/Path.ts"
 import type { Join, Phase, Presence, Stake } from "../../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../../protocol/Ids.ts"
+import type { Guard } from "../../../services/consensus/RaftGroup.ts"
 import type { PeerHealth } from "../../../services/network/FailureDetector.ts"
-import * as Complete from "../../../services/node/Complete.ts"
+import type { Links } from "../../../services/PeerLinks.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import { GroupPeers } from "./GroupPeers.ts"
 import { MuteLinks } from "./MuteLinks.ts"
@@ -32,12 +33,17 @@ export class GroupState {
   hasGiven = false
   /** The cluster of the group that this node has left, if that was replaced in a recovery. */
   home: GroupId | undefined
-  guard: Complete.Guard = Complete.ofGuard({
+  guard: Guard = {
     mayChange: () => true,
     mayJoin: () => true,
     accepted: () => null,
-    seq: () => this.membership?.node.applied.index ?? 0
-  })
+    seq: () => this.membership?.node.applied.index ?? 0,
+    outranksUpTo: () => undefined,
+    seated: () => true,
+    stake: () => undefined,
+    isSynced: () => false,
+    left: Effect.void
+  }
   /** Whether this node's rooms hold an action or an input. */
   hasPlay = (): boolean => this.guard.seq() > 0
   /** Set from an operator's command until the next step. */
@@ -54,7 +60,7 @@ export class GroupState {
     /** Whether this node has deliberate membership. */
     readonly isDurable: boolean,
     readonly options: Options,
-    readonly links: Complete.PeerLinks,
+    readonly links: Links,
     readonly nowMs: () => number,
     /** Wakes the group's fiber for another step. */
     readonly look: () => void

@@ -12,9 +12,9 @@ import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { every, supervised } from "../../../services/node/Supervisor.ts"
+import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { Subscribers } from "../../network/queues/Subscribers.ts"
 import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
 import * as GroupFollowing from "./GroupFollowing.ts"
@@ -63,7 +63,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const options: Options = { ...defaults, ...given }
   const config = yield* ClusterConfig
   const { name, peerId: self } = yield* NodeIdentity
-  const links = yield* Complete.PeerLinks
+  const links = yield* PeerLinks
   const queues = yield* MessageQueues
   const detector = yield* FailureDetector
   const nowMs = yield* Monotonic.reader
@@ -166,7 +166,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     note: (body) => state.membership?.node.note(GroupNotes.note(body)) ?? false,
     guard: (next) =>
       Effect.sync(() => {
-        state.guard = Complete.ofGuard(next)
+        state.guard = next
       }),
     recover: Effect.sync(() => {
       const isNeeded = state.successor !== null

@@ -1,6 +1,6 @@
 /** Options for a Raft group. All times are in milliseconds. */
 import type { GroupId } from "../../../protocol/Ids.ts"
-import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { StateMachine, type StateMachineService } from "../../../services/consensus/StateMachine.ts"
 import type { Options as RaftLogOptions } from "../raft/RaftLogOptions.ts"
 
 export interface Options {
@@ -45,7 +45,7 @@ export interface Options {
 const nothing = new Uint8Array(0)
 
 /** The state machine of a log that has no commands. */
-const noMachine: StateMachineService = { apply: () => nothing, snapshot: () => nothing, restore: () => {} }
+const noMachine = StateMachine.make({ apply: () => nothing, snapshot: () => nothing, restore: () => {} })
 
 export const defaults: Options = {
   // Snapshot often, so that a newcomer has only a short log to fetch.

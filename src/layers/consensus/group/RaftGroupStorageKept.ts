@@ -201,18 +201,18 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
       if (game !== undefined && loaded.rules === undefined) loaded = yield* load(game)
       return loaded.last
     }),
-    begin: Effect.fnUntraced(function*(next: KeptGroup, first?: Stored) {
+    begin: Effect.fnUntraced(function*(next: KeptGroup, first: Stored) {
       yield* close
       // Discard any log left from an earlier membership of the same group.
       yield* LogsAside.discard(logOf(directory, next))
       const storage = yield* storageOf(next)
       yield* storage.load
-      if (first !== undefined) yield* storage.write([{ ...first, keepTo: 0 }])
+      yield* storage.write([{ ...first, keepTo: 0 }])
       const { rules, use } = loaded
       const game = rules && { ...rules, ...(next.rules && Struct.pick(next.rules, "version", "shape")) }
       yield* GroupFile.write(directory, { ...next, game, use })
       yield* forgetOthers(next)
-      return { ...storage, load: Effect.succeed(first ?? null) }
+      return { ...storage, load: Effect.succeed(first) }
     })
   })
 })

@@ -2,7 +2,7 @@
  * Stores a node's group in memory. A restarted node is a new member, unless it is given the same `GroupDisk`, as in
  * simulations.
  */
-import { Effect, Layer, Option, Struct } from "effect"
+import { Effect, Layer, Option } from "effect"
 import { isRelated, rulesOf } from "../../../core/host/RulesId.ts"
 import { type LogUse, onlyBy, openedBy } from "../../../core/replication/committed/LogUse.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
@@ -63,6 +63,7 @@ export class GroupDisk {
         this.undone = [...this.undone, log].slice(-undoneMax)
         return { place: "memory", remove: Effect.sync(() => this.undone = this.undone.filter((one) => one !== log)) }
       }),
+      earlier: Effect.succeed([]),
       last: Effect.map(Effect.serviceOption(CurrentGame), (game) => {
         if (Option.isSome(game)) this.rules = game.value.ordering === "committed" ? rulesOf(game.value) : onlyBy(0)
         const { kept } = this
@@ -73,7 +74,7 @@ export class GroupDisk {
       begin: Effect.fnUntraced(function*(group, first) {
         const disk = new RaftStorageMemory.Disk(options)
         const storage = disk.open()
-        if (first !== undefined) yield* storage.write([{ ...first, keepTo: 0 }])
+        yield* storage.write([{ ...first, keepTo: 0 }])
         keep({ group, disk })
         return storage
       })
@@ -87,5 +88,5 @@ export const layerOf = (disk: GroupDisk): Layer.Layer<RaftGroupStorage> =>
 /** Storage that is lost when the node stops. */
 export const layer: Layer.Layer<RaftGroupStorage> = Layer.sync(
   RaftGroupStorage,
-  () => Struct.omit(new GroupDisk().open(), "setAside")
+  () => ({ ...new GroupDisk().open(), setAside: null })
 )

@@ -5,7 +5,7 @@ import { type Json, Operation, Result } from "../../../protocol/KeyValue.ts"
 import { reader } from "../../../protocol/Reading.ts"
 import { KeyValue, KeyValueError, type KeyValueService } from "../../../services/consensus/KeyValue.ts"
 import { RaftLog } from "../../../services/consensus/RaftLog.ts"
-import { StateMachine, type StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { type BasicStateMachine, StateMachine } from "../../../services/consensus/StateMachine.ts"
 import * as RaftLogLinks from "./RaftLogLinks.ts"
 
 const decodeResult = Schema.decodeUnknownSync(Result)
@@ -15,7 +15,7 @@ const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 const operationOf = reader(Operation, (command) => JSON.parse(fromUtf8.decode(command)))
 
 /** Wraps a store as a state machine whose commands and results are bytes. */
-export const machineOf = (store: Store): StateMachineService => ({
+export const machineOf = (store: Store): BasicStateMachine => ({
   apply: (command) => {
     const operation = operationOf(command)
     const result: Result = operation === null ? "not-understood" : store.apply(operation)
@@ -59,6 +59,6 @@ export const layer = (options: Partial<RaftLogLinks.Options> = {}) =>
     const store = new Store()
     return Layer.effect(KeyValue, make(store)).pipe(
       Layer.provideMerge(RaftLogLinks.layer(options)),
-      Layer.provide(Layer.succeed(StateMachine, machineOf(store)))
+      Layer.provide(Layer.succeed(StateMachine, StateMachine.make(machineOf(store))))
     )
   }))

@@ -6,7 +6,7 @@ import { Effect, Layer, Random, Stream } from "effect"
 import * as CoreRandom from "../../../core/data/Random.ts"
 import { initial, isVoter } from "../../../core/raft/Configuration.ts"
 import type { Change } from "../../../core/raft/ConfigurationChange.ts"
-import { fresh, type Stored } from "../../../core/raft/Entry.ts"
+import { fresh } from "../../../core/raft/Entry.ts"
 import { invariants } from "../../../core/raft/Invariants.ts"
 import type { Refusal } from "../../../core/raft/Raft.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
@@ -149,11 +149,6 @@ export interface Channel {
 export interface Ground extends Pick<Owner, "notes" | "turned"> {
   readonly storage: RaftStorageService
   readonly machine: StateMachineService
-  /**
-   * The state to start from if the storage is empty.
-   * @deprecated Write it to the storage first.
-   */
-  readonly first?: Stored | undefined
   /** Filters incoming messages. A rejected message is treated as lost. */
   readonly accepts?: (message: RaftMessage) => boolean
   /** By default, members are identified by their peer ids. */
@@ -205,14 +200,14 @@ const writer = (node: RaftNode, storage: RaftStorageService, disk: Effect.Latch)
 
 /** Runs one node of the log until the scope closes. It must be the only consumer of the `raft` conversation. */
 export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependencies: Ground) {
-  const { accepts = () => true, first, machine, notes, storage, turned } = dependencies
+  const { accepts = () => true, machine, notes, storage, turned } = dependencies
   const options: Options = { ...defaults, ...given, core: { ...defaults.core, ...given.core } }
   const { group } = options
   const [links, queues] = yield* Effect.all([PeerLinks, MessageQueues])
   const channel = dependencies.channel ?? (yield* byPeerIds(group))
 
   const kept = yield* storage.load
-  const stored = kept ?? first ?? fresh(initial(options.voters))
+  const stored = kept ?? fresh(initial(options.voters))
   // The initial configuration is not in any entry, but is needed to interpret the log, so store it first.
   if (kept === null) yield* storage.write([{ ...stored, keepTo: 0 }])
 

@@ -12,7 +12,6 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import { proposalsMax, type RaftMessage } from "../../../protocol/Raft.ts"
 import type { Leadership, RaftLogError } from "../../../services/consensus/RaftLog.ts"
 import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { Applied, decodeState, type Notes } from "./Applied.ts"
 import * as Command from "./Command.ts"
 import { CommitNotices } from "./CommitNotices.ts"
@@ -66,7 +65,7 @@ export class RaftNode {
   private lastSnapshot: number
   /** Whether the next snapshot to be written may replace data that was deleted for good. */
   private scrubs = false
-  private readonly machine: Complete.StateMachine
+  private readonly machine: StateMachineService
 
   constructor(
     self: PeerId,
@@ -84,7 +83,7 @@ export class RaftNode {
     this.proposals = new ProposalWindow({ ...options, makeNonce: owner.makeNonce })
     this.reads = new ReadWindow(firstReadId, { ...options, askAgainTicks: 2 * options.core.electionTicks })
     this.committed = new CommittedWindow(options.committedMax, options.committedBytesMax)
-    this.machine = Complete.ofStateMachine(machine)
+    this.machine = machine
     this.applied = new Applied(machine, options.sessions, this.proposals, this.committed, owner.notes)
   }
 

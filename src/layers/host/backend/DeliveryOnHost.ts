@@ -1,5 +1,5 @@
 /** Delivers effects on the elected host of a mesh or of servers. */
-import { Effect, Layer, Option } from "effect"
+import { Effect, Layer } from "effect"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import * as Room from "../../../core/room/Room.ts"
 import { equals } from "../../../protocol/Reign.ts"
@@ -7,9 +7,9 @@ import { Election } from "../../../services/Election.ts"
 import { GameServer } from "../../../services/GameServer.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { EffectHandler, unhandled } from "../../../services/host/EffectHandler.ts"
-import { RoomOrdering } from "../../../services/host/RoomOrdering.ts"
+import { Replica } from "../../../services/host/Replica.ts"
+import { RoomOrdering, type RoomOrderingService } from "../../../services/host/RoomOrdering.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { Journal, noJournal } from "../../../services/storage/Journal.ts"
 import { select } from "../../network/queues/Select.ts"
 import * as Delivery from "./Delivery.ts"
@@ -18,17 +18,17 @@ const withoutQuorum =
   "Effects are delivered without a majority. After a network split, one that was handled may belong to "
   + "play that is then undone. Start the servers with --election raft or --quorum to prevent that."
 
-export const layer = Layer.scopedDiscard(Effect.gen(function*() {
+/** `store` is null in a committed game, whose rooms are shown as soon as they change. */
+const deliver = Effect.fnUntraced(function*(store: RoomOrderingService["store"] | null) {
   const game = yield* CurrentGame
-  const isCommitted = game.ordering === "committed"
+  const isCommitted = store === null
   if ((yield* EffectHandler) === null) {
     // In a game that ticks, a node warns when it begins to host.
     if (isCommitted && game.Effect !== undefined) yield* Effect.logWarning(unhandled)
     return
   }
-  const [election, replica, server] = yield* Effect.all([Election, Complete.Replica, GameServer])
+  const [election, replica, server] = yield* Effect.all([Election, Replica, GameServer])
   const isStored = (yield* Journal) !== noJournal
-  const store = isCommitted ? null : Option.getOrThrow(yield* Effect.serviceOption(RoomOrdering)).store
   if (!isCommitted && !(yield* ClusterConfig).quorum) yield* Effect.logWarning(withoutQuorum)
   let isShared = false
   const withEffects = select(replica, (state) => pendingIn(state).length > 0 ? state : undefined)
@@ -56,4 +56,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       ),
     isOnlyHolder: Effect.sync(() => !isStored && !isShared)
   })
-}))
+})
+
+export const layerTicking = Layer.scopedDiscard(Effect.flatMap(RoomOrdering, ({ store }) => deliver(store)))
+
+export const layerCommitted = Layer.scopedDiscard(deliver(null))

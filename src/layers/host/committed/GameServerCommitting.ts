@@ -12,13 +12,13 @@ import { RaftGroup } from "../../../services/consensus/RaftGroup.ts"
 import { Election } from "../../../services/Election.ts"
 import { GameServer, refusalsMax } from "../../../services/GameServer.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Activity, idleMs, paced } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { background, repeatedly, runner, supervised } from "../../../services/node/Supervisor.ts"
-import * as Supervision from "../faults/Supervision.ts"
+import { Supervision } from "../faults/Supervision.ts"
 import { report } from "../ticking/ChangeReport.ts"
 import { DevHooks } from "../ticking/DevHooks.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
@@ -95,7 +95,7 @@ const startHousekeeping = Effect.fnUntraced(
   ) {
     const config = yield* ClusterConfig
     const election = yield* Election
-    const detector = yield* Complete.FailureDetector
+    const detector = yield* FailureDetector
     const rooms = yield* Rooms
     const { peerId: self } = yield* NodeIdentity
     const deploys = yield* Deploys
@@ -145,7 +145,7 @@ const startHousekeeping = Effect.fnUntraced(
 
 const makeVetting = Effect.fnUntraced(function*(nowMs: () => number) {
   const [game, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, Rooms, NodeIdentity])
-  const ruleRunner = yield* Supervision.ofHost
+  const { ruleRunner } = yield* Supervision
   const election = yield* Election
   const run = yield* runner("rule changes")
   const isLeader = (): boolean => election.now().role === "host"
@@ -165,7 +165,7 @@ export const layer = Layer.scoped(
     const game = yield* CurrentGame
     const { acceptedBefore, peerId: self } = yield* NodeIdentity
     const election = yield* Election
-    const detector = yield* Complete.FailureDetector
+    const detector = yield* FailureDetector
     const group = yield* RaftGroup
     const rooms = yield* Rooms
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -245,6 +245,7 @@ export const layer = Layer.scoped(
       peers.filter((one) => !deploys.hasOtherRules(one))
     return {
       submit,
+      submitNow: () => false,
       refusals: Stream.fromPubSub(refusals),
       followers,
       lag: () => lag, // All rooms share one log.

@@ -76,7 +76,7 @@ const keepReplacedLogs = Effect.fnUntraced(
       if (next.kept.group === old.kept.group && next.kept.welcomedAt > old.kept.welcomedAt) return
       const played = playedIn(read(old))
       const before = rooms.log()
-      if (played?.length === 0 || setAside === undefined) return
+      if (played?.length === 0 || setAside === null) return
       const copy = yield* setAside
       const withPlace = Effect.annotateLogs({ group: old.kept.group, kept: copy.place })
       if (played === null) return yield* withPlace(Effect.logWarning(unverifiedMessage))
@@ -149,14 +149,11 @@ const make = Effect.fnUntraced(function*(sessions: Bounds) {
     const log = new Mirror(kept, first)
     if (present !== null) yield* replacing(present, log)
     const storage = yield* groups.begin(kept, first)
-    // A storage written for the first release ignores `first`.
-    if ((yield* storage.load) === null) yield* storage.write([{ ...first, keepTo: 0 }])
     return enter(log, first, storage)
   })
 
   /** A recovery continues this node's own log. A newcomer gets that of the leader, for which it counts as having voted. */
-  const begin = Effect.fnUntraced(function*(kept: KeptGroup, given?: Stored) {
-    const first = given!
+  const begin = Effect.fnUntraced(function*(kept: KeptGroup, first: Stored) {
     const tip = present?.stored.tip
     if (ageOf(first)[1] > 0) {
       return yield* create({ ...kept, rules: rooms.origin.rules }, { ...first, ...(tip && { tip }) })
@@ -177,7 +174,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds) {
       : { kept, storage: enter(new Mirror(kept, stored), stored, storage) }
   })
 
-  return RaftGroupStorage.of({ last, begin })
+  return RaftGroupStorage.of({ last, begin, earlier: Effect.succeed([]), setAside: null })
 })
 
 export const layer = (sessions: Bounds) => Layer.scoped(RaftGroupStorage, make(sessions))

@@ -161,6 +161,10 @@ export const layer = Layer.scoped(
       now: (room) => rooms.present().get(room) ?? null,
       shown: (room) => shownRooms.stream(room),
       follow: (room, listener) => shownRooms.follow(room, listener),
+      barred: () => Effect.never,
+      trouble: () => null,
+      // Any room may have changed.
+      track: () => () => null,
       update: (yield* Deploys).status,
       notices: Stream.fromPubSub(notices),
       reigns: Effect.sync(() => reigns.statuses),

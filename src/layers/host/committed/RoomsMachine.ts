@@ -108,6 +108,10 @@ export class RoomsMachine implements StateMachineService {
     return encodeBody(outcomes, "msgpack")
   }
 
+  hasDeleted(): boolean {
+    return false
+  }
+
   wantsSnapshot(): boolean {
     return this.hasEarlierMoves || (this.records?.decodedBytes ?? 0) > replayBytesMax
   }

@@ -10,7 +10,7 @@ import { Tip } from "../../../protocol/Carryover.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
-import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { StateMachine, type StateMachineService } from "../../../services/consensus/StateMachine.ts"
 import { Applied } from "../../consensus/raft/Applied.ts"
 import type { Origin } from "./EarlierRooms.ts"
 import { RoomsMachine } from "./RoomsMachine.ts"
@@ -53,7 +53,7 @@ export const originOf = (stored: Stored, rules: RulesId, sessions: Bounds): Orig
     if (step.length > 0) steps.push(step)
     return step
   }
-  replay(covered, { apply: add, restore: add, snapshot: () => tip.state }, sessions)
+  replay(covered, StateMachine.make({ apply: add, restore: add, snapshot: () => tip.state }), sessions)
   return { rules, tip: { steps, state: tip.state } }
 }
 

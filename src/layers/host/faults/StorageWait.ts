@@ -6,11 +6,11 @@ import { Effect, Layer } from "effect"
 import { majority } from "../../../core/raft/Quorum.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import { Election } from "../../../services/Election.ts"
-import type { FailureDetector } from "../../../services/network/FailureDetector.ts"
+import { GameServer } from "../../../services/GameServer.ts"
+import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import * as NodeLabels from "../../../services/node/NodeLabels.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
 import { DiskHealth, storageUp } from "../../../services/storage/DiskHealth.ts"
@@ -28,15 +28,18 @@ export interface StorageWait {
 }
 
 /** Returns a function that finds the present wait, or null if this node's clients are not affected. */
-export const make: Effect.Effect<() => StorageWait | null, never, Election | FailureDetector | NodeIdentity> = Effect
+export const make: Effect.Effect<
+  () => StorageWait | null,
+  never,
+  ClusterConfig | Election | FailureDetector | NodeIdentity
+> = Effect
   .gen(function*() {
     const health = yield* DiskHealth
     if (health === null) return () => null
-    const config = yield* Effect.serviceOption(ClusterConfig)
-    const hasQuorum = config._tag === "Some" && config.value.quorum
+    const { quorum: hasQuorum } = yield* ClusterConfig
     const { peerId: self } = yield* NodeIdentity
     const election = yield* Election
-    const detector = yield* Complete.FailureDetector
+    const detector = yield* FailureDetector
     const journal = yield* Journal
     // Without its Raft log, a node can neither follow a new host nor apply a committed game's moves.
     const isHeld = (room: RoomId): boolean =>
@@ -65,7 +68,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   if ((yield* DiskHealth) === null) return
   const wait = yield* make
   const election = yield* Election
-  const server = yield* Complete.GameServer
+  const server = yield* GameServer
   const labels = yield* NodeLabels.ofMetrics
   const look = Effect.gen(function*() {
     const now = wait()

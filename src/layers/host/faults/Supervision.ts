@@ -1,69 +1,72 @@
 /** Connects a node's `RuleRunner` to its clock, its log and its peers. */
-import { Effect, Schedule } from "effect"
+import { Context, Effect, Layer, Mailbox, Schedule, type Scope } from "effect"
 import { type Halt, RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import { rulesOf } from "../../../core/host/RulesId.ts"
 import type { InputMessage } from "../../../protocol/Input.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Deployment } from "../../../services/host/RuleErrors.ts"
-import { type Identity, NodeIdentity } from "../../../services/network/NodeIdentity.ts"
-import * as Complete from "../../../services/node/Complete.ts"
+import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Supervisor.ts"
+import { repeatedly, runner, supervised } from "../../../services/node/Supervisor.ts"
+import { type Links, PeerLinks } from "../../../services/PeerLinks.ts"
 import * as FailureReports from "./FailureReports.ts"
 
-export interface Supervision {
+/** Sends a request to the host of the halted room. */
+type Submit = (say: (reign: ReignRef) => InputMessage, halt: Halt) => Effect.Effect<unknown>
+
+export interface SupervisionService {
   readonly ruleRunner: RuleRunner
-  /** Sends a request to the room's host. The layer that knows how sets it. */
-  submit: (say: (reign: ReignRef) => InputMessage, halt: Halt) => Effect.Effect<unknown>
-  /** The layer that orders events sets it. */
-  reportSlow: Complete.PeerLinks["reportSlow"]
+  /** Reports each room whose rules have failed on this node, until the scope closes. Call it once. */
+  readonly reportHalts: (submit: Submit) => Effect.Effect<void, never, Scope.Scope>
 }
+
+export class Supervision extends Context.Tag("hostless/Supervision")<Supervision, SupervisionService>() {}
 
 /** After a loop this node has to find the new host first, so it repeats its report for a while. */
 const reporting = Schedule.intersect(Schedule.spaced(200), Schedule.recurs(50))
 
-/**
- * A node's layers share one `Supervision`, and find it through the node's identity. As a service, it would be a new
- * requirement of released layers. As a member of `NodeIdentity`, it would be missing from a user's own identity.
- */
-const byNode = new WeakMap<Identity, Supervision>()
-
-/** The first layer that asks creates it, and it lasts as long as that layer. */
-export const ofNode = Effect.gen(function*() {
-  const identity = yield* NodeIdentity
-  const known = byNode.get(identity)
-  if (known !== undefined) return known
+const make = Effect.fnUntraced(function*(reportSlow: Links["reportSlow"]) {
+  const game = yield* CurrentGame
+  const { peerId } = yield* NodeIdentity
   const clock = yield* Effect.clock
   const run = yield* runner("rule failures")
+  const halts = yield* Mailbox.make<Halt>()
   const nowMs = (): number => Monotonic.nowMs(clock)
-  const report = (halt: Halt): Effect.Effect<unknown> =>
-    Effect.suspend(() => supervision.submit((reign) => ({ _tag: "halt", reign, ...halt }), halt))
-  const supervision: Supervision = {
-    submit: () => Effect.void,
-    reportSlow: () => {},
-    ruleRunner: new RuleRunner(yield* CurrentGame, {
-      ...yield* Deployment,
-      ...yield* FailureReports.make(run, nowMs),
-      self: identity.peerId,
-      rules: rulesOf(yield* CurrentGame),
-      nowMs,
-      wallMs: () => clock.unsafeCurrentTimeMillis(),
-      reportSlow: (room, isRunning) => supervision.reportSlow({ room, isRunning }),
-      requestHalt: (halt) => void run(Effect.schedule(report(halt), reporting))
-    })
-  }
-  byNode.set(identity, supervision)
-  yield* Effect.addFinalizer(() => Effect.sync(() => byNode.delete(identity)))
-  return supervision
+  const ruleRunner = new RuleRunner(game, {
+    ...yield* Deployment,
+    ...yield* FailureReports.make(run, nowMs),
+    self: peerId,
+    rules: rulesOf(game),
+    nowMs,
+    wallMs: () => clock.unsafeCurrentTimeMillis(),
+    reportSlow: (room, isRunning) => reportSlow({ room, isRunning }),
+    requestHalt: (halt) => void halts.unsafeOffer(halt)
+  })
+  const reportHalts = Effect.fnUntraced(function*(submit: Submit) {
+    const fork = yield* runner("halt report")
+    const report = (halt: Halt): void => {
+      const once = Effect.suspend(() => submit((reign) => ({ _tag: "halt", reign, ...halt }), halt))
+      fork(Effect.schedule(once, reporting))
+    }
+    yield* supervised("halt reports", repeatedly(Effect.map(Effect.orDie(halts.take), report)))
+  })
+  return Supervision.of({ ruleRunner, reportHalts })
 })
 
-/** For the layer that orders events. */
-export const ofHost = Effect.gen(function*() {
-  const supervision = yield* ofNode
-  const { ruleRunner } = supervision
-  const links = yield* Complete.PeerLinks
-  supervision.reportSlow = links.reportSlow
-  links.onSlow((from, { isRunning, room }) => ruleRunner.onSlow(from, room, isRunning))
-  return ruleRunner
-})
+/** For a node that can host. Its peers learn when its rules run for too long, and it learns of theirs. */
+export const layer: Layer.Layer<Supervision, never, CurrentGame | NodeIdentity | PeerLinks> = Layer.scoped(
+  Supervision,
+  Effect.gen(function*() {
+    const links = yield* PeerLinks
+    const supervision = yield* make(links.reportSlow)
+    links.onSlow((from, { isRunning, room }) => supervision.ruleRunner.onSlow(from, room, isRunning))
+    return supervision
+  })
+)
+
+/** For a gateway, which no peer waits for. */
+export const layerGateway: Layer.Layer<Supervision, never, CurrentGame | NodeIdentity> = Layer.scoped(
+  Supervision,
+  make(() => {})
+)

@@ -81,8 +81,8 @@ export const make = (parts: Parts, deletionExchange: DeletionExchange, roomDelet
           return listing == null ? [] : { room, listing, isAwake: false }
         }),
         ...closedEntries(parts),
-        ...(rooms.blocking?.rooms.heads ?? []).map(({ room }) => blockedEntry(room)),
-        ...(rooms.blocking?.reservations.rooms ?? []).filter((room) => context.isClosed(room)).map(blockedEntry),
+        ...(rooms.blocking.rooms.heads ?? []).map(({ room }) => blockedEntry(room)),
+        ...(rooms.blocking.reservations.rooms ?? []).filter((room) => context.isClosed(room)).map(blockedEntry),
         ...awakeEntries(game, store.ids().map((room) => store.get(room)!.state))
       ]
       const listed = archive === null || status === "playing" ?

@@ -50,7 +50,7 @@ const drop = (parts: Parts, { end, room, seed }: Deletion): void => {
   const awake = store.get(room)?.state
   const head = store.head(room)
   const isKnown = knownAs(parts, room).some(isIt)
-  if (isIt(blockedHead(parts, room))) rooms.blocking!.lift(room)
+  if (isIt(blockedHead(parts, room))) rooms.blocking.lift(room)
   else if (journal.found.blocked?.some(isIt)) parts.run(journal.keepBlocked(room, () => blockedHead(parts, room)))
 
   // A node that has played on must not keep its own position, which could outrank the next room of this name.

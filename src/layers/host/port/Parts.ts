@@ -75,13 +75,13 @@ export const isMajority = ({ sync: { quorum } }: Hosting, peers: ReadonlyArray<P
   quorum.members.filter((id) => id === quorum.self || peers.includes(id)).length >= majority(quorum.members.length)
 
 export const blockedHead = ({ context }: Parts, room: RoomId): Head | undefined =>
-  context.rooms.blocking?.rooms.heads.find((head) => head.room === room)
+  context.rooms.blocking.rooms.heads.find((head) => head.room === room)
 
 /** Set if the room exists, but this node has no usable copy of it. */
 export const unreadable = (parts: Parts, room: RoomId): Failed | null => {
   if (parts.context.store.get(room) !== undefined) return null
   const detail = blockedHead(parts, room) === undefined
-    ? parts.stored?.gapIn(room)?.detail ?? parts.context.rooms.blocking?.reservations.whyClosed(room) ?? undefined
+    ? parts.stored?.gapIn(room)?.detail ?? parts.context.rooms.blocking.reservations.whyClosed(room) ?? undefined
     : `Room "${room}" is blocked, because the servers cannot load its state. Their logs have the cause.`
   return detail === undefined ? null : failed("unreadable", detail)
 }

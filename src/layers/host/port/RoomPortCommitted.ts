@@ -6,7 +6,7 @@ import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { Election } from "../../../services/Election.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Rooms } from "../committed/Rooms.ts"
-import * as Supervision from "../faults/Supervision.ts"
+import { Supervision } from "../faults/Supervision.ts"
 import { awakeEntries, foundRoom } from "./BackendReads.ts"
 import { blockedEntry, pageOf } from "./Pages.ts"
 
@@ -20,7 +20,7 @@ const refuse = (): Effect.Effect<never, RoomsError> =>
 export const layer = Layer.scoped(
   RoomPort,
   Effect.map(
-    Effect.all([CurrentGame, Election, Rooms, Supervision.ofNode]),
+    Effect.all([CurrentGame, Election, Rooms, Supervision]),
     ([game, election, rooms, { ruleRunner }]): RoomPortService => {
       const current = Effect.gen(function*() {
         const { reign, role } = election.now()

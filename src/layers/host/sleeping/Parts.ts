@@ -34,7 +34,7 @@ export const headOf = ({ reign, room, seed, seq, why }: Mark) => ({ room, reign,
 /** Takes a room out of memory and out of the journal. */
 export const evict = ({ context, stored }: Parts, room: RoomId): void => {
   stored.unexpired.delete(room)
-  context.rooms.evict!(room)
+  context.rooms.evict(room)
   context.journal.release(room)
   context.hosting?.followers.forget(room)
 }

@@ -12,11 +12,11 @@ import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { equals, ref } from "../../../protocol/Reign.ts"
 import { bucketCount, type Mark, SleepMessage } from "../../../protocol/Sleeper.ts"
-import { type Client, SeatError } from "../../../services/clients/GameClient.ts"
+import { SeatError } from "../../../services/clients/GameClient.ts"
 import { Election, type ElectionService } from "../../../services/Election.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Replica, type ReplicaService } from "../../../services/host/Replica.ts"
-import * as Complete from "../../../services/node/Complete.ts"
+import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { background, every, runner, supervised } from "../../../services/node/Supervisor.ts"
 import { Journal, type JournalService } from "../../../services/storage/Journal.ts"
@@ -50,7 +50,7 @@ const retryEveryMs = 2_000
  */
 const reconcileJournal = Effect.fnUntraced(
   function*(stored: SleepStore, mayBeStale: boolean, onEnd: (room: RoomId) => void) {
-    const [game, journal, clock] = yield* Effect.all([CurrentGame, Complete.Journal, Effect.clock])
+    const [game, journal, clock] = yield* Effect.all([CurrentGame, Journal, Effect.clock])
     const run = yield* runner("ends of sleeping rooms")
     const { index, outranks, unexpired } = stored
 
@@ -188,8 +188,8 @@ class Watchers {
   }
 
   /** The replica as clients use it. */
-  replica(replica: ReplicaService): ReplicaService & Pick<Client, "barred"> {
-    const { update } = Complete.ofReplica(replica)
+  replica(replica: ReplicaService): ReplicaService {
+    const { update } = replica
     return {
       ...replica,
       shown: (room) => Stream.unwrapScoped(Effect.as(this.watch(room), replica.shown(room))),
@@ -329,7 +329,7 @@ const make = Effect.gen(function*() {
   let copying: Copying.Copying | null = null
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
   const { ended, journal } = yield* reconcileJournal(stored, mayBeStale, (room) => copying?.changed(room))
-  const [clock, detector] = yield* Effect.all([Effect.clock, Complete.FailureDetector])
+  const [clock, detector] = yield* Effect.all([Effect.clock, FailureDetector])
   const archive = ArchiveFiles.make(stored)
   const progress = new CopyProgress(() => Monotonic.nowMs(clock))
   yield* detector.excuseStall(() => progress.isMoving)

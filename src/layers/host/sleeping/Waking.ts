@@ -187,7 +187,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   const restoring = makeRestoring(parts, copying, resume)
   const reading = new Set<RoomId>()
   const isClosed = (sleeper: Sleeper): boolean =>
-    closed.get(sleeper.room) === sleeper || rooms.blocking?.rooms.outranks(sleeper) === true
+    closed.get(sleeper.room) === sleeper || rooms.blocking.rooms.outranks(sleeper) === true
 
   const close = (sleeper: Sleeper, detail: string): Effect.Effect<null> => {
     closed.set(sleeper.room, sleeper)

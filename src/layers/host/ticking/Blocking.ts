@@ -4,12 +4,11 @@ import { BlockedRooms, staysClosed } from "../../../core/replication/replica/Blo
 import type { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
 import { whyReserved } from "../../../core/replication/updates/Namesakes.ts"
 import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
-import { type Client, SeatError } from "../../../services/clients/GameClient.ts"
+import { SeatError } from "../../../services/clients/GameClient.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Replica, type ReplicaService } from "../../../services/host/Replica.ts"
 import { RoomOrdering } from "../../../services/host/RoomOrdering.ts"
 import { Deployment } from "../../../services/host/RuleErrors.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
 import { BackendHooks } from "./BackendHooks.ts"
@@ -43,7 +42,7 @@ type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
 const refuseAfterMs = 3_000
 
 export const make = Effect.fnUntraced(function*(logApplier: LogApplier, hasQuorum: boolean) {
-  const journal = yield* Complete.Journal
+  const journal = yield* Journal
   const run = yield* runner("blocked rooms")
   const rooms = new BlockedRooms(hasQuorum)
   for (const head of journal.found.blocked ?? []) if (staysClosed(head.room, hasQuorum)) rooms.add(head)
@@ -82,31 +81,28 @@ export const make = Effect.fnUntraced(function*(logApplier: LogApplier, hasQuoru
   } satisfies Blocking as Blocking
 })
 
-type ClientReplica = ReplicaService & Pick<Client, "barred">
-
 /** The replica that refuses the clients of blocked rooms. Provide it to the game client alone. */
 export const replica = Layer.effect(
   Replica,
   Effect.zipWith(
     Replica,
     RoomOrdering,
-    (own: ClientReplica, { blocking }): ClientReplica =>
-      blocking === undefined ? own : {
-        ...own,
-        barred: (room) => {
-          const explanation = `Room "${room}" is kept, but this version of the game cannot load it.`
-          const refusal = Effect.map(
-            blocking.untilBlocked(room),
-            () => new SeatError({ reason: "migration", explanation })
-          )
-          const closed = blocking.reservations.whyClosed(room) === null
-            ? refusal
-            : Effect.flatMap(Effect.sleep(refuseAfterMs), () => {
-              const why = blocking.reservations.whyClosed(room)
-              return why === null ? refusal : Effect.succeed(new SeatError({ reason: "migration", explanation: why }))
-            })
-          return own.barred === undefined ? closed : Effect.raceFirst(own.barred(room), closed)
-        }
+    (own, { blocking }): ReplicaService => ({
+      ...own,
+      barred: (room) => {
+        const explanation = `Room "${room}" is kept, but this version of the game cannot load it.`
+        const refusal = Effect.map(
+          blocking.untilBlocked(room),
+          () => new SeatError({ reason: "migration", explanation })
+        )
+        const closed = blocking.reservations.whyClosed(room) === null
+          ? refusal
+          : Effect.flatMap(Effect.sleep(refuseAfterMs), () => {
+            const why = blocking.reservations.whyClosed(room)
+            return why === null ? refusal : Effect.succeed(new SeatError({ reason: "migration", explanation: why }))
+          })
+        return Effect.raceFirst(own.barred(room), closed)
       }
+    })
   )
 )

@@ -1,5 +1,5 @@
 /** Connects a node's `Deploy` to its peers, its election and its rooms. */
-import { Effect, Option } from "effect"
+import { Effect } from "effect"
 import { describe, isSame, mayRun, rulesOf, withRules } from "../../../core/host/RulesId.ts"
 import { hasPlayers } from "../../../core/host/sequencer/Lifecycle.ts"
 import type { HeldRooms } from "../../../core/replication/RoomStore.ts"
@@ -17,7 +17,7 @@ import { FailureDetector, type HealthChange } from "../../../services/network/Fa
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { type DownReason, PeerLinks } from "../../../services/PeerLinks.ts"
+import { type DownReason } from "../../../services/PeerLinks.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
 import { TabPresence } from "../../../services/tab/TabPresence.ts"
 import { inline } from "../../network/queues/Subscribers.ts"
@@ -72,8 +72,8 @@ const watching = Effect.fnUntraced(function*(rules: RulesId, nowMs: () => number
     else if (change._tag === "suspected") deploy.gone(change.peerId, true, nowMs())
     else if (change._tag === "down") deploy.gone(change.peerId, !stops.has(change.reason), nowMs())
   })
-  const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
-  yield* detector === null ? (yield* PeerLinks).watch(observer) : detector.watch(observer)
+  const detector = yield* FailureDetector
+  yield* detector.watch(observer)
   return deploy
 })
 
@@ -81,7 +81,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
   const game = yield* CurrentGame
   const election = yield* Election
   const clock = yield* Effect.clock
-  const config = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const config = yield* ClusterConfig
   const rules = rulesOf(game)
   const nowMs = (): number => Monotonic.nowMs(clock)
   const deploy = yield* Effect.provideService(watching(rules, nowMs), ClusterConfig, config)

@@ -2,7 +2,7 @@
  * Handles a follower whose state differs from its host's: finds the first differing event, writes a report and warns
  * the user.
  */
-import { Effect, Option } from "effect"
+import { Effect } from "effect"
 import { firstDifferences } from "../../../core/data/StateHash.ts"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import { type AppliedEntry, CheckedStates } from "../../../core/replication/replica/CheckedStates.ts"
@@ -25,7 +25,7 @@ export type Desyncs = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
   const game = yield* CurrentGame
-  const { digestEvery } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const { digestEvery } = yield* ClusterConfig
   const reports = yield* DesyncReports
   const run = yield* runner("desync reporter")
   const nowMs = yield* Monotonic.reader

@@ -15,7 +15,7 @@ import type { Cut, Head } from "../../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../../protocol/Reign.ts"
 import type { LogEvents, ProgressMessage, ReplicationMessage } from "../../../protocol/Replication.ts"
-import type * as Complete from "../../../services/node/Complete.ts"
+import type { ElectionService } from "../../../services/Election.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import type { Links } from "../../../services/PeerLinks.ts"
 import { type Deploying, received } from "./Deploying.ts"
@@ -26,7 +26,7 @@ type MessageOf<T> = Extract<ReplicationMessage, { readonly _tag: T }>
 
 export interface Dependencies {
   readonly game: AnyGame
-  readonly election: Complete.Election
+  readonly election: ElectionService
   readonly links: Links
   readonly logApplier: LogApplier
   readonly stored: ReplicaJournal

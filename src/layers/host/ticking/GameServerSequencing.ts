@@ -17,7 +17,6 @@ import { Stalls } from "../../../services/network/Stalls.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { background, repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { inOrder } from "../../network/queues/HandleEach.ts"
-import { withShortcut } from "../../network/queues/Shortcuts.ts"
 import * as StorageWait from "../faults/StorageWait.ts"
 import { BackendHooks } from "./BackendHooks.ts"
 import { DevHooks } from "./DevHooks.ts"
@@ -212,11 +211,12 @@ export const layer = Layer.scoped(
       })
 
     return {
-      submit: withShortcut(submit, (say) => {
+      submit,
+      submitNow: (say) => {
         doze.stir()
         const { reign, role } = election.now()
         return reign !== null && role === "host" && seating.takeOwn(say(ref(reign)))
-      }),
+      },
       refusals: Stream.fromPubSub(refusals),
       followers: Effect.sync(() => HandingOver.eligibleSuccessors(context)),
       lag: (room) =>

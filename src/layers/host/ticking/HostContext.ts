@@ -23,16 +23,17 @@ import { Capacity } from "../../../services/clients/Capacity.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { MovingSeats } from "../../../services/host/MovingSeats.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../../services/host/RoomOrdering.ts"
+import { type Detector, FailureDetector } from "../../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Activity, type ActivityService } from "../../../services/node/Activity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { Invariants, type InvariantsService } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { type Links, PeerLinks } from "../../../services/PeerLinks.ts"
+import { Journal, type JournalService } from "../../../services/storage/Journal.ts"
 import type { UndoNotices } from "../backend/UndoNotices.ts"
 import type { StorageWait } from "../faults/StorageWait.ts"
-import * as Supervision from "../faults/Supervision.ts"
+import { Supervision } from "../faults/Supervision.ts"
 import * as Deploying from "./Deploying.ts"
 import type { Hosting } from "./Hosting.ts"
 
@@ -95,9 +96,9 @@ export class HostContext {
     readonly roomsMax: number,
     readonly game: AnyGame,
     readonly links: Links,
-    readonly detector: Complete.FailureDetector,
+    readonly detector: Detector,
     readonly rooms: RoomOrderingService,
-    readonly journal: Complete.Journal,
+    readonly journal: JournalService,
     readonly invariants: InvariantsService,
     readonly activity: ActivityService | null,
     /** Monotonic milliseconds. */
@@ -170,7 +171,7 @@ export class HostContext {
   /** Whether no room may be opened under this name. */
   isClosed(room: RoomId): boolean {
     const { blocking } = this.rooms
-    return blocking !== undefined && (blocking.rooms.isClosed(room) || blocking.reservations.whyClosed(room) !== null)
+    return blocking.rooms.isClosed(room) || blocking.reservations.whyClosed(room) !== null
   }
 
   /** Whether this node holds the room, but may not run it. */
@@ -218,15 +219,15 @@ export const make = Effect.gen(function*() {
     (yield* Capacity).rooms,
     yield* CurrentGame,
     yield* PeerLinks,
-    yield* Complete.FailureDetector,
+    yield* FailureDetector,
     rooms,
-    yield* Complete.Journal,
+    yield* Journal,
     yield* Invariants,
     yield* Activity,
     () => Monotonic.nowMs(clock),
     () => clock.unsafeCurrentTimeMillis(),
     rooms.deploying ?? (yield* Deploying.make(rooms.store)),
-    yield* Supervision.ofHost
+    (yield* Supervision).ruleRunner
   )
   context.sequencer.absences.moveMs = yield* MovingSeats
   return context

@@ -61,7 +61,7 @@ export class Hosting {
 
   /** After a stall another node may be the host, and this one is not sure of its role until the election has looked. */
   isSure(election: ElectionService, stallEndMs: number): boolean {
-    return stallEndMs <= this.knownStall && election.hasNoticed?.(stallEndMs) !== false &&
+    return stallEndMs <= this.knownStall && election.hasNoticed(stallEndMs) &&
       election.now().role === "host"
   }
 

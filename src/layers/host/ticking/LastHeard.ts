@@ -1,5 +1,5 @@
 /** A failover is measured from a room's last tick. In an idle room, it begins when the host was last heard. */
-import { Effect, Option } from "effect"
+import { Effect } from "effect"
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
@@ -11,8 +11,8 @@ const rememberedMax = 256
 
 /** Returns the time until which a host's rooms may have been idle, by the clock `nowMs`. */
 export const idleUntil = Effect.fnUntraced(function*(nowMs: () => number) {
-  const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
-  if (detector === null || !mayIdle(yield* CurrentGame)) return (): number => -Infinity
+  const detector = yield* FailureDetector
+  if (!mayIdle(yield* CurrentGame)) return (): number => -Infinity
   const lostAtMs = new Map<PeerId, number>()
   yield* detector.watch(inline((change) => {
     if (change._tag === "up") lostAtMs.delete(change.peer.peerId)

@@ -2,7 +2,7 @@
  * `Replica` for ticking games: applies what the host replicates, answers a new host's sync requests, and reports each
  * host change. `core/replication/replica` decides what is applied and what is shown.
  */
-import { Context, Deferred, Effect, Layer, Option, PubSub, Stream, Struct } from "effect"
+import { Context, Deferred, Effect, Layer, PubSub, Stream, Struct } from "effect"
 import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { mayRun, rulesOf } from "../../../core/host/RulesId.ts"
 import { hasPlayers } from "../../../core/host/sequencer/Lifecycle.ts"
@@ -23,13 +23,12 @@ import { RoomOrdering, type RoomOrderingService } from "../../../services/host/R
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { FailureDetector } from "../../../services/network/FailureDetector.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { Inspector } from "../../../services/node/Inspector.ts"
 import { Invariants } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { handleEach, queued } from "../../network/queues/HandleEach.ts"
-import * as Supervision from "../faults/Supervision.ts"
+import { Supervision } from "../faults/Supervision.ts"
 import * as Deploying from "./Deploying.ts"
 import * as Desyncs from "./Desyncs.ts"
 import { DevHooks } from "./DevHooks.ts"
@@ -54,8 +53,8 @@ const recentMs = 100
 const makeLossCheck = Effect.fnUntraced(function*(losses: () => number) {
   const election = yield* Election
   const clock = yield* Effect.clock
-  const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
-  const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const detector = yield* FailureDetector
+  const { quorum } = yield* ClusterConfig
   const nowMs = (): number => Monotonic.nowMs(clock)
   let reigns: ReadonlyArray<{ readonly reign: Reign; readonly losses: number }> = []
   let failures: ReadonlyArray<{ readonly peerId: PeerId; readonly atMs: number }> = []
@@ -66,12 +65,12 @@ const makeLossCheck = Effect.fnUntraced(function*(losses: () => number) {
       reigns = [...reigns, { reign, losses: losses() }].slice(-rememberedMax)
     })
   )
-  yield* detector?.watch((change) =>
+  yield* detector.watch((change) =>
     Effect.sync(() => {
       if (change._tag !== "down" && change._tag !== "suspected") return
       failures = [...failures, { peerId: change.peerId, atMs: nowMs() }].slice(-rememberedMax)
     })
-  ) ?? Effect.void
+  )
 
   return (change: ReignChange): ReignChange => {
     const at = reigns.findLastIndex(({ reign }) => equals(reign, change.from))
@@ -115,7 +114,7 @@ class Reached {
 export const layer = Layer.scopedContext(
   Effect.gen(function*() {
     const game = yield* CurrentGame
-    const election = yield* Complete.Election
+    const election = yield* Election
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
@@ -141,7 +140,7 @@ export const layer = Layer.scopedContext(
     const undone = yield* UndonePlay.make(notices)
     const dev = yield* DevHooks
     const inspector = yield* Inspector
-    const { applier } = (yield* Supervision.ofNode).ruleRunner
+    const { applier } = (yield* Supervision).ruleRunner
     const logApplier: LogApplier = new LogApplier(
       game,
       guard(game.Input),
@@ -213,6 +212,7 @@ export const layer = Layer.scopedContext(
       rooms: Effect.sync(() => rooms.ids().flatMap((room) => logApplier.runnable(room) ?? [])),
       state: (room) => Effect.sync(() => logApplier.runnable(room)),
       now: (room) => logApplier.runnable(room),
+      barred: () => Effect.never,
       update: deploying.status,
       track: () => trackerOf(rooms),
       shown: (room) => shownRooms.stream(room),
@@ -226,11 +226,6 @@ export const layer = Layer.scopedContext(
       store: rooms,
       deploying,
       append: (room, drafts, reign, states) => logApplier.append(room, drafts, reign, states),
-      applied: (room, event, reign) => {
-        const { state } = rooms.get(room)!
-        stored.applied(state, event)
-        applied(state, reign)
-      },
       ...Struct.pick(stored, "adopt", "blocking", "conclude", "forgot", "restart", "show"),
       evict: (room) => logApplier.evict(room),
       lastTickAt: () => failovers.lastTickAt,

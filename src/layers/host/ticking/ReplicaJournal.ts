@@ -2,7 +2,7 @@
  * Connects a replica to its journal: restores rooms from it, appends every applied event, and shows clients only what
  * is written.
  */
-import { Effect, Option } from "effect"
+import { Effect } from "effect"
 import * as ColdStart from "../../../core/replication/ColdStart.ts"
 import type { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
 import { Restored } from "../../../core/replication/replica/Restored.ts"
@@ -18,7 +18,6 @@ import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Stalls } from "../../../services/network/Stalls.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
 import { BackendHooks } from "./BackendHooks.ts"
@@ -46,9 +45,9 @@ const showing = Effect.fnUntraced(function*(logApplier: LogApplier) {
 })
 
 export const make = Effect.fnUntraced(function*(logApplier: LogApplier, undone: UndonePlay, deploy: Deploy) {
-  const journal = yield* Complete.Journal
+  const journal = yield* Journal
   const election = yield* Election
-  const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const { quorum } = yield* ClusterConfig
   const deleted = (yield* BackendHooks)?.deleted
   const { tickRate } = yield* CurrentGame
   const { acceptedBefore, peerId } = yield* NodeIdentity
@@ -73,10 +72,7 @@ export const make = Effect.fnUntraced(function*(logApplier: LogApplier, undone: 
   for (const state of rooms) if (!blocking.rooms.outranks(state)) logApplier.adopt(state, state.reign)
   const others = [...acceptedBefore?.members ?? [], ...rooms.flatMap(({ seats }) => seats.map(({ node }) => node))]
   const clock = yield* Effect.clock
-  const { ranMs } = Option.getOrElse(
-    yield* Effect.serviceOption(Stalls),
-    () => ({ ranMs: () => Monotonic.nowMs(clock) })
-  )
+  const { ranMs } = yield* Stalls
   const startedMs = ranMs()
   const restart: ColdStart.Restart | null = rooms.length === 0 || isCurrent ? null : {
     abandonedTicks,

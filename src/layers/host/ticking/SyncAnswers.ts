@@ -35,7 +35,7 @@ export const make = ({ codec, election, fenced, stored, links, rooms, sleeps }: 
       heads: stored.heads(),
       ...(stored.deleted && { deletions: stored.deleted.digest }),
       ...(sleeps && { sleeps }),
-      ...(links.isReadable !== true && { codec })
+      ...(!links.isReadable && { codec })
     }))
   }
 

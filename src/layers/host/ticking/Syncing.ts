@@ -233,7 +233,7 @@ const receiving = (
     if (refused !== null) return yield* Effect.zipRight(refused, step(hosting, { _tag: "unusable", from }))
     const loaded = mayRun(context.rules, snapshot) ? load(game, snapshot) : null
     if (loaded?._tag === "blocked") return yield* onBlocked(hosting, from, [headOf(snapshot)], loaded.reason)
-    if (rooms.blocking?.rooms.outranks(snapshot) && hosting.running) return
+    if (rooms.blocking.rooms.outranks(snapshot) && hosting.running) return
     const { reign, room, seq } = snapshot
     const own = store.head(room)
     // Both sides of a partition can end the same room, so its successor may rank below this side's end.
@@ -343,7 +343,7 @@ export const make = (
             case "sync-answer":
               if (context.port?.admits(hosting, from, message) === false) return Effect.void
               if (context.sleep?.admits(hosting, from, message) === false) return Effect.void
-              hosting.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
+              hosting.followers.reads(from, message.codec === logsCodec(game.Input).hash && !links.isReadable)
               return Effect.zipRight(
                 unusable.answered(hosting, from, message),
                 step(hosting, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })

@@ -67,8 +67,6 @@ export const make = (
       if (stallEnd > hosting.knownStall) {
         hosting.knownStall = stallEnd
         yield* Effect.yieldNow()
-        // An election that cannot say when it has looked gets a moment to do so.
-        if (election.hasNoticed === undefined) yield* Effect.sleep(Duration.millis(1))
         hosting.nextTickAt = Math.max(hosting.nextTickAt, nowMs())
         continue
       }

@@ -8,8 +8,8 @@ import type { ReignRef } from "../../../protocol/Reign.ts"
 import type { Lost } from "../../../protocol/Session.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import type { ReplicaService } from "../../../services/host/Replica.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
+import { Journal } from "../../../services/storage/Journal.ts"
 
 export const undoneMessage = "acknowledged play was undone, because another history of the room continues"
 export const droppedMessage = "stored events were dropped, because the room continued without them"
@@ -20,7 +20,7 @@ export type UndonePlay = Effect.Effect.Success<ReturnType<typeof make>>
 export const make = Effect.fnUntraced(
   function*(notices: PubSub.PubSub<Stream.Stream.Success<ReplicaService["notices"]>>) {
     const game = yield* CurrentGame
-    const journal = yield* Complete.Journal
+    const journal = yield* Journal
     const run = yield* runner("undone play reporter")
     const rules = rulesOf(game)
     const unscored = { tickRate: game.tickRate, outcome: () => ({ standings: [] }) }

@@ -15,7 +15,7 @@ export const announce = (
   { links, rooms, store }: HostContext,
   { reign }: Hosting,
   peers: Iterable<PeerId>,
-  heads: ReadonlyArray<Head> = rooms.blocking?.rooms.heads.filter(({ room }) => store.get(room) === undefined) ?? []
+  heads: ReadonlyArray<Head> = rooms.blocking.rooms.heads.filter(({ room }) => store.get(room) === undefined) ?? []
 ): Effect.Effect<unknown> => {
   if (heads.length === 0) return Effect.void
   return links.broadcast(peers, "replication", { _tag: "blocked", reign, heads })
@@ -34,7 +34,7 @@ export const make = (context: HostContext) => {
   }
 
   const block = Effect.fnUntraced(function*(hosting: Hosting, from: PeerId, head: Head, reason: string) {
-    if (blocking === undefined || !prevails(hosting, from, head)) return
+    if (!prevails(hosting, from, head)) return
     yield* blocking.block(head, reason)
     if (blocking.rooms.isClosed(head.room)) yield* announce(context, hosting, hosting.followers.peers, [head])
   })
@@ -51,14 +51,14 @@ export const make = (context: HostContext) => {
     skip,
 
     isUnusable: (hosting: Hosting, peer: PeerId, head: Head): boolean =>
-      hosting.skipped.has(`${peer} ${head.room}`) || blocking?.rooms.outranks(head) === true ||
+      hosting.skipped.has(`${peer} ${head.room}`) || blocking.rooms.outranks(head) === true ||
       context.port?.isDeleted(head) === true,
 
     /** Call it before the sync gets the answer. */
     answered: Effect.fnUntraced(
       function*(hosting: Hosting, from: PeerId, { blocked = [], heads }: typeof SyncAnswer.Type) {
         for (const head of blocked) yield* block(hosting, from, head, `node ${from} cannot load its latest state`)
-        for (const head of blocking?.rooms.heads ?? []) {
+        for (const head of blocking.rooms.heads ?? []) {
           const end = [heads, ...hosting.sync.answers.values()].flat().find((one) =>
             one.room === head.room && isEndOf(one, head)
           )

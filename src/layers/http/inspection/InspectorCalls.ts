@@ -1,5 +1,5 @@
 /** The inspector's calls on a node's HTTP port. */
-import { Effect, identity, JSONSchema, Logger, LogLevel, Option, type Schema } from "effect"
+import { Effect, identity, JSONSchema, Logger, LogLevel, type Schema } from "effect"
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import { changesOf } from "../../../core/diagnosis/timeline/Changes.ts"
 import { entriesAround, entryOf } from "../../../core/diagnosis/timeline/Entries.ts"
@@ -168,10 +168,10 @@ const checked =
     Effect.flatMap(validateBy(schema, request), () => call(request as never))
 
 export const make = Effect.fnUntraced(
-  function*(rooms: Pick<RoomsService, "read" | "recording"> | null): Effect.fn.Return<OtherCalls> {
+  function*(rooms: Pick<RoomsService, "read" | "recording"> | null): Effect.fn.Return<OtherCalls, never, CurrentGame> {
     const dev = yield* CurrentDevRooms
-    const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
-    if (rooms === null || game === null) return {}
+    const game = yield* CurrentGame
+    if (rooms === null) return {}
     const inspect = makeInspect({
       game,
       rooms,

@@ -130,8 +130,8 @@ const qrCode = (socket: PageSocket) =>
  * has none), from which the page builds controls for a game without a scene. Also sets the cookie for loading the scene
  * and the rules.
  */
-const aboutGame = (socket: PageSocket, game: AnyGame | null, { offer }: RulesFiles.RulesFiles) => {
-  const input = game && Option.getOrNull(Option.liftThrowable(() => JSONSchema.make(game.Input))())
+const aboutGame = (socket: PageSocket, game: AnyGame, { offer }: RulesFiles.RulesFiles) => {
+  const input = Option.getOrNull(Option.liftThrowable(() => JSONSchema.make(game.Input))())
   const headers = { ...fresh.headers, "set-cookie": PageAccess.sceneCookie(socket) }
   const about = { scene: socket.scene !== null, input }
   return Effect.map(offer, (rules) => HttpServerResponse.unsafeJson({ ...about, ...(rules && { rules }) }, { headers }))
@@ -162,7 +162,7 @@ export const make = (
   { recover }: Pick<ElectionService, "recover">,
   { isFull }: Pick<SessionsService, "isFull">,
   { moderate }: Pick<Client, "moderate">,
-  game: AnyGame | null,
+  game: AnyGame,
   others: HttpRouter.HttpRouter<ParseResult.ParseError>,
   archive: PageArchiveService | null
 ) => {

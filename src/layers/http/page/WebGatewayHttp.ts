@@ -10,7 +10,7 @@ import { type WebSocket, WebSocketServer } from "ws"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { strangerBodyBytesMax } from "../../../protocol/Frame.ts"
 import type { HostChanged } from "../../../protocol/Session.ts"
-import { GameClient, type Notice } from "../../../services/clients/GameClient.ts"
+import { GameClient } from "../../../services/clients/GameClient.ts"
 import { Rejections } from "../../../services/clients/Rejections.ts"
 import { type SessionEnd, Sessions } from "../../../services/clients/Sessions.ts"
 import { Election } from "../../../services/Election.ts"
@@ -20,7 +20,6 @@ import { PageArchive } from "../../../services/http/PageArchive.ts"
 import { PageServer, type PageSocket } from "../../../services/http/PageServer.ts"
 import { WebGateway } from "../../../services/http/WebGateway.ts"
 import { ClusterMembers } from "../../../services/network/ClusterMembers.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { background, runner } from "../../../services/node/Supervisor.ts"
 import type { JsonNode, JsonPlayer } from "../../clients/json/JsonPlayer.ts"
 import type { JsonSocket } from "../../clients/json/JsonWire.ts"
@@ -43,8 +42,7 @@ import * as PageRoutes from "./PageRoutes.ts"
  * while it was moving here. Callers without the key learn only whether the page is shared.
  */
 const infoRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
-  const client = yield* Effect.serviceOption(GameClient)
-  const notices: Stream.Stream<Notice> = Option.isSome(client) ? client.value.notices : Stream.empty
+  const { notices } = yield* GameClient
   const command = (yield* JoinCommand) ?? undefined
   const resumes = (yield* PageStore) !== null
   let lastChange: HostChanged | undefined
@@ -109,9 +107,8 @@ const make = Effect.gen(function*() {
     clientTracking: false
   })
 
-  // Without these two, the page is served without moderation, replays, generated controls and the JSON session.
-  const client = Option.getOrNull(yield* Effect.serviceOption(GameClient))
-  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
+  const client = yield* GameClient
+  const game = yield* CurrentGame
   const clock = yield* DriverClock.make
   const run = yield* runner("JSON sessions")
   const failed = (thrown: unknown): void => void run(Effect.logError("a JSON session failed", Cause.die(thrown)))
@@ -175,7 +172,6 @@ const make = Effect.gen(function*() {
   const upgrade = (request: IncomingMessage, duplex: Duplex, head: Buffer): void => {
     const version = request.url?.includes("?") ? urlOf(request).searchParams.get("json") : null
     if (version === null) return accept(request, duplex, head, serveBinary(duplex))
-    if (game === null) return refuseUpgrade(duplex, "404 Refused", "this node has no JSON session")
     // Most nodes never need it.
     import("../../clients/json/JsonPlayer.ts").then(({ JsonPlayer }) =>
       accept(request, duplex, head, serveJson(JsonPlayer, { sessions, game, clock, failed }, version))
@@ -193,11 +189,11 @@ const make = Effect.gen(function*() {
     socket,
     Option.getOrElse(yield* Effect.serviceOption(Election), () => ({ recover: Effect.succeed(false) })),
     sessions,
-    { moderate: client?.moderate ?? Complete.noModeration },
+    client,
     game,
     HttpRouter.concatAll(
       yield* infoRoutes(socket),
-      game === null ? HttpRouter.empty : yield* Effect.provideService(PageReplays.make(socket), CurrentGame, game),
+      yield* PageReplays.make(socket),
       yield* memberRoutes(socket),
       yield* PageOperations.make(socket)
     ),

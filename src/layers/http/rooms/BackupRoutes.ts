@@ -140,12 +140,12 @@ const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestO
   "recover": (backend, { id, key }) => recover(backend, key, id)
 }
 
-export const make: Effect.Effect<OtherCalls> = Effect.gen(function*() {
-  const game = yield* Effect.serviceOption(CurrentGame)
+export const make: Effect.Effect<OtherCalls, never, CurrentGame> = Effect.gen(function*() {
+  const game = yield* CurrentGame
   const port = yield* Effect.serviceOption(RoomPort)
-  if (Option.isNone(game) || Option.isNone(port)) return {}
+  if (Option.isNone(port)) return {}
   const backend: Backend = {
-    game: game.value,
+    game,
     port: RetryingPort.make(port.value, Effect.never),
     randomUuid: () => crypto.randomUUID()
   }

@@ -5,8 +5,7 @@
  */
 import { Effect, Layer } from "effect"
 import type { SlowRules } from "../../../protocol/SlowRules.ts"
-import type { Broker } from "../../../services/network/Broker.ts"
-import * as Complete from "../../../services/node/Complete.ts"
+import { Broker } from "../../../services/network/Broker.ts"
 import { type LinkError, PeerLinks } from "../../../services/PeerLinks.ts"
 import { type LinkNeeds, type LinkOptions, nonce } from "../links/LinkPlace.ts"
 import * as PeerLinksUdp from "../links/PeerLinksUdp.ts"
@@ -26,11 +25,11 @@ export interface Options extends Pick<LinkOptions, "format"> {
 const probeMsLeast = 20
 
 const make = Effect.fnUntraced(function*({ address, format, port = 0 }: Options) {
-  const broker = yield* Complete.Broker
+  const broker = yield* Broker
   const datagrams = yield* BrokerDatagrams.make(broker)
   const machine = { datagrams, nonce, probeMsLeast, protocol: "broker", seesAddresses: false }
   const { service } = yield* PeerLinksUdp.makeOn(machine, { address, port, format })
-  const links = Complete.ofLinks(service)
+  const links = service
   const reportSlow = (notice: SlowRules): void => {
     links.reportSlow(notice)
     broker.flush()

@@ -53,7 +53,7 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
     carrier.mac
   )
   const subscribers = new Subscribers<Announcement>("announcements", waitingMax, "sliding")
-  const otherProtocols = yield* OtherProtocols.ofNode
+  const otherProtocols = yield* OtherProtocols.make
   const run = yield* runner("discovery warnings")
   const namesakes = new Subscribers<Announcement>("namesakes", waitingMax, "sliding")
   let announced: Place | null = null
@@ -112,6 +112,7 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
       }),
     announcements: subscribers.stream(() => table.newest().filter((one) => one.peerId !== peerId)),
     // Only a stored identity can be copied.
+    otherProtocols,
     namesakes: incarnation > 0 ? namesakes.stream(() => []) : undefined,
     places: Stream.empty,
     otherGames: Effect.sync(() => table.otherGames()),

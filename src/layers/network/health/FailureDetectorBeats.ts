@@ -19,12 +19,11 @@ import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Stalls } from "../../../services/network/Stalls.ts"
 import { Activity } from "../../../services/node/Activity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { Invariants } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import { MessageTap, type Tap } from "../../../services/node/Tracing.ts"
-import { carriersOf, type LinkChange, type Peer, PeerLinks } from "../../../services/PeerLinks.ts"
+import { type LinkChange, type Links, type Peer, PeerLinks } from "../../../services/PeerLinks.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { TabPresence } from "../../../services/tab/TabPresence.ts"
 import { handleEach } from "../queues/HandleEach.ts"
@@ -87,13 +86,13 @@ const heartbeatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): Readon
     ...Array.from(peers).flatMap(([id, { heardNumber, suspect }]) => suspect ? [] : [[id, heardNumber] as const])
   ])
 
-const inputOf = (change: LinkChange, links: Complete.PeerLinks, now: number): Health.Input<Peer> => {
+const inputOf = (change: LinkChange, links: Links, now: number): Health.Input<Peer> => {
   if (change._tag === "down") {
     const { isDropped, peerId, reason } = change
     const hasLeft = reason === "left" || (reason === "closed" && isDropped !== true)
     return { _tag: "down", peerId, renewed: reason === "renewed", hasLeft }
   }
-  const peer = { ...change.peer, via: carriersOf(change.peer) }
+  const peer = { ...change.peer, via: change.peer.via }
   return { _tag: "up", now, peer, allowanceMs: links.allowanceMs(peer.peerId) }
 }
 
@@ -142,7 +141,7 @@ const reporter = Effect.map(
 const pacing = Effect.fnUntraced(function*(tooSlow: TooSlow) {
   const activity = yield* Activity
   const clock = yield* Effect.clock
-  const stalls = yield* Complete.Stalls
+  const stalls = yield* Stalls
   const solitude = new Solitude(stalls.ranMs)
   const restWhileAlone = activity === null ? solitude.rest : () => null
   stalls.restWith(restMs, restWhileAlone)
@@ -159,7 +158,7 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const config = yield* ClusterConfig
     const identity = yield* NodeIdentity
-    const links = yield* Complete.PeerLinks
+    const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const channel = yield* usableChannel
     const { ranMs } = yield* Stalls

@@ -8,7 +8,6 @@ import type { Announcement } from "../../../protocol/Discovery.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { DiscoveryService, Place } from "../../../services/Discovery.ts"
 import { background, watched } from "../../../services/node/Supervisor.ts"
-import { carriersOf } from "../../../services/PeerLinks.ts"
 import { DialTargets, type Target } from "./DialTargets.ts"
 import type { DialOutcome, Link, LinkEnd, Wire } from "./Link.ts"
 import type { ManagedMesh } from "./ManagedMesh.ts"
@@ -243,7 +242,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
       ? Effect.sync(() => {
         const { address, peerId } = change.peer
         unanswered.answered(peerId)
-        if (carriersOf(change.peer).length === 0) targets.seenAt(peerId, address)
+        if (change.peer.via.length === 0) targets.seenAt(peerId, address)
       })
       : redial(change.peerId, (target) => dialUntilLinked(target, backoffStartMs))
   )

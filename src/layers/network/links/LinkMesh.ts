@@ -12,16 +12,13 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import { encodeMessage } from "../../../protocol/LinkBody.ts"
 import type { RoutesStatus } from "../../../protocol/Routes.ts"
 import { usual } from "../../../services/clients/AddressLimits.ts"
-import type { Place } from "../../../services/Discovery.ts"
+import type { OtherProtocols, Place } from "../../../services/Discovery.ts"
 import type { Offered, Queues } from "../../../services/MessageQueues.ts"
 import { Supervisor } from "../../../services/node/Supervisor.ts"
 import type { Tap } from "../../../services/node/Tracing.ts"
-import { carriersOf, type DownReason, type LinkChange, type Links } from "../../../services/PeerLinks.ts"
-import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
-import { withShortcut } from "../queues/Shortcuts.ts"
+import { type DownReason, type LinkChange, type Links } from "../../../services/PeerLinks.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
-import type * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import type { AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
 import { type Incoming, otherProtocolOf, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
@@ -42,7 +39,7 @@ const warningsMax = 256
 class RefusalLog {
   private readonly warned = new Set<string>()
 
-  constructor(private readonly otherProtocols: OtherProtocols.OtherProtocols | undefined) {}
+  constructor(private readonly otherProtocols: OtherProtocols | undefined) {}
 
   /** `ours` is true if this node refused. */
   add({ role, wire }: Link, refusal: Refusal, ours: boolean): Effect.Effect<void> {
@@ -117,7 +114,7 @@ export interface MeshOptions {
   readonly overlay?: OverlayService | null
   /** Set in a private cluster. */
   readonly privacy?: Privacy.Privacy | undefined
-  readonly otherProtocols?: OtherProtocols.OtherProtocols
+  readonly otherProtocols?: OtherProtocols
 }
 
 /** Runs an effect in a fiber of the mesh's scope. */
@@ -133,7 +130,6 @@ export class LinkMesh implements LinkOwner {
   /** Used only in a private cluster. */
   readonly heartbeats: SealedHeartbeats
   private readonly relay: LinkRelay
-  private readonly inboxes: ReadonlyArray<Inbox>
   private serial = 0
   private closed = false
   private readonly counters = { framesIn: 0, framesOut: 0, framesRejected: 0 }
@@ -148,7 +144,6 @@ export class LinkMesh implements LinkOwner {
   ) {
     this.table = new LinkTable(me.peerId, options.perAddressMax ?? usual.links, nowNanos)
     this.links = this.table.links
-    this.inboxes = Object.values(inboxesOf(queues) ?? {})
     this.sender = new LinkSender(this.links, options, fork)
     this.renewals = new Renewals(this.table, changesMax)
     this.heartbeats = new SealedHeartbeats(this.links, this.table.pending)
@@ -372,7 +367,7 @@ export class LinkMesh implements LinkOwner {
   }
 
   received(): void {
-    for (const inbox of this.inboxes) inbox.deliver()
+    this.queues.deliver()
     this.options.overlay?.deliver()
   }
 
@@ -406,13 +401,7 @@ export class LinkMesh implements LinkOwner {
     peers: Effect.sync(() => Array.from(this.links.values(), (link) => link.peer!)),
     changes: this.subscribers.stream(() => this.ups()),
     watch: (observer) => this.subscribers.watch(() => this.ups(), observer),
-    send: withShortcut<Links["send"]>(
-      (to, conversation, message) => Effect.sync(() => this.sender.send(to, conversation, message)),
-      (to, conversation, message) => {
-        this.sender.send(to, conversation, message)
-        return true
-      }
-    ),
+    send: (to, conversation, message) => Effect.sync(() => this.sender.send(to, conversation, message)),
     sendNow: (to, conversation, message) => this.sender.send(to, conversation, message),
     reportSlow: (slow) => {
       this.sender.broadcast(this.links.keys(), "handshake", { _tag: "here", slow })
@@ -425,7 +414,7 @@ export class LinkMesh implements LinkOwner {
     reach: (peerId, via) =>
       Effect.suspend(() => {
         const dial = Effect.async<void>((resume) => {
-          const link = this.relay.dial(peerId, carriersOf({ via }), () => resume(Effect.void))
+          const link = this.relay.dial(peerId, via, () => resume(Effect.void))
           return Effect.sync(() => this.abort(link))
         })
         return this.links.get(peerId)?.wire.isHealing?.() === true ? Effect.delay(dial, healingMs) : dial
@@ -439,6 +428,7 @@ export class LinkMesh implements LinkOwner {
     unanswered: Effect.sync(() => this.unanswered()),
     listed: () => this.listed(),
     routes: Effect.sync(() => this.routes()),
+    otherProtocols: () => this.options.otherProtocols?.list() ?? [],
     counters: Effect.sync(() => ({ ...this.counters }))
   })
 

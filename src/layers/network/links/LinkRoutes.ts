@@ -11,19 +11,13 @@ import { FailureDetector, type HealthChange } from "../../../services/network/Fa
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { supervised, watched } from "../../../services/node/Supervisor.ts"
-import { carriersOf, type Links, PeerLinks } from "../../../services/PeerLinks.ts"
+import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { handleEach } from "../queues/HandleEach.ts"
-
-/** A transport without `received` predates routes through several carriers: its `reach` takes a single one. */
-const reach = (links: Links, peerId: PeerId, via: ReadonlyArray<PeerId>): Effect.Effect<void> => {
-  if (links.received !== undefined) return links.reach(peerId, via)
-  return via.length === 1 ? links.reach(peerId, via[0]!) : Effect.void
-}
 
 const applyChange = (routeFinder: RouteFinder, change: HealthChange, now: number): void => {
   switch (change._tag) {
     case "up":
-      return routeFinder.linked(change.peer.peerId, carriersOf(change.peer), now)
+      return routeFinder.linked(change.peer.peerId, change.peer.via, now)
     case "down":
       return routeFinder.lost(change.peerId, now)
     case "suspected":
@@ -57,7 +51,7 @@ export const make = Effect.gen(function*() {
       peerId,
       watched(
         "relayed link dialer",
-        Effect.zipRight(reach(links, peerId, via), after(() => routeFinder.settled(peerId, nowMs())))
+        Effect.zipRight(links.reach(peerId, via), after(() => routeFinder.settled(peerId, nowMs())))
       )
     )
 

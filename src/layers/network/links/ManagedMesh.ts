@@ -1,6 +1,7 @@
 /** Builds a node's `LinkMesh` from its services, and enforces the handshake timeout while the scope is open. */
 import { Effect, FiberId } from "effect"
 import { AddressLimits } from "../../../services/clients/AddressLimits.ts"
+import { Discovery } from "../../../services/Discovery.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { BeatChannel } from "../../../services/network/BeatChannel.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
@@ -46,7 +47,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   const { links: perAddressMax } = yield* AddressLimits
   const affiliation = yield* Affiliation
   const privacy = yield* Privacy.make(run)
-  const otherProtocols = yield* OtherProtocols.ofNode
+  const otherProtocols = (yield* Discovery).otherProtocols ?? (yield* OtherProtocols.make)
   const mesh = new LinkMesh(
     {
       perAddressMax,

@@ -28,8 +28,6 @@ const halfOpenMax = 16
 /** The parts that differ between real, virtual and broker-based networks. */
 export interface Machine {
   readonly datagrams: Datagrams
-  /** @deprecated Ignored: links are dialled from the address in the options. */
-  readonly dialFrom?: string
   /** Returns a unique 128-bit value in hex. */
   readonly nonce: () => string
   /** The minimum interval between keepalive probes on a connection, in milliseconds. Defaults to the endpoint's. */
@@ -79,9 +77,7 @@ export const makeOn = Effect.fnUntraced(function*(
       framesRejected: counters.framesRejected + endpoint.rejectedCount
     }))
   }
-  // The first release returned the service itself.
-  const made: Links & { mesh: typeof mesh; service: Links } = { ...service, mesh, service }
-  return made
+  return { mesh, service }
 })
 
 const make = Effect.fnUntraced(function*(options: LinkOptions) {

@@ -10,7 +10,6 @@ import * as Invitation from "../../../protocol/Invitation.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import type { Admission, Gate, Links, TurnedAway } from "../../../services/PeerLinks.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import type { Link } from "./Link.ts"
@@ -104,7 +103,7 @@ const searchMs = 5_000
 /** Logs a warning unless a link has come up by then. Announcements and handshakes give a stranger no hint to report. */
 export const warnIfNobodyFound = (links: Links): Effect.Effect<void> =>
   Effect.timeoutOption(Stream.runHead(links.changes), searchMs).pipe(
-    Effect.zip(Complete.ofLinks(links).routes),
+    Effect.zip(links.routes),
     // A node with WebRTC logs a diagnosis instead.
     Effect.flatMap(([found, routes]) =>
       Option.isSome(found) || routes !== null ? Effect.void : Effect.logWarning(

@@ -2,16 +2,9 @@
 import { Chunk, Effect, type Mailbox, Option } from "effect"
 import type { Conversation } from "../../../protocol/Conversation.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
-import type { Envelope, Offered, Queues } from "../../../services/MessageQueues.ts"
+import type { Envelope, Offered } from "../../../services/MessageQueues.ts"
 
 export type Inboxes = Readonly<Record<Conversation, Inbox>>
-
-/** `MessageQueues` with direct access to its inboxes. `owner` tells the service from a copy that a wrapper has made. */
-export type WithInboxes = Queues & { readonly inboxes?: { readonly owner: Queues; readonly all: Inboxes } }
-
-/** The inboxes behind `MessageQueues`. A layer that wraps the service has none, so it is never bypassed. */
-export const inboxesOf = (queues: WithInboxes): Inboxes | undefined =>
-  queues.inboxes?.owner === queues ? queues.inboxes.all : undefined
 
 interface Load {
   messages: number
@@ -19,8 +12,7 @@ interface Load {
 }
 
 export class Inbox {
-  /** Consumes the messages at each call of `deliver`. Call `divert` before setting it. */
-  listener: ((all: ReadonlyArray<Envelope>) => void) | null = null
+  private listener: ((all: ReadonlyArray<Envelope>) => void) | null = null
   private diverted: Array<Envelope> | null = null
   private readonly loads = new Map<PeerId, Load>()
 
@@ -37,10 +29,27 @@ export class Inbox {
   readonly drain = Effect.map(Effect.suspend(() => this.waiting.clear), (all) => this.taken(all))
 
   /** From now on, keeps the messages for `listener` instead of `take`. */
-  readonly divert = Effect.suspend(() => {
+  private readonly divert = Effect.suspend(() => {
     this.diverted ??= []
     return Effect.map(this.drain, (earlier) => this.diverted = [...earlier, ...this.diverted!])
   })
+
+  /** See `Queues.listen`. */
+  listen(handle: (all: ReadonlyArray<Envelope>) => void): Effect.Effect<never> {
+    const listening = Effect.async<never>((resume) => {
+      this.listener = (all) => {
+        try {
+          handle(all)
+        } catch (thrown) {
+          this.listener = null
+          resume(Effect.die(thrown))
+        }
+      }
+      this.deliver()
+      return Effect.sync(() => this.listener = null)
+    })
+    return Effect.zipRight(this.divert, listening)
+  }
 
   get size(): number {
     return this.diverted?.length ?? Option.getOrElse(this.waiting.unsafeSize(), () => 0)

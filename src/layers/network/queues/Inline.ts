@@ -2,8 +2,7 @@
 import { Effect, type Scope } from "effect"
 import type { Conversation } from "../../../protocol/Conversation.ts"
 import { type Envelope, MessageQueues } from "../../../services/MessageQueues.ts"
-import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
-import { inboxesOf } from "./Inbox.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
 
 /**
  * Becomes the conversation's consumer until the scope closes. `handle` gets all messages that arrived together, and the
@@ -14,21 +13,4 @@ export const handleInline = <C extends Conversation>(
   conversation: C,
   handle: (all: ReadonlyArray<Envelope<C>>) => void
 ): Effect.Effect<void, never, MessageQueues | Scope.Scope> =>
-  Effect.flatMap(MessageQueues, (queues) => {
-    const inboxes = inboxesOf(queues)
-    if (inboxes === undefined) return supervised(name, repeatedly(Effect.map(queues.take(conversation), handle)))
-    const inbox = inboxes[conversation]
-    const listen = Effect.async<never>((resume) => {
-      inbox.listener = (all) => {
-        try {
-          handle(all as ReadonlyArray<Envelope<C>>)
-        } catch (thrown) {
-          inbox.listener = null
-          resume(Effect.die(thrown))
-        }
-      }
-      inbox.deliver()
-      return Effect.sync(() => inbox.listener = null)
-    })
-    return supervised(name, Effect.zipRight(inbox.divert, listen))
-  })
+  Effect.flatMap(MessageQueues, (queues) => supervised(name, queues.listen(conversation, handle)))

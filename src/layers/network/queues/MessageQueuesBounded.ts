@@ -9,7 +9,7 @@ import {
   type Outbox,
   type Queues
 } from "../../../services/MessageQueues.ts"
-import { Inbox, type Inboxes, type WithInboxes } from "./Inbox.ts"
+import { Inbox, type Inboxes } from "./Inbox.ts"
 
 export interface Bounds {
   /** The maximum number of queued messages in one conversation. `messagesPerPeer` is the limit for one peer. */
@@ -124,16 +124,21 @@ const make = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<Que
       (waiting) => new Inbox(waiting, bounds, whenFull(delivery))
     )
   }))
-  const queues: Queues = {
+  const inboxes = Object.values(inward)
+  return {
     offer: (conversation, envelope, bytes = 0) => inward[conversation].admit(envelope, bytes),
     take: <C extends Conversation>(conversation: C) =>
       inward[conversation].take as Effect.Effect<ReadonlyArray<Envelope<C>>>,
     drain: <C extends Conversation>(conversation: C) =>
       inward[conversation].drain as Effect.Effect<ReadonlyArray<Envelope<C>>>,
+    listen: <C extends Conversation>(conversation: C, handle: (all: ReadonlyArray<Envelope<C>>) => void) =>
+      inward[conversation].listen(handle as (all: ReadonlyArray<Envelope>) => void),
+    deliver: () => {
+      for (const inbox of inboxes) inbox.deliver()
+    },
     outbox: () => new Outward(options.outward),
     depths: Effect.sync(() => Rec.map(inward, ({ size }) => size))
   }
-  return Object.assign(queues, { inboxes: { owner: queues, all: inward } }) satisfies WithInboxes as Queues
 })
 
 /** Provides `MessageQueues` with custom bounds. Omitted options come from `defaults`. */

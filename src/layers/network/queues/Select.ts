@@ -2,14 +2,14 @@
 import { Effect } from "effect"
 import { RoomIndex } from "../../../core/replication/ChangedRooms.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
-import type * as Complete from "../../../services/node/Complete.ts"
+import type { ReplicaService } from "../../../services/host/Replica.ts"
 
 /**
  * Returns an effect that lists what `pick` finds in the rooms. It looks only at those that have changed, and gives the same
  * array while none has. `pick` must depend on nothing but the state.
  */
 export const select = <A>(
-  replica: Pick<Complete.Replica, "now" | "rooms" | "track">,
+  replica: Pick<ReplicaService, "now" | "rooms" | "track">,
   pick: (state: RoomState) => A | undefined
 ): Effect.Effect<ReadonlyArray<A>> => {
   const changed = replica.track()

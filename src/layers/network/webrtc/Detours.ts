@@ -9,7 +9,6 @@ import { encodeBody } from "../../../protocol/Frame.ts"
 import { Forwarded } from "../../../protocol/Meeting.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import type { MeetingService } from "../../../services/network/Meeting.ts"
-import { presenceAt } from "./Presence.ts"
 import type { RtcConnection } from "./RtcConnection.ts"
 
 /** The rate limit on the bytes that are forwarded for one neighbour. */
@@ -40,7 +39,7 @@ export class Detours {
   to(remote: string): ReadonlyMap<string, "player" | "meet"> {
     const { directTo, meeting, remotes } = this.owner
     const detours = new Map<string, "player" | "meet">()
-    const lightClients = presenceAt(meeting).lightClients()
+    const lightClients = meeting.presence.lightClients()
     // Light clients do not link with each other.
     const useless = lightClients.includes(remote) ? lightClients : [remote]
     for (const other of remotes()) {

@@ -19,9 +19,7 @@ import { background, runner, supervised } from "../../../services/node/Superviso
 import { PageThread } from "../../../services/tab/PageThread.ts"
 import type { Refusal } from "../links/LinkProtocol.ts"
 import { isNotAdmitted } from "../links/NotAdmitted.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as Endpoints from "./Endpoints.ts"
-import { presenceAt } from "./Presence.ts"
 import type { RouteTable } from "./RouteTable.ts"
 
 const checkEveryMs = 250
@@ -94,12 +92,11 @@ const proberOf = Effect.fnUntraced(function*(probe: Effect.Effect<NetworkReport>
 /** Returns a function that gives the current findings. */
 export const make = Effect.fnUntraced(function*(
   probe: Effect.Effect<NetworkReport>,
-  { announcements, otherGames }: DiscoveryService,
+  { announcements, otherGames, otherProtocols }: DiscoveryService,
   routes: RouteTable
 ) {
   const meeting = yield* Meeting
   const { cluster, guest } = yield* ClusterConfig
-  const otherProtocols = yield* OtherProtocols.ofNode
   const nowMs = yield* Monotonic.reader
   const probeIfStranded = yield* proberOf(probe, nowMs)
   const startedAtMs = nowMs()
@@ -139,8 +136,8 @@ export const make = Effect.fnUntraced(function*(
     )
     return without.map(({ local, name, peerId, remote, waitedMs }) => {
       const { endpoint, report } = heard.get(peerId)
-      const { pauseMs } = presenceAt(meeting).crowd
-      const slackMs = presenceAt(meeting).slackMs(endpoint) + pauseMs
+      const { pauseMs } = meeting.presence.crowd
+      const slackMs = meeting.presence.slackMs(endpoint) + pauseMs
       const isFresh = report !== null && nowMs() - report.atMs < reportKeptMs + 3 * slackMs
       const sinceMs = negotiating.get(peerId)
       return {
@@ -173,7 +170,7 @@ export const make = Effect.fnUntraced(function*(
     const before = findings
     findings = diagnose({
       meetingServers: relays,
-      foreign: otherProtocols.list().length > 0 ? "other-version" : foreign,
+      foreign: otherProtocols?.list().length ? "other-version" : foreign,
       cutOffMs: atMs - Math.max(reachedAtMs, awakeSinceMs),
       aloneMs: isAlone ? atMs - startedAtMs : 0,
       isQuotaUsedUp: relays.some(({ frames }) => frames?.state === "used-up"),
@@ -183,7 +180,7 @@ export const make = Effect.fnUntraced(function*(
     const isNew = ({ code, peer }: Finding): boolean => !before.some((one) => one.code === code && one.peer === peer)
     yield* Effect.forEach(findings.filter(isNew), log, { discard: true })
     const isCalm = stranded.length + findings.length === 0 && !isAlone && reachedAtMs === atMs
-    const pauseMs = isCalm || presenceAt(meeting).crowd.pauseMs > restMs ? restMs : checkEveryMs
+    const pauseMs = isCalm || meeting.presence.crowd.pauseMs > restMs ? restMs : checkEveryMs
     yield* Effect.sleep(pauseMs)
     if (stranded.length > 0) yield* page.echo
     lag.record(pauseMs, nowMs() - atMs - pauseMs)

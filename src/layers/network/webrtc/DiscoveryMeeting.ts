@@ -10,7 +10,7 @@ import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import * as DiscoveryCore from "../discovery/DiscoveryCore.ts"
 import * as Endpoints from "./Endpoints.ts"
-import { isRollCall, presenceAt, rollCall } from "./Presence.ts"
+import { isRollCall, rollCall } from "./RollCall.ts"
 
 /** The minimum interval between answers to one node. */
 const answerEveryMs = 10_000
@@ -24,7 +24,7 @@ export const make = Effect.gen(function*() {
   const rollCalls = new SourceBuckets(rollCallLimits.perSecond, rollCallLimits.burst)
   const macKey = (yield* SecureRandom)(32)
   let announcing = new Announcing(nowMs())
-  const presence = presenceAt(meeting)
+  const presence = meeting.presence
   presence.slackMs = (endpoint) => announcing.slackMs(endpoint, nowMs())
   let { address } = Endpoints.placeOf(meeting.endpoint)
   let announcement: DiscoveryCore.DatagramBuilder | null = null

@@ -4,6 +4,7 @@ import type { IceStatus, MeetingDriver, MeetingEvent, Publish, RelayStatus } fro
 import { sentenceOf } from "../../../browser/webrtc/IceCheck.ts"
 import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
 import { ReplayWindow } from "../../../core/network/ReplayWindow.ts"
+import { Crowd } from "../../../core/tab/Crowd.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { keysOf } from "../../../protocol/Invitation.ts"
 import { type MeetingBody, MeshEnvelope } from "../../../protocol/Meeting.ts"
@@ -18,7 +19,6 @@ import { LinkError } from "../../../services/PeerLinks.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { MeetFrames } from "./MeetFrames.ts"
 import * as MeetingCipher from "./MeetingCipher.ts"
-import { presenceAt } from "./Presence.ts"
 
 /** The rate limit on the lines about one relay's failures, and separately on its notices. */
 const lines = { perSecond: 1 / 600, burst: 5 }
@@ -156,7 +156,7 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     endpoint,
     cipher,
     listeners,
-    () => presenceAt(service).lightClients()
+    () => service.presence.lightClients()
   )
   const relays = new Map<string, RelayStatus>()
   const clock = yield* Effect.clock
@@ -204,6 +204,13 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   )
 
   const service: MeetingService = {
+    presence: {
+      crowd: new Crowd(),
+      roster: () => new Map(),
+      isLight: () => false,
+      lightClients: () => [],
+      slackMs: () => 0
+    },
     endpoint,
     send: (to, body, route = "everywhere", url) => {
       const sealed = cipher.seal({ from: endpoint, to, number: ++number, body })

@@ -14,7 +14,6 @@ import type { LinkEnd, Wire } from "../links/Link.ts"
 import * as PeerLinksOver from "../links/PeerLinksOver.ts"
 import * as Diagnosing from "./Diagnosing.ts"
 import * as Endpoints from "./Endpoints.ts"
-import { presenceAt } from "./Presence.ts"
 import { RouteTable } from "./RouteTable.ts"
 import { negotiateMsMax } from "./RtcConnection.ts"
 import * as RtcEndpoint from "./RtcEndpoint.ts"
@@ -99,7 +98,7 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
         discovery.dialling?.isWanted
       )
       table = routes
-      const presence = presenceAt(endpoint.meeting)
+      const presence = endpoint.meeting.presence
       presence.roster = () => routes.roster()
       presence.lightClients = () =>
         links().filter(({ peer }) => presence.isLight(peer.peerId)).flatMap(({ wire }) =>

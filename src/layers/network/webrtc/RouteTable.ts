@@ -7,8 +7,7 @@ import type { Announcement } from "../../../protocol/Discovery.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { membersMax } from "../../../protocol/Reign.ts"
 import type { PeerRoute, RoutesStatus } from "../../../protocol/Routes.ts"
-import * as Complete from "../../../services/node/Complete.ts"
-import { carriersOf, type Peer } from "../../../services/PeerLinks.ts"
+import { type Peer } from "../../../services/PeerLinks.ts"
 import * as Endpoints from "./Endpoints.ts"
 import type { RtcEndpoint } from "./RtcEndpoint.ts"
 import type { RtcSession } from "./RtcSession.ts"
@@ -54,8 +53,7 @@ export class RouteTable {
 
   status(): RoutesStatus {
     const { iceErrors, meeting } = this.endpoint
-    const { credentials = null, iceUrls = [], isRelayOnly = false, problems = [] } =
-      Complete.ofMeeting(meeting).ice() ?? {}
+    const { credentials = null, iceUrls = [], isRelayOnly = false, problems = [] } = meeting.ice() ?? {}
     return {
       relays: meeting.relays().map((relay) => ({ ...relay, frames: meeting.frames?.quota(relay.url) ?? null })),
       iceUrls,
@@ -101,7 +99,7 @@ export class RouteTable {
     return Array.from(new Set([...links.keys(), ...heard.map(([peerId]) => peerId)]), (peerId): PeerRoute => {
       const link = links.get(peerId)
       const announced = this.announced.get(peerId)
-      const carrier = link && carriersOf(link.peer)[0]
+      const carrier = link && link.peer.via[0]
       const path = link?.session?.path
       const route = link === undefined || path === null ? null : path?.route ?? (carrier ? "player" : "direct")
       if (route === null) this.waiting.set(peerId, waited.get(peerId) ?? nowMs())

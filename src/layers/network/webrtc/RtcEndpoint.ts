@@ -15,12 +15,11 @@ import { membersMax } from "../../../protocol/Reign.ts"
 import type { IceError } from "../../../protocol/Routes.ts"
 import { Meeting, type MeetingService } from "../../../services/network/Meeting.ts"
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { Detours } from "./Detours.ts"
 import * as Endpoints from "./Endpoints.ts"
-import { isRollCall, presenceAt } from "./Presence.ts"
+import { isRollCall } from "./RollCall.ts"
 import { negotiateMs } from "./RtcConnection.ts"
 import type { Findings } from "./RtcConnections.ts"
 import { RtcSession, type SessionOwner } from "./RtcSession.ts"
@@ -116,7 +115,7 @@ export class RtcEndpoint implements SessionOwner {
   }
 
   readonly isHeard = ({ endpoint, hasLeft, heardAtMs }: Remote): boolean =>
-    !hasLeft && this.nowMs() - heardAtMs < heardMs + presenceAt(this.meeting).slackMs(endpoint)
+    !hasLeft && this.nowMs() - heardAtMs < heardMs + this.meeting.presence.slackMs(endpoint)
 
   progress(): Progress {
     const heard = this.remotes.values().filter(this.isHeard)
@@ -186,7 +185,7 @@ export class RtcEndpoint implements SessionOwner {
     for (const session of all) session.review()
     if (this.nowMs() - this.checkedAtMs < checkEveryMs || !all.some(({ isCutOff }) => isCutOff)) return
     this.checkedAtMs = this.nowMs()
-    Complete.ofMeeting(this.meeting).check()
+    this.meeting.check()
   }
 
   cancelAll(): void {

@@ -8,7 +8,6 @@ import { decode, encode, type Packet, PacketKind } from "../../../core/network/r
 import { joined } from "../../../protocol/Bytes.ts"
 import type { Neighbour } from "../../../services/network/Meeting.ts"
 import type { Detours } from "./Detours.ts"
-import { presenceAt } from "./Presence.ts"
 import { negotiateMsMax, type RtcConnection } from "./RtcConnection.ts"
 import { type Dependencies, type Findings, RtcConnections, type Session } from "./RtcConnections.ts"
 import { RtcStream, windowBytes } from "./RtcStream.ts"
@@ -120,7 +119,7 @@ export class RtcSession implements Session {
     if (now - ladder.connectedAt > cutOffMsMax) return this.close("no route to the peer")
     this.leaveWill(ladder.chosen?.through === null ? null : ladder.chosen ?? this.willOn)
     // A crowd must not all negotiate with a replica that has died.
-    if (ladder.chosen === null && now - ladder.connectedAt < 2 * presenceAt(this.owner.meeting).crowd.spreadMs) return
+    if (ladder.chosen === null && now - ladder.connectedAt < 2 * this.owner.meeting.presence.crowd.spreadMs) return
     this.connections.review(ladder.chosen === null, now)
   }
 

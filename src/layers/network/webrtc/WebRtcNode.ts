@@ -14,7 +14,6 @@ import { Discovery } from "../../../services/Discovery.ts"
 import { EffectHandler } from "../../../services/host/EffectHandler.ts"
 import { SharedPage } from "../../../services/http/SharedPage.ts"
 import { Meeting } from "../../../services/network/Meeting.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { LinkError, PeerLinks } from "../../../services/PeerLinks.ts"
 import type { LinkNeeds } from "../links/LinkPlace.ts"
 import * as Transport from "../links/Transport.ts"
@@ -65,7 +64,7 @@ const network = Effect.fnUntraced(function*(servers: Servers, address: string) {
   const { invalid, urls } = checkRelays(servers.relays)
   const relays = yield* nostr(urls, invalid)
   const meeting = yield* MeetingOver.make(allOf([ice.meeting, relays]))
-  yield* Networks.watch(address, Complete.ofMeeting(meeting).check)
+  yield* Networks.watch(address, meeting.check)
   const gatherer = yield* NodeProbe.gatherer(address)
   const probe = Effect.map(Effect.promise(() => probeServers(gatherer, servers)), reportOf)
   const parts = Effect.all({

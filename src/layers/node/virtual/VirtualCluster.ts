@@ -7,13 +7,10 @@ import type { AnyGame } from "../../../games/Game.ts"
 import type { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import { ClusterConfig, type ClusterSettings } from "../../../services/node/ClusterConfig.ts"
 import * as GatewayEngine from "../../cluster/gateway/GatewayEngine.ts"
-import type { Routes } from "../../cluster/Routes.ts"
 import * as RunnerEngine from "../../cluster/runner/RunnerEngine.ts"
 import * as SharedLayers from "../../cluster/SharedLayers.ts"
-import type { KnownVoters } from "../../cluster/voters/KnownVoters.ts"
 import * as BeatChannelNone from "../../network/health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../../network/identity/NodeIdentityFixed.ts"
-import type { Affiliation } from "../../network/links/Affiliation.ts"
 import type { VirtualLan } from "./VirtualLan.ts"
 
 export interface Options extends NodeIdentityFixed.Options {
@@ -38,7 +35,7 @@ const baseLayerOf = (lan: VirtualLan, options: Options) =>
 export type Storage = Layer.Layer<
   ClusterStorage,
   unknown,
-  Exclude<Layer.Layer.Success<ReturnType<typeof baseLayerOf>>, Affiliation | KnownVoters | Routes>
+  Layer.Layer.Success<ReturnType<typeof baseLayerOf>>
 >
 
 export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>

@@ -18,7 +18,6 @@ import * as SessionsServed from "../../clients/sessions/SessionsServed.ts"
 import * as RaftGroupStorageMemory from "../../consensus/group/RaftGroupStorageMemory.ts"
 import * as Engine from "../../engine/Engine.ts"
 import * as EngineCommitted from "../../engine/EngineCommitted.ts"
-import { hidePrivate } from "../../engine/PrivateServices.ts"
 import * as SleepDisk from "../../host/sleeping/SleepDisk.ts"
 import * as NodeIdentityFixed from "../../network/identity/NodeIdentityFixed.ts"
 import * as MessageQueuesBounded from "../../network/queues/MessageQueuesBounded.ts"
@@ -76,9 +75,7 @@ const baseLayerOf = (lan: VirtualLan, { game, identity, journal, settings, sleep
     Layer.provideMerge(MessageQueuesBounded.layer),
     // Never inherit the storage of a real node that is running this one.
     Layer.provideMerge(
-      hidePrivate(
-        sleeping === undefined ? SleepDisk.none : Layer.orDie(SleepDisk.layer({ disk: sleeping, isStored: true }))
-      )
+      sleeping === undefined ? SleepDisk.none : Layer.orDie(SleepDisk.layer({ disk: sleeping, isStored: true }))
     ),
     Layer.provideMerge(journal ?? Layer.succeed(Journal, noJournal)),
     Layer.provideMerge(identity),

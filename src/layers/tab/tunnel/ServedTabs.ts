@@ -57,7 +57,7 @@ class ServedTab {
         return this.detach(message.id, message.isMoving)?.gone()
       case "bots":
         this.bots?.stop(this.moveMs)
-        this.bots = message.bots === null ? undefined : this.sessions.runBots?.({
+        this.bots = message.bots === null ? undefined : this.sessions.runBots({
           found: message.bots,
           save: (bots) => this.send({ _tag: "bots", bots })
         })
@@ -104,7 +104,7 @@ class ServedTab {
   private detach(id: number, isMoving: boolean): AttachedSession | null {
     const session = this.connections.get(id)?.session ?? null
     this.connections.delete(id)
-    if (isMoving) session?.moving?.(this.moveMs)
+    if (isMoving) session?.moving(this.moveMs)
     return session
   }
 }

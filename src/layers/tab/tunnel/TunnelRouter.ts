@@ -6,7 +6,6 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import { FromReplica, isPiece, Probe, ToReplica } from "../../../protocol/Tunnel.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { Contents, PageStore } from "../../clients/sessions/PageStore.ts"
@@ -40,7 +39,7 @@ type Finding = "suspect" | "recovered" | "abandon"
 
 /** Drives the `Liveness` of a tab's links between light clients and replicas, with one timer for all. */
 const makeProbing = Effect.fnUntraced(function*(clock: Clock, report: (id: PeerId, finding: Finding) => void) {
-  const [config, links, tabs] = yield* Effect.all([ClusterConfig, Complete.PeerLinks, TabLinks])
+  const [config, links, tabs] = yield* Effect.all([ClusterConfig, PeerLinks, TabLinks])
   const watched = new Map<PeerId, Liveness>()
   /** The bytes that had arrived when the open probe was sent. Its answer may be queued behind a large message. */
   const bytesAtProbe = new Map<PeerId, number | undefined>()

@@ -10,12 +10,11 @@ import type { RulesId } from "../../../protocol/RulesId.ts"
 import type { ClusterView } from "../../../services/clients/GameClient.ts"
 import { Meeting } from "../../../services/network/Meeting.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
-import * as Complete from "../../../services/node/Complete.ts"
 import { background, repeatedly, supervised } from "../../../services/node/Supervisor.ts"
+import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { WiderParty } from "../../../services/tab/WiderParty.ts"
 import { inline, Subscribers } from "../../network/queues/Subscribers.ts"
 import * as DriverClock from "../../network/webrtc/DriverClock.ts"
-import { presenceAt } from "../../network/webrtc/Presence.ts"
 import { Directory } from "../Directory.ts"
 import { HeardReplicas } from "../HeardReplicas.ts"
 import { TabLinks } from "../TabLinks.ts"
@@ -65,7 +64,7 @@ const makeCandidates = Effect.fnUntraced(function*(isFailing: (id: PeerId) => bo
 
 /** Reports the facts that depend on who serves this tab's page: its own engine, or another replica. */
 const makeProgress = Effect.gen(function*() {
-  const [directory, links, { facts, learn }] = yield* Effect.all([Directory, Complete.PeerLinks, TabSetup])
+  const [directory, links, { facts, learn }] = yield* Effect.all([Directory, PeerLinks, TabSetup])
   let hasPlayed = false
   let isLost = false
 
@@ -120,7 +119,7 @@ const make = Effect.gen(function*() {
   const { page } = router
   const alarm = new Alarm(clock, changed)
   const choice = new ReplicaChoice(clock.random)
-  const { crowd } = presenceAt(yield* Meeting)
+  const { crowd } = (yield* Meeting).presence
   const servers = new Subscribers<PeerId | null>("the serving replica", 16, "sliding")
   let wasServed = false
   let isStopping = false

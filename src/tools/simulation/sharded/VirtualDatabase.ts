@@ -44,7 +44,9 @@ export class VirtualDatabase {
           }),
         append: (group, rows) => ask(() => store.append(group, rows)),
         journal: (group, room) => ask(() => store.journal(group, room)),
+        probe: null,
         rooms: {
+          restoredAtMs: () => 0,
           groups: ask(() => store.groups()),
           transfer: (transfer) => ask(() => store.transfer(transfer)),
           due: (query) => ask(() => store.due(query)),

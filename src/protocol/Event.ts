@@ -42,7 +42,7 @@ const playerOptions = optional(RoomOptions)
 const nonce = optional(Count)
 /** Set if the reign's host logs only events that it has applied. If one of them fails, the fault is the reader's alone. */
 const isTried = optional(Schema.Literal(true))
-/** The rules that order the log. Earlier releases do not name them. */
+/** The rules that order the log. Missing in logs that 0.4.0 or earlier wrote. */
 const rules = optional(RulesId)
 
 /**
@@ -398,7 +398,7 @@ export const RoomSnapshot = Schema.Struct({
   retried: optional(Schema.Struct({ recording: Schema.Uint8ArrayFromSelf, clock: Clock })),
   /** How often the room's game has been started again after a failure. */
   restarts: optional(Count),
-  /** Set once the backend has created or changed the room. Release 0.4.0 cannot run such a room. */
+  /** Set once the backend has created or changed the room. */
   backend: optional(BackendRecord),
   former: optional(FormerAccounts),
   /** Only dev nodes set these. */

@@ -7,7 +7,7 @@ import { Schema } from "effect"
 import { Clock, Count, Profile, SeatId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 
-/** The maximum number of players in a match, which equals that of seats in a room. Up to 0.4.0 it was 64. */
+/** The maximum number of players in a match, which equals that of seats in a room. */
 export const playersMax = 256
 
 const Seats = Schema.Array(SeatId).pipe(Schema.maxItems(playersMax))

@@ -26,7 +26,7 @@ export const Applicant = Schema.Struct({
   name: Name,
   address: IpAddress,
   port: Port,
-  /** The name that it advertises, if any. `address` then serves releases that know no names. */
+  /** The name that it advertises, if any. Peers dial that instead of `address`. */
   host: optional(Schema.String.pipe(Schema.maxLength(253))),
   group: ShardGroup
 })

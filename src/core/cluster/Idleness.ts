@@ -9,7 +9,7 @@
  * 3. *Slow*: its peers are patient too. It sends few heartbeats, and its periodic tasks share one timer.
  *
  * Work, or a missed heartbeat, ends all three at once, and the next heartbeat ends the peers' patience. Timeouts then
- * count from that moment. A release that predates this announces nothing, so its peers never become patient.
+ * count from that moment.
  */
 import type { Heartbeat } from "../../protocol/Heartbeat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

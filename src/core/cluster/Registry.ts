@@ -85,7 +85,7 @@ const withVersion = (registry: Registry, version: number, atMs: number): Registr
   return { ...rest, ...(version > 1 && { highest: version }), ...(hasReturned && { returned: { atMs, above } }) }
 }
 
-/** Admits a runner. Earlier releases do not expel their predecessor first, so a member with the same peer id is removed. */
+/** Admits a runner. A member with the same peer id is removed, because stored logs may lack its expulsion. */
 const join = (registry: Registry, { applicant, atMs, isUnused, joined }: CommandOf<"join">): Registry => {
   const before = registry.members.find(({ peerId }) => peerId === applicant.peerId)
   const rest = before === undefined ? registry : without(registry, before, "crash")

@@ -34,7 +34,7 @@ export const mayRun = (own: RulesId, { rules, stranded }: Pick<RoomState, "rules
 /** The rules whose schemas the room's state has. */
 export const originOf = ({ rules, stranded }: RoomState): RulesId | undefined => stranded?.rules ?? rules
 
-/** Names the rules of a room from an earlier release, as far as its storage or its sender knows them. */
+/** Names the rules of a room that an earlier release has stored, as far as its storage knows them. */
 export const withRules = (state: RoomState, known: RulesId | number): RoomState =>
   state.rules !== undefined
     ? state

@@ -178,7 +178,7 @@ const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Ap
   return isLobbyAction ? withOptions(rules, next) : unlessOver(rules, next)
 }
 
-/** Marks an action as one that the rules must not get. An earlier release refuses the placeholder too. */
+/** Marks an action as one that the rules must not get. */
 export const withFailed = <Taken extends Pick<EventOf<"actions">, "actions" | "failed">>(
   taken: Taken,
   index: number

@@ -14,7 +14,7 @@ export const keptDays = 7
 export const keysMax = keysPerPage * keyPagesMax
 
 const digestBytes = 11
-/** Older pages remember that a command was refused, but not why. */
+/** All but the newest few pages of keys remember that a command was refused, but not why. */
 const pagesWithReasons = 5
 
 /** An entry without its last byte. */

@@ -1,7 +1,7 @@
 /**
  * Two copies of a data directory can host the same epoch under the same id. Their logs then have equal lineages but
- * different events, so each reign begins with a random number that tells them apart. Releases before 0.4.0 neither draw
- * nor keep these numbers, and a missing one proves nothing.
+ * different events, so each reign begins with a random number that tells them apart. Rooms that were stored before 0.4.0
+ * lack these numbers, so a missing one proves nothing.
  */
 import { type EventOf, lineageMax, type RoomSnapshot } from "../../protocol/Event.ts"
 import type { Clock } from "../../protocol/Ids.ts"

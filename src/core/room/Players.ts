@@ -134,7 +134,7 @@ export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying 
     (match, context) => Match.away(match, seat, context, mayPause(rules, state, seat))
   )
 
-/** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
+/** Only a log of an earlier release moves a seat without replacing its token. The first token then counts again. */
 export const returned = (
   { current: before, ...record }: SeatRecord,
   { arrival, current, node }: EventOf<"back">

@@ -404,7 +404,7 @@ const played = (
 
 /**
  * The state hash that nodes compare periodically. It omits the reign and the seats' current tokens, which are not part
- * of the game, and the fields that nodes of earlier releases lack.
+ * of the game, and the fields that stored hashes do not cover.
  */
 export const hash = (state: RoomState): number => {
   const { barredAliases: _b, former: _f, isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state

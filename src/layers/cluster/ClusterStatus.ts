@@ -45,7 +45,7 @@ const hostless = {
   reigns: []
 } as const
 
-/** `by` is never left out or given a third value, because released programs could not decode the status. */
+/** Runners elect no host, which `assignedBy` shows. The other fields describe the voters of their Raft storage. */
 const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
   by: "raft",
   assignedBy: "registry",

@@ -3,7 +3,7 @@
  *
  * A node that has received data from a peer in each recent interval reports `flows`. While both do, they send only every
  * fourth heartbeat. One lost packet stalls a stream, so a single empty interval restores the full rate, and the next
- * heartbeat restores the peer's. A release that predates this reports nothing, and so gets every heartbeat.
+ * heartbeat restores the peer's.
  */
 import type { Linked, Sight, State, Watched } from "./State.ts"
 

@@ -1,6 +1,6 @@
 /**
  * A room's rows in the cluster journal: a snapshot, which is its state record, and the plain ticks after it. A write that
- * has any other event is a snapshot. That needs no new format, so earlier releases read the same rows.
+ * has any other event is a snapshot.
  */
 import { Unreadable } from "../../../core/data/codec/Bits.ts"
 import { logsCodec } from "../../../core/data/codec/Logs.ts"

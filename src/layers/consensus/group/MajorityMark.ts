@@ -12,7 +12,7 @@ import { expandHome } from "../../network/identity/UserPath.ts"
 import * as WholeFile from "../../network/identity/WholeFile.ts"
 import { attempt } from "../raft/RaftStorageSqlite.ts"
 
-/** An empty file. The group's own files would not do, because releases before 0.4.0 let a node drop the option and keep them. */
+/** An empty file. The group's own files would not do: a directory from before 0.4.0 may have them without the option. */
 const fileName = "majority"
 
 /** Marks the directory of a group's storage. */

@@ -120,7 +120,7 @@ const readEntries = (db: Database, file: string, state: State): ReadonlyArray<En
 const insertEntry = "insert into entries values (?, ?, ?, ?, ?)"
 const updateState = `update state set ${columns.map((name) => `${name} = ?`).join(", ")} where id = 1`
 const replaceSnapshot = "insert or replace into snapshot values (1, ?, ?, ?, ?, ?)"
-/** Created by the first commit. Releases before 0.4.0 ignore the table. */
+/** Created by the first commit. */
 const createTip = "create table if not exists tip (id integer primary key, data blob, sum integer)"
 /** The table exists from the commit that asks for a scrub until that is done, so a crash cannot skip it. */
 const requestScrub = "create table if not exists scrub (id integer primary key)"

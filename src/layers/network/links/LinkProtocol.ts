@@ -77,7 +77,7 @@ const readAnyHello = bodyReader(
   )
 )
 
-/** Every release words this refusal in the same way, and `otherProtocolOf` relies on that. */
+/** Nodes of other protocol versions parse this text (see `otherProtocolOf`), so it must never change. */
 const versionsDiffer = (ours: number, theirs: number): Refusal => ({
   reason: "version",
   detail: `protocol version ${ours} here, ${theirs} there`

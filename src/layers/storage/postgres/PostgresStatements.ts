@@ -4,7 +4,7 @@
  * **Fencing.** A shard's epoch must not change between a journal write's check and its commit. So the write locks the
  * registry table in SHARE mode, which admits other writes but no change to the table. The check is a later statement
  * than the lock, so it sees any change that it waited for. Unlike row locks, table locks are granted in order of arrival,
- * so a stream of writes cannot starve a takeover. Unlike advisory locks, they also bind the runners of older releases.
+ * so a stream of writes cannot starve a takeover. Unlike advisory locks, they bind every writer, whatever its release.
  *
  * **Stuck commits.** No timeout applies to a commit that waits for a synchronous replica, and cancelling it would
  * publish data that the replica lacks. Instead, each runner's journal writes queue behind its own lock, and registry changes
@@ -150,7 +150,7 @@ const appendingOf = (
   lifetimeMs: number | null,
   listed: (bind: Bind, group: string, rows: ReadonlyArray<JournalRow>) => string
 ) => {
-  // A room counts as written at the end of its lifetime, so that no runner of any release deletes it in its sleep.
+  // A room counts as written at the end of its lifetime, so that no runner deletes it in its sleep.
   // PostgreSQL 14 cannot parse an interval literal of more than 2^31 milliseconds.
   const writtenOf = ({ listing }: JournalRow): string =>
     lifetimeMs === null || listing?.wakeAtMs === null || (listing?.wakeAtMs ?? 0) >= copiesListedFromMs

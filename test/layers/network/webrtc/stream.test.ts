@@ -25,7 +25,8 @@ it("sends pieces of at most 16 KB within its credit, and ends after the last", (
   const chunks = [3, 0, messageBytesMax, 2 * windowBytes, 1].map((length, n) => Buffer.alloc(length, `chunk ${n}`))
   writer.stream.write(chunks)
   writer.stream.end()
-  assert.strictEqual(writer.sent.message.reduce((bytes, { length }) => bytes + length - 1, 0), windowBytes)
+  const pieces = writer.sent.message.filter(([kind]) => kind === Kind.piece)
+  assert.strictEqual(pieces.reduce((bytes, { length }) => bytes + length - 1, 0), windowBytes)
   while (writer.sent.message.length > 0) {
     assert.deepStrictEqual(reader.got.ends, [])
     const message = writer.sent.message.shift()!

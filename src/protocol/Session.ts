@@ -234,17 +234,7 @@ const Found = Schema.TaggedStruct("found", {
     RoomId,
     Schema.Array(Listed),
     Schema.Struct({
-      reason: Schema.Literal(
-        "no-room",
-        "too-many-rooms",
-        "address",
-        "busy",
-        "invalid",
-        "auth",
-        "unreachable",
-        "outdated",
-        "migration"
-      ),
+      reason: Schema.Union(Refusal, Schema.Literal("busy", "invalid", "unreachable")),
       detail: Schema.String
     })
   )

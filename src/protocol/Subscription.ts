@@ -19,7 +19,12 @@ export const Refusal = Schema.Literal(
   "auth",
   "outdated",
   "migration",
+  "unloadable",
   "expired",
   "refused"
 )
 export type Refusal = typeof Refusal.Type
+
+/** Whether the reason means that the room has been kept, with its seats, and continues once it has been repaired. */
+export const awaitsRepair = (reason: string): reason is "migration" | "unloadable" =>
+  reason === "migration" || reason === "unloadable"

@@ -14,7 +14,7 @@ const isClosed = async (running: Running, through: string): Promise<void> => {
     () => "joined",
     ({ reason }) => reason
   )
-  assert.equal(result, "migration")
+  assert.equal(result, "unloadable")
 }
 
 const strict = (mode: Mode) =>

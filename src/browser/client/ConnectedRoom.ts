@@ -11,6 +11,7 @@ import { movesOf } from "../../games/form/Moves.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { BotLevel, Welcome } from "../../protocol/Session.ts"
+import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Client, type ClientEvents } from "./Client.ts"
@@ -124,7 +125,7 @@ export class ConnectedRoom implements Room {
   /** Settles the pending `connect`, `join` or `watch`. */
   private arrival: ((error: ClientError | null) => void) | null = null
   private isRequested = false
-  /** Set if a failed migration has unseated the player, who asks for the seat again when the room continues. */
+  /** Set if a room that awaits repair has unseated the player, who asks for the seat again when the room continues. */
   private isSeatOwed = false
   private framedAtMs: number | null = null
   private readonly changes = new Listeners<void>()
@@ -566,9 +567,9 @@ export class ConnectedRoom implements Room {
     this.keeper?.refused(error)
     // The built-in page, which has no game, explains a removal itself.
     if (reason === "removed" && this.game !== undefined) this.opening.tab?.showRemoval?.(true)
-    // The seat is still in the stored room, and a repaired migration brings it back.
-    this.isSeatOwed = reason === "migration" && this.arrival === null && this.seating.wanted.token !== null
-    if (reason !== "migration") this.seating.refused(reason === "token")
+    // The seat is still in the stored room, and a repair brings it back.
+    this.isSeatOwed = awaitsRepair(reason) && this.arrival === null && this.seating.wanted.token !== null
+    if (!awaitsRepair(reason)) this.seating.refused(reason === "token")
     if ((reason === "no-room" || reason === "expired") && isUnlisted(this.seating.wanted.room)) this.seating.forget()
     if (this.arrival === null && this.finder.quick.recover(error)) return
     const waitsForSeat = this.setup.spectate === "if-full" && !this.finder.quick.isRunning

@@ -3,6 +3,7 @@ import type { Download } from "../../core/client/session/PieceReader.ts"
 import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { prepare } from "../../games/Prepare.ts"
+import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { Alarm, type Clock, systemClock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
@@ -178,20 +179,20 @@ const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
 
 /** The timeout is extended for as long as a view's pieces follow each other within this time. */
 const pieceWithinMs = 5_000
-const migrationRetryMs = 2_000
+const repairRetryMs = 2_000
 
-/** Repeats `enter` for as long as the room cannot be migrated, and reports the first failure. */
-const untilMigrated = async <A>(
+/** Repeats `enter` for as long as the room cannot be migrated or loaded, and reports the first failure. */
+const untilRepaired = async <A>(
   room: ConnectedRoom,
   enter: () => Promise<A>,
   onFailure: (failure: ClientError) => void
 ): Promise<A> => {
   for (let isFirst = true;; isFirst = false) {
     try {
-      if (!isFirst) await room.pause(migrationRetryMs)
+      if (!isFirst) await room.pause(repairRetryMs)
       return await enter()
     } catch (error) {
-      if (!(error instanceof ClientError) || error.reason !== "migration") throw error
+      if (!(error instanceof ClientError) || !awaitsRepair(error.reason)) throw error
       if (isFirst) onFailure(error)
     }
   }
@@ -247,7 +248,7 @@ export const reach = async <A>(
   const enter = (): Promise<A> => begin(room, opening)
   try {
     room.start(found)
-    const result = await (onUpdating ? untilMigrated(room, enter, wait) : enter())
+    const result = await (onUpdating ? untilRepaired(room, enter, wait) : enter())
     tab?.node.viewed()
     return result
   } catch (error) {

@@ -45,11 +45,15 @@ class BarredByRules {
     const isOutdated = deploy?.inForce !== undefined && deploy.inForce > deploy.version
     const update = host === null ? undefined : this.replica.update()
     for (const waiter of this.waiters) {
-      const explanation = update?.problemOf(waiter.room)?.notice ?? null
-      waiter.sinceMs = isOutdated || explanation !== null ? waiter.sinceMs ?? nowMs : null
+      const problem = update?.problemOf(waiter.room) ?? null
+      waiter.sinceMs = isOutdated || problem !== null ? waiter.sinceMs ?? nowMs : null
       if (Math.abs(nowMs - (waiter.sinceMs ?? nowMs)) < refuseAfterMs) continue
       this.waiters.delete(waiter)
-      waiter.refuse(new SeatError(explanation === null ? { reason: "outdated" } : { reason: "migration", explanation }))
+      waiter.refuse(
+        new SeatError(
+          problem === null ? { reason: "outdated" } : { reason: problem.reason, explanation: problem.notice }
+        )
+      )
     }
   }
 }

@@ -121,8 +121,11 @@ const clientOverSession = (driver: SessionDriver, game: AnyGame): Client => {
     cluster: clusters,
     notices: driver.notices.stream(() => []),
     watch: (room) => Stream.filter(driver.views.stream(() => enter(room)), ({ view }) => view.room === room),
-    follow: (room, listener) =>
-      driver.views.listen(() => enter(room), (shown) => shown.view.room === room && listener(shown)),
+    follow: Effect.fnUntraced(function*(room, listener, onFault) {
+      yield* driver.views.listen(() => enter(room), (shown) => shown.view.room === room && listener(shown))
+      const present = () => driver.fault === null ? [] : [driver.fault]
+      yield* driver.faults.listen(present, (fault) => driver.session.room === room && onFault?.(fault))
+    }),
     take: takeOverSession(driver, game),
     barred: (room) =>
       Effect.async((resume) => {

@@ -8,6 +8,7 @@ import { confirm, renewing, type TokenStore } from "../../core/client/session/To
 import type { AnyGame } from "../../games/Game.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ClientMessage, Cluster, Lost, Welcome } from "../../protocol/Session.ts"
+import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
 import {
@@ -191,7 +192,7 @@ export class SessionDriver {
       this.deps.outdated(detail)
       this.server?.close(detail)
     }
-    if (reason === "outdated" || reason === "migration") this.barWatchers.forEach((watcher) => watcher(error))
+    if (reason === "outdated" || awaitsRepair(reason)) this.barWatchers.forEach((watcher) => watcher(error))
     if (holder === null) return
     this.holder = null
     Deferred.unsafeDone(holder.got, error)

@@ -61,6 +61,6 @@ export const isAbsent = ({ reason }: PlacementError): boolean => reason === "no-
 
 /** Players see this, so the cause goes only to the log. */
 export const unloadable = new PlacementError({
-  reason: "migration",
+  reason: "unloadable",
   detail: "The server cannot load this room. The saved match has been kept, and the server's log says why."
 })

@@ -15,6 +15,7 @@ import * as LanNode from "../../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import { devVariable } from "../../protocol/DevChannel.ts"
 import { mainRoom, type Profile, type SeatToken } from "../../protocol/Ids.ts"
+import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { GameClient } from "../../services/clients/GameClient.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
 import { Replica } from "../../services/host/Replica.ts"
@@ -164,7 +165,7 @@ const run = Effect.fnUntraced(
 /** The log says how to save the match. A developer who has just edited `State` usually wants a new one. */
 const adviseIfSuspended = Effect.gen(function*() {
   const { reason } = yield* (yield* GameClient).barred(mainRoom)
-  if (reason !== "migration") return
+  if (!awaitsRepair(reason)) return
   yield* Console.error(
     "hostless: These rules cannot continue the match in the main room. To start a new one, stop all nodes and start "
       + "them without this --data-dir, or raise the game's version and remove its migrations."

@@ -26,6 +26,7 @@ import { DetailedError } from "../node/DetailedError.ts"
  * - `auth`: the server admits only clients that have signed in.
  * - `outdated`: the room runs a newer version of the game. The seat is kept for the updated program.
  * - `migration`: the room was saved by an older version of the game, and cannot be migrated.
+ * - `unloadable`: the stored room is damaged, or does not fit the rules.
  * - `expired`: the room ended because no player came within the game's `lifetime`.
  * - `refused`: the game's rules failed to open the room, to seat the player or to show the room.
  */
@@ -73,6 +74,7 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "expired": "This room has expired, because nobody played in it for too long.",
   "outdated": "The game has been updated. Reload or restart it to continue.",
   "migration": "This room was saved by an older version of the game, and cannot be migrated.",
+  "unloadable": "This room has been kept, but the server cannot load it.",
   "locked": "This room is locked.",
   "removed": "You have been removed from this room.",
   "no-room": "This room no longer exists.",
@@ -176,8 +178,8 @@ export interface Client {
    */
   readonly moderate: (room: RoomId, measure: Measure) => Effect.Effect<void, ModerationError>
   /**
-   * Completes once this version of the game turns out to be unable to show the room, with the reason `outdated` or
-   * `migration`. No more views follow, and the room's seats fail with the same error.
+   * Completes once this version of the game turns out to be unable to show the room, with the reason `outdated`,
+   * `migration` or `unloadable`. No more views follow, and the room's seats fail with the same error.
    */
   readonly barred: (room: RoomId) => Effect.Effect<SeatError>
   /** Asks once for a new game in a room whose fault allows that. Repeat it until the fault is over. */

@@ -11,7 +11,8 @@ import { DetailedError } from "../node/DetailedError.ts"
  * - `too-many-rooms`: its runner is full.
  * - `version`: this version of the game no longer opens rooms.
  * - `outdated`: the room has moved to a newer version of the game.
- * - `migration`: the room is stored, but cannot be loaded or migrated.
+ * - `migration`: the room is stored, but cannot be migrated.
+ * - `unloadable`: it is damaged, or does not fit the rules.
  * - `no-room`: the room does not exist, or the game rejects the options.
  * - `deleted`: the room has been deleted.
  * - `refused`: the game's rules have failed to open it.
@@ -19,7 +20,17 @@ import { DetailedError } from "../node/DetailedError.ts"
  * Players may see `detail`.
  */
 export class PlacementError extends DetailedError<PlacementError>()("PlacementError", {
-  reason: Schema.Literal("away", "too-many-rooms", "version", "no-room", "outdated", "migration", "deleted", "refused"),
+  reason: Schema.Literal(
+    "away",
+    "too-many-rooms",
+    "version",
+    "no-room",
+    "outdated",
+    "migration",
+    "unloadable",
+    "deleted",
+    "refused"
+  ),
   /** Why a migration has failed. It can quote hidden state, so it is for the log and the operator. */
   problem: Schema.optional(Schema.String)
 }) {}

@@ -6,6 +6,7 @@ import { Context, type Effect } from "effect"
 import type { Restart } from "../../core/replication/ColdStart.ts"
 import type { BlockedRooms } from "../../core/replication/replica/BlockedRooms.ts"
 import type { HeldRooms } from "../../core/replication/RoomStore.ts"
+import type { RoomProblem } from "../../core/replication/updates/ClosedRoom.ts"
 import type { Deploy } from "../../core/replication/updates/Deploy.ts"
 import type { Situation, UpdateStatus } from "../../core/replication/updates/Rollout.ts"
 import type { Draft, RoomState } from "../../core/room/Room.ts"
@@ -22,7 +23,7 @@ type Blocking = {
   readonly reservations: {
     readonly rooms: ReadonlyArray<RoomId>
     /** Null if the name is not reserved. */
-    readonly whyClosed: (room: RoomId) => string | null
+    readonly whyClosed: (room: RoomId) => RoomProblem | null
   }
   /** Takes an outdated copy of the room out of memory. With a quorum, it completes once the head is stored. */
   readonly block: (head: Head, reason: string) => Effect.Effect<void>

@@ -123,7 +123,7 @@ export const histories = {
     const [[bad], [good]] = [yield* lax.rooms, yield* strict.rooms]
     yield* lax.run(adds(50, 50, bad))
     yield* lax.kill
-    assert.equal((yield* Effect.flip(strict.run(visit(bad, "Ada", { points: 0 })))).reason, "migration")
+    assert.equal((yield* Effect.flip(strict.run(visit(bad, "Ada", { points: 0 })))).reason, "unloadable")
     yield* strict.run(adds(1, 1, good))
     yield* strict.end
     yield* (yield* pool(upTo(99))).run(adds(1, 51, bad))

@@ -71,7 +71,7 @@ it(
     yield* lax.run(stay(bad, "Ada", 50))
     yield* lax.run(stay(good, "Bo", 1))
     const strict = yield* pool(upTo(9))
-    assert.include(yield* Effect.flip(strict.run(visit(bad, "Cy", { points: 1 }))), { reason: "migration" })
+    assert.include(yield* Effect.flip(strict.run(visit(bad, "Cy", { points: 1 }))), { reason: "unloadable" })
     yield* lax.kill
     assert.deepInclude(yield* strict.run(visit(good, "Bo", { points: 1 })), { points: { 1: 2 } })
     assert.isNotEmpty(lines.filter((line) => line.includes("Refused a snapshot")))

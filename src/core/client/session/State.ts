@@ -123,7 +123,7 @@ export interface State {
   readonly views: Views.Views
   /** The room's fault, with the subscription that has reported it. */
   readonly fault?: Fault & { readonly subscription: number } | undefined
-  /** Set from the error `migration` until the next view. @internal */
+  /** Set from a refusal that `awaitsRepair` until the next view. @internal */
   readonly isBarred?: boolean
   readonly losses: Losses.Losses
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */

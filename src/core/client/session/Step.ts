@@ -8,7 +8,7 @@ import { equals } from "../../../protocol/Reign.ts"
 import type { ReignMarks } from "../../../protocol/ReignMarks.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../../protocol/Session.ts"
 import type { Resync } from "../../../protocol/SessionRequests.ts"
-import type { Refusal } from "../../../protocol/Subscription.ts"
+import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import type { FromNode, ViewBits } from "../../../protocol/ViewBits.ts"
 import * as Divergence from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
@@ -395,9 +395,6 @@ const seated = (draft: Draft, { grant, name, seat: number }: Message<"seated">):
   draft.resendActions()
 }
 
-/** The refusals that end a spectator's actions too. */
-const ofWholeClient: ReadonlySet<Refusal> = new Set(["version", "migration"])
-
 const refused = (draft: Draft, { detail, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">): void => {
   draft.set({ seat: null })
   if (reason === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
@@ -406,8 +403,11 @@ const refused = (draft: Draft, { detail, last, reason }: Omit<Message<"refused">
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none, played: undefined })
     draft.abandon("all", "the room ended")
   } else if (reason === "token") draft.abandon("player", "another device or tab took the seat")
-  else draft.abandon(ofWholeClient.has(reason) ? "all" : "player", `the node refused the seat (${reason})`)
-  if (reason === "migration") draft.set({ isBarred: true })
+  else {draft.abandon(
+      reason === "version" || awaitsRepair(reason) ? "all" : "player",
+      `the node refused the seat (${reason})`
+    )}
+  if (awaitsRepair(reason)) draft.set({ isBarred: true })
   draft.out({ _tag: "refused", reason, detail })
 }
 

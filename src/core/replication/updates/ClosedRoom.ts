@@ -2,6 +2,7 @@
 import type { RoomId } from "../../../protocol/Ids.ts"
 
 export interface RoomProblem {
+  readonly reason: "migration" | "unloadable"
   /** For players. */
   readonly notice: string
   /** For the log and the operator. */
@@ -9,13 +10,17 @@ export interface RoomProblem {
 }
 
 /** `savedBy` is the version of the game that saved the room, or null if that is unknown. */
-export const closedNotice = (
+export const closedRoom = (
   { name, version }: { readonly name: string; readonly version: number },
   room: RoomId,
   savedBy: number | null
-): string =>
-  savedBy === null || savedBy === version
-    ? `Room "${room}" is kept, but this version of the game cannot load it. The log has the details.`
-    : savedBy > version
+): Omit<RoomProblem, "detail"> => {
+  if (savedBy === null || savedBy === version) {
+    const notice = `Room "${room}" is kept, but this version of the game cannot load it. The log has the details.`
+    return { reason: "unloadable", notice }
+  }
+  const notice = savedBy > version
     ? `Room "${room}" was saved by version ${savedBy} of ${name}, but this server runs version ${version}.`
     : `Room "${room}" cannot be migrated from version ${savedBy} to ${version} of ${name}. The log has the details.`
+  return { reason: "migration", notice }
+}

@@ -31,6 +31,7 @@ import { secretIn } from "../../../protocol/LinkParameters.ts"
 import { checkJson, fromJson } from "../../../protocol/PlainData.ts"
 import { schemaProblem } from "../../../protocol/SchemaProblem.ts"
 import type { Elsewhere } from "../../../protocol/Session.ts"
+import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import type { SessionsService } from "../../../services/clients/Sessions.ts"
 import { messagesAtOnce, messagesPerSecond } from "../sessions/ClientSession.ts"
@@ -296,8 +297,8 @@ export class JsonPlayer {
     room.onError((error) => {
       if (error.reason === "invalid") this.complain(error.message, "input")
       else if (error.reason === "busy") this.complain(error.message)
-      // A corrected migration brings the seat back.
-      else if (error.reason !== "migration") this.failed(error)
+      // A repair of the room brings the seat back.
+      else if (!awaitsRepair(error.reason)) this.failed(error)
     })
   }
 
@@ -341,7 +342,7 @@ export class JsonPlayer {
 
   /** Ends the session, after the results that the same cause has settled. */
   private failed({ message, reason }: ClientError): void {
-    const mayMove = reason === "unreachable" || reason === "migration" || reason === "cancelled" ||
+    const mayMove = reason === "unreachable" || awaitsRepair(reason) || reason === "cancelled" ||
       (reason === "outdated" && this.join?.gameVersion === undefined)
     if (!mayMove) return void this.node.clock.after(0, () => this.end(reason, message))
     this.move(message)

@@ -5,7 +5,6 @@
 import { Effect } from "effect"
 import type { Watcher } from "../../../core/client/session/RoomFeed.ts"
 import { uncheckable } from "../../../core/data/ClientValues.ts"
-import { withoutCause } from "../../../core/data/text/Disclosure.ts"
 import { loggable } from "../../../core/data/text/Thrown.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { markChecked, notBeforeSeen, type Timed } from "../../../core/host/sequencer/Inputs.ts"
@@ -52,7 +51,7 @@ const validateInputs = ({ game, logFault }: InputDependencies, inputs: ReadonlyA
     if (typeof checked === "string") {
       const isFault = checked.startsWith(uncheckable("input"))
       if (isFault) logFault(checked)
-      const detail = isFault ? withoutCause(checked) : checked
+      const detail = isFault ? `${uncheckable("input")}. The log has the details.` : checked
       const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail })
       return { valid, refusal }
     }

@@ -21,7 +21,14 @@ export type Join = Extract<ClientMessage, { readonly _tag: "join" }>
 export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player; readonly sender: SeatToken }
 
 /** These are reported separately, to players and spectators alike. */
-const ofWholeRoom: ReadonlySet<SeatError["reason"]> = new Set(["ended", "closed", "expired", "outdated", "migration"])
+const ofWholeRoom: ReadonlySet<SeatError["reason"]> = new Set([
+  "ended",
+  "closed",
+  "expired",
+  "outdated",
+  "migration",
+  "unloadable"
+])
 
 /** The player that a client's request stands for. Only the named fields are copied, so a client cannot add an account. */
 export const playerOf = ({ access }: ClientSession, { profile, renewal, token }: NonNullable<Join["seat"]>): Player => {

@@ -7,7 +7,6 @@ import { FlowControl } from "../../../core/client/session/FlowControl.ts"
 import { pingEveryMs } from "../../../core/client/session/Pings.ts"
 import type { RoomFeed, Watcher } from "../../../core/client/session/RoomFeed.ts"
 import { ViewSender } from "../../../core/client/session/ViewSender.ts"
-import { withoutCause } from "../../../core/data/text/Disclosure.ts"
 import * as Path from "../../../core/election/health/Path.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
@@ -480,8 +479,7 @@ export const refuse = (
   { detail, reason }: SeatError,
   last?: Result | null
 ): void => {
-  const publicDetail = reason === "migration" ? withoutCause(detail) : detail
   session.send(
-    encode({ _tag: "refused", subscription, reason, detail: publicDetail, ...(last !== undefined && { last }) })
+    encode({ _tag: "refused", subscription, reason, detail, ...(last !== undefined && { last }) })
   )
 }

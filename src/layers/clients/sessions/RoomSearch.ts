@@ -1,6 +1,5 @@
 /** Answers clients that look for a room, and limits how fast a player can guess the codes of unlisted ones. */
 import { Duration, Effect, Option } from "effect"
-import { withoutCause } from "../../../core/data/text/Disclosure.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { isCorrespondence, isLive } from "../../../core/host/WaitingRooms.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
@@ -9,6 +8,7 @@ import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { OwnRoomCursor } from "../../../protocol/OwnRoomOrder.ts"
 import type { ClientMessage, NodeMessage } from "../../../protocol/Session.ts"
+import type { Refusal } from "../../../protocol/Subscription.ts"
 import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { OwnRooms } from "../../../services/clients/OwnRooms.ts"
@@ -24,7 +24,7 @@ type Find = Extract<ClientMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]
 type Problem = Extract<Result, { readonly reason: string }>
 
-const waitForGuessMs = 1_000
+const askAgainMs = 1_000
 
 const tooMany: Problem = {
   reason: "busy",
@@ -45,15 +45,17 @@ const missing = (room: RoomId): Problem => ({
     : "No room has this code. It has a typing error, or its room has closed."
 })
 
-const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem =>
-  reason === "outdated" || reason === "migration"
-    ? { reason, detail: withoutCause(detail) }
-    : { reason: reason === "no-room" || reason === "too-many-rooms" ? reason : "unreachable", detail }
+const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem => ({
+  // A runner that is away, or that has retired during a deploy, leaves the room out of this gateway's reach.
+  reason: reason === "away" || reason === "version" ? "unreachable" : reason === "deleted" ? "no-room" : reason,
+  detail
+})
 
+const isPassing = ({ reason }: Problem): boolean => reason === "busy" || reason === "unreachable"
+
+/** For a problem of `existing` that is not passing. */
 const seatErrorOf = ({ detail, reason }: Problem): SeatError =>
-  new SeatError(
-    reason === "outdated" || reason === "migration" ? { reason, explanation: detail } : { reason: "no-room" }
-  )
+  new SeatError(reason === "no-room" ? { reason } : { reason: reason as Refusal, explanation: detail })
 
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quotas: AddressQuotas) {
   const game = yield* CurrentGame
@@ -124,8 +126,8 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
     /** Null if a client may enter an unlisted room. It may be a player who reconnects, so it waits rather than fail. */
     refusalOf: (session: ClientSession, room: RoomId): Effect.Effect<SeatError | null> =>
       retry(existing(session, room), {
-        while: ({ reason }) =>
-          reason === "busy" ? Effect.as(Effect.sleep(Duration.millis(waitForGuessMs)), true) : Effect.succeed(false)
+        while: (problem) =>
+          isPassing(problem) ? Effect.as(Effect.sleep(Duration.millis(askAgainMs)), true) : Effect.succeed(false)
       }).pipe(Effect.match({ onFailure: seatErrorOf, onSuccess: () => null }))
   }
 })

@@ -5,6 +5,7 @@ import { isRetiring } from "../../../core/cluster/Registry.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import { pageOfOwnRooms } from "../../../protocol/OwnRoomOrder.ts"
 import type { ShardMessage, ShardMessageOf } from "../../../protocol/Shards.ts"
+import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { OwnRooms, type OwnRoomsService } from "../../../services/clients/OwnRooms.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
@@ -56,7 +57,7 @@ const makeRoomFinder = (replica: Rooms, requests: RequestTarget, placement: Room
     isTaken: (room) =>
       Effect.catchIf(
         exists(room),
-        ({ reason }) => reason === "outdated" || reason === "migration",
+        ({ reason }) => reason === "outdated" || awaitsRepair(reason),
         () => Effect.succeed(true)
       ),
     open: (room, options) => Effect.asVoid(retryWhileAway(placement.open(room, options))),

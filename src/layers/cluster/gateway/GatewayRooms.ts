@@ -8,6 +8,7 @@ import { trackerOf } from "../../../core/replication/RoomStore.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { Epoch, RoomId } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
+import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import { isBackendRoom } from "../../../protocol/Unlisted.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
@@ -57,7 +58,7 @@ class BarredRooms {
 
   refused(attached: Attached, { detail, reason }: PlacementError): void {
     if (reason === "outdated") this.bar(attached, outdated())
-    else if (reason === "migration") this.bar(attached, new SeatError({ reason, explanation: detail }))
+    else if (awaitsRepair(reason)) this.bar(attached, new SeatError({ reason, explanation: detail }))
   }
 
   private bar(attached: Attached, error: SeatError): void {
@@ -208,7 +209,7 @@ export const make = Effect.fnUntraced(
             if (Either.isLeft(result) && result.left.reason === "away") run(retryEarly(room, attached))
             if (Either.isRight(result)) {
               rooms.watch(room)
-            } else if (result.left.reason === "outdated" || result.left.reason === "migration") {
+            } else if (result.left.reason === "outdated" || awaitsRepair(result.left.reason)) {
               barred.refused(attached, result.left)
             } else if (options === undefined) {
               if (rooms.optionsOf(room) !== undefined) wake(room)

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import { originOf } from "../../../core/host/RulesId.ts"
-import { closedNotice } from "../../../core/replication/updates/ClosedRoom.ts"
+import { closedRoom } from "../../../core/replication/updates/ClosedRoom.ts"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import { renewed } from "../../../core/room/Renewal.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -67,8 +67,10 @@ const failuresOf = ({ game, measure, nowMs }: RunnerContext) => {
       nowMs() - (all.get(room)?.atMs ?? -Infinity) < retryAfterMs ? all.get(room)!.error : null,
     add: Effect.fnUntraced(function*(one: Namesake, reason: string, isMigration: boolean) {
       const { room } = one.last
-      const detail = closedNotice(game, room, savedBy(one))
-      const error = isMigration ? new PlacementError({ reason: "migration", detail, problem: reason }) : unloadable
+      const closed = closedRoom(game, room, savedBy(one))
+      const error = isMigration
+        ? new PlacementError({ reason: closed.reason, detail: closed.notice, problem: reason })
+        : unloadable
       if (all.get(room)?.reason !== reason) {
         measure("unmigrated", 1)
         const remedy = "Deploy the rules that saved it, or a new version that migrates it. " +

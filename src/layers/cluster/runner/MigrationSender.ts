@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import { isRetiring } from "../../../core/cluster/Registry.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import type { RoomAnswer, RoomCallOf } from "../../../protocol/RoomCalls.ts"
+import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import * as RoomCalling from "../RoomCalling.ts"
 import { isAbsent } from "../RoomEntity.ts"
@@ -74,7 +75,7 @@ export const make = Effect.fnUntraced(function*(
       return { _tag: "refused", detail: `Version ${game.version} gives no rooms to version ${version}.` } as RoomAnswer
     }
     const hosted = shards.rooms.get(room) ?? (yield* Effect.merge(wake(room)))
-    if ("reason" in hosted && hosted.reason === "migration") {
+    if ("reason" in hosted && awaitsRepair(hosted.reason)) {
       const detail =
         `Version ${game.version} cannot load room "${room}". It can be migrated once those runners have stopped.`
       return { _tag: "refused", detail } as RoomAnswer

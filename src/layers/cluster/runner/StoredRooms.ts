@@ -7,6 +7,7 @@ import { keepsTime } from "../../../core/room/RoomTime.ts"
 import { ownRoomsMax, pageOfOwnRooms } from "../../../protocol/OwnRoomOrder.ts"
 import type { ListedRoom } from "../../../protocol/Registry.ts"
 import type { PortCall, RoomAnswer, RoomCallOf } from "../../../protocol/RoomCalls.ts"
+import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
@@ -54,7 +55,7 @@ const answering = (
     Effect.match(wake(room), {
       onSuccess: () => ({ _tag: "done" }),
       onFailure: ({ detail, problem = detail, reason }) =>
-        reason === "migration" || reason === "outdated" ? { _tag: "refused", detail: problem } : later
+        awaitsRepair(reason) || reason === "outdated" ? { _tag: "refused", detail: problem } : later
     })
 
   const offer = ({ state, version }: RoomCallOf<"offer">): RoomAnswer => {

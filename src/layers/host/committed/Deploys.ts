@@ -1,7 +1,7 @@
 /** A committed node's part in a deploy: which rules should run (see `core/replication/updates/Rollout`), and who should lead. */
 import { Context, Effect, Layer } from "effect"
 import { isSame, originOf } from "../../../core/host/RulesId.ts"
-import { closedNotice, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
+import { closedRoom, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import * as Rollout from "../../../core/replication/updates/Rollout.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -136,7 +136,7 @@ const make = Effect.gen(function*() {
 
   const problemOf = (room: RoomId): RoomProblem | null => {
     if (rooms.awaiting() !== null) {
-      return failure === null ? null : { detail: failure, notice: closedNotice(game, room, rooms.origin.rules.version) }
+      return failure === null ? null : { detail: failure, ...closedRoom(game, room, rooms.origin.rules.version) }
     }
     const logged = rooms.reign()
     const { reign, role } = election.now()
@@ -145,7 +145,7 @@ const make = Effect.gen(function*() {
     const detail = isCurrent ? rooms.log()!.blocked.get(room) ?? null : null
     if (detail === null) return null
     const savedBy = rooms.log()!.all.rooms.get(room)?.stranded?.rules.version ?? null
-    return { detail, notice: closedNotice(game, room, savedBy) }
+    return { detail, ...closedRoom(game, room, savedBy) }
   }
 
   const status = (): Rollout.UpdateStatus => {

@@ -81,7 +81,7 @@ export const blockedHead = ({ context }: Parts, room: RoomId): Head | undefined 
 export const unreadable = (parts: Parts, room: RoomId): Failed | null => {
   if (parts.context.store.get(room) !== undefined) return null
   const detail = blockedHead(parts, room) === undefined
-    ? parts.stored?.gapIn(room)?.detail ?? parts.context.rooms.blocking.reservations.whyClosed(room) ?? undefined
+    ? parts.stored?.gapIn(room)?.detail ?? parts.context.rooms.blocking.reservations.whyClosed(room)?.detail
     : `Room "${room}" is blocked, because the servers cannot load its state. Their logs have the cause.`
   return detail === undefined ? null : failed("unreadable", detail)
 }

@@ -1,16 +1,11 @@
 /** Decides whether the running game can continue a sleeping room. */
 import { originOf, withRules } from "../../../core/host/RulesId.ts"
-import { closedNotice, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
+import { closedRoom, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { wear, wornMax } from "../../../core/room/Wear.ts"
 import type { Change } from "../../../games/Change.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { load } from "../../../games/Load.ts"
-
-/** Why a sleeping room stays closed. `detail` names the room. */
-export interface Barred extends RoomProblem {
-  readonly reason: "migration" | "no-room"
-}
 
 export interface Reopened {
   readonly state: RoomState
@@ -24,11 +19,11 @@ export interface Rules {
 }
 
 /** `version` is the one that saved the state. */
-export const reopened = ({ changeOf, game }: Rules, version: number, given: RoomState): Reopened | Barred => {
+export const reopened = ({ changeOf, game }: Rules, version: number, given: RoomState): Reopened | RoomProblem => {
   const state = withRules(given, version)
   const saved = `Room "${given.room}" was saved by version ${version} of ${game.name}`
-  const notice = closedNotice(game, given.room, originOf(state)!.version)
-  const barred = (detail: string): Barred => ({ reason: "migration", notice, detail })
+  const closed = closedRoom(game, given.room, originOf(state)!.version)
+  const barred = (detail: string): RoomProblem => ({ ...closed, detail })
   if (wear(state) > wornMax) return barred(`${saved}, but its counters are out of range.`)
   const change = changeOf(state)
   if (change !== null) return change._tag === "stranded" ? barred(change.problem) : { state, change }

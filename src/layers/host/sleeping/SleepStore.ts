@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import * as Expiry from "../../../core/host/Expiry.ts"
+import type { RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { hashOf, type IndexEntry, sleeperOf } from "../../../core/storage/sleep/IndexEntry.ts"
 import type { Outranks } from "../../../core/storage/sleep/Marks.ts"
@@ -20,7 +21,6 @@ import { narrowed } from "./Directory.ts"
 import * as ExpiredFiles from "./ExpiredFiles.ts"
 import type { Loaded } from "./Loading.ts"
 import * as Loading from "./Loading.ts"
-import type { Barred } from "./Reopening.ts"
 import * as RetiredFiles from "./RetiredFiles.ts"
 import * as Scanning from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
@@ -175,10 +175,10 @@ export const open = Effect.fnUntraced(
       isVerified: ({ file }: IndexEntry): boolean => file === null || files.has(SleeperFile.keyIn(file)),
       isWhole: [...files.values()].every(({ sleeper }) => sleeper !== null),
       /** Set if this node knows of a later state of the room than it can open. The room must then stay closed. */
-      gapIn: (room: RoomId): Barred | null => {
+      gapIn: (room: RoomId): RoomProblem | null => {
         if (index.get(room) !== undefined || files.get(SleeperFile.keyOf(room))?.sleeper !== null) return null
         const detail = `The saved state of room "${room}" is damaged.`
-        return { reason: "no-room", notice: detail, detail }
+        return { reason: "unloadable", notice: detail, detail }
       },
       /** Stores the file durably, unless this node has one that is as new. */
       keep: (file: File) => withFiles(file.sleeper.room, (key) => write(key, file)),

@@ -2,6 +2,7 @@
 import { Effect, Layer } from "effect"
 import { BlockedRooms, staysClosed } from "../../../core/replication/replica/BlockedRooms.ts"
 import type { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
+import { closedRoom, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import { whyReserved } from "../../../core/replication/updates/Namesakes.ts"
 import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
@@ -23,14 +24,14 @@ const makeReservations = Effect.fnUntraced(function*(isOpen: (room: RoomId) => b
   const reserved = ((yield* Journal).found.reserved ?? []).filter(({ room }) => hasOperator || room !== mainRoom)
   const all = new Map(reserved.map((one) => [one.room, one]))
 
-  const whyClosed = (room: RoomId): string | null => {
+  const whyClosed = (room: RoomId): RoomProblem | null => {
     const one = all.get(room)
     if (one === undefined) return null
     if (isOpen(room) || one.untilMs <= clock.unsafeCurrentTimeMillis() || backend?.deleted.has(one)) all.delete(room)
-    return all.has(room) ? whyReserved(game, one) : null
+    return all.has(room) ? { ...closedRoom(game, room, one.version), detail: whyReserved(game, one) } : null
   }
 
-  const [first, ...others] = [...all.keys()].flatMap((room) => whyClosed(room) ?? [])
+  const [first, ...others] = [...all.keys()].flatMap((room) => whyClosed(room)?.detail ?? [])
   if (first !== undefined) yield* Effect.annotateLogs(Effect.logError(first), { rooms: others.length + 1 })
 
   return { rooms: [...all.keys()], whyClosed }
@@ -93,13 +94,15 @@ export const replica = Layer.effect(
         const explanation = `Room "${room}" is kept, but this version of the game cannot load it.`
         const refusal = Effect.map(
           blocking.untilBlocked(room),
-          () => new SeatError({ reason: "migration", explanation })
+          () => new SeatError({ reason: "unloadable", explanation })
         )
         const closed = blocking.reservations.whyClosed(room) === null
           ? refusal
           : Effect.flatMap(Effect.sleep(refuseAfterMs), () => {
             const why = blocking.reservations.whyClosed(room)
-            return why === null ? refusal : Effect.succeed(new SeatError({ reason: "migration", explanation: why }))
+            return why === null
+              ? refusal
+              : Effect.succeed(new SeatError({ reason: why.reason, explanation: why.notice }))
           })
         return Effect.raceFirst(own.barred(room), closed)
       }

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { describe, isSame, mayRun, rulesOf, withRules } from "../../../core/host/RulesId.ts"
 import { hasPlayers } from "../../../core/host/sequencer/Lifecycle.ts"
 import type { HeldRooms } from "../../../core/replication/RoomStore.ts"
-import { closedNotice, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
+import { closedRoom, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import { Deploy } from "../../../core/replication/updates/Deploy.ts"
 import * as Rollout from "../../../core/replication/updates/Rollout.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -103,7 +103,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
       problems.set(state, change?._tag === "stranded" ? change.problem : null)
     }
     const detail = problems.get(state) ?? null
-    return detail === null ? null : { detail, notice: closedNotice(game, room, state.stranded.rules.version) }
+    return detail === null ? null : { detail, ...closedRoom(game, room, state.stranded.rules.version) }
   }
 
   const opaque = (): ReadonlyArray<RoomState> =>

@@ -114,6 +114,7 @@ export const english = {
     "expired": "This room has expired, because nobody played in it for too long.",
     "migration":
       "This room was saved by an older version of the game, and cannot be converted. The server's log says why.",
+    "unloadable": "This room has been kept, but the server cannot load it. The server's log says why.",
     "locked": "The moderator has locked this room.",
     "removed": "The moderator removed you from this room.",
     "no-room": "This room no longer exists.",

@@ -111,6 +111,8 @@ export const german: Words = {
     "expired": "Dieser Raum ist abgelaufen, weil zu lange niemand darin gespielt hat.",
     "migration":
       "Dieser Raum stammt aus einer älteren Version des Spiels und lässt sich nicht umwandeln. Der Grund steht im Log des Servers.",
+    "unloadable":
+      "Dieser Raum ist noch gespeichert, aber der Server kann ihn nicht laden. Der Grund steht im Log des Servers.",
     "locked": "Die Spielleitung hat diesen Raum gesperrt.",
     "removed": "Die Spielleitung hat dich aus diesem Raum entfernt.",
     "no-room": "Diesen Raum gibt es nicht mehr.",

@@ -111,6 +111,8 @@ export const spanish: Words = {
     "expired": "Esta sala ha caducado porque nadie ha jugado en ella durante demasiado tiempo.",
     "migration":
       "Esta sala se guardó con una versión anterior del juego y no se puede convertir. El registro del servidor explica el motivo.",
+    "unloadable":
+      "Esta sala sigue guardada, pero el servidor no puede cargarla. El registro del servidor explica el motivo.",
     "locked": "El moderador ha bloqueado esta sala.",
     "removed": "El moderador te ha expulsado de esta sala.",
     "no-room": "Esta sala ya no existe.",

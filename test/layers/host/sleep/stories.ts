@@ -191,7 +191,7 @@ export const alone = {
     const { files, sleeping } = servers.at(1)
     sleeping.files.get(files[0]!)!.writes[0]![200]! ^= 1
     await servers.start(1)
-    await refused(servers.visit("ann", "a"), /saved state of room "a" is damaged/)
+    await refused(servers.visit("ann", "a"), /^unloadable: The saved state of room "a" is damaged/)
     check("files", [servers.isAwake("a"), servers.at(1).files], [false, files])
   }),
 

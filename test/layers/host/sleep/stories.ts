@@ -37,7 +37,7 @@ const restart = async (servers: Servers, game = servers.game): Promise<void> => 
 /** Ann's rooms are listed for her, but she cannot open them. */
 const isClosed = async (servers: Servers, rooms: ReadonlyArray<string>, why: RegExp): Promise<void> => {
   check("listing", (await servers.run(servers.at(1).get(OwnRooms).of("ann"))).map(({ room }) => room), rooms)
-  for (const room of rooms) await refused(servers.visit("ann", room), new RegExp(`^migration: .*${why.source}`))
+  for (const room of rooms) await refused(servers.visit("ann", room), why)
 }
 
 const stamped = second((old) => ({ ...old, stamps: 7 }))
@@ -263,7 +263,7 @@ export const alone = {
     for (const room of ["b", mainRoom]) await servers.visit("ann", room, { move: 2 })
     for (let start = 0; start < 2; start++) {
       await restart(servers, { ...second(null), version: 1 })
-      await isClosed(servers, ["a", "b", mainRoom], /State has changed without a new version(?!.*stamps)/)
+      await isClosed(servers, ["a", "b", mainRoom], /^unloadable: .*cannot load it(?!.*stamps)/)
     }
     logged(servers, /stamps: is missing.*new version with a migration/)
     await restart(servers, stamped)
@@ -275,7 +275,7 @@ export const alone = {
     await servers.start(1)
     await servers.visit("ann", "a", { move: 1 })
     await restart(servers, second((old) => old))
-    await isClosed(servers, ["a"], /cannot be migrated(?!.*stamps)/)
+    await isClosed(servers, ["a"], /^migration: .*cannot be migrated(?!.*stamps)/)
     logged(servers, /cannot be migrated.*stamps/)
     await restart(servers, stamped)
     await hasMoves(servers, "a", [1])

@@ -78,14 +78,14 @@ export const problemWith = (file) => {
     return `hostless needs Node to run your own game, but this is ${runtime}. Use "npx hostless".`
   }
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return `There is no file ${file}.`
-  let index = ""
+  let entry = ""
   try {
-    index = module.createRequire(file).resolve("hostless")
+    entry = module.createRequire(file).resolve("hostless/games")
   } catch {
     return `hostless is not installed in the project of ${file}. Run "npm install" there if it is a dependency already, `
       + `or create a project that has it with "hostless new".`
   }
-  const library = dirname(dirname(index))
+  const library = dirname(dirname(dirname(entry)))
   const theirs = version(library)
   const ours = version(dirname(fileURLToPath(import.meta.url)))
   if (theirs !== ours) {

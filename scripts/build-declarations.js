@@ -25,7 +25,9 @@ const declarationOf = (module) => module.replace(/\.[jt]sx?$/, ".d.ts")
 /** @type {{ exports: Record<string, import("./entryPoints.js").Target> }} */
 const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
 const needed = new Set(
-  Object.values(exports).map(moduleOf).map((path) => declarationOf(join(outdir, path.replace("./dist", ""))))
+  Object.values(exports).map(moduleOf).filter((path) => path.endsWith(".js")).map((path) =>
+    declarationOf(join(outdir, path.replace("./dist", "")))
+  )
 )
 // A set's iterator also visits the elements that are added on the way.
 for (const file of needed) {

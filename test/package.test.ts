@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
-import { join, posix } from "node:path"
+import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { version } from "../src/programs/Version.ts"
@@ -12,24 +12,14 @@ const library = JSON.parse(read("package.json"))
 const program = JSON.parse(read("program/package.json"))
 
 describe("the packages", () => {
-  it("export the released layers under their own paths too", () => {
-    const layers = [...read("src/entries/layers.ts").matchAll(/export \* as (\w+) from "(.+)\.ts"/g)]
-    const modules = layers.map(([, name, path]) => [`./layers/${name}`, `./${posix.join("dist/layers", path)}.js`])
-    assert.includeDeepMembers(modules, Object.entries(library.exports).filter(([path]) => path.startsWith("./layers/")))
-  })
-
-  it("have only the deep paths that 0.5.0 released", () => {
-    assert.lengthOf(Object.keys(library.exports).filter((path) => path.split("/").length > 2), 120)
-  })
-
-  it("do not let a program import a new file of src/services", () => {
+  it("let a program import an entry point, but no file behind it", () => {
     const project = mkdtempSync(join(tmpdir(), "hostless-exports-"))
     onTestFinished(() => rmSync(project, { recursive: true }))
     const installed = join(project, "node_modules", "hostless")
     mkdirSync(join(installed, "dist", "services"), { recursive: true })
     writeFileSync(join(installed, "package.json"), read("package.json"))
-    for (const name of ["Election", "Unlisted"]) writeFileSync(join(installed, "dist", "services", `${name}.js`), "")
-    const paths = ["services/Election", "services/Unlisted", "services/Unlisted.js", "dist/services/Unlisted.js"]
+    for (const name of ["index", "Election"]) writeFileSync(join(installed, "dist", "services", `${name}.js`), "")
+    const paths = ["services", "services/Election", "services/Election.js", "dist/services/Election.js"]
     const program = `for (const path of ${JSON.stringify(paths)})
       console.log(await import("hostless/" + path).then(() => "imported", (error) => error.code))`
     const { stdout } = spawnSync(process.execPath, ["--input-type=module", "-e", program], { cwd: project })

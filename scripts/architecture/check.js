@@ -4,8 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join, posix, resolve } from "node:path"
 import { filesBelow } from "../filesBelow.js"
 import { drawn } from "./draw.js"
-import { checkImports, moduleAt } from "./imports.js"
-import { checkPublicNames, isIndex } from "./publicNames.js"
+import { checkImports, isEntryPoint, moduleAt } from "./imports.js"
 import { codeFile, lineAt, sourceOf } from "./sources.js"
 
 const help = `Usage: node scripts/architecture/check.js [--root DIR]
@@ -18,9 +17,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   packages    no node: modules in code that browsers load; no Effect in core, except types
   names       no directory or file named utils, common, helpers or misc
   run-main    runMain only in src/programs
-  barrels     "export * as" only in the index.ts of src or of a module
-  public      every public name is listed: no wildcard in the exports of package.json, no plain "export *", and a
-              module that is published whole exports only what public-names.txt lists
+  barrels     "export * as" only in an entry point
   fibers      src/layers starts fibers only through services/node/Supervisor, which supervises them
   sockets     only src/layers/network/sockets creates Node servers and sockets, because it catches exceptions in listeners
   marks       no TODO, FIXME or XXX in src or bench
@@ -118,13 +115,13 @@ const checkSource = (source) => {
         () => "runMain belongs in src/programs: export an Effect or a Layer from here"
       )
       : []),
-    ...(isCode && !isIndex(source.path)
+    ...(isCode && !isEntryPoint(source.path)
       ? matches(
         source,
         source.code,
         /\bexport\s+(?:type\s+)?\*/g,
         "barrels",
-        () => "no barrel here: export by name, or from a module's index.ts"
+        () => "no barrel here: export by name, or from an entry point"
       )
       : []),
     ...(isCode && ["layers", "showcase/eventrelay"].includes(module)
@@ -318,7 +315,6 @@ const check = (root) => {
         () => "a short timeout fails on a busy machine: use the project's (vitest.config.ts) or a longer one"
       ))
     ),
-    ...checkPublicNames(root, sources),
     ...checkDrawn(root, sources.filter(({ parts }) => parts[0] === "src")),
     ...checkPaths(root),
     ...checkLock(root)

@@ -113,6 +113,9 @@ export const moduleAt = (path) => {
   return [folders.slice(0, 2).join("/"), folders[0] ?? ""].find((name) => Object.hasOwn(mayImport, name)) ?? null
 }
 
+/** Whether users import this file. @param {string} path */
+export const isEntryPoint = (path) => moduleAt(path) === "entries" || path === `src/${moduleAt(path)}/index.ts`
+
 /** The folder of `module` that contains a file, or null. @param {string} module @param {string} path */
 export const groupAt = (module, path) => new RegExp(`^src/${module}/([^/]+)/`).exec(path)?.[1] ?? null
 
@@ -157,7 +160,6 @@ const fileProblem = (path, module, target) => {
  * @returns {Array<Violation>}
  */
 export const checkImports = ({ imports, path }) => {
-  if (path === "src/index.ts") return []
   const module = moduleAt(path)
   if (module === null) {
     const text = `this file is in no module: move it into one of ${Object.keys(mayImport).join(", ")}`

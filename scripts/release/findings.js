@@ -43,7 +43,7 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
     path === "LICENSE" || [page, lab, inspector, tab, commonjs].some((bundle) => bundle.test(path)) || (directory === ""
       ? tracked.has(path) || program.test(path) || isCompiled(path)
       : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz")
-  const modules = Object.values(exports).map(moduleOf).flatMap((path) =>
+  const modules = Object.values(exports).map(moduleOf).filter((path) => path.endsWith(".js")).flatMap((path) =>
     path.includes("*") ? [] : [path, path.replace(/js$/, "d.ts")]
   )
   const needed = ["LICENSE", "README.md", ...modules, ...Object.values(bin)].map((path) => path.replace("./", ""))

@@ -12,32 +12,15 @@
  * readAll(out.taken(), (from) => codec.read(from, base)) // { x: 1, y: 3 }
  * ```
  */
-export * as Course from "./client/smoothing/Course.ts"
 export type { Sample } from "./client/smoothing/History.ts"
-export {
-  foreseenMsMax,
-  type Method,
-  methods,
-  RemoteObject,
-  type RemoteObjectSettings
-} from "./client/smoothing/RemoteObject.ts"
-export {
-  FadingErrors,
-  type Point,
-  type Points,
-  Smoothing,
-  type SmoothingSettings
-} from "./client/smoothing/Smoothing.ts"
+export { type Method, RemoteObject, type RemoteObjectSettings } from "./client/smoothing/RemoteObject.ts"
+export { type Point, type Points, Smoothing, type SmoothingSettings } from "./client/smoothing/Smoothing.ts"
 export { type BitReader, BitWriter, readAll, Unreadable } from "./data/codec/Bits.ts"
 export * as Codec from "./data/codec/Codec.ts"
-export { compileEvents, type EventsCodec } from "./data/codec/Events.ts"
 export { diff as diffReplays, type Parting } from "./diagnosis/replay/Diff.ts"
 export * as Replay from "./diagnosis/replay/Replay.ts"
 export { ReplayCursor } from "./diagnosis/replay/ReplayCursor.ts"
 export { type Flaw, verify as verifyReplay } from "./diagnosis/replay/Verify.ts"
-export { invariants as bullyInvariants } from "./election/bully/Invariants.ts"
-export * as Bully from "./election/bully/State.ts"
-export { step as bullyStep } from "./election/bully/Step.ts"
 export * as EventRelayClient from "./network/eventrelay/ClientLoop.ts"
 export type { Message as RaftMessage } from "./raft/Message.ts"
 export type { Options as RaftOptions } from "./raft/Options.ts"

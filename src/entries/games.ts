@@ -55,7 +55,7 @@ export * as Random from "../games/Random.ts"
 export * as SecretRandom from "../games/SecretRandom.ts"
 export * as Spatial from "../games/Spatial.ts"
 export * as Wire from "../protocol/Wire.ts"
-export { games, tickGames } from "../showcase/games/BuiltIn.ts"
+export { games } from "../showcase/games/BuiltIn.ts"
 export { gatherRules } from "../showcase/games/gather/Field.ts"
 export { Gather } from "../showcase/games/gather/Gather.ts"
 export type {

@@ -10,14 +10,7 @@
  */
 import { Either, Schema } from "effect"
 import { Count, isReadable, Name, printableText } from "./Ids.ts"
-import { usualPorts } from "./Ports.ts"
 import { decoder } from "./Validation.ts"
-
-/**
- * The default port for the event relay.
- * @deprecated Use `usualPorts.eventRelay` from `hostless/protocol`.
- */
-export const defaultPort = usualPorts.eventRelay
 
 export const defaultChannel = "default"
 

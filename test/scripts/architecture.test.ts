@@ -63,14 +63,13 @@ describe("import rules", () => {
     expectViolations(files, found.sort())
   })
 
-  it("web may import protocol, core, games and services, and index.ts may import anything", () => {
+  it("the shell may import protocol, core and games", () => {
     const all = [...order, "web"]
     expectViolations({
       ...each,
-      "src/index.ts": all.map((module) => `export * from "./${folderOf(module)}/A.ts"\n`).join(""),
       "src/browser/shell/B.tsx": all.map((module) => `import { a } from "../../${folderOf(module)}/A.ts"\n`).join(""),
       "src/layers/network/C.ts": "import { a } from \"../../browser/shell/A.ts\"\n"
-    }, ["src/browser/shell/B.tsx:5 imports", "src/browser/shell/B.tsx:6 imports", "src/layers/network/C.ts:1 imports"])
+    }, [...[4, 5, 6].map((line) => `src/browser/shell/B.tsx:${line} imports`), "src/layers/network/C.ts:1 imports"])
   })
 
   it("the built-in page may import the public client, but none of its internals", () => {
@@ -83,7 +82,7 @@ describe("import rules", () => {
     ]
     expectViolations({
       ...Object.fromEntries(modules.map((name) => [`src/${name}.ts`, "export const a = 1\n"])),
-      "src/showcase/page/B.tsx": modules.map((name) => `import type { a } from "../../../${name}.ts"\n`).join("")
+      "src/showcase/page/B.tsx": modules.map((name) => `import type { a } from "../../${name}.ts"\n`).join("")
     }, [2, 3, 4, 5].map((line) => `src/showcase/page/B.tsx:${line} imports`))
   })
 
@@ -259,7 +258,7 @@ it("runMain is used only in programs", () => {
 it("barrel files exist only at entry points", () => {
   const text = "export * from \"./A.ts\"\nexport * as A from \"./A.ts\"\nexport { a } from \"./A.ts\"\n"
   expectViolations({
-    "src/index.ts": text,
+    "src/entries/games.ts": text,
     "src/core/index.ts": text,
     "src/core/raft/index.ts": text,
     "src/core/data/All.ts": text,
@@ -274,37 +273,6 @@ it("barrel files exist only at entry points", () => {
   ])
 })
 
-it("a name is public only if it is listed", () => {
-  const exports = {
-    "./core": "./dist/core/index.js",
-    "./services/Path": "./dist/services/Path.js",
-    "./services/*": "./dist/services/*.js"
-  }
-  expectViolations({
-    "package.json": JSON.stringify({ exports }),
-    "public-names.txt":
-      "# Names\nsrc/core/data/Whole.ts listed\nsrc/services/Path.ts Listed\nsrc/services/Path.ts gone\n",
-    "src/core/index.ts": [
-      "export * as Whole from \"./data/Whole.ts\"",
-      "export { named } from \"./Part.ts\"",
-      "export * from \"./Part.ts\"",
-      "export type * from \"./Part.ts\""
-    ].join("\n"),
-    "src/core/data/Part.ts": "export const named = 1\nexport const internal = 2\n",
-    "src/core/data/Whole.ts": "export const listed = 1\nexport function* added() {}\n// export const comment = 1\n",
-    "src/services/Path.ts": "export interface Listed {}\nexport {\n  type Listed as Renamed\n}\nexport default 1\n",
-    "src/services/Private.ts": "export const internal = 1\n"
-  }, [
-    "package.json:1 public",
-    "public-names.txt:4 public",
-    "src/core/data/Whole.ts:2 public",
-    "src/core/index.ts:3 public",
-    "src/core/index.ts:4 public",
-    "src/services/Path.ts:2 public",
-    "src/services/Path.ts:5 public"
-  ])
-})
-
 it("no marks of unfinished work", () => {
   const marks = ["TODO", "FIXME", "XXX"]
   expectViolations({
@@ -314,10 +282,10 @@ it("no marks of unfinished work", () => {
     "test/A.ts": `// ${marks[0]}`
   }, [
     "bench/A.ts:1 marks",
-    "src/showcase/page/style.css:1 marks",
     "src/core/data/A.ts:1 marks",
     "src/core/data/A.ts:2 marks",
-    "src/core/data/A.ts:3 marks"
+    "src/core/data/A.ts:3 marks",
+    "src/showcase/page/style.css:1 marks"
   ])
 })
 

@@ -105,11 +105,6 @@ export class RoomStore {
   /** `remembered` is the number of recent events to keep per room. */
   constructor(readonly rules: Room.AnyRules, readonly remembered = 1200) {}
 
-  /** @deprecated Use `ids().length`. */
-  get size(): number {
-    return this.rooms.size
-  }
-
   ids(): ReadonlyArray<RoomId> {
     this.sorted ??= [...this.rooms.keys()].sort()
     return this.sorted

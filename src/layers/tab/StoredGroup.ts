@@ -81,6 +81,12 @@ const logsIn = (all: ReadonlyArray<readonly [string, unknown]>) =>
     return stored === null ? [] : [{ root, use, stored, kept: { ...named, ...kept! }, atMs: tipOf(stored)?.atMs ?? 0 }]
   }).sort((a, b) => b.use.turn - a.use.turn || b.atMs - a.atMs || b.use.version - a.use.version)
 
+/** The Raft log whose keys begin with `root`. */
+export const storageAt = (store: Store, root: string): RaftStorageService => ({
+  load: Effect.map(orFail(store.read(root)), (all) => logIn(all, root).stored),
+  write: (writes) => orFail(store.write(writes.flatMap((write) => changesOf(keysOf(root), write)), true))
+})
+
 export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
   const prefix = `raft/${game.name}/`
   const rules = rulesOf(game)
@@ -94,11 +100,6 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
     // A log that these rules began may since have passed to a version that is unrelated to them.
     const named = `${prefix}${rules.version}/${rules.shape}/`
     return { log, use, root: log?.root ?? (all.some(({ root }) => root === named) ? `${prefix}log-${turn}/` : named) }
-  })
-
-  const storageAt = (root: string): RaftStorageService => ({
-    load: Effect.map(orFail(store.read(root)), (all) => logIn(all, root).stored),
-    write: (writes) => orFail(store.write(writes.flatMap((write) => changesOf(keysOf(root), write)), true))
   })
 
   const setAside = Effect.gen(function*() {
@@ -124,14 +125,14 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
       // An undo would discard the later version's play.
       if (log.use.version > game.version) yield* setAside
       yield* orFail(store.write([put(keysOf(root).use, use)], true))
-      return { kept: log.kept, storage: storageAt(root) }
+      return { kept: log.kept, storage: storageAt(store, root) }
     }),
     begin: Effect.fnUntraced(function*(kept, first) {
       const { root, use } = yield* choose
       const keys = keysOf(root)
       const start = changesOf(keys, { ...first, keepTo: 0 })
       yield* orFail(store.write([removeAll(root), put(keys.group, kept), put(keys.use, use), ...start], true))
-      return storageAt(root)
+      return storageAt(store, root)
     })
   }
 }

@@ -254,16 +254,8 @@ const run = (
     const startedAt = yield* Clock.currentTimeMillis
     const jobs = Math.min(seeds, Option.getOrElse(given.jobs, availableParallelism))
     const workers = yield* Effect.replicateEffect(Workers.start(setup), jobs)
-    // Rules may throw at an illegal move, and released games that do so pass with their bots.
-    const isLeftToBot = given.game.game.bot !== undefined && Option.isNone(given.moves)
-    if (setup.file !== undefined && isLeftToBot) {
-      yield* Console.error(
-        "The game's bot plays. To count a generated move that throws as a failure, add --moves 50000."
-      )
-    }
     const search = setup.file !== undefined && !Option.contains(given.moves, 0) &&
-      (!isLeftToBot || (given.game.game.Action ?? given.game.game.invariant) !== undefined) &&
-      { search: { movesMax: Option.getOrNull(given.moves), directory: given.recordings, isLenient: isLeftToBot } }
+      { search: { movesMax: Option.getOrNull(given.moves), directory: given.recordings } }
     let totals = before
     const ahead = { next: before.runs, stop: false }
     /** Runs that finished before one with a lower seed. */

@@ -74,9 +74,8 @@ const read = async (file: string): Promise<ServerHooks> => {
     const hooks = defineServer(exported["default"] as ServerHooks)
     const problem = misplacedHook(exported, hooks)
     if (problem !== null) throw new Error(`In ${file}, ${problem}`)
-    // Released files switch sign-in off in this way, so it cannot be refused.
     if ("onAuth" in hooks && hooks.onAuth === undefined) {
-      console.error(`hostless: onAuth is undefined in ${file}, so nobody has to sign in.`)
+      throw new Error(`In ${file}, onAuth is undefined. Omit it to admit everybody.`)
     }
     return hooks
   })

@@ -29,11 +29,6 @@ export interface PageSocket {
    * shared.
    */
   readonly sharedPages: ReadonlyArray<string>
-  /**
-   * The first of `sharedPages`, or null if the page is not shared.
-   * @deprecated Use `sharedPages`: a machine can be in several networks.
-   */
-  readonly sharedPage: string | null
   /** Lets other machines open the page until the node stops. Idempotent. */
   readonly share: Effect.Effect<void, GatewayError>
   /**

@@ -4,7 +4,7 @@ import type { PageSocket } from "./PageServer.ts"
 
 export { GatewayError } from "./PageServer.ts"
 
-export interface Gateway extends Pick<PageSocket, "page" | "sharedPage" | "sharedPages"> {
+export interface Gateway extends Pick<PageSocket, "page" | "sharedPages"> {
   /** The number of connected clients. */
   readonly screens: Effect.Effect<number>
   /** The number of invalid messages received from clients. */

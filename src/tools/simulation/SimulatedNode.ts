@@ -126,7 +126,7 @@ export class SimulatedNode extends SimulatedProcess {
       }
     )
     const committed: typeof ticking = Effect.tap(
-      Layer.build(VirtualNode.committedLayerOf(lan, { ...this.options, disk: undefined })),
+      Layer.build(VirtualNode.committedLayerOf(lan, this.options)),
       (context) => this.follow(Context.get(context, Replica))
     )
     return Effect.gen(this, function*() {

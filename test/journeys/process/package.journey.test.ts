@@ -195,7 +195,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     for (const needed of ["package.json", "README.md", "LICENSE", "llms.txt", "docs/reference.md"]) {
       expect(names).toContain(needed)
     }
-    for (const target of Object.values<Target>(manifest.exports)) {
+    for (const target of Object.values<Target>(manifest.exports).filter((one) => one !== "./package.json")) {
       const path = moduleOf(target)
       if (typeof target !== "string") expect(names).toContain(target.require!.slice(2))
       expect(names).toContain(path.slice(2))

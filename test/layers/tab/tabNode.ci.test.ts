@@ -183,12 +183,10 @@ it(
 )
 
 describe("a tab's storage", () => {
-  const group = { group: GroupId.make("0123456789abcdef"), welcomedAt: -1 }
-
   conformance(
     "a tab's store",
     Effect.map(
-      Effect.suspend(() => Effect.orDie(StoredGroup.make(Store.inMemory(), Raftian).begin(group))),
+      Effect.sync(() => StoredGroup.storageAt(Store.inMemory(), "log/")),
       (storage) => Layer.succeed(RaftStorage, storage)
     )
   )

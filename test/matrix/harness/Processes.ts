@@ -18,6 +18,7 @@ import { Rejections } from "../../../src/services/clients/Rejections.ts"
 import { Rooms } from "../../../src/services/clients/Rooms.ts"
 import type { RoomsError } from "../../../src/services/clients/RoomsError.ts"
 import { Sessions } from "../../../src/services/clients/Sessions.ts"
+import type { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import { promise, Thread, type World } from "../../layers/tab/evenings/World.ts"
@@ -91,7 +92,7 @@ export class Processes {
 
   /** Makes a call of `hostless backup` or `restore` through the node. */
   readonly operate: NonNullable<Servers["operate"]> = async (node, name, request) => {
-    const routes = Effect.provide(BackupRoutes.make, this.running.get(node)!.services!)
+    const routes = Effect.provide(BackupRoutes.make, this.running.get(node)!.services! as Context.Context<CurrentGame>)
     const call = Effect.flatMap(routes, (all) => all[`POST /api/backend/${name}`]!(request))
     const result = await this.run(node, Effect.either(call))
     if (result?._tag === "Right") return result.right as never

@@ -15,6 +15,7 @@ export const brokerIn = (world: World, cuts: Cuts) => {
   return (lan: VirtualLan, node: string, thread: Thread, address: string): VirtualLan => {
     const broker = Layer.succeed(Broker, {
       name: "memory",
+      flush: () => {},
       publish: (to, datagram, from) => {
         if (!thread.process.isRunning) return
         const copy = datagram.slice()

@@ -86,7 +86,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "events were applied to a diverged log whose numbers happened to fit",
     tests: [
-      ["core/replica/folding.test.ts", "does not apply events onto another lineage's log, even if the numbers match"]
+      ["core/replica/logApplier.test.ts", "does not apply events onto another lineage's log, even if the numbers match"]
     ],
     seed: 4n,
     seconds: 20,
@@ -189,7 +189,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a corrupted heartbeat number made later heartbeats look old",
     tests: [
-      ["layers/network/health/beatIntake.test.ts", "a heartbeat with any one bit flipped is rejected"]
+      ["layers/network/health/heartbeatIntake.test.ts", "a heartbeat with any one bit flipped is rejected"]
     ],
     seed: 100256n,
     seconds: 60,
@@ -232,7 +232,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a player got no loss notice because its next server was on the winning side",
     tests: [
-      ["core/screen/session.test.ts", "reports a rollback, unless the node does"]
+      ["core/session/session.test.ts", "reports a rollback, unless the node does"]
     ],
     seed: 23429485403336n,
     seconds: 20,
@@ -244,7 +244,7 @@ export const findings: ReadonlyArray<Finding> = [
     what: "a player was notified only of its first loss at a new server",
     tests: [
       [
-        "core/screen/Losses.test.ts",
+        "core/session/Losses.test.ts",
         "is reported by the client again, however soon it follows the client's last report"
       ]
     ],
@@ -268,7 +268,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "two servers kept taking a seat from each other after its player moved between them",
     tests: [
-      ["core/screen/heldSeat.test.ts", "is not taken back from the node that its player has moved to"]
+      ["core/session/heldSeat.test.ts", "is not taken back from the node that its player has moved to"]
     ],
     seed: 3017n,
     seconds: 20,
@@ -290,7 +290,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a player who was rolled back twice in half a second got only one notice",
     tests: [
-      ["core/screen/Losses.test.ts", "is reported each time, because a notice does not cover later rollbacks"],
+      ["core/session/Losses.test.ts", "is reported each time, because a notice does not cover later rollbacks"],
       ["tools/simulation/setbacks.test.ts", "may be announced before, after or at the instant it is seen"]
     ],
     seed: 80030n,
@@ -326,7 +326,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a lagging server presented an old state as the new host's to a player of a crashed host",
     tests: [
-      ["core/replica/folding.test.ts", "carries the epoch of its last event, regardless of the current host"],
+      ["core/replica/logApplier.test.ts", "carries the epoch of its last event, regardless of the current host"],
       [
         "layers/node/mesh/replicating.ci.test.ts",
         "shows events under the reign that ordered them, whichever host releases them"
@@ -454,7 +454,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a host that took over an ended room sent no notice, so its clients saw the next room's clock",
     tests: [
-      ["core/replica/folding.test.ts", "of a room that ended during play reports that once"]
+      ["core/replica/logApplier.test.ts", "of a room that ended during play reports that once"]
     ],
     seed: 700017n,
     seconds: 60,

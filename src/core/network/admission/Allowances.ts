@@ -67,7 +67,6 @@ export const limitsOf = ({ capacity, explicit, hasAccounts, usual }: Settings): 
     screens: limit(explicit.screens, usual.screens, Math.min(256, Math.floor(capacity.screens / 2))),
     seats: limit(explicit.seats, usual.seats, 256),
     rooms: limit(explicit.rooms, usual.rooms, rooms(64)),
-    // Before 0.5.0, `rooms` covered these too.
     unlisted: limit(explicit.unlisted ?? explicit.rooms, rooms(further.unlisted), rooms(128)),
     sleeping: limit(explicit.sleeping, Math.max(further.sleeping, opened), 1_024),
     vacated: limit(undefined, Math.max(rooms(64), opened), rooms(256)),

@@ -27,8 +27,6 @@ export class Known implements AffiliationService {
   cluster: Founding | null = null
   readonly peers = new Map<PeerId, Presence>()
   readonly health = new Map<PeerId, "up" | "suspect">()
-  /** @deprecated Always empty, because releases without presences no longer link. */
-  readonly older = new Set<PeerId>()
   /** Where the voters were seen last, perhaps by an earlier process. */
   remembered: ReadonlyArray<Pick<Runner, "peerId" | "place">> = []
   /** Peers that were refused since this set was last cleared, and that hold another cluster's log. */

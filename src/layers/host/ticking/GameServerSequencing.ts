@@ -32,11 +32,6 @@ import * as Succession from "./Succession.ts"
 import * as Syncing from "./Syncing.ts"
 import * as TickLoop from "./TickLoop.ts"
 
-export {
-  /** @deprecated Import `mainRoom` from `hostless/protocol`. */
-  mainRoom
-} from "../../../protocol/Ids.ts"
-
 /** How many messages are handled before the host's other work gets a turn. */
 const atATime = 64
 

@@ -420,9 +420,6 @@ const make = (options: PageServerOptions) =>
 
     return PageServer.of({
       page: pageAt(port, ownKey)(own),
-      get sharedPage() {
-        return this.sharedPages[0] ?? null
-      },
       get sharedPages() {
         return outside[0] === undefined ? addresses.map(pageAt(portOutside, key)) : [`${outside[0].href}#key=${key}`]
       },
@@ -466,7 +463,6 @@ const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: M
     ...Tickets.make(),
     page: `${mount.scheme}://localhost${mount.path}/#key=${keys.ownKey}`,
     sharedPages,
-    sharedPage: sharedPages[0] ?? null,
     share: because("address", "This game runs inside an app, which decides where it listens."),
     isProxied: true,
     visitor: visitorOf,

@@ -204,9 +204,6 @@ const make = Effect.gen(function*() {
 
   return WebGateway.of({
     page: socket.page,
-    get sharedPage() {
-      return socket.sharedPages[0] ?? null
-    },
     get sharedPages() {
       return socket.sharedPages
     },

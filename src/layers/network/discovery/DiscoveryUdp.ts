@@ -15,12 +15,6 @@ import { freshMac } from "../udp/DatagramsDgram.ts"
 import * as UdpSocket from "../udp/UdpSocket.ts"
 import * as DiscoveryCore from "./DiscoveryCore.ts"
 
-/**
- * The default port for discovery.
- * @deprecated Use `usualPorts.discovery` from `hostless/protocol`.
- */
-export const defaultPort = usualPorts.discovery
-
 export interface Options {
   /**
    * The local IPv4 address on whose network to broadcast. `0.0.0.0` means every network, including those that the
@@ -122,14 +116,3 @@ const make = Effect.fnUntraced(function*(options: Options) {
  */
 export const layer = (options: Options): Layer.Layer<Discovery, DiscoveryError, DiscoveryCore.Needs> =>
   Layer.scoped(Discovery, make(options))
-
-/** The broadcast address of a network: 192.168.1.255 for 192.168.1.9 and 255.255.255.0. */
-export const broadcastAddress = (address: string, netmask: string): string => Networks.broadcastOf({ address, netmask })
-
-/** The current broadcast addresses of this machine's IPv4 networks, or loopback's if `address` is a loopback address. */
-export const broadcastAddresses = (address: string): ReadonlyArray<string> => {
-  const networks = address.startsWith("127.")
-    ? Networks.networksOf(address)
-    : Networks.networksOf(Networks.everywhere).filter((network) => !Networks.isLoopback(network.address))
-  return [...new Set(networks.map(Networks.broadcastOf))]
-}

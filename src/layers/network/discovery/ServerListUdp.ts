@@ -13,12 +13,6 @@ import * as UdpSocket from "../udp/UdpSocket.ts"
 import * as ServerListCore from "./ServerListCore.ts"
 import * as StaticPlaces from "./StaticPlaces.ts"
 
-/**
- * The default port for thin clients.
- * @deprecated Use `usualPorts.clients` from `hostless/protocol`.
- */
-export const usualClientPort = usualPorts.clients
-
 export interface Options {
   /** The local IPv4 address on whose network to search, or `0.0.0.0` for every network. */
   readonly address: string

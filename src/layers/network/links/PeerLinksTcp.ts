@@ -14,12 +14,6 @@ import { ReadBatch } from "./ReadBatch.ts"
 import * as TcpWire from "./TcpWire.ts"
 import * as Transport from "./Transport.ts"
 
-/**
- * The default port for links over TCP.
- * @deprecated Use `usualPorts.linksTcp` from `hostless/protocol`.
- */
-export const defaultPort = usualPorts.linksTcp
-
 /** How long a closing socket may take to flush, in milliseconds. */
 const lingerMs = 250
 /** The idle time before TCP keepalive probes start, in milliseconds. They detect half-open connections. */

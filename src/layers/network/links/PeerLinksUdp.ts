@@ -16,12 +16,6 @@ import { linkError, type LinkOptions, type LinksLayer, nonce } from "./LinkPlace
 import * as Transport from "./Transport.ts"
 import * as UdpWire from "./UdpWire.ts"
 
-/**
- * The default port for links over UDP.
- * @deprecated Use `usualPorts.linksUdp` from `hostless/protocol`.
- */
-export const defaultPort = usualPorts.linksUdp
-
 /** How many connections an address may have in their handshake, in addition to its links. */
 const halfOpenMax = 16
 

@@ -133,7 +133,6 @@ export class VirtualNetwork implements Cables {
   private readdressed = 0
   /** The peers that each machine cannot send to. A null entry cuts it off from all peers, in both directions. */
   private readonly cuts = new Map<PeerId, Set<PeerId | null>>()
-  private readonly ownConditions = new Map<string, Conditions>()
   private readonly paths: VirtualPaths
   private readonly counts = { datagrams: 0, datagramsLost: 0, connections: 0, frames: 0, bytes: 0 }
   /** Sockets of ended processes that still have data in flight. */
@@ -248,11 +247,6 @@ export class VirtualNetwork implements Cables {
     return found
   }
 
-  /** @deprecated Use `neighbours`, which also gives the addresses. */
-  others(machine: VirtualMachine): ReadonlyArray<VirtualMachine> {
-    return Array.from(this.machines.values()).filter((other) => other !== machine)
-  }
-
   at(address: string): VirtualMachine | null {
     for (const machine of this.machines.values()) if (machine.has(address)) return machine
     return null
@@ -301,18 +295,8 @@ export class VirtualNetwork implements Cables {
     this.orphans.add(socket)
   }
 
-  /**
-   * Sets the conditions in one direction. Null returns it to `conditions`.
-   * @deprecated Set `conditions` or `pathOf`, or use `clog`, `block` or `narrow` for one direction.
-   */
-  setConditions(from: PeerId, to: PeerId, conditions: Conditions | null): void {
-    if (conditions === null) this.ownConditions.delete(`${from}>${to}`)
-    else this.ownConditions.set(`${from}>${to}`, conditions)
-  }
-
   private conditionsOf(from: VirtualMachine, to: VirtualMachine): Conditions {
-    const usual = this.pathOf?.(from.peerId, to.peerId) ?? this.conditions
-    return this.ownConditions.size === 0 ? usual : this.ownConditions.get(`${from.peerId}>${to.peerId}`) ?? usual
+    return this.pathOf?.(from.peerId, to.peerId) ?? this.conditions
   }
 
   /** Delays all traffic in this direction until `ms` from now, without losing any. */

@@ -122,12 +122,10 @@ export const layerOf = (
 /** Like `layerOf`, for a committed game. Its log outlives the node only if `groups` stores it. */
 export const committedLayerOf = (
   lan: VirtualLan,
-  { disk, groups = disk ? RaftGroupStorageMemory.layerOf(disk) : RaftGroupStorageMemory.layer, log, ...basics }:
+  { groups = RaftGroupStorageMemory.layer, log, ...basics }:
     & Basics
     & Pick<Options, "log">
     & {
-      /** @deprecated Use `groups: RaftGroupStorageMemory.layerOf(disk)`. */
-      readonly disk?: RaftGroupStorageMemory.GroupDisk | undefined
       readonly groups?: Layer.Layer<RaftGroupStorage> | undefined
     }
 ) =>

@@ -85,11 +85,9 @@ const markUndone = (log: WriteAhead, room: RoomId, seed: number): string | null 
   return undoneIdOf(state)
 }
 
-/** `_states` is deprecated and ignored, because every journal has state records. */
 export const make = Effect.fnUntraced(function*(
   disk: Disk,
-  { keep = usualKeep, sync = "100ms" }: Options,
-  _states?: unknown
+  { keep = usualKeep, sync = "100ms" }: Options
 ) {
   const { files, log, stored } = yield* open(disk, keep)
   const clock = yield* Effect.clock

@@ -41,8 +41,7 @@ const modulesFrom = (
 }
 
 const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: Entries) => void): Vite.Plugin => {
-  // The project may have another release than this command, so these are the paths that every release has.
-  const library = join(createRequire(file).resolve("hostless"), "..")
+  const library = join(createRequire(file).resolve("hostless/package.json"), "../dist")
   const node: Readonly<Record<string, string>> = game.ordering === "committed"
     ? { worker: join(library, "worker/ownCommitted.js") }
     : { worker: join(library, "worker/ownTick.js"), engine: join(library, "worker/tickEngine.js") }

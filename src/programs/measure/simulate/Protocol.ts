@@ -20,8 +20,6 @@ export interface SearchOptions {
   readonly movesMax: number | null
   /** Where recordings are saved. */
   readonly directory: string
-  /** For a game that is left to its bot: only its invariant fails the search. */
-  readonly isLenient: boolean
 }
 
 /** What the rules have made of the generated moves. */

@@ -23,7 +23,6 @@ import type { Ran, SearchOptions } from "./Protocol.ts"
 const usualMovesMax = 200_000
 const shrinkMsMax = 15_000
 const deadEndMsMax = 3_000
-const lenientMsMax = 1_500
 const loopLimitMs = 40
 
 /** Counts CPU time, so that a busy machine finds as much as an idle one. */
@@ -131,22 +130,21 @@ const reported = (
 
 export const run = (
   { durationMs, game, room, seed }: Settings,
-  { directory, isLenient, movesMax }: SearchOptions,
+  { directory, movesMax }: SearchOptions,
   note: (text: string) => void
 ): Pick<Ran, "finding" | "survey"> => {
   const referee = new Referee(game, Date.now())
-  const hasTime = within(isLenient ? lenientMsMax : movesMax === null ? Math.max(2_000, durationMs / 10) : Infinity)
+  const hasTime = within(movesMax === null ? Math.max(2_000, durationMs / 10) : Infinity)
   const options = {
     seed: Number(BigInt.asUintN(32, seed)),
     movesMax: movesMax ?? usualMovesMax,
     room,
-    hasTime,
-    isLenient
+    hasTime
   }
   const { finding, survey, tried } = contained(() => search(referee, options))
   if (finding !== null) return { finding: reported(referee, finding, { directory, note, seed, tried }) }
-  if (!isLenient) note(`seed ${seed}: no rule failed in ${counted(tried, "generated move")}`)
-  const deadEnd = contained(() => findDeadEnd(referee, survey, within(isLenient ? lenientMsMax : deadEndMsMax)))
+  note(`seed ${seed}: no rule failed in ${counted(tried, "generated move")}`)
+  const deadEnd = contained(() => findDeadEnd(referee, survey, within(deadEndMsMax)))
   contained(() => survey.retryRefused(referee))
   return { finding: null, survey: { moves: survey.counts, deadEnd: deadEnd && sentencesOf(deadEnd) } }
 }

@@ -260,17 +260,3 @@ export const describe = ({ atMs, fault, index }: PlannedFault): string => {
 }
 
 const round = (value: number): number => Math.round(value * 1000) / 1000
-
-/**
- * How often each kind of fault is drawn, relative to the others.
- * @deprecated Use `weightOf`.
- */
-export const weights = Object.fromEntries(faultKinds.map((kind) => [kind, weightOf(kind)])) as Readonly<
-  Record<FaultKind, number>
->
-
-/**
- * The kinds of fault that can make a live node fall silent.
- * @deprecated Use `silences`.
- */
-export const silencing: ReadonlySet<FaultKind> = new Set(faultKinds.filter(silences))

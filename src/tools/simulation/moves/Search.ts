@@ -61,8 +61,6 @@ export interface Options {
   /** Null for the game's defaults. */
   readonly room: RoomOptions | null
   readonly hasTime: () => boolean
-  /** Passes over a move that throws, as a room does, instead of stopping there. */
-  readonly isLenient?: boolean
 }
 
 /** Consecutive moves in one style. `moves` are those that the bots have chosen but not made yet. */
@@ -94,11 +92,6 @@ class Walker {
     const walk = last === null || last.movesLeft === 0 || isOver(last.position.state) ? this.begin(random) : last
     const { memories, moves: [move, ...moves] } = walk.moves.length > 0 ? walk : this.choose(walk, random)
     this.walk = { ...walk, memories, moves, movesLeft: walk.movesLeft - 1, position: this.after(walk.position, move!) }
-  }
-
-  /** Gives up the walk, whose next move has failed. */
-  abandon(): void {
-    this.walk &&= { ...this.walk, movesLeft: 0 }
   }
 
   private after(from: Position | null, move: Move): Position {
@@ -137,7 +130,7 @@ class Walker {
 /** Returns the first failure, and the number of moves up to it. The same seed tries the same moves. */
 export const search = (
   referee: Referee,
-  { hasTime, isLenient = false, movesMax, room, seed }: Options
+  { hasTime, movesMax, room, seed }: Options
 ): { readonly finding: Finding | null; readonly tried: number; readonly survey: Survey } => {
   const walker = new Walker(referee, room)
   const seeds = source(seed)
@@ -148,10 +141,6 @@ export const search = (
     const batch = Array.from({ length: Math.min(batchSize, movesMax - tried) }, () => below(seeds, 2 ** 32))
     finding = referee.watch(batch.length, (at) => walker.step(source(batch[at]!)))
     tried += batch.length
-    if (isLenient && finding !== null && finding.rule !== "invariant") {
-      finding = null
-      walker.abandon()
-    }
   }
   return { finding, tried, survey: walker.survey }
 }

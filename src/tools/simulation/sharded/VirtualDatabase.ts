@@ -11,6 +11,31 @@ import type { VirtualClock } from "../time/VirtualClock.ts"
 const outageMs = 6_000
 const retransmitMs = 200
 
+/** `ask` runs a request on the store, when and if the request arrives. */
+export const storageOver = (store: Store, ask: <A>(answer: () => A) => Effect.Effect<A>): ClusterStorageService => ({
+  outageMs,
+  registry: ask(() => store.registry),
+  commit: (command) =>
+    ask(() => {
+      store.commit(command)
+      return store.registry
+    }),
+  append: (group, rows) => ask(() => store.append(group, rows)),
+  journal: (group, room) => ask(() => store.journal(group, room)),
+  probe: null,
+  rooms: {
+    restoredAtMs: () => 0,
+    groups: ask(() => store.groups()),
+    transfer: (transfer) => ask(() => store.transfer(transfer)),
+    due: (query) => ask(() => store.due(query)),
+    names: (query) => ask(() => store.names(query)),
+    listed: (accountId, after) => ask(() => store.listed(accountId, after)),
+    search: (search) => ask(() => store.search(search)),
+    purge: (purge) => ask(() => store.purge(purge)),
+    isFull: ask(() => store.isFull())
+  }
+})
+
 export class VirtualDatabase {
   /** Each cut lists the runners that cannot reach the database. */
   readonly cuts = new Set<ReadonlyArray<PeerId>>()
@@ -32,31 +57,6 @@ export class VirtualDatabase {
           travel(() => resume(Effect.succeed(found)))
         })
       )
-    return Layer.succeed(
-      ClusterStorage,
-      {
-        outageMs,
-        registry: ask(() => store.registry),
-        commit: (command) =>
-          ask(() => {
-            store.commit(command)
-            return store.registry
-          }),
-        append: (group, rows) => ask(() => store.append(group, rows)),
-        journal: (group, room) => ask(() => store.journal(group, room)),
-        probe: null,
-        rooms: {
-          restoredAtMs: () => 0,
-          groups: ask(() => store.groups()),
-          transfer: (transfer) => ask(() => store.transfer(transfer)),
-          due: (query) => ask(() => store.due(query)),
-          names: (query) => ask(() => store.names(query)),
-          listed: (accountId, after) => ask(() => store.listed(accountId, after)),
-          search: (search) => ask(() => store.search(search)),
-          purge: (purge) => ask(() => store.purge(purge)),
-          isFull: ask(() => store.isFull())
-        }
-      } satisfies ClusterStorageService
-    )
+    return Layer.succeed(ClusterStorage, storageOver(store, ask))
   }
 }

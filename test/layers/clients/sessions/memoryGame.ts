@@ -13,17 +13,19 @@ import type { Status } from "../../../../src/protocol/Status.ts"
 import type { RoomView, SeatView } from "../../../../src/protocol/View.ts"
 import {
   type ClusterView,
-  GameClient,
+  type GameClient,
   type Notice,
   SeatError,
   type ShownView
 } from "../../../../src/services/clients/GameClient.ts"
+import { type Served, ServedClient } from "../../../../src/services/clients/ServedClient.ts"
 import type { Place } from "../../../../src/services/Discovery.ts"
 import { Election, type ElectionService } from "../../../../src/services/Election.ts"
 import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../../../src/services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { NodeStatus } from "../../../../src/services/node/NodeStatus.ts"
+import { type Links, PeerLinks } from "../../../../src/services/PeerLinks.ts"
 
 export const peer = (number: number): PeerId =>
   Schema.decodeSync(PeerId)(`${String(number).padStart(8, "0")}-0000-4000-8000-000000000000`)
@@ -342,7 +344,24 @@ export class MemoryGame {
     } as unknown as ClusterView
   }
 
-  readonly client: GameClient["Type"] = {
+  readonly client: Served = {
+    admitted: () => undefined,
+    barred: () => Effect.never,
+    hasSeat: () => false,
+    isOutdated: () => false,
+    isRemoved: () => false,
+    isSealed: () => false,
+    keepTicking: () => Effect.void,
+    placement: () => undefined,
+    reigns: () => undefined,
+    relay: () => Effect.void,
+    restart: () => Effect.void,
+    resultIn: () => null,
+    runners: null,
+    seatFinder: () => () => undefined,
+    spectatorAction: () => Effect.void,
+    viewFailed: () => {},
+    viewer: null,
     cluster: Stream.asyncPush<ClusterView>((emit) =>
       Effect.acquireRelease(
         Effect.sync(() => {
@@ -393,6 +412,16 @@ export class MemoryGame {
                   else if (!seat.waiting.has(number)) seat.waiting.set(number, input)
                 }
               }),
+            followSeats: (listener) => Effect.zipRight(Effect.sync(() => listener(seat.seat)), Effect.never),
+            inputNow: () => false,
+            action: () => Effect.void,
+            relay: () => Effect.void,
+            own: () => null,
+            privateView: () => null,
+            name: () => undefined,
+            grant: () => undefined,
+            handOver: () => {},
+            moveOn: () => {},
             act: () => Effect.void,
             present: () => Effect.void,
             leave: Effect.sync(() => this.quit(room, seat, "leave"))
@@ -454,11 +483,14 @@ export class MemoryGame {
   })
 
   /** All the services that a gateway needs. */
-  readonly layer: Layer.Layer<GameClient | NodeStatus | Election | CurrentGame | ClusterConfig | NodeIdentity> = Layer
+  readonly layer: Layer.Layer<
+    GameClient | ServedClient | PeerLinks | NodeStatus | Election | CurrentGame | ClusterConfig | NodeIdentity
+  > = Layer
     .suspend(
       () =>
         Layer.mergeAll(
-          Layer.succeed(GameClient, this.client),
+          ServedClient.layer(Effect.succeed(this.client)),
+          Layer.succeed(PeerLinks, { peers: Effect.succeed([]) } as Partial<Links> as Links),
           Layer.succeed(NodeStatus, { status: Effect.sync(() => this.status()) }),
           Layer.succeed(Election, { recover: this.recover } as Partial<ElectionService> as ElectionService),
           CurrentGame.layer(this.options.game),

@@ -3,7 +3,8 @@ import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import { opened } from "../../../../src/core/room/Match.ts"
 import type { RoomId } from "../../../../src/protocol/Ids.ts"
-import type { Client, ShownView } from "../../../../src/services/clients/GameClient.ts"
+import type { ShownView } from "../../../../src/services/clients/GameClient.ts"
+import type { Served } from "../../../../src/services/clients/ServedClient.ts"
 import { Gather } from "../../../../src/showcase/games/gather/Gather.ts"
 import { token } from "../../http/page/gatewayHouse.ts"
 import { inTime } from "../../node/mesh/checks.ts"
@@ -176,7 +177,7 @@ describe("Sessions: inputs", () => {
   inTime("another player's input number in the view causes no dispute", () =>
     Effect.gen(function*() {
       let isMine = true
-      const client = (real: Client): Client => ({
+      const client = (real: Served): Served => ({
         ...real,
         take: (room, player) =>
           Effect.map(real.take(room, player), (held) => ({
@@ -211,7 +212,7 @@ describe("Sessions: silence", () => {
 
   const listening = Effect.gen(function*() {
     const said: Array<boolean> = []
-    const client = (real: Client): Client => ({
+    const client = (real: Served): Served => ({
       ...real,
       take: (room, player) =>
         Effect.map(real.take(room, player), (held) => ({

@@ -5,8 +5,8 @@ import * as SessionsServed from "../../../../src/layers/clients/sessions/Session
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { type FromNode, readFromNode } from "../../../../src/protocol/ViewBits.ts"
-import { type Client, GameClient } from "../../../../src/services/clients/GameClient.ts"
 import { Rejections } from "../../../../src/services/clients/Rejections.ts"
+import { type Served, ServedClient } from "../../../../src/services/clients/ServedClient.ts"
 import {
   type AttachedSession,
   type SessionEnd,
@@ -109,7 +109,7 @@ export class DeskScreen {
 
 /** `client` modifies the game's own client. */
 export const house = (
-  options: Partial<MemoryGameOptions> & { readonly client?: (client: Client) => Client } = {},
+  options: Partial<MemoryGameOptions> & { readonly client?: (client: Served) => Served } = {},
   game: MemoryGame = new MemoryGame({ game: Gather, ...options })
 ): Effect.Effect<
   {
@@ -123,7 +123,7 @@ export const house = (
   Scope.Scope
 > =>
   Effect.gen(function*() {
-    const client = Layer.succeed(GameClient, (options.client ?? ((same) => same))(game.client))
+    const client = ServedClient.layer(Effect.succeed((options.client ?? ((same) => same))(game.client)))
     const context = yield* Layer.build(
       SessionsServed.layer.pipe(Layer.provideMerge(Rejections.layer), Layer.provide(Layer.merge(game.layer, client)))
     )

@@ -11,6 +11,7 @@ import { RoomPlacement } from "../../../../src/services/cluster/RoomPlacement.ts
 import { FailureDetector } from "../../../../src/services/network/FailureDetector.ts"
 import { Activity } from "../../../../src/services/node/Activity.ts"
 import { MessageTap } from "../../../../src/services/node/Tracing.ts"
+import { storageOver } from "../../../../src/tools/simulation/sharded/VirtualDatabase.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
 import { tallyOf } from "../../node/mesh/tally.ts"
@@ -143,13 +144,7 @@ export const scenarios = {
       const [store, database] = [new Store(), Effect.unsafeMakeLatch(true)]
       const ask = <A>(answer: () => A) => database.whenOpen(Effect.sync(answer))
       const { gateway, runner } = yield* fleet(() =>
-        Layer.succeed(ClusterStorage, {
-          outageMs: 60_000,
-          registry: ask(() => store.registry),
-          commit: (command) => Effect.map(ask(() => store.commit(command)), () => store.registry),
-          append: (group, rows) => ask(() => store.append(group, rows)),
-          journal: (group, name) => ask(() => store.journal(group, name))
-        })
+        Layer.succeed(ClusterStorage, { ...storageOver(store, ask), outageMs: 60_000 })
       )
       const [runners, door] = [yield* Effect.replicateEffect(runner(), 2), yield* gateway()]
       yield* settle(runners)

@@ -7,6 +7,8 @@ const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().deco
 
 /** A list of texts; a command adds one, and its result is how many there are. */
 export class Texts implements StateMachineService {
+  readonly wantsSnapshot = () => false
+  readonly hasDeleted = () => false
   all: Array<string> = []
   restores = 0
 
@@ -26,6 +28,8 @@ export class Texts implements StateMachineService {
 
 /** Matches `linearizability/Register`. */
 export class Register implements StateMachineService {
+  readonly wantsSnapshot = () => false
+  readonly hasDeleted = () => false
   value: number | null = null
 
   readonly apply = (command: Uint8Array): Uint8Array => {

@@ -8,6 +8,7 @@ import { defaults } from "../../../../src/layers/consensus/raft/RaftLogOptions.t
 import { RaftNode } from "../../../../src/layers/consensus/raft/RaftNode.ts"
 import type { PeerId } from "../../../../src/protocol/Ids.ts"
 import type { RaftMessage } from "../../../../src/protocol/Raft.ts"
+import { StateMachine } from "../../../../src/services/consensus/StateMachine.ts"
 import { idOf } from "../../../../src/tools/transportkit/LinkNodes.ts"
 
 const stepMs = 0.5
@@ -64,7 +65,7 @@ class Desk {
         fresh(initial(voters)),
         makeRandom(at + 1),
         at * 2 ** 26,
-        { apply: () => new Uint8Array(0), snapshot: () => state, restore: () => {} },
+        StateMachine.make({ apply: () => new Uint8Array(0), snapshot: () => state, restore: () => {} }),
         defaults,
         { wake: () => {}, leadership: () => {}, makeNonce: () => "0123456789abcdef" }
       )

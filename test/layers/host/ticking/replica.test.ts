@@ -1,6 +1,7 @@
 /** A replica whose reign changes while it is working. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Layer, Option, Stream } from "effect"
+import * as Supervision from "../../../../src/layers/host/faults/Supervision.ts"
 import * as ReplicaFolding from "../../../../src/layers/host/ticking/ReplicaFolding.ts"
 import * as StallsWatch from "../../../../src/layers/network/health/StallsWatch.ts"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
@@ -11,6 +12,7 @@ import { Election, type ElectionService, type Standing } from "../../../../src/s
 import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
 import { Replica } from "../../../../src/services/host/Replica.ts"
 import { MessageQueues } from "../../../../src/services/MessageQueues.ts"
+import { type Detector, FailureDetector } from "../../../../src/services/network/FailureDetector.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { type Links, PeerLinks } from "../../../../src/services/PeerLinks.ts"
 import { peer } from "../../clients/sessions/memoryGame.ts"
@@ -43,12 +45,15 @@ describe("a replica", () => {
         const election = {
           now: () => standingIn(isOver && hasAcknowledged ? 6 : 5),
           watch: () => Effect.void,
+          awaitsHost: () => false,
           weigh: () => Effect.void
         } as Partial<ElectionService> as ElectionService
         const links = { send: () => Effect.sync(() => hasAcknowledged = true) } as Partial<Links> as Links
         const context = yield* Layer.build(
           ReplicaFolding.layer.pipe(
+            Layer.provide(Supervision.layerGateway),
             Layer.provideMerge(Layer.mergeAll(
+              Layer.succeed(FailureDetector, { watch: () => Effect.void } as Partial<Detector> as Detector),
               Layer.succeed(Election, election),
               Layer.succeed(PeerLinks, { ...links, watch: () => Effect.void }),
               MessageQueuesBounded.layer,

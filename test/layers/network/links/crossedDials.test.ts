@@ -8,12 +8,14 @@ import * as ManagedMesh from "../../../../src/layers/network/links/ManagedMesh.t
 import * as MessageQueuesBounded from "../../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import type { HandshakeMessage } from "../../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../../src/protocol/LinkBody.ts"
+import { Discovery, type DiscoveryService } from "../../../../src/services/Discovery.ts"
 import { Application } from "../../../../src/services/node/Application.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { idOf, introductionOf, nonce } from "../../../../src/tools/transportkit/LinkNodes.ts"
 
 const node = (n: number) =>
   BeatChannelNone.layer.pipe(Layer.provideMerge(Layer.mergeAll(
+    Layer.succeed(Discovery, {} as DiscoveryService),
     MessageQueuesBounded.layer,
     NodeIdentityFixed.layer({ peerId: idOf(n) }),
     ClusterConfig.layer({ cluster: "test" }),

@@ -8,6 +8,7 @@ import type { HandshakeMessage } from "../../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../../src/protocol/LinkBody.ts"
 import { membersMax } from "../../../../src/protocol/Reign.ts"
 import { usual } from "../../../../src/services/clients/AddressLimits.ts"
+import { Discovery, type DiscoveryService } from "../../../../src/services/Discovery.ts"
 import { Application } from "../../../../src/services/node/Application.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { idOf, introductionOf, nonce } from "../../../../src/tools/transportkit/LinkNodes.ts"
@@ -36,6 +37,7 @@ const house = Effect.gen(function*() {
 })
 
 const alone = BeatChannelNone.layer.pipe(Layer.provideMerge(Layer.mergeAll(
+  Layer.succeed(Discovery, {} as DiscoveryService),
   MessageQueuesBounded.layer,
   NodeIdentityFixed.layer({ peerId: idOf(1) }),
   ClusterConfig.layer({ cluster: "test" }),

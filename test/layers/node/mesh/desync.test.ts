@@ -17,7 +17,10 @@ it("writes both states of the diverging tick to a file, logs it, and adopts the 
     const cluster = yield* makeCluster()
     yield* cluster.start(2, { bots: 1 })
     const odd = yield* cluster.start(1, { rules: { ...tally, step } }).pipe(
-      Effect.provideService(DesyncReports, { keep: (file) => Effect.sync(() => `file-${files.push(file)}`) }),
+      Effect.provideService(DesyncReports, {
+        retain: () => Effect.void,
+        keep: (file) => Effect.sync(() => `file-${files.push(file)}`)
+      }),
       Logger.withMinimumLogLevel(LogLevel.None)
     )
     yield* advance(13_000)

@@ -22,8 +22,8 @@ class SlowDisk extends GroupDisk {
   }
 
   override open(): RaftGroupStorageService {
-    const { begin, last } = super.open()
-    return { last, begin: (...args) => Effect.delay(begin(...args), this.beginMs) }
+    const storage = super.open()
+    return { ...storage, begin: (...args) => Effect.delay(storage.begin(...args), this.beginMs) }
   }
 }
 

@@ -14,7 +14,7 @@ const engine = new RegExp(`^src/(?:${
 /** The imports that lead from outside the engine into it. */
 const importsOfEngine = async (entry: string) => {
   const { metafile } = await build({
-    entryPoints: [`src/worker/${entry}.ts`],
+    entryPoints: [`src/${entry}.ts`],
     bundle: true,
     format: "esm",
     packages: "external",
@@ -25,9 +25,12 @@ const importsOfEngine = async (entry: string) => {
     .flatMap(([file, { imports }]) => imports.flatMap(({ path }) => engine.test(path) ? `${file} imports ${path}` : []))
 }
 
-it.each(["ownTick", "builtInTick"])("the Worker %s leaves the engine to be loaded later", async (entry) => {
-  assert.deepEqual(await importsOfEngine(entry), [])
-})
+it.each(["worker/ownTick", "showcase/worker/builtInTick"])(
+  "the Worker %s leaves the engine to be loaded later",
+  async (entry) => {
+    assert.deepEqual(await importsOfEngine(entry), [])
+  }
+)
 
 it("a Worker that the user bundles includes the engine", async () => {
   assert.isNotEmpty(await importsOfEngine("runNode"))

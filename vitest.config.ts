@@ -1,6 +1,7 @@
 /** Every suite's configuration. `--mode NAME` selects one of `modes`. CONTRIBUTING.md describes the suites. */
 import { availableParallelism } from "node:os"
 import { defineConfig, type ViteUserConfig } from "vitest/config"
+import { BaseSequencer, type TestSpecification } from "vitest/node"
 import { filesWithSlowCases, longFiles, soakFiles } from "./.ci/suites.js"
 
 /** The tests in these folders use real processes, sockets or browsers. */
@@ -86,6 +87,14 @@ const serial = (include: ReadonlyArray<string>, testTimeoutMs: number): Options 
   hookTimeout: 300_000
 })
 
+/** Vitest starts the largest files first, but the compatibility checks that take longest are in small ones. */
+class StoriesFirst extends BaseSequencer {
+  override async sort(files: Array<TestSpecification>): Promise<Array<TestSpecification>> {
+    const rankOf = ({ moduleId }: TestSpecification): number => /(?:Stories|dice)\.compat\.ts$/.test(moduleId) ? 0 : 1
+    return (await super.sort(files)).toSorted((a, b) => rankOf(a) - rankOf(b))
+  }
+}
+
 const modes: Readonly<Record<string, () => Options>> = {
   test: () => projects,
   journeys: () => serial(["test/**/*.journey.test.ts"], 600_000),
@@ -105,6 +114,7 @@ const modes: Readonly<Record<string, () => Options>> = {
   compat: () => ({
     include: [process.env["RELEASE"] === undefined ? "test/compat/*.compat.ts" : "test/compat/freeze.ts"],
     reporters,
+    sequence: { sequencer: StoriesFirst },
     // Built code is loaded by Node itself, as it is for users.
     server: { deps: { external: [/\/dist\//] } },
     pool: "forks",

@@ -6,6 +6,7 @@
  * enters one cluster only, so of two clusters founded from the same list at the same time, at most one elects a leader.
  * The members of the other abandon it.
  */
+import type { OtherProtocol } from "../../../protocol/Discovery.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { LogReport, Origin, Presence, Runner } from "../../../protocol/Voters.ts"
 import { majority } from "../../raft/Quorum.ts"
@@ -18,6 +19,8 @@ export interface Situation {
   readonly peers: ReadonlyArray<Presence>
   /** Whether a listed runner is linked but has not reported what its disk holds, which may be a cluster's last log. */
   readonly meetsStartingRunner: boolean
+  /** The nodes that have refused a link because of their protocol version. They may hold a cluster. */
+  readonly otherProtocols: ReadonlyArray<OtherProtocol>
   readonly waitedMs: number
   /** How long to wait before founding, so that a running cluster can dial this address first. */
   readonly foundAfterMs: number
@@ -91,6 +94,10 @@ const causeOf = ({ meetsStartingRunner, own, peers }: Situation, { runners, unre
 
 /** Why a runner that belongs to no cluster has not founded one, and what its operator can do. */
 export const obstacle = (situation: Situation, list: Match): string => {
+  const [other] = situation.otherProtocols
+  if (other !== undefined) {
+    return `the node at ${other.address} uses protocol version ${other.protocol}. Run the same release of hostless on all runners`
+  }
   const { self } = situation.own
   const isUnlisted = list.unresolved.length === 0 && !list.runners.some(({ peerId }) => peerId === self.peerId)
   return [

@@ -176,6 +176,7 @@ export const make = Effect.fnUntraced(
       own: known.own!,
       peers: known.live(),
       meetsStartingRunner: listedIds().some((one) => known.health.has(one) && !known.peers.has(one)),
+      otherProtocols: links.otherProtocols(),
       waitedMs: nowMs() - startedMs,
       foundAfterMs
     })

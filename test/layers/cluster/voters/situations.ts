@@ -47,6 +47,7 @@ const joining = (own: Presence, ...peers: ReadonlyArray<Presence>) =>
     own,
     peers,
     meetsStartingRunner: false,
+    otherProtocols: [],
     waitedMs: 60_000,
     foundAfterMs: 1_000
   })?._tag
@@ -55,6 +56,16 @@ const unless = (holds: boolean, finding: string) => holds ? null : finding
 export const situations = {
   "one wiped voter": () =>
     unless(joining(presence(wipedA), presence(b, log)) === undefined, "one vote: an empty disk starts a log uninvited"),
+  "a runner of another release": () => {
+    const otherProtocols = [{ address: "10.0.0.2", name: null, protocol: 2 }]
+    const times = { waitedMs: 60_000, foundAfterMs: 1_000 }
+    const situation = { own: presence(wipedA), peers: [], meetsStartingRunner: false, otherProtocols, ...times }
+    const obstacle = Joining.obstacle(situation, { runners: founders, unresolved: [] })
+    return unless(
+      /protocol version 2/.test(obstacle) && !/reachable|empty cluster/.test(obstacle),
+      `cause: ${obstacle}`
+    )
+  },
   "the last disk": () =>
     unless(
       joining(presence(c, log), presence(wipedA), presence(wipedB)) === undefined,

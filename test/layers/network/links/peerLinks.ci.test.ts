@@ -9,6 +9,7 @@ import { idOf, RawConnection, type Wiring } from "../../../../src/tools/transpor
 import { suite } from "../../../../src/tools/transportkit/PeerLinksSuite.ts"
 import { JumpingClock } from "../udp/jumpingClock.ts"
 import { rawOf } from "./linkNodes.ts"
+import { refuseEachOther } from "./protocol2.ts"
 
 const tcp: Wiring = {
   links: ({ format }) =>
@@ -37,6 +38,8 @@ const tcp: Wiring = {
 
 /** Silence the warnings about refusals. */
 const quiet = <A, E, R>(effect: Effect.Effect<A, E, R>) => Logger.withMinimumLogLevel(effect, LogLevel.None)
+
+it.scopedLive("a node of 0.6.0 and this one refuse each other over TCP", () => quiet(refuseEachOther(tcp)))
 
 suite(
   "TCP",

@@ -13,6 +13,7 @@ import { idOf, type Wiring } from "../../../../src/tools/transportkit/LinkNodes.
 import { suite } from "../../../../src/tools/transportkit/PeerLinksSuite.ts"
 import { slow } from "../../../setup/slow.ts"
 import { seedsOr } from "../../../setup/soak.ts"
+import { refuseEachOther } from "./protocol2.ts"
 
 /** Silence the warnings about refusals. */
 const quiet = <A, E, R>(effect: Effect.Effect<A, E, R>) => Logger.withMinimumLogLevel(effect, LogLevel.None)
@@ -26,6 +27,8 @@ const udp: Wiring = {
     Effect.flatMap(DatagramsDgram.make, (datagrams) => UdpRaw.listen(UdpRaw.killable(datagrams), "127.0.0.1", take)),
   drive: (effect) => effect
 }
+
+it.scopedLive("a node of 0.6.0 and this one refuse each other over UDP", () => quiet(refuseEachOther(udp)))
 
 suite(
   "UDP",

@@ -79,7 +79,7 @@ for (
       const second = yield* pool(bad)
       for (const name of ["Ada", "Bo"]) {
         const refusal = yield* Effect.flip(second.run(visit("north", name, { points: 1 })))
-        assert.equal(refusal.reason, "migration")
+        assert.equal(refusal.reason, "unloadable")
         assert.notMatch(refusal.message, /points1|a bug/)
       }
       assert.deepEqual((yield* second.run(visit("south", "Bo", { points: 2 }))).points, { 1: 2 })

@@ -27,7 +27,7 @@ it.each([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]]
 
       await replaceAll(running, { game: one })
       await running.settle()
-      assert.include(["migration", "version"], await refusal(running, "Ada", "table"))
+      assert.include(["migration", "outdated"], await refusal(running, "Ada", "table"))
       await play(running, "Bo", "den", "meanwhile")
       await world.sleep(50_000)
       assert.match(await closedRooms(running), /Deploy version 2 or later.*--undo-version 2/)

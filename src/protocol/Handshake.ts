@@ -66,6 +66,9 @@ export type Introduction = typeof Introduction.Type
  * - `version`: the protocol version differs.
  * - `cluster`, `game`: the cluster, or the game or its version differs.
  * - `settings`: a setting that must be the same on all nodes differs.
+ * - `founding`: the nodes belong to separately founded clusters of runners.
+ * - `locked`, `removed`: a private cluster admits no new nodes, or has removed this one.
+ * - `key`: the node's id belongs to another key.
  * - `self`: the node dialled itself.
  * - `duplicate`: a node with this id is already linked.
  * - `full`: the cluster has reached its member limit.
@@ -79,6 +82,10 @@ export const RefusalReason = Schema.Literal(
   "cluster",
   "game",
   "settings",
+  "founding",
+  "locked",
+  "removed",
+  "key",
   "self",
   "duplicate",
   "full",

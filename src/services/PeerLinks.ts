@@ -44,14 +44,14 @@ export interface Peer extends
  * Decides which invited nodes may link, before they learn anything about this node. Returns the reason to refuse a
  * public key, which is sent to its owner, or null.
  */
-export type Gate = (node: { readonly key: string }) => string | null
+export type Gate = (node: { readonly key: string }) => TurnedAway["reason"] | null
 
 /** A peer's gate has refused this node. */
 export interface TurnedAway {
   /** The peer's public key. */
   readonly key: string
   /** The reason that its gate returned. */
-  readonly detail: string
+  readonly reason: "locked" | "removed"
 }
 
 /** Admission to a private cluster. */

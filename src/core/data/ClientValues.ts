@@ -117,15 +117,16 @@ const describe = (thrown: unknown): string => {
   return `${field || "it"} ${problem}`
 }
 
-/** How the problem begins if a filter of the schema has thrown. */
-export const uncheckable = (kind: keyof typeof kinds): string => `The ${kind} could not be checked`
-
-/** Checks a value against the limits and, if there is one, exactly against the schema. Never throws. */
+/**
+ * Checks a value against the limits and, if there is one, exactly against the schema. Never throws. What a filter of the
+ * schema throws may be secret, so with `onThrow` it goes there, and the returned problem leaves it out.
+ */
 export const check = (
   kind: keyof typeof kinds,
   value: unknown,
   schema: Schema.Schema.AnyNoContext | undefined,
-  bytesMax: number = kinds[kind].bytesMax
+  bytesMax: number = kinds[kind].bytesMax,
+  onThrow?: (problem: string) => void
 ): Checked => {
   const { schema: name } = kinds[kind]
   const mismatch = (one: unknown): string | null =>
@@ -138,8 +139,10 @@ export const check = (
     if (bytes > bytesMax) return `The ${kind} has ${bytes} bytes, but the limit is ${bytesMax}.`
     return mismatch(copy) ?? { value: copy }
   } catch (thrown) {
-    return thrown instanceof Unsendable
-      ? `The ${kind} is not plain data: ${describe(thrown)}.`
-      : `${uncheckable(kind)}: ${describe(thrown)}`
+    if (thrown instanceof Unsendable) return `The ${kind} is not plain data: ${describe(thrown)}.`
+    const problem = `The ${kind} could not be checked: ${describe(thrown)}`
+    if (onThrow === undefined) return problem
+    onThrow(problem)
+    return `The ${kind} could not be checked. The log has the details.`
   }
 }

@@ -245,11 +245,14 @@ const reachWithinMs = 5_000
 const warnIfAlone = ({ peers }: GatewayOptions) =>
   Layer.scopedDiscard(Effect.gen(function*() {
     const { health } = yield* KnownVoters
+    const { otherProtocols } = yield* PeerLinks
+    // A runner of another release has answered, and the links have logged its refusal.
+    const isAlone = (): boolean => health.size === 0 && otherProtocols().length === 0
     const warn = Effect.annotateLogs(
       Effect.logWarning("No runner has answered. If these runners were replaced, pass a current one with --peer."),
       { peers: peers.join(",") }
     )
-    yield* background("first link check", Effect.delay(Effect.when(warn, () => health.size === 0), reachWithinMs))
+    yield* background("first link check", Effect.delay(Effect.when(warn, isAlone), reachWithinMs))
   }))
 
 /** A gateway is exposed to players and trusts its links, so it only dials out and accepts no incoming links. */

@@ -4,7 +4,7 @@
  * the logs of earlier releases are applied as they were written.
  */
 import type { Schema } from "effect"
-import { nameOf, Profile, type SeatId } from "../../../protocol/Ids.ts"
+import { isReadable, nameOf, Profile, type SeatId } from "../../../protocol/Ids.ts"
 import { type Applicant, RoomOptions } from "../../../protocol/Match.ts"
 import { check, type Checked, fitsExactly, stripped } from "../../data/ClientValues.ts"
 import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
@@ -59,9 +59,9 @@ const isNormalAlready = (Input: AnySchema, given: unknown): boolean => {
  * Like `input`, but refuses an input that it would have to change. A client verifies each acknowledgement against a
  * hash of what it sent, and would send a changed input again for ever.
  */
-export const unchangedInput = (Input: AnySchema, given: unknown): Checked => {
+export const unchangedInput = (Input: AnySchema, given: unknown, onThrow?: (problem: string) => void): Checked => {
   if (isNormalAlready(Input, given)) return { value: given }
-  const checked = check("input", given, Input)
+  const checked = check("input", given, Input, undefined, onThrow)
   if (typeof checked === "string") return checked
   const [difference] = firstDifferences(given, checked.value, 1)
   return difference === undefined
@@ -82,9 +82,12 @@ export const actions = (given: ReadonlyArray<unknown>, bytesMax?: number): Check
   return { value }
 }
 
-/** A valid name. Games use names as keys, and a state with the key `__proto__` cannot be sent or stored. */
+/**
+ * A valid name without characters that this engine does not know, which may be invisible. Games use names as keys, and a
+ * state with the key `__proto__` cannot be sent or stored.
+ */
 export const playerName = (name: string): string => {
-  const valid = fitsExactly(Profile.fields.name, name) ? name : nameOf(String(name), 24) || "Player"
+  const valid = fitsExactly(Profile.fields.name, name) && isReadable(name) ? name : nameOf(String(name), 24) || "Player"
   return valid === "__proto__" ? "_proto_" : valid
 }
 

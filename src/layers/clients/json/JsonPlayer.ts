@@ -10,11 +10,10 @@ import * as Opening from "../../../browser/client/Opening.ts"
 import type { Clock } from "../../../browser/webrtc/Clock.ts"
 import type { Heard } from "../../../core/client/session/Hearing.ts"
 import { continues } from "../../../core/client/session/Views.ts"
-import { uncheckable } from "../../../core/data/ClientValues.ts"
+import { check } from "../../../core/data/ClientValues.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
-import { sendable } from "../../../core/room/Actions.ts"
 import { moveProblem } from "../../../core/room/context/RuleNames.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -88,10 +87,12 @@ const resultOf = (game: AnyGame, action: unknown, settled: PromiseSettledResult<
   if (settled.status === "fulfilled") return { status: "applied" }
   const { message, reason } = settled.reason as ClientError
   if (reason === "unknown" || reason === "cancelled") return { status: reason, message }
-  const problem = game.Action === undefined ? null : sendable(action, game)
+  if (game.Action === undefined) return { status: "refused", message }
   // What a schema's filter has thrown is not for players.
-  const isNamed = typeof problem === "string" && !problem.startsWith(uncheckable("action"))
-  return { status: "refused", message: isNamed ? moveProblem(game.context, action, problem) : message }
+  let hasThrown = false
+  const checked = check("action", action, game.Action, game.actionBytesMax, () => hasThrown = true)
+  const isNamed = typeof checked === "string" && !hasThrown
+  return { status: "refused", message: isNamed ? moveProblem(game.context, action, checked) : message }
 }
 
 export class JsonPlayer {

@@ -4,7 +4,6 @@
  */
 import { Effect } from "effect"
 import type { Watcher } from "../../../core/client/session/RoomFeed.ts"
-import { uncheckable } from "../../../core/data/ClientValues.ts"
 import { loggable } from "../../../core/data/text/Thrown.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { markChecked, notBeforeSeen, type Timed } from "../../../core/host/sequencer/Inputs.ts"
@@ -47,12 +46,9 @@ const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
 const validateInputs = ({ game, logFault }: InputDependencies, inputs: ReadonlyArray<NumberedInput>) => {
   const valid: Array<NumberedInput> = []
   for (const [number, input] of inputs) {
-    const checked = Boundary.unchangedInput(game.Input, input)
+    const checked = Boundary.unchangedInput(game.Input, input, logFault)
     if (typeof checked === "string") {
-      const isFault = checked.startsWith(uncheckable("input"))
-      if (isFault) logFault(checked)
-      const detail = isFault ? `${uncheckable("input")}. The log has the details.` : checked
-      const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail })
+      const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail: checked })
       return { valid, refusal }
     }
     valid.push([number, checked.value])

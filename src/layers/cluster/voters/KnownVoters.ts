@@ -8,12 +8,11 @@ import type { Founding, LogReport, Presence, Runner, VoterChange, VotersStatus }
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { Affiliation, type AffiliationService } from "../../network/links/Affiliation.ts"
 
-const conflictPrefix = "two separately founded clusters"
 /** A refused node dials again sooner than this many checks, even in an idle cluster. */
 const conflictChecks = 15
 
 const separate = (a: Founding, b: Founding, haveLogs: boolean): string =>
-  `${conflictPrefix}: ${[a, b].map(({ by, id }) => `${shortId(id)} (by ${by})`).sort().join(" and ")}. `
+  `two separately founded clusters: ${[a, b].map(({ by, id }) => `${shortId(id)} (by ${by})`).sort().join(" and ")}. `
   + (haveLogs
     ? "Find out which one has your rooms. To move a runner of the other one, empty its --data-dir."
     : "To move a gateway, or a runner that does not vote, restart it.")
@@ -55,7 +54,7 @@ export class Known implements AffiliationService {
 
   /** @internal */
   readonly onRefusal = (detail: string): void => {
-    if (detail.startsWith(conflictPrefix)) this.conflict = { detail, checksLeft: conflictChecks }
+    this.conflict = { detail, checksLeft: conflictChecks }
   }
 
   /** Call once a second, so that refusals that are not repeated are forgotten. @internal */

@@ -16,7 +16,7 @@ import type { OtherProtocols, Place } from "../../../services/Discovery.ts"
 import type { Offered, Queues } from "../../../services/MessageQueues.ts"
 import { Supervisor } from "../../../services/node/Supervisor.ts"
 import type { Tap } from "../../../services/node/Tracing.ts"
-import { type DownReason, type LinkChange, type Links } from "../../../services/PeerLinks.ts"
+import type { DownReason, LinkChange, Links } from "../../../services/PeerLinks.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
 import type { AffiliationService } from "./Affiliation.ts"
@@ -265,7 +265,7 @@ export class LinkMesh implements LinkOwner {
     if (barred !== null) return barred
     if (other.peerId === this.me.peerId) return TwinCheck.ofSelf(this.twinOwner, link.handshake.me, other, stage)
     const foreign = this.options.affiliation?.judge(other) ?? null
-    if (foreign !== null) return { reason: "settings", detail: foreign }
+    if (foreign !== null) return { reason: "founding", detail: foreign }
     const linked = this.links.get(other.peerId)
     const verdict = linked && TwinCheck.ofPeer(this.twinOwner, linked, link, other, stage)
     if (verdict !== undefined) return verdict
@@ -340,7 +340,7 @@ export class LinkMesh implements LinkOwner {
       if (LinkRules.isForeign(refusal)) this.counters.framesRejected += 1
       link.say({ _tag: "refused", reason: refusal.reason, detail: refusal.detail.slice(0, 256) })
     } else this.options.privacy?.refusedBy(link, refusal)
-    if (refusal.reason === "settings") this.options.affiliation?.onRefusal?.(refusal.detail)
+    if (refusal.reason === "founding") this.options.affiliation?.onRefusal?.(refusal.detail)
     this.fork(this.refusals.add(link, refusal, ours))
     if (LinkRules.isForeign(refusal) || LinkRules.isActionable(refusal, link.role, ours)) link.wire.refused?.(refusal)
     const isTwin = refusal.reason === "twin" && !ours && link.handshake.other !== null && this.me.incarnation > 0

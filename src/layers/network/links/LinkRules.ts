@@ -69,13 +69,24 @@ const succeeds = (other: Introduction, existing: Introduction): boolean =>
   other.incarnation > existing.incarnation ||
   (other.incarnation === existing.incarnation && other.process === existing.process)
 
+/** The refusals that last until somebody changes one of the two nodes. */
+const mismatches: ReadonlySet<Refusal["reason"]> = new Set([
+  "version",
+  "game",
+  "settings",
+  "founding",
+  "locked",
+  "removed",
+  "key"
+])
+
 /** Whether a refusal counts as rejected traffic. The others also occur between healthy nodes of one cluster. */
 export const isForeign = ({ reason }: Refusal): boolean =>
-  reason === "version" || reason === "cluster" || reason === "game" || reason === "settings" || reason === "invalid"
+  mismatches.has(reason) || reason === "cluster" || reason === "invalid"
 
 /** Whether the user may need to act on a refusal. `ours`: this node refused. */
 export const isActionable = ({ reason }: Refusal, role: Role, ours: boolean): boolean =>
-  reason === "version" || reason === "game" || reason === "settings" || reason === "full"
+  mismatches.has(reason) || reason === "full"
   || (reason === "twin" && ours)
   || (reason === "cluster" && role === "dialer")
   // From the acceptor, `duplicate` means two nodes share an id. From the dialer it only means that both dialled.

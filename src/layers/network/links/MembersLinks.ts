@@ -20,6 +20,7 @@ import { TabPresence } from "../../../services/tab/TabPresence.ts"
 import { WiderParty } from "../../../services/tab/WiderParty.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { Calls } from "./Calls.ts"
+import { notAdmitted } from "./NotAdmitted.ts"
 
 /** How long a removed node may take to hand over and leave. If it is the host, the others then see no failover. */
 const leaveWithinMs = 1_000
@@ -115,11 +116,6 @@ const askAgainMs = 200
 /** How long a decision waits for the peers' confirmations. */
 const confirmWithinMs = 2_000
 
-const refusals: Readonly<Record<Rosters.Refusal, string>> = {
-  removed: "The moderator has removed this node from the cluster.",
-  locked: "The cluster is locked. Ask its moderator to run \"hostless members unlock\"."
-}
-
 const readReport = bodyReader(Report)
 const confirmation = new Uint8Array(0)
 
@@ -137,15 +133,12 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
   const run = yield* runner("members")
 
   const exclude = (reason: Rosters.Refusal) =>
-    Deferred.fail(excluded, new MembersError({ reason, detail: refusals[reason] }))
+    Deferred.fail(excluded, new MembersError({ reason, detail: notAdmitted[reason] }))
   const save = Effect.suspend(() => {
     changes.publish()
     return store?.save(known.stored(nowMs())) ?? Effect.void
   })
-  const enforce = admission.guard(({ key }) => {
-    const refusal = Rosters.refusalOf(known.roster, key)
-    return refusal === null ? null : refusals[refusal]
-  })
+  const enforce = admission.guard(({ key }) => Rosters.refusalOf(known.roster, key))
   const reportFor = (to: PeerId): Report => ({
     ...known.report,
     ...hasCard && { hasCard, ...withoutCard.has(to) && { sighted } }
@@ -192,11 +185,11 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
       changes.publish()
     })
   )
-  yield* admission.watchTurnedAway(({ detail, key }) =>
+  yield* admission.watchTurnedAway(({ key, reason }) =>
     Effect.sync(() => {
       // A node that has been removed may lock a cluster of its own.
       if (Rosters.refusalOf(known.roster, key) !== null) return
-      if (detail === refusals.removed) return void run(exclude("removed"))
+      if (reason === "removed") return void run(exclude("removed"))
       run(Effect.delay(Effect.suspend(() => keys.size === 0 ? exclude("locked") : Effect.void), turnedAwayMs))
     })
   )

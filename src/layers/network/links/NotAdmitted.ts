@@ -1,8 +1,10 @@
-/** The refusal of a node that the cluster is locked against, or has removed. */
-import type { Refusal } from "./LinkProtocol.ts"
+/** The refusal of a node that a private cluster is locked against, or has removed. */
+import type { Refusal } from "../../../core/network/MemberRoster.ts"
+import type { RefusalReason } from "../../../protocol/Handshake.ts"
 
-/** Starts the detail of a refusal by a gate. */
-export const notAdmitted = "not admitted: "
+export const notAdmitted: Readonly<Record<Refusal, string>> = {
+  removed: "The moderator has removed this node from the cluster.",
+  locked: "The cluster is locked. Ask its moderator to run \"hostless members unlock\"."
+}
 
-export const isNotAdmitted = ({ detail, reason }: Refusal): boolean =>
-  reason === "settings" && detail.startsWith(notAdmitted)
+export const isNotAdmitted = (reason: RefusalReason): reason is Refusal => reason === "locked" || reason === "removed"

@@ -50,7 +50,7 @@ export class Privacy {
   judgeKey(link: Link): Refusal | null {
     const key = keyOf(link)
     const reason = key === this.key ? null : this.gate({ key })
-    return reason === null ? null : { reason: "settings", detail: notAdmitted + reason }
+    return reason === null ? null : { reason, detail: notAdmitted[reason] }
   }
 
   /** Returns the reason to refuse the node that introduced itself on this link, or null. */
@@ -61,7 +61,7 @@ export class Privacy {
       : (peerId === this.self ? this.key : this.pins.get(peerId) ?? key) === key
     if (!isOwner) {
       const detail = `the id ${peerId} belongs to another key; start ${name} with a new data directory`
-      return { reason: "settings", detail }
+      return { reason: "key", detail }
     }
     const refusal = this.judgeKey(link)
     if (refusal === null && !isKeyed(peerId)) this.pin(peerId, key)
@@ -69,9 +69,8 @@ export class Privacy {
   }
 
   /** Takes a refusal that a peer has sent. */
-  refusedBy(link: Link, { detail, reason }: Refusal): void {
-    if (!isNotAdmitted({ detail, reason })) return
-    this.turnedAway.publish({ key: keyOf(link), detail: detail.slice(notAdmitted.length) })
+  refusedBy(link: Link, { reason }: Refusal): void {
+    if (isNotAdmitted(reason)) this.turnedAway.publish({ key: keyOf(link), reason })
   }
 
   /** `expel` refuses a link that is up. */

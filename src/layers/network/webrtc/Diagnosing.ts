@@ -18,7 +18,6 @@ import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { background, runner, supervised } from "../../../services/node/Supervisor.ts"
 import { PageThread } from "../../../services/tab/PageThread.ts"
 import type { Refusal } from "../links/LinkProtocol.ts"
-import { isNotAdmitted } from "../links/NotAdmitted.ts"
 import * as Endpoints from "./Endpoints.ts"
 import type { RouteTable } from "./RouteTable.ts"
 
@@ -52,13 +51,15 @@ const refusalCauses: Partial<Record<Refusal["reason"], RefusalCause>> = {
   game: "other-version",
   cluster: "other-settings",
   settings: "other-settings",
+  key: "other-settings",
+  locked: "not-admitted",
+  removed: "not-admitted",
   full: "game-full",
   duplicate: "same-node",
   twin: "same-node"
 }
 
-export const causeOf = (refusal: Refusal): RefusalCause =>
-  isNotAdmitted(refusal) ? "not-admitted" : refusalCauses[refusal.reason] ?? "handshake-failed"
+export const causeOf = ({ reason }: Refusal): RefusalCause => refusalCauses[reason] ?? "handshake-failed"
 
 /**
  * Returns a function to call regularly. While peers are stranded, it probes this node's network and sends them the

@@ -306,7 +306,7 @@ export const scenarios = {
       "a refused node got an introduction"
     )
     assert.ok(refusals.length > 1)
-    assert.deepEqual([yield* a.peerIds, refusals[0]], [[], { key: a.links.admission!.key, detail: "locked" }])
+    assert.deepEqual([yield* a.peerIds, refusals[0]], [[], { key: a.links.admission!.key, reason: "locked" }])
     yield* a.links.admission!.guard(() => null)
     yield* Effect.sleep(3_000)
     assert.deepEqual(yield* a.peerIds, [b.peerId])

@@ -234,7 +234,7 @@ export const histories = {
       yield* old.kill
       makeLegacy(store)
       const early = yield* pool(v2)
-      yield* early.run(isRefused("migration"))
+      yield* early.run(isRefused("unloadable"))
       yield* early.end
       yield* (yield* pool(v1)).end
       const next = yield* pool(v2)

@@ -31,7 +31,7 @@ const { output } = await build({
   tsconfig: false,
   input: Object.fromEntries(entries),
   // The app shares these with us. Other packages are bundled, because several are ES modules only.
-  external: /^(?:effect|react|boardgame\.io|msgpackr|ws)(?:\/|$)/,
+  external: /^(?:effect|react|boardgame\.io|ws)(?:\/|$)/,
   checks: { ineffectiveDynamicImport: false, pluginTimings: false },
   transform: { target: "node20", define: { "import.meta.env": "undefined" } },
   output: {

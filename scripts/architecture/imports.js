@@ -18,7 +18,7 @@ const mayImport = {
   "games": ["protocol", "core"],
   "services": [...pure, "browser/webrtc"],
   "layers": [...contracts, "browser/client"],
-  "browser/webrtc": [],
+  "browser/webrtc": ["core"],
   "browser/client": [...pure, "browser/webrtc"],
   "browser/react": ["games", "browser/client"],
   "browser/boardgame": [...pure, "browser/webrtc", "browser/client"],

@@ -3,7 +3,6 @@ import {
   counterpart,
   fieldOf,
   type Fields,
-  isRecord,
   movesOf,
   narrowed,
   noEntries,
@@ -11,6 +10,7 @@ import {
 } from "../core/data/checks/Counterparts.ts"
 import { kindOf, stateDepthMax } from "../core/data/Plain.ts"
 import { isContainer, isEqual, sameBytes } from "../core/data/StateHash.ts"
+import { isRecord } from "../protocol/Records.ts"
 
 type List = ReadonlyArray<unknown>
 

@@ -1,4 +1,7 @@
-/** Concatenates byte arrays. */
+/** A 32-bit word as eight hex digits. */
+export const wordToHex = (word: number): string => (word >>> 0).toString(16).padStart(8, "0")
+
+/** Concatenates any number of byte arrays. Spreading a long list into `concatBytes` would overflow the stack. */
 export const joined = (parts: ReadonlyArray<Uint8Array>): Uint8Array => {
   const whole = new Uint8Array(parts.reduce((bytes, part) => bytes + part.length, 0))
   let at = 0

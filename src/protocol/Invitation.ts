@@ -5,9 +5,8 @@
 import { x25519 } from "@noble/curves/ed25519.js"
 import { hkdf } from "@noble/hashes/hkdf.js"
 import { sha256 } from "@noble/hashes/sha2.js"
-import { bytesToHex, hexToBytes, randomBytes as secureBytes, utf8ToBytes } from "@noble/hashes/utils.js"
+import { bytesToHex, concatBytes, hexToBytes, randomBytes as secureBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import { Either, Redacted } from "effect"
-import { joined } from "./Bytes.ts"
 import { plainText } from "./Pasted.ts"
 
 /** The text of an invitation. Logs and JSON show it as `<redacted>`. */
@@ -22,8 +21,8 @@ const nouns = { "h1-": "invitation", "p1-": "player key" } as const
 type Prefix = keyof typeof nouns
 
 const write = (prefix: Prefix, secret: Uint8Array): string => {
-  const checksum = sha256(joined([utf8ToBytes(prefix), secret])).subarray(0, 4)
-  const number = BigInt(`0x${bytesToHex(joined([secret, checksum]))}`)
+  const checksum = sha256(concatBytes(utf8ToBytes(prefix), secret)).subarray(0, 4)
+  const number = BigInt(`0x${bytesToHex(concatBytes(secret, checksum))}`)
   return prefix + Array.from(number.toString(32).padStart(digitCount, "0"), (one) => digits[parseInt(one, 32)]).join("")
 }
 

@@ -5,19 +5,15 @@
  */
 import { Either, type ParseResult, Schema, type SchemaAST } from "effect"
 import { isWithin, passes, rangeOf } from "./Filters.ts"
+import { isRecord } from "./Records.ts"
 
 type Check = (value: unknown) => boolean
 /** Compiles the parts of a schema. */
 type Compiler = (ast: SchemaAST.AST) => Check | null
-type Fields = { readonly [name: string]: unknown }
-
 const always: Check = () => true
 const hasOwn = Object.prototype.hasOwnProperty
 
 const isBytes: Check = (value) => value instanceof Uint8Array
-
-const isObject = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value) && !isBytes(value)
 
 /** Returns null if the schema needs its full decoder. */
 const compileWith = (inner: Compiler, ast: SchemaAST.AST): Check | null => {
@@ -83,7 +79,7 @@ const struct = (inner: Compiler, { propertySignatures }: SchemaAST.TypeLiteral):
   const names = propertySignatures.map(({ name }) => name as string)
   const optional = propertySignatures.map(({ isOptional }) => isOptional)
   return (value) => {
-    if (!isObject(value)) return false
+    if (!isRecord(value)) return false
     let known = 0
     for (let i = 0; i < checks.length; i++) {
       const field = value[names[i]!]
@@ -104,7 +100,7 @@ const record = (inner: Compiler, { indexSignatures, propertySignatures }: Schema
   const field = inner(signature.type)
   if (key === null || field === null) return null
   return (value) => {
-    if (!isObject(value)) return false
+    if (!isRecord(value)) return false
     for (const name in value) if (!key(name) || !field(value[name])) return false
     return true
   }
@@ -149,7 +145,7 @@ const union = (inner: Compiler, { types }: SchemaAST.Union): Check | null => {
   const tags = types.map(tagOf)
   if (tags.every((tag) => tag !== undefined) && new Set(tags).size === tags.length) {
     const byTag = new Map<unknown, Check | null>(tags.map((tag, i) => [tag, inner(types[i]!)]))
-    return (value) => isObject(value) && (byTag.get(value["_tag"])?.(value) ?? false)
+    return (value) => isRecord(value) && (byTag.get(value["_tag"])?.(value) ?? false)
   }
   // With several object types, the decoder picks the first that fits and strips extra fields, which a check cannot
   // imitate. So no member may accept the values of a later one.

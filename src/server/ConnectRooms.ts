@@ -1,5 +1,6 @@
 /** The Promise client over the HTTP API. It needs only `fetch`. */
 /* oxlint-disable no-restricted-globals, no-restricted-properties -- it runs in a backend, outside any node */
+import { backoffMs } from "../core/data/Backoff.ts"
 import { describe } from "../core/data/text/Thrown.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { fromJson, toJson } from "../protocol/PlainData.ts"
@@ -94,7 +95,9 @@ export const callerOf = ({ retryForMs = 30_000, token, url }: ConnectRoomsOption
       if (answer.reason !== "unavailable") throw answer
       if (attempt + 1 < bases.length) continue
       if (!(performance.now() < untilMs)) throw answer
-      await new Promise((resolve) => setTimeout(resolve, Math.min(1_000, 50 * 2 ** attempt) * (0.5 + Math.random())))
+      await new Promise((resolve) =>
+        setTimeout(resolve, backoffMs({ firstMs: 50, maxMs: 1_000 }, attempt) * (0.5 + Math.random()))
+      )
     }
   }
 }

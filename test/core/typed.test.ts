@@ -21,12 +21,12 @@ describe("a text file", () => {
     ["UTF-8", Buffer.from(text)],
     ["UTF-8 with a byte order mark", Buffer.from(`\ufeff${text}`)],
     ["UTF-16LE", utf16(`\ufeff${text}`)],
-    ["UTF-16BE", utf16(`\ufeff${text}`).swap16()],
-    ["UTF-16LE without a byte order mark", utf16(text)]
+    ["UTF-16BE", utf16(`\ufeff${text}`).swap16()]
   ])("can be %s", (_, bytes) => assert.strictEqual(decodeText(bytes), text))
 
   it.each([
     ["Windows-1252", Buffer.from("Ada\r\nJosé\r\n", "latin1"), 2],
+    ["UTF-16 without a byte order mark", utf16("nodes 3"), 1],
     ["UTF-32", Buffer.from([0xff, 0xfe, 0, 0, 0x41, 0, 0, 0]), 1],
     ["UTF-16 that is cut short", utf16("\ufeffa\nb").subarray(0, -1), 2]
   ])("is refused in %s", (_, bytes, line) => {

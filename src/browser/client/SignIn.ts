@@ -1,4 +1,5 @@
 /** Presents the app's token to a node that has accounts: on each connection, for each room, and before it expires. */
+import { backoffMs } from "../../core/data/Backoff.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { tokenLengthMax } from "../../protocol/Limits.ts"
 import type { ClientMessage, NodeMessage } from "../../protocol/Session.ts"
@@ -122,7 +123,11 @@ export class SignIn {
     if (!isTemporary && this.accepted !== null) this.accepted = { token: null, untilMs: -Infinity }
   }
 
-  private retry(line: Line, error: ClientError, afterMs = Math.min(retryMsMax, 250 * 2 ** this.retries++)): void {
+  private retry(
+    line: Line,
+    error: ClientError,
+    afterMs = backoffMs({ firstMs: 250, maxMs: retryMsMax }, this.retries++)
+  ): void {
     if (this.accepted === null) return this.events.refused(error)
     this.cancel()
     if (!line.isIn) this.failures++

@@ -1,4 +1,5 @@
 /** What a tab remembers across reloads. It falls back on memory if storage is missing, disabled or full. */
+import { bytesToHex } from "@noble/hashes/utils.js"
 import type { SeatToken } from "../../protocol/Ids.ts"
 
 /** The part of the Web Storage API that the client uses. */
@@ -58,7 +59,4 @@ export class TabStore {
 }
 
 /** 128 random bits. (`randomUUID` is only available over HTTPS.) */
-export const randomToken = (): SeatToken =>
-  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join(
-    ""
-  ) as SeatToken
+export const randomToken = (): SeatToken => bytesToHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken

@@ -1,4 +1,5 @@
 /** Reloads an outdated page, without looping while the old one is still being served. */
+import { backoffMs } from "../../core/data/Backoff.ts"
 import { TabStore } from "./TabStore.ts"
 
 /**
@@ -57,7 +58,9 @@ export const reloadForUpdate = (): Reload => {
   const [before, atMs, by, firstAtMs = atMs] = lastAttempt() ?? [0, -Infinity, 0]
   const count = by === page ? before : nowMs - atMs < forgottenAfterMs ? before + 1 : 0
   if (by !== page) {
-    const [pauseMs, beganMs] = count === 0 ? [0, nowMs] : [Math.min(1_000 * 2 ** count, pauseMsMax), firstAtMs]
+    const [pauseMs, beganMs] = count === 0
+      ? [0, nowMs]
+      : [backoffMs({ firstMs: 1_000, maxMs: pauseMsMax }, count), firstAtMs]
     if (nowMs + pauseMs > beganMs + retriesForMs) return "stopped"
     new TabStore("hostless").write("reload", JSON.stringify([count, nowMs + pauseMs, page, beganMs]))
     if (lastAttempt()?.[2] !== page) return "stopped"

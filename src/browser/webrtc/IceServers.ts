@@ -1,4 +1,5 @@
 /** Gives each new peer connection the current STUN and TURN servers, and keeps fetched credentials fresh. */
+import { backoffMs } from "../../core/data/Backoff.ts"
 import type { Drivers } from "./Bridge.ts"
 import { deferred, type IceServer, type IceStatus, type MeetingDriver, type RtcDriver, type Servers } from "./Driver.ts"
 import { checkIce } from "./IceCheck.ts"
@@ -9,7 +10,7 @@ import { fetchIceServers } from "./TurnCredentials.ts"
 /** How long a connection waits for credentials before it starts without them. */
 const waitMs = 2_000
 /** The delay after a failed request doubles from the first value to the second. */
-const retryMs = { least: 1_000, most: 30_000 }
+const retry = { firstMs: 1_000, maxMs: 30_000 }
 /** Credentials are renewed at half their lifetime, and at least this often. */
 const renewMsMax = 3_600_000
 
@@ -33,13 +34,13 @@ export const make = (
     const joined = new AbortController()
     let timer: ReturnType<typeof setTimeout> | undefined
     let running: Promise<void> | null = null
-    let delayMs = retryMs.least
+    let failures = 0
     const report = (): void => {
       const iceUrls = servers.flatMap(({ urls }) => urls)
       emit({ _tag: "ice", status: { iceUrls, credentials, isRelayOnly: relayOnly, problems } })
     }
     const request = async (text: string): Promise<void> => {
-      let nextMs = delayMs
+      let nextMs = backoffMs(retry, failures)
       try {
         const url = credentialsUrl(text, base)
         if (url === null) throw new Error("the URL must start with https:// or http://, and have no password")
@@ -48,11 +49,11 @@ export const make = (
         problems = [...named.problems, ...fetched.problems]
         expiresAt = Date.now() + fetched.ttlMs
         credentials = { state: "ready", detail: null }
-        delayMs = retryMs.least
-        nextMs = Math.max(delayMs, Math.min(fetched.ttlMs / 2, renewMsMax))
+        failures = 0
+        nextMs = Math.max(retry.firstMs, Math.min(fetched.ttlMs / 2, renewMsMax))
       } catch (error) {
         credentials = { state: "failed", detail: (error as Error).message }
-        delayMs = Math.min(2 * delayMs, retryMs.most)
+        failures++
       }
       if (joined.signal.aborted) return
       clearTimeout(timer)

@@ -1,13 +1,13 @@
 /** The difference between two plain values as a JSON Patch (RFC 6902) to what `toJson` makes of them. */
 import type { Operation } from "../../protocol/JsonSession.ts"
+import { isRecord } from "../../protocol/Records.ts"
 import { isSame } from "./Same.ts"
 
 type Fields = { readonly [key: string]: unknown }
 
 /** `toJson` wraps bytes, and renames a key that could be mistaken for that wrapper. No path leads into either. */
-const isRecord = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
-  && !Object.keys(value).some((key) => key.endsWith("$bytes"))
+const isPatchable = (value: unknown): value is Fields =>
+  isRecord(value) && !Object.keys(value).some((key) => key.endsWith("$bytes"))
 
 const fieldOf = (record: Fields, key: string): unknown => Object.hasOwn(record, key) ? record[key] : undefined
 
@@ -45,7 +45,7 @@ const ofLists = (
 
 const collect = (before: unknown, after: unknown, path: string, out: Array<Operation>): void => {
   if (Array.isArray(before) && Array.isArray(after)) ofLists(before, after, path, out)
-  else if (isRecord(before) && isRecord(after)) ofRecords(before, after, path, out)
+  else if (isPatchable(before) && isPatchable(after)) ofRecords(before, after, path, out)
   else if (!isSame(before, after)) out.push({ op: "replace", path, value: after ?? null })
 }
 

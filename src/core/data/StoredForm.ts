@@ -3,7 +3,8 @@
  * rule could tell the difference, and a node that has loaded a snapshot would then disagree with the others. So a state takes
  * its stored form as soon as its rule returns.
  */
-import { type Fields, isRecord, keysToCheck, narrowed, noEntries, noFields } from "./checks/Counterparts.ts"
+import { isRecord } from "../../protocol/Records.ts"
+import { type Fields, keysToCheck, narrowed, noEntries, noFields } from "./checks/Counterparts.ts"
 import { isAltered, kindOf, stateDepthMax, storedScalar } from "./Plain.ts"
 import { isContainer } from "./StateHash.ts"
 

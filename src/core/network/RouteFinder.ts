@@ -9,6 +9,7 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import { carriersMax, type RoutesMessage } from "../../protocol/Relay.ts"
+import { backoffMs } from "../data/Backoff.ts"
 
 /** The nodes that relay a link, in order. */
 export type Carriers = ReadonlyArray<PeerId>
@@ -114,7 +115,7 @@ export class RouteFinder {
     const search = this.searches.get(peerId)
     if (search === undefined) return
     search.dialled = null
-    search.dueAt = now + Math.min(againMsMax, againMsMin * 2 ** search.tries++)
+    search.dueAt = now + backoffMs({ firstMs: againMsMin, maxMs: againMsMax }, search.tries++)
   }
 
   next(now: number): Steps {

@@ -4,6 +4,7 @@
  *
  * All clients get these calls. A rule whose arguments come from the backend, such as an account, must not be `called`.
  */
+import { isObject } from "../../protocol/Records.ts"
 import { commandsOf, type IsPlain, normalised, stateOf } from "./Commands.ts"
 import type { AnyRules } from "./Rules.ts"
 
@@ -23,8 +24,6 @@ interface Link {
 }
 
 const links = /* @__PURE__ */ new WeakMap<object, Link>()
-
-const isObject = (state: unknown): state is object => typeof state === "object" && state !== null
 
 const cutBehind = (link: Link): void => {
   let last = link

@@ -5,8 +5,7 @@
  * attempt succeeds once in 262,144. This is the numeric comparison of Bluetooth and ZRTP.
  */
 import { sha256 } from "@noble/hashes/sha2.js"
-import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js"
-import { joined } from "../../protocol/Bytes.ts"
+import { bytesToHex, concatBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import { deriveKey } from "../../protocol/Invitation.ts"
 import type { KeyPair } from "../network/noise/KeyPair.ts"
 
@@ -23,7 +22,7 @@ export const meetingOf = (game: string, code: string): { readonly topic: string;
 }
 
 export const commitmentOf = (publicKey: Uint8Array, name: string | null): string =>
-  bytesToHex(sha256(joined([Uint8Array.of(publicKey.length), publicKey, utf8ToBytes(name ?? "")])))
+  bytesToHex(sha256(concatBytes(Uint8Array.of(publicKey.length), publicKey, utf8ToBytes(name ?? ""))))
 
 export interface Agreement {
   /** The pictures that both screens show. */

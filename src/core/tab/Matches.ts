@@ -4,6 +4,7 @@
  * because a phone's monotonic clock stops while it sleeps.
  */
 import { echoesMax, playersListedMax, type Signpost, type Standing } from "../../protocol/Party.ts"
+import { backoffMs } from "../data/Backoff.ts"
 import { TokenBucket } from "../network/admission/TokenBucket.ts"
 import type { Person } from "./Joining.ts"
 
@@ -32,7 +33,7 @@ const keptMs = 2.5 * checkEveryMs
 /** After one of its tabs has left, a match is forgotten unless another one answers within this time. */
 const doubtedMs = 2_500
 /** The pause between the calls of a waiting tab doubles. */
-const waitingPauseMs = { first: 4_000, most: 120_000 }
+const whileWaiting = { firstMs: 4_000, maxMs: 120_000 }
 /** After a pause this long between two calls of `due`, the tab was frozen and may have missed a call. */
 const frozenMs = 3_000
 const othersMax = 16
@@ -52,7 +53,7 @@ export class Matches {
   private readonly known = new Map<string, Other>()
   private readonly answers: TokenBucket
   private calledAtMs = -Infinity
-  private pauseMs = waitingPauseMs.first
+  private repeats = 0
   private advertised = ""
   /** The stamps that await an answer, by tab. */
   private readonly owed = new Map<string, Signpost["stamp"]>()
@@ -80,7 +81,11 @@ export class Matches {
     const news = JSON.stringify([call.standing, call.players])
     const hasOthers = this.others(nowMs).length > 0
     const isNews = news !== this.advertised && (this.match !== "" || hasOthers)
-    const usualMs = own.standing === "waiting" ? this.pauseMs : this.match === "" ? Number.MAX_VALUE : callEveryMs
+    const usualMs = own.standing === "waiting"
+      ? backoffMs(whileWaiting, this.repeats)
+      : this.match === ""
+      ? Number.MAX_VALUE
+      : callEveryMs
     const pauseMs = hasOthers ? Math.min(usualMs, checkEveryMs) : usualMs
     this.lookedAtMs = nowMs
     const isDue = own.isQuiet === true
@@ -89,7 +94,7 @@ export class Matches {
     if (!isDue) return null
     if (this.mustVerify) this.verifiedAtMs = nowMs
     this.mustVerify = false
-    if (this.calledAtMs !== -Infinity) this.pauseMs = Math.min(2 * this.pauseMs, waitingPauseMs.most)
+    if (this.calledAtMs !== -Infinity) this.repeats++
     this.calledAtMs = nowMs
     this.advertised = news
     return call

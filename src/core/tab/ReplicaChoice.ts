@@ -3,6 +3,7 @@
  * replicas in its own random order. That spreads the load without any message, and a new replica draws only its share.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
+import { backoffMs } from "../data/Backoff.ts"
 import { setBounded } from "../data/BoundedMap.ts"
 
 export interface Candidate {
@@ -117,7 +118,9 @@ export class ReplicaChoice {
     this.rival = null
     if (best === null || current === undefined || (current.isFailing && !best.isFailing)) {
       const failed = this.server && this.historyOf(this.server)
-      if (failed) failed.shunnedUntilMs = nowMs + shunnedMs * 2 ** Math.min(failed.failures++, 6)
+      if (failed) {
+        failed.shunnedUntilMs = nowMs + backoffMs({ firstMs: shunnedMs, maxMs: 64 * shunnedMs }, failed.failures++)
+      }
       return best
     }
     // The other side of a split would undo what the player has seen.

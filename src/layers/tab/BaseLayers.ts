@@ -1,5 +1,5 @@
 /** The layers that a tab runs above its links in either role. Nothing here may import the engine's code. */
-import { Effect, Layer } from "effect"
+import { Effect, Layer, Schedule } from "effect"
 import { background } from "../../services/node/Supervisor.ts"
 import { PageThread } from "../../services/tab/PageThread.ts"
 import * as MembersLinks from "../network/links/MembersLinks.ts"
@@ -14,17 +14,13 @@ import * as RoomOrders from "./RoomOrders.ts"
 import * as StoredCheckpoint from "./StoredCheckpoint.ts"
 import * as TunnelsLinks from "./tunnel/TunnelsLinks.ts"
 
-/** The pause between two checks doubles. */
-const pausesMs = { first: 1_000, most: 120_000 }
+const speedChecks = Schedule.union(Schedule.exponential(1_000), Schedule.spaced(120_000))
 
 const checkSpeed = Effect.gen(function*() {
   const directory = yield* Directory.Directory
   const page = yield* PageThread
-  for (let pauseMs = pausesMs.first; yield* page.isSlow; pauseMs = Math.min(2 * pauseMs, pausesMs.most)) {
-    directory.set({ isSlow: true })
-    yield* Effect.sleep(pauseMs)
-  }
-  directory.set({ isSlow: undefined })
+  const check = Effect.tap(page.isSlow, (isSlow) => directory.set({ isSlow: isSlow || undefined }))
+  yield* Effect.repeat(check, { schedule: speedChecks, while: (isSlow) => isSlow })
 })
 
 /** Marks the card of a slow tab. The device may only have been busy, so the check is repeated until it passes. */

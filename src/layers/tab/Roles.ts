@@ -2,6 +2,7 @@
 import { Context, Effect, Layer } from "effect"
 import { Alarm, type Clock } from "../../browser/webrtc/Clock.ts"
 import type { RelayStatus } from "../../browser/webrtc/Driver.ts"
+import { backoffMs } from "../../core/data/Backoff.ts"
 import { describe, isSame } from "../../core/host/RulesId.ts"
 import { problemOfReplicas, usualReplicas } from "../../core/tab/ReplicaCount.ts"
 import { awaitsSuccessor, orderFor, type PartyView, staysLight } from "../../core/tab/roles/OwnRole.ts"
@@ -25,8 +26,7 @@ const roleKey = "role"
 /** After this long, a tab that is still loading the engine gives way to others. */
 const loadMs = 15_000
 /** The pause after a failed load. It doubles each time while the tab can play without the engine. */
-const retryMs = 5_000
-const doublingsMax = 6
+const retries = { firstMs: 5_000, maxMs: 320_000 }
 /** A tab that cannot play without the engine stops after this many failures. */
 const triesMax = 3
 
@@ -75,7 +75,7 @@ const makeRoleChanges = Effect.fnUntraced(function*(clock: Clock) {
     if (failuresAlone >= triesMax) return void run(Effect.fail(failure))
     // A tab that has started as a replica may hold the only copy of the match, so it keeps trying.
     if (reported === "replica") return
-    retry.set(clock.nowMs() + retryMs * 2 ** (failuresAlone > 0 ? 0 : Math.min(failures++, doublingsMax)))
+    retry.set(clock.nowMs() + backoffMs(retries, failuresAlone > 0 ? 0 : failures++))
     giveWay()
   }
 

@@ -1,4 +1,5 @@
 /** Terminal colours. Text stays plain if standard output is not a terminal or `NO_COLOR` is set (no-color.org). */
+import { styleText } from "node:util"
 
 /** Text styles. None of them changes the displayed width. */
 export interface Ink {
@@ -9,10 +10,10 @@ export interface Ink {
   readonly bad: (text: string) => string
 }
 
-const as = (code: number, end: number) => (text: string): string =>
-  text === "" ? text : `\u001b[${code}m${text}\u001b[${end}m`
+const as = (format: Parameters<typeof styleText>[0]) => (text: string): string =>
+  text === "" ? text : styleText(format, text, { validateStream: false })
 
-export const colored: Ink = { bold: as(1, 22), quiet: as(2, 22), good: as(32, 39), odd: as(33, 39), bad: as(31, 39) }
+export const colored: Ink = { bold: as("bold"), quiet: as("dim"), good: as("green"), odd: as("yellow"), bad: as("red") }
 
 /** No emphasis. */
 export const asIs = (text: string): string => text

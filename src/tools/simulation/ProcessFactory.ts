@@ -6,6 +6,7 @@ import type { ElectionBy } from "../../layers/engine/Engine.ts"
 import * as NodeIdentityFixed from "../../layers/network/identity/NodeIdentityFixed.ts"
 import { MachineId, type VirtualLan } from "../../layers/node/virtual/VirtualLan.ts"
 import type { Conditions } from "../../layers/node/virtual/VirtualPaths.ts"
+import { wordToHex } from "../../protocol/Bytes.ts"
 import { PeerId } from "../../protocol/Ids.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/node/ClusterConfig.ts"
 import type { Paths } from "./Paths.ts"
@@ -153,7 +154,7 @@ export class ProcessFactory {
   }
 
   private freshId({ index }: Machine): PeerId {
-    const random = Array.from({ length: 4 }, () => this.chance.uint32().toString(16).padStart(8, "0")).join("")
+    const random = Array.from({ length: 4 }, () => wordToHex(this.chance.uint32())).join("")
     const hex = this.options.ranked === true ? index.toString(16).padStart(2, "0") + random.slice(2) : random
     return PeerId.make(
       `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-8${hex.slice(17, 20)}-${hex.slice(20, 32)}`

@@ -1,5 +1,6 @@
 /** The ordered record of a run: deliveries, log lines and faults. The same seed produces the same trace. */
 import type { Delivery } from "../../layers/node/virtual/VirtualNetwork.ts"
+import { wordToHex } from "../../protocol/Bytes.ts"
 import { wordsOf } from "./DeliveryWords.ts"
 
 export interface Entry {
@@ -26,7 +27,7 @@ export class Trace {
 
   /** A hash of all entries, for comparing runs. */
   get fingerprint(): string {
-    return `${(this.hash >>> 0).toString(16).padStart(8, "0")}-${this.count}`
+    return `${wordToHex(this.hash)}-${this.count}`
   }
 
   note(atMs: number, from: string | null, words: string): void {

@@ -1,5 +1,5 @@
 /** Runs the file of a recording under the rules that are being tested. */
-import { decodeText, misreadingOf } from "../../core/data/text/TextFile.ts"
+import { decodeText } from "../../core/data/text/TextFile.ts"
 import { misfitsIn } from "../../core/diagnosis/timeline/Misfits.ts"
 import { Cursor } from "../../core/host/recording/Cursor.ts"
 import type { RoomState } from "../../core/room/Room.ts"
@@ -23,7 +23,7 @@ const fitted = (game: AnyGame, version: number, old: RoomState): RoomState => {
  */
 export const replayed = (game: AnyGame, file: string | Uint8Array): RoomState => {
   const recording = typeof file === "string"
-    ? misreadingOf(file) ?? readRecording(file)
+    ? readRecording(file)
     : readRecording(decodeText(file, "The recording"))
   if (typeof recording === "string") {
     const isPath = typeof file === "string" && /^[^{\n]+$/.test(file)

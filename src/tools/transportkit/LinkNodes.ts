@@ -5,6 +5,7 @@ import type { LinkNeeds } from "../../layers/network/links/LinkPlace.ts"
 import * as LinkProtocol from "../../layers/network/links/LinkProtocol.ts"
 import * as MessageQueuesBounded from "../../layers/network/queues/MessageQueuesBounded.ts"
 import { Subscribers } from "../../layers/network/queues/Subscribers.ts"
+import { wordToHex } from "../../protocol/Bytes.ts"
 import type { Conversation, MessageOf } from "../../protocol/Conversation.ts"
 import { type Announcement, protocolVersion } from "../../protocol/Discovery.ts"
 import { bodyBytesMax, FrameSplitter } from "../../protocol/Frame.ts"
@@ -20,7 +21,7 @@ import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { type DownReason, type LinkChange, type LinkError, type Links, PeerLinks } from "../../services/PeerLinks.ts"
 
 /** The nth peer id in sort order. */
-export const idOf = (n: number): PeerId => PeerId.make(`${n.toString(16).padStart(8, "0")}-0000-4000-8000-000000000000`)
+export const idOf = (n: number): PeerId => PeerId.make(`${wordToHex(n)}-0000-4000-8000-000000000000`)
 
 export interface NodeOptions {
   readonly n: number

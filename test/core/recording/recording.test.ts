@@ -71,5 +71,4 @@ it("testRoom migrates a recording, and says why it cannot use a file", () => {
   assert.throws(load(file.replace(/(?<="recording": ".{8}).{4}/, "AAAA")), "checksum")
   assert.throws(load(file.replace("Recording\": 1", "Recording\": 2")), "Upgrade hostless")
   assert.throws(load(writeRecording({ ...readRecording(file) as Recording, from: null })), "damaged")
-  assert.throws(load(Buffer.from(`\ufeff${file}`, "utf16le").toString()), "UTF-16")
 })

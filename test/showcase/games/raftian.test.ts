@@ -1,7 +1,8 @@
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import { games, Raftian, raftianPlaces, raftianRules, tickGames } from "../../../src/entries/games.ts"
+import { games, Raftian, raftianPlaces, raftianRules } from "../../../src/entries/games.ts"
+import { tickGames } from "../../../src/showcase/games/BuiltIn.ts"
 import { again, attack, commit, fell, hpOf, joined, profileOf, seatOf, since } from "./raftianScenes.ts"
 
 describe("Raftian", () => {

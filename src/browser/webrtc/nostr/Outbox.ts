@@ -2,6 +2,7 @@
  * Decides which message a relay is sent next, and when. While the relay accepts them, all leave at once. After a
  * refusal there is a pause, and then they leave one at a time, the most urgent first. Pure.
  */
+import { backoffMs } from "../../../core/data/Backoff.ts"
 import type { Purpose } from "../Driver.ts"
 import type { Problem } from "./Messages.ts"
 
@@ -126,6 +127,6 @@ export class Outbox {
   private resumesAtMs(purpose: Purpose): number {
     const { pauseMs, pauseMsMax } = rules[purpose]
     if (this.refusal?.kind === "blocked") return this.refusedAtMs + blockedMs
-    return this.refusedAtMs + Math.min(pauseMs * 2 ** (this.strikes - 1), pauseMsMax)
+    return this.refusedAtMs + backoffMs({ firstMs: pauseMs, maxMs: pauseMsMax }, this.strikes - 1)
   }
 }

@@ -3,6 +3,7 @@
  * packet looks the same at first. So a connection that does not answer stays in use while another is opened, and the
  * first of them to answer is kept.
  */
+import { backoffMs } from "../../../core/data/Backoff.ts"
 import { Alarm, type Clock } from "../Clock.ts"
 import type { MeetingCommand, MeetingEvent, Publish, RefusalKind, RelayStatus } from "../Driver.ts"
 import { authWaitMs, Connection, type ConnectionEvent, eventKind, type Site } from "./Connection.ts"
@@ -45,7 +46,7 @@ class Retries {
   /** Counts an attempt, and returns the delay until the next. */
   nextDelayMs(nowMs: number): number {
     const capMs = Math.max(this.hasWorked ? retryMs.soon : retryMs.unknown, (nowMs - this.downSinceMs) * capPerDowntime)
-    return this.jittered(Math.min(retryMs.least * 2 ** this.attempts++, capMs, retryMs.most))
+    return this.jittered(backoffMs({ firstMs: retryMs.least, maxMs: Math.min(capMs, retryMs.most) }, this.attempts++))
   }
 
   /** A connection has ended. `openedAtMs` is null if it never opened. */
@@ -53,7 +54,7 @@ class Retries {
     if (openedAtMs === null && refusal === null) return
     if (nowMs - (openedAtMs ?? nowMs) >= stableMs) this.drops = 0
     const [leastMs, mostMs] = refusal === null ? [retryMs.least, retryMs.most] : refusedMs[refusal]
-    this.notBeforeMs = nowMs + this.jittered(Math.min(leastMs * 2 ** this.drops++, mostMs))
+    this.notBeforeMs = nowMs + this.jittered(backoffMs({ firstMs: leastMs, maxMs: mostMs }, this.drops++))
   }
 
   private jittered(delayMs: number): number {

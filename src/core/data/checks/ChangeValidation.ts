@@ -2,8 +2,9 @@
 import type { Schema, SchemaAST } from "effect"
 import { isWithin, passes, rangeOf } from "../../../protocol/Filters.ts"
 import { exactGuardOf, guardOf, typeOf } from "../../../protocol/PlainForm.ts"
+import { isRecord } from "../../../protocol/Records.ts"
 import { isBuiltIn, isPrimitive, stateGuard } from "../../../protocol/Validation.ts"
-import { counterpart, fieldOf, isRecord, keysToCheck, movesOf, narrowed, noEntries, noFields } from "./Counterparts.ts"
+import { counterpart, fieldOf, keysToCheck, movesOf, narrowed, noEntries, noFields } from "./Counterparts.ts"
 
 /** For each part of a schema, the objects that have passed it. Checks of values that have objects in common share it. */
 export type Passed = Map<SchemaAST.AST, Set<unknown>>

@@ -8,9 +8,6 @@ export type Fields = { readonly [name: string]: unknown }
 export const noEntries: List = []
 export const noFields: Fields = {}
 
-export const isRecord = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
-
 export const longListMin = 16
 
 /** `===` would read each object from memory, to rule out NaN. `Object.is` compares only the pointers. */

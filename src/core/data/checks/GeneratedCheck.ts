@@ -9,9 +9,10 @@
 import type { Schema, SchemaAST } from "effect"
 import { passes, rangeOf } from "../../../protocol/Filters.ts"
 import { schemaOf, typeOf } from "../../../protocol/PlainForm.ts"
+import { isRecord } from "../../../protocol/Records.ts"
 import { generated } from "../GeneratedCode.ts"
 import { changeGuard } from "./ChangeValidation.ts"
-import { fieldOf, isRecord, keysToCheck, longListMin, noEntries, noFields } from "./Counterparts.ts"
+import { fieldOf, keysToCheck, longListMin, noEntries, noFields } from "./Counterparts.ts"
 import { growthOf, headerBytes, keyBytes, numberBytes } from "./Growth.ts"
 
 /** An upper bound on the bytes that a valid, plain value has gained, or NaN. `before` is valid or undefined. */

@@ -1,10 +1,10 @@
 /** Bounds the size of a state from its changes, so that it seldom has to be encoded. */
+import { isRecord } from "../../../protocol/Records.ts"
 import { isAltered, kindOf } from "../Plain.ts"
 import {
   counterpart,
   fieldOf,
   type Fields,
-  isRecord,
   keysToCheck,
   movesOf,
   narrowed,

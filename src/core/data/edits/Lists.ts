@@ -4,8 +4,9 @@
  * Identity only saves time, and the result depends on contents alone. Otherwise the edits to a row of face-down cards
  * would reveal how they were shuffled.
  */
+import { isObject } from "../../../protocol/Records.ts"
 import { byKey, idFieldOf } from "./Keyed.ts"
-import { fieldsOf, fingerprint, isEqual, isObject, likeness } from "./Similarity.ts"
+import { fieldsOf, fingerprint, isEqual, likeness } from "./Similarity.ts"
 import { inPlace, type List, reachAfter, runsOf, type Sources, unmatched } from "./Sources.ts"
 
 // -------------------------------------------------------------------- alignment

@@ -1,11 +1,8 @@
 /** Compares values by their contents. Estimates use only the first few entries and levels. */
-
-type Fields = { readonly [field: string]: unknown }
+import { isObject } from "../../../protocol/Records.ts"
 
 const entriesMax = 16
 const levelsMax = 3
-
-export const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null
 
 const isIndexed = (value: unknown): value is ArrayLike<unknown> => Array.isArray(value) || value instanceof Uint8Array
 

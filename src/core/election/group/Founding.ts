@@ -1,6 +1,7 @@
 /**
  * Decides what a node without a group does: ask to join one, wait for another node to found one, or found one itself.
  */
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import type { GroupId, PeerId } from "../../../protocol/Ids.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import { hash } from "../../data/StateHash.ts"
@@ -36,8 +37,7 @@ export const seesMatch = (sights: PeerReports): boolean =>
   [...sights.values()].some((sight) => sight?.stake !== undefined)
 
 /** The id of the cluster whose first reign was `root`. */
-export const clusterId = ({ epoch, host }: ReignRef): GroupId =>
-  (hash([host, epoch]) >>> 0).toString(16).padStart(8, "0") as GroupId
+export const clusterId = ({ epoch, host }: ReignRef): GroupId => wordToHex(hash([host, epoch])) as GroupId
 
 export const seesCluster = (sights: PeerReports): boolean =>
   [...sights.values()].some((sight) => sight?.cluster !== undefined)

@@ -1,4 +1,5 @@
 /** A node's recordings of failures: the first of each distinct error, within a total limit. They are kept in memory. */
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import type { MatchRef } from "../../../protocol/Deletion.ts"
 import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
@@ -33,7 +34,7 @@ const siteOf = ({ rule, stack }: RecordedFailure): string => [rule, ...stack.spl
 
 export const summaryOf = ({ atMs, failure, room, version }: PackedRecording): SavedFailure => {
   const { event: _event, ...error } = failure!
-  const key = hash([version, siteOf(failure!), error.message, error.result]).toString(16).padStart(8, "0")
+  const key = wordToHex(hash([version, siteOf(failure!), error.message, error.result]))
   return { key, room, ...error, atMs, count: 0 }
 }
 

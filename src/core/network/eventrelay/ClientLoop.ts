@@ -11,6 +11,7 @@ import {
   parse,
   type Reason
 } from "../../../protocol/EventRelay.ts"
+import { backoffMs } from "../../data/Backoff.ts"
 import { type RelayEvent, type SendResult, toRelayEvent } from "./ClientEvents.ts"
 import { KindGate } from "./KindGate.ts"
 import { Outbox } from "./Outbox.ts"
@@ -180,7 +181,7 @@ export class ClientLoop {
       this.emit({ ...relayEvent, retryInMs: null })
       return this.finish()
     }
-    const most = Math.min(retryMsMax, retryMsMin * 2 ** this.attempts++)
+    const most = backoffMs({ firstMs: retryMsMin, maxMs: retryMsMax }, this.attempts++)
     const retryInMs = Math.round(most * (0.5 + this.around.random() / 2))
     this.emit({ ...relayEvent, retryInMs })
     if (!this.over) this.cancelRetry = this.around.later(retryInMs, () => this.dial())

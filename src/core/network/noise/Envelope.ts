@@ -3,13 +3,13 @@
  * signalling. It uses XChaCha20-Poly1305, whose nonces are long enough to be random. It does not detect replays.
  */
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js"
-import { joined } from "../../../protocol/Bytes.ts"
+import { concatBytes } from "@noble/hashes/utils.js"
 
 const nonceBytes = 24
 
 export const seal = (key: Uint8Array, plain: Uint8Array, randomBytes: (length: number) => Uint8Array): Uint8Array => {
   const nonce = randomBytes(nonceBytes)
-  return joined([nonce, xchacha20poly1305(key, nonce).encrypt(plain)])
+  return concatBytes(nonce, xchacha20poly1305(key, nonce).encrypt(plain))
 }
 
 /** Returns null if the message was altered or sealed with another key. */

@@ -1,7 +1,7 @@
 /** X25519 key pairs. Node's implementation is used where it exists, because it is many times faster than `@noble`'s. */
 import { x25519 } from "@noble/curves/ed25519.js"
+import { concatBytes } from "@noble/hashes/utils.js"
 import type * as NodeCrypto from "node:crypto"
-import { joined } from "../../../protocol/Bytes.ts"
 
 export const keyBytes = 32
 
@@ -21,7 +21,7 @@ export const portableKeyPair = (secretKey: Uint8Array): KeyPair => ({
 const pkcs8Prefix = Uint8Array.of(48, 46, 2, 1, 0, 48, 5, 6, 3, 43, 101, 110, 4, 34, 4, 32)
 
 const nativeKeyPair = (crypto: typeof NodeCrypto, secretKey: Uint8Array): KeyPair => {
-  const der = Buffer.from(joined([pkcs8Prefix, secretKey]).buffer)
+  const der = Buffer.from(concatBytes(pkcs8Prefix, secretKey).buffer)
   const privateKey = crypto.createPrivateKey({ key: der, format: "der", type: "pkcs8" })
   return {
     publicKey: Uint8Array.from(

@@ -6,6 +6,7 @@
  * everything is also sent on another, and the receiver drops the copies.
  */
 import type { Route } from "../../../protocol/Routes.ts"
+import { backoffMs } from "../../data/Backoff.ts"
 import { Patience } from "./Patience.ts"
 
 const ranks: { readonly [route in Route]: number } = { direct: 0, player: 1, turn: 2, meet: 3 }
@@ -35,7 +36,7 @@ const closer = { factor: 0.75, marginMs: 10 }
  * the last choice if it fails, or if its round trip rises this far above its shortest. The time doubles on each repeat.
  */
 const congestedMs = 150
-const avoidMs = { least: 20_000, most: 600_000 }
+const avoidance = { firstMs: 20_000, maxMs: 600_000 }
 /** That rate also falls with the round trip. So a longer path through a player is not used if a server's is shorter. */
 const playerMsMax = 150
 
@@ -45,7 +46,7 @@ export class Path {
   rttMs: number | null = null
   shortestMs = Infinity
   /** Until when this side and the peer avoid the path, and for how long this side will the next time. */
-  readonly avoided = { until: -Infinity, untilThere: -Infinity, nextMs: avoidMs.least }
+  readonly avoided = { until: -Infinity, untilThere: -Infinity, times: 0 }
   /** When any packet last arrived, and when one that is not a ping or its answer did. */
   heardAt = -Infinity
   carriedAt = -Infinity
@@ -90,8 +91,7 @@ export class Path {
   avoidIfCongested(now: number): void {
     const { avoided, isUp, route, rttMs, shortestMs } = this
     if (route !== "player" || now < avoided.until || (isUp && (rttMs ?? 0) - shortestMs < congestedMs)) return
-    avoided.until = now + avoided.nextMs
-    avoided.nextMs = Math.min(2 * avoided.nextMs, avoidMs.most)
+    avoided.until = now + backoffMs(avoidance, avoided.times++)
   }
 
   /** Whether an answer is later than two round trips plus `marginMs`. */

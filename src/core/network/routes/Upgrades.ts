@@ -1,7 +1,8 @@
 /** Decides when the dialling side of a session negotiates another peer connection. Times are in milliseconds. */
+import { backoffMs } from "../../data/Backoff.ts"
 
 /** The pause between two attempts at a better route doubles from the first value to the second. */
-const pauseMs = { least: 5_000, most: 120_000 }
+const pauses = { firstMs: 5_000, maxMs: 120_000 }
 /** A connection must be down for this long before it is replaced, since this node may only have been paused. */
 const lostMs = 200
 /** The minimum interval between the starts of two negotiations. */
@@ -14,14 +15,14 @@ const ranks: { readonly [best in Best]: number } = { none: 0, turn: 1, final: 2 
 
 export class Upgrades {
   private best: Best = "none"
-  private pauseMs = pauseMs.least
+  private attempts = 0
   private dueAt = Infinity
 
   constructor(private startedAt: number) {}
 
   /** The network has changed, so earlier failures mean nothing. */
   reset(now: number): void {
-    this.pauseMs = pauseMs.least
+    this.attempts = 0
     this.dueAt = now
   }
 
@@ -32,8 +33,7 @@ export class Upgrades {
     if (best === "final") this.dueAt = Infinity
     if (isNegotiating || best === "final") return false
     if (this.dueAt === Infinity) {
-      this.dueAt = now + this.pauseMs
-      this.pauseMs = Math.min(2 * this.pauseMs, pauseMs.most)
+      this.dueAt = now + backoffMs(pauses, this.attempts++)
     }
     if (isCutOff && this.dueAt > now + lostMs) this.reset(now + lostMs)
     if (now < this.dueAt || now - this.startedAt < apartMs) return false

@@ -2,6 +2,7 @@
  * Estimates the round-trip time and the retransmission timeout (RFC 6298), with bounds suited to a LAN. Every data
  * packet has a unique number, so no sample is ambiguous.
  */
+import { backoffMs } from "../../data/Backoff.ts"
 
 /** The minimum, maximum and initial timeout. RFC 6298 uses 1 s for the minimum and the initial value. */
 export const timeoutMsMin = 20
@@ -44,7 +45,7 @@ export class RoundTrip {
     const ms = this.smoothedMs === null
       ? timeoutMsFirst
       : Math.max(timeoutMsMin, this.smoothedMs + Math.max(granularityMs, 4 * this.varianceMs))
-    return Math.min(timeoutMsMax, ms * 2 ** Math.min(backoff, 16))
+    return backoffMs({ firstMs: ms, maxMs: timeoutMsMax }, backoff)
   }
 
   /**

@@ -12,7 +12,7 @@
  * It needs no timers: a dialler sends keepalives from the start, and each of them repeats the last handshake message
  * until that has been answered.
  */
-import { joined } from "../../../protocol/Bytes.ts"
+import { concatBytes } from "@noble/hashes/utils.js"
 import { DatagramCipher } from "../noise/Ciphers.ts"
 import { NoiseHandshake } from "../noise/Handshake.ts"
 import type { KeyPair } from "../noise/KeyPair.ts"
@@ -97,7 +97,7 @@ export class Sealing {
 
   /** The prologue has the connection's id, so a recorded handshake is useless on any other connection. */
   private begin(): NoiseHandshake {
-    const prologue = joined([protocol, this.header.subarray(2)])
+    const prologue = concatBytes(protocol, this.header.subarray(2))
     const randomBytes = (length: number): Uint8Array => {
       this.ephemeral ??= Uint8Array.from(this.keys.randomBytes(length))
       return Uint8Array.from(this.ephemeral)
@@ -149,7 +149,7 @@ export class Sealing {
 
   private framed(kind: number, message: Uint8Array | null): Uint8Array | null {
     if (message === null) return null
-    const datagram = joined([this.header, message])
+    const datagram = concatBytes(this.header, message)
     datagram[1] = kind
     return datagram
   }

@@ -4,6 +4,7 @@
  */
 import { type Head, roomsMax } from "../../../protocol/Event.ts"
 import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
+import { backoffMs } from "../../data/Backoff.ts"
 import { compareHeads } from "../../room/Room.ts"
 
 export type Position = Pick<Head, "reign" | "room" | "seq">
@@ -11,11 +12,10 @@ export type Position = Pick<Head, "reign" | "room" | "seq">
 /** Everybody enters through the main room, so a new one stands in for it, unless a majority has promised to keep its play. */
 export const staysClosed = (room: RoomId, hasQuorum: boolean): boolean => hasQuorum || room !== mainRoom
 
-const retryMsMin = 1_000
-const retryMsMax = 600_000
+const retry = { firstMs: 1_000, maxMs: 600_000 }
 
 export class BlockedRooms {
-  private readonly rooms = new Map<RoomId, { head: Head; retryAtMs: number; waitMs: number }>()
+  private readonly rooms = new Map<RoomId, { head: Head; retryAtMs: number; attempts: number }>()
 
   constructor(private readonly hasQuorum: boolean) {}
 
@@ -42,7 +42,7 @@ export class BlockedRooms {
   add(head: Head): boolean {
     const known = this.rooms.get(head.room)
     if (known === undefined ? this.rooms.size >= roomsMax : compareHeads(head, known.head) <= 0) return false
-    this.rooms.set(head.room, { retryAtMs: -Infinity, waitMs: retryMsMin, ...known, head })
+    this.rooms.set(head.room, { retryAtMs: -Infinity, attempts: 0, ...known, head })
     return true
   }
 
@@ -55,8 +55,7 @@ export class BlockedRooms {
     const entry = this.rooms.get(room)
     if (entry === undefined) return true
     if (nowMs < entry.retryAtMs) return false
-    entry.retryAtMs = nowMs + entry.waitMs
-    entry.waitMs = Math.min(2 * entry.waitMs, retryMsMax)
+    entry.retryAtMs = nowMs + backoffMs(retry, entry.attempts++)
     return true
   }
 }

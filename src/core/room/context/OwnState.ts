@@ -1,7 +1,7 @@
 /** Hides the envelope from those who read or replace a game's state. */
+import { isRecord } from "../../../protocol/Records.ts"
 import type { Envelope } from "../../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../../protocol/StateKey.ts"
-import { isRecord } from "../../data/checks/Counterparts.ts"
 
 export const isEnvelope = (game: unknown): game is Envelope => isRecord(game) && stateKey in game && "format" in game
 

@@ -2,10 +2,10 @@
  * Finds an account in the journal itself. No listing covers the rooms that have ended or moved, the copies, the games that
  * keep no time, or what earlier releases have stored. Pure.
  */
+import { concatBytes } from "@noble/hashes/utils.js"
 import { containsBytes } from "../../../core/cluster/Store.ts"
 import { accountsIn } from "../../../core/room/BackendRecord.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
-import { joined } from "../../../protocol/Bytes.ts"
 import { pack } from "../../../protocol/Msgpack.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
 import { readCopy } from "./ExpiredRows.ts"
@@ -23,6 +23,6 @@ export const stateIn = (rows: ReadonlyArray<JournalRow>): RoomState | null => {
 /** Whether the account has had a seat. In a damaged snapshot, a seat's field `id` has to serve as proof. */
 export const hadSeat = (rows: ReadonlyArray<JournalRow>, account: string): boolean => {
   const state = stateIn(rows)
-  if (state === null) return rows.some(({ bytes }) => containsBytes(bytes, joined([pack("id"), bytesOf(account)])))
+  if (state === null) return rows.some(({ bytes }) => containsBytes(bytes, concatBytes(pack("id"), bytesOf(account))))
   return accountsIn(state).includes(account)
 }

@@ -2,10 +2,10 @@
  * A voter's Raft storage, labelled with its voter id and its cluster. The label is a header of the stored snapshot, so
  * it is written atomically with the log and cannot outlive it.
  */
+import { concatBytes } from "@noble/hashes/utils.js"
 import { Effect, Schema } from "effect"
 import { initial } from "../../../core/raft/Configuration.ts"
 import { fresh, type Snapshot, type Stored } from "../../../core/raft/Entry.ts"
-import { joined } from "../../../protocol/Bytes.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { PeerId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
@@ -29,7 +29,7 @@ const withLabel = (label: Label, snapshot: Snapshot): Snapshot => {
   const prefix = Buffer.alloc(prefixBytes, marker)
   const body = encodeBody({ format, ...label }, "msgpack")
   prefix.writeUInt32BE(body.length, 1)
-  return { ...snapshot, data: joined([prefix, body, snapshot.data]) }
+  return { ...snapshot, data: concatBytes(prefix, body, snapshot.data) }
 }
 
 const refuseNewer = (detail: string | null) =>

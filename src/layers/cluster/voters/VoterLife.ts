@@ -6,6 +6,7 @@ import * as Listed from "../../../core/cluster/voters/Listed.ts"
 import { addressOf, labelOf, shortId } from "../../../core/cluster/voters/Names.ts"
 import { entryOf } from "../../../core/cluster/voters/Roster.ts"
 import { alone } from "../../../core/raft/Recovery.ts"
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import { GroupId, nameOf, PeerId } from "../../../protocol/Ids.ts"
 import type { AdvertisedPlace } from "../../../protocol/Registry.ts"
 import type { Origin, Runner } from "../../../protocol/Voters.ts"
@@ -93,7 +94,7 @@ const warnAfterMs = 4_000
 /** Includes the time, because Effect's generator has only a 32-bit seed. */
 const randomHex = Effect.map(
   Effect.zip(Effect.replicateEffect(Random.nextIntBetween(0, 2 ** 32), 3), Clock.currentTimeMillis),
-  ([words, nowMs]) => [...words, nowMs >>> 0].map((word) => word.toString(16).padStart(8, "0")).join("")
+  ([words, nowMs]) => [...words, nowMs >>> 0].map(wordToHex).join("")
 )
 const newId = Effect.map(randomHex, (hex) => PeerId.make(hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-")))
 
@@ -111,7 +112,7 @@ const fixedEntries = (listed: ReadonlyArray<PeerId>, { places, unresolved = [] }
 
 /** Earlier releases derived voter ids from addresses and could not change them, so they identify the cluster. */
 const olderId = (voters: ReadonlyArray<PeerId>): GroupId =>
-  GroupId.make((Hash.string(voters.join()) >>> 0).toString(16).padStart(8, "0") + VoterLog.olderGroup)
+  GroupId.make(wordToHex(Hash.string(voters.join())) + VoterLog.olderGroup)
 
 /** @internal */
 export const make = Effect.fnUntraced(

@@ -3,6 +3,7 @@ import { Effect, Exit, FiberHandle, Random, Scope } from "effect"
 import { initial } from "../../../core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../../core/raft/Entry.ts"
 import { alone } from "../../../core/raft/Recovery.ts"
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import type { Welcome } from "../../../protocol/Group.ts"
 import { GroupId, type PeerId } from "../../../protocol/Ids.ts"
 import type { Reign } from "../../../protocol/Reign.ts"
@@ -104,7 +105,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
 
   const freshId = Effect.map(
     Effect.replicateEffect(Random.nextIntBetween(0, words), 2),
-    (parts) => GroupId.make(parts.map((part) => part.toString(16).padStart(8, "0")).join(""))
+    (parts) => GroupId.make(parts.map(wordToHex).join(""))
   )
 
   /** Starts a group with this node as its only voter. */

@@ -1,7 +1,7 @@
 /** The control entries in a group's log: its dissolution, its recoveries, its roster, and the latest note from the group's user. */
+import { concatBytes } from "@noble/hashes/utils.js"
 import { Schema } from "effect"
 import { empty } from "../../../core/election/group/Roster.ts"
-import { joined } from "../../../protocol/Bytes.ts"
 import { dissolvedMax, Roster } from "../../../protocol/Group.ts"
 import { GroupId } from "../../../protocol/Ids.ts"
 import { pack, unpack } from "../../../protocol/Msgpack.ts"
@@ -14,7 +14,7 @@ const kindRecovered = 2
 const kindContinued = 3
 const kindRoster = 4
 
-const entry = (kind: number, body: Uint8Array): Uint8Array => joined([Uint8Array.of(kind), body])
+const entry = (kind: number, body: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(kind), body)
 
 export const dissolved = (into: GroupId): Uint8Array => entry(kindDissolved, new TextEncoder().encode(into))
 /** The entry that marks this log as replacing group `from`, after an operator declared that group's majority lost. */

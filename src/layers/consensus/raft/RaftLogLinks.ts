@@ -9,6 +9,7 @@ import type { Change } from "../../../core/raft/ConfigurationChange.ts"
 import { fresh } from "../../../core/raft/Entry.ts"
 import { invariants } from "../../../core/raft/Invariants.ts"
 import type { Refusal } from "../../../core/raft/Raft.ts"
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { commandBytesMax, type RaftMessage } from "../../../protocol/Raft.ts"
 import { type Leadership, RaftLog, RaftLogError, type RaftLogService } from "../../../services/consensus/RaftLog.ts"
@@ -125,11 +126,10 @@ const idleTickMs = 1_000
 
 const words = 0x1_0000_0000
 const word = Random.nextIntBetween(0, words)
-const hex = (word: number): string => word.toString(16).padStart(8, "0")
 /** Nonces have 16 characters; the first half is fixed for this process. */
 const nonces = Effect.map(Effect.all([word, word]), ([seed, own]) => {
   const random = CoreRandom.source(seed)
-  return () => hex(own) + hex(Math.floor(random() * words))
+  return () => wordToHex(own) + wordToHex(Math.floor(random() * words))
 })
 
 const busy = Effect.fail(new RaftLogError({ reason: "busy", detail: "too many requests are pending on this node" }))

@@ -1,5 +1,5 @@
 /** Messages between the storage and its thread. Each request gets one response, in order. */
-import { Packr } from "msgpackr/pack"
+import { deserialize, serialize } from "node:v8"
 import type { Stored } from "../../../core/raft/Entry.ts"
 import type { RaftStorageError, StoredWrite } from "../../../services/consensus/RaftStorage.ts"
 
@@ -19,9 +19,6 @@ export type Answer =
   /** A bug in the caller or in the storage. */
   | { readonly _tag: "broken"; readonly detail: string }
 
-const packr = new Packr()
-const keptBytesMax = 1024 * 1024
-
 /**
  * Packs the writes into their own transferable buffer. Cloning an entry would copy the whole buffer that it is a view
  * of.
@@ -39,10 +36,7 @@ export const packed = (writes: ReadonlyArray<StoredWrite>): Uint8Array<ArrayBuff
       ...(tip !== undefined && at === writes.length - 1 && { tip })
     }
   ))
-  const bytes = new Uint8Array(packr.pack(plain))
-  // The library would keep a buffer of four times the largest snapshot.
-  if (bytes.length > keptBytesMax) packr.useBuffer(Buffer.allocUnsafeSlow(8 * 1024))
-  return bytes
+  return new Uint8Array(serialize(plain))
 }
 
-export const unpacked = (bytes: Uint8Array): ReadonlyArray<StoredWrite> => packr.unpack(bytes)
+export const unpacked = (bytes: Uint8Array): ReadonlyArray<StoredWrite> => deserialize(bytes)

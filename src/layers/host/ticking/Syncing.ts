@@ -1,5 +1,6 @@
 /** The driver of `core/sync`: sends its requests and applies the answers. */
 import { Effect } from "effect"
+import { backoffMs } from "../../../core/data/Backoff.ts"
 import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { describe, isSame, mayRun } from "../../../core/host/RulesId.ts"
 import { displaces, justBegunSeq, mayBeAbandoned, overtakes } from "../../../core/replication/ColdStart.ts"
@@ -74,7 +75,8 @@ interface Reminder {
   /** How much the follower had acknowledged. */
   readonly held: number
   readonly dueMs: number
-  readonly pauseMs: number
+  readonly firstMs: number
+  readonly sent: number
 }
 
 /**
@@ -100,10 +102,10 @@ const makeReminders = (context: HostContext, sendSnapshot: SendSnapshot): (hosti
         const known = earlier.get(`${peer} ${room}`)
         const held = hosting.followers.heldBy(peer, room)
         const firstMs = isStopped ? firstPauseMs : firstIdlePauseMs
-        const last = known?.held === held ? known : { held, dueMs: nowMs + firstMs, pauseMs: firstMs }
+        const last = known?.held === held ? known : { held, dueMs: nowMs + firstMs, firstMs, sent: 0 }
         const isDue = nowMs >= last.dueMs
-        const pauseMs = Math.min(2 * last.pauseMs, longestPauseMs)
-        reminders.set(`${peer} ${room}`, isDue ? { held, dueMs: nowMs + pauseMs, pauseMs } : last)
+        const pauseMs = backoffMs({ firstMs: last.firstMs, maxMs: longestPauseMs }, last.sent + 1)
+        reminders.set(`${peer} ${room}`, isDue ? { ...last, dueMs: nowMs + pauseMs, sent: last.sent + 1 } : last)
         if (isDue && isStopped) sends.push(sendSnapshot(hosting, peer, room, "lag"))
         else if (isDue) idle?.nudge(state)
       }

@@ -3,6 +3,7 @@ import { Deferred, Effect, Either, type Scope } from "effect"
 import { createHash, webcrypto } from "node:crypto"
 import { readdir, readFile } from "node:fs/promises"
 import { basename, sep } from "node:path"
+import { backoffMs } from "../../../core/data/Backoff.ts"
 import { type ArchivedFile, attempt, type PageArchiveService } from "../../../services/http/PageArchive.ts"
 import { background } from "../../../services/node/Supervisor.ts"
 import * as FileContents from "./FileContents.ts"
@@ -14,7 +15,7 @@ const bytesMax = { file: 16 * 2 ** 20, build: 256 * 2 ** 20 } as const
 const concurrency = 4
 const renewEveryMs = 3_600_000
 /** It doubles with each failure, up to ten minutes. */
-const retryAfterMs = 1_000
+const retry = { firstMs: 1_000, maxMs: 600_000 }
 /** A slow archive delays the server's start by no more than this. */
 const waitMs = 15_000
 
@@ -108,7 +109,7 @@ export const publish = Effect.fnUntraced(
       else warned.add(kind)
       if (kind !== "transient") yield* Deferred.succeed(attempted, undefined)
       failures = Either.isLeft(result) ? failures + 1 : 0
-      yield* Effect.sleep(failures === 0 ? renewEveryMs : retryAfterMs * Math.min(2 ** (failures - 1), 600))
+      yield* Effect.sleep(failures === 0 ? renewEveryMs : backoffMs(retry, failures - 1))
     })
     yield* background("the page's archive", Effect.forever(round))
     yield* Effect.timeoutOption(Deferred.await(attempted), waitMs)

@@ -1,10 +1,10 @@
 /** Recognises files that hold secrets or hidden information, wherever they have been put. */
+import { decoderFor } from "../../../core/data/text/TextFile.ts"
 
 /** How much of a file the tests need. */
 export const startBytes = 4_096
 
-/** Dropping the zero bytes makes UTF-16 searchable too. */
-const textOf = (start: Buffer): string => start.subarray(0, startBytes).toString("latin1").replaceAll("\0", "")
+const textOf = (start: Buffer): string => decoderFor(start).decode(start.subarray(0, startBytes))
 
 const secretNames = /\.(?:hostless-(?:recording|replay|trace)|pem|key|env|local)(?:\.gz|\.br)?$/i
 const sourceMapNames = /\.(?:[cm]?[jt]sx?|css|wasm)\.map(?:\.gz|\.br)?$/i

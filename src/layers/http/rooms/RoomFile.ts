@@ -1,7 +1,6 @@
 /** The file of an exported room. It is JSON, with the snapshot as MessagePack, which carries every number exactly. */
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Either, Encoding, Option, Schema } from "effect"
-import { misreadingOf } from "../../../core/data/text/TextFile.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { migrate, migratesFrom } from "../../../games/Migrate.ts"
@@ -62,7 +61,7 @@ export const inVersionOf = (game: AnyGame, version: number, state: RoomState): R
 export const savedIn = (game: AnyGame, text: string): Omit<FoundRoom, "isAwake"> | string => {
   const file = Option.getOrNull(parse(text))
   if (file === null) {
-    return tooNew("It", formatOfJson(text, "hostlessRoom"), format) ?? misreadingOf(text) ??
+    return tooNew("It", formatOfJson(text, "hostlessRoom"), format) ??
       "It is not an exported room, or is incomplete."
   }
   if (file.game !== game.name) return `It holds a room of ${file.game}, but this server runs ${game.name}.`

@@ -2,8 +2,8 @@
  * The discovery datagrams of a private cluster: a fixed prefix, then the usual JSON, padded and encrypted. Nodes use a
  * key from the invitation. Thin clients use one from the player key, with which they can search but not announce.
  */
+import { concatBytes } from "@noble/hashes/utils.js"
 import * as Envelope from "../../../core/network/noise/Envelope.ts"
-import { joined } from "../../../protocol/Bytes.ts"
 import { announcementBytesMax } from "../../../protocol/Discovery.ts"
 import * as Invitation from "../../../protocol/Invitation.ts"
 import { decode } from "./DiscoveryTable.ts"
@@ -27,7 +27,7 @@ const sealOf = (key: Uint8Array, randomBytes: RandomBytes): Seal => ({
   seal: (call) => {
     const padded = new Uint8Array(Math.min(Math.ceil(call.length / blockBytes) * blockBytes, announcementBytesMax))
     padded.fill(0x20).set(call)
-    return joined([prefix, Envelope.seal(key, padded, randomBytes)])
+    return concatBytes(prefix, Envelope.seal(key, padded, randomBytes))
   },
   open: (datagram) =>
     isSealed(datagram) && datagram.length <= 2 * announcementBytesMax

@@ -2,10 +2,10 @@
  * One stream to a peer, which outlives the routes below it. The link above never notices a change of route.
  * Synchronous; owned by `RtcEndpoint`.
  */
+import { concatBytes } from "@noble/hashes/utils.js"
 import { channelClosed, Kind, type RtcCommand, type RtcRole } from "../../../browser/webrtc/Driver.ts"
 import { Carrier, Multipath } from "../../../core/network/routes/Multipath.ts"
 import { decode, encode, type Packet, PacketKind } from "../../../core/network/routes/Packets.ts"
-import { joined } from "../../../protocol/Bytes.ts"
 import type { Neighbour } from "../../../services/network/Meeting.ts"
 import type { Detours } from "./Detours.ts"
 import { negotiateMsMax, type RtcConnection } from "./RtcConnection.ts"
@@ -218,7 +218,7 @@ export class RtcSession implements Session {
     this.cancelDeadline()
     const neighbour = owner.meeting.addNeighbour(
       this.remote,
-      (bytes) => control({ _tag: "message", bytes: joined([Uint8Array.of(Kind.meeting), bytes]) })
+      (bytes) => control({ _tag: "message", bytes: concatBytes(Uint8Array.of(Kind.meeting), bytes) })
     )
     const closing = (): void => {
       neighbour.remove()

@@ -3,6 +3,7 @@
  * `Clock`, so a `TestClock` controls it.
  */
 import { Context, Duration, Effect, Layer, type Scope } from "effect"
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import type { Format } from "../../../protocol/Frame.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { Discovery } from "../../../services/Discovery.ts"
@@ -199,7 +200,7 @@ const wireOf = (socket: VirtualSocket, end: LinkEnd): Wire => {
 /** Generates nonces that are unique across all machines. */
 const noncesOf = ({ peerId }: VirtualMachine): () => string => {
   let nonces = 0
-  return () => peerId.replaceAll("-", "").slice(0, 24) + (++nonces).toString(16).padStart(8, "0")
+  return () => peerId.replaceAll("-", "").slice(0, 24) + wordToHex(++nonces)
 }
 
 const udpLinks = (network: VirtualNetwork, format: Format, datagrams: VirtualLan["datagrams"]) =>

@@ -1,6 +1,7 @@
 /** The storage that a journal needs, one directory of append-only files, and the names of those files. */
 import { Effect } from "effect"
 import type { RoomState } from "../../../core/room/Room.ts"
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { Recording } from "../../../protocol/Journal.ts"
 import { guard } from "../../../protocol/Validation.ts"
@@ -53,8 +54,7 @@ export const wholeName = "whole"
 export const logName = (number: number): string => `${number}.log`
 export const archiveName = (number: number, id: string): string => `${number}.${id}.room`
 
-export const idOf = ({ room, seed }: Pick<RoomState, "room" | "seed">): string =>
-  `${room}-${(seed >>> 0).toString(16).padStart(8, "0")}`
+export const idOf = ({ room, seed }: Pick<RoomState, "room" | "seed">): string => `${room}-${wordToHex(seed)}`
 /** The id under which the history that ends with this state is kept after another one has replaced it. */
 export const undoneIdOf = (state: RoomState): string => `${idOf(state)}-u${state.seq.toString(36).slice(-5)}`
 /** The id of the match that an undone history belonged to. Any other id is returned unchanged. */

@@ -1,6 +1,7 @@
 /** The node and cluster that a write-ahead log belongs to. No other may continue its matches. */
 import { Effect, Option, Schema } from "effect"
 import { hash } from "../../../core/data/StateHash.ts"
+import { wordToHex } from "../../../protocol/Bytes.ts"
 import type { Disk } from "./Disk.ts"
 
 export const fileName = "owner"
@@ -17,7 +18,7 @@ const decode = Schema.decodeOption(Schema.parseJson(Owner))
 
 /** A short form for file names. */
 export const tagOf = ({ cluster, peerId, topic }: Owner): string =>
-  (hash(topic === undefined ? [cluster, peerId] : [cluster, peerId, topic]) >>> 0).toString(16).padStart(8, "0")
+  wordToHex(hash(topic === undefined ? [cluster, peerId] : [cluster, peerId, topic]))
 
 /** Null if unknown: earlier releases did not write this file. */
 export const read = (disk: Disk) =>

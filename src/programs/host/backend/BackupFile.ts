@@ -6,7 +6,7 @@ import { Effect, Option, Schema, type Scope, Stream } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { type FileHandle, open, rename, rm } from "node:fs/promises"
 import { dirname } from "node:path"
-import { encodingOf } from "../../../core/data/text/TextFile.ts"
+import { decoderFor } from "../../../core/data/text/TextFile.ts"
 import { syncDirectory } from "../../../layers/network/identity/WholeFile.ts"
 import { Count, Name } from "../../../protocol/Ids.ts"
 import { formatOfJson, tooNew } from "../../../protocol/StoredFormat.ts"
@@ -31,7 +31,7 @@ const parseHeader = Schema.decodeOption(Schema.parseJson(Header))
 const parseTrailer = Schema.decodeOption(Schema.parseJson(Trailer))
 
 export const startsLikeBackup = (start: Buffer): boolean =>
-  new TextDecoder(encodingOf(start)).decode(start).startsWith("{\"hostlessBackup\"")
+  decoderFor(start).decode(start).startsWith("{\"hostlessBackup\"")
 
 const isRoom = (line: string): boolean => line.startsWith("{\"hostlessRoom\"")
 
@@ -84,7 +84,7 @@ export interface Backup extends Header {
 /** Reads no further than it is asked to. */
 async function* linesOf(file: FileHandle): AsyncGenerator<string> {
   // The checksum finds bytes that do not fit the encoding.
-  const decoder = new TextDecoder(encodingOf((await file.read(Buffer.alloc(2), 0, 2, 0)).buffer))
+  const decoder = decoderFor((await file.read(Buffer.alloc(3), 0, 3, 0)).buffer)
   const chunk = Buffer.alloc(2 ** 20)
   let rest = ""
   for (let at = 0;;) {

@@ -1,10 +1,12 @@
 /** What a site says about its game before any script runs: the title, the icon, and the preview that chat apps show. */
 import * as Fs from "node:fs"
-import { extname, join } from "node:path"
+import { basename, extname, join } from "node:path"
 import { decodeText } from "../../../core/data/text/TextFile.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as Html from "../../../layers/http/assets/Html.ts"
-import { readPage } from "./PageText.ts"
+
+/** A page's text, to be saved again as UTF-8. The byte order mark overrides any charset that the page declares. */
+export const readPage = (path: string): string => `\ufeff${decodeText(Fs.readFileSync(path), basename(path))}`
 
 /** The options of `hostless build`. */
 export interface Given {

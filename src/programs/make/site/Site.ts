@@ -15,7 +15,6 @@ import { shapesViews } from "../../../layers/http/assets/RulesFiles.ts"
 import * as ProjectVite from "../../../tools/vite/ProjectVite.ts"
 import * as AppBuild from "./AppBuild.ts"
 import * as NodeFolder from "./NodeFolder.ts"
-import { readPage } from "./PageText.ts"
 import * as Preview from "./Preview.ts"
 
 const lockName = ".hostless-building"
@@ -85,7 +84,7 @@ const markPages = async (
   const forFounders = JSON.stringify(ofEngine.filter((one) => !needed.includes(one)).map((one) => `./${one}`))
   return Fs.readdirSync(site, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html")).flatMap(
     (path) => {
-      const html = readPage(join(site, path))
+      const html = Preview.readPage(join(site, path))
       const top = "../".repeat(path.split(sep).length - 1) || "./"
       const resources = resourcesOf(html)
       // Any other page may never start a node.

@@ -1,5 +1,5 @@
 /** The part of JSON Schema from which forms are made. The node validates what they send. */
-import { isObject } from "../values/Text.ts"
+import { isObject } from "../../../protocol/Records.ts"
 
 export interface JsonSchema {
   readonly $ref?: string

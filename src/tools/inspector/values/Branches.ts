@@ -1,5 +1,5 @@
 /** The rows of a value's tree. They are made on demand, and a long collection is split into ranges. */
-import { isObject } from "./Text.ts"
+import { isObject } from "../../../protocol/Records.ts"
 
 export interface Branch {
   readonly path: ReadonlyArray<string>

@@ -1,5 +1,4 @@
-export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null
+import { isObject } from "../../../protocol/Records.ts"
 
 /** One line of about `length` characters. It reads only as much of the value as it shows. */
 export const preview = (value: unknown, length = 100): string => {

@@ -1,9 +1,10 @@
 import { hotkeysCoreFeature, syncDataLoaderFeature } from "@headless-tree/core"
 import { useTree } from "@headless-tree/react"
 import type { ReactNode } from "react"
+import { isObject } from "../../../protocol/Records.ts"
 import { Icon } from "../Widgets.tsx"
 import { type Branch, childrenOf, idOf, isAffected, keysOf } from "./Branches.ts"
-import { count, isObject, preview } from "./Text.ts"
+import { count, preview } from "./Text.ts"
 
 interface Props {
   readonly label: string

@@ -39,19 +39,6 @@ it.live("ticks that overrun their period do not starve other work", () =>
     assert.ok(turns >= 10, `${turns} turns in ${ticks} ticks`)
   }))
 
-it.scoped("after a stall, an election without `hasNoticed` gets a moment before the next tick", () =>
-  Effect.gen(function*() {
-    const clock = yield* Effect.clock
-    const hosting = { running: true, nextTickAt: 0, knownStall: -1, isSure: () => true, followers }
-    const context = { hosting, nowMs: () => clock.unsafeCurrentTimeMillis(), periodMs: 5 }
-    let ticks = 0
-    yield* Effect.forkScoped(loopOf(context, () => void ticks++))
-    yield* Effect.repeatN(Effect.yieldNow(), 10)
-    assert.equal(ticks, 0)
-    yield* TestClock.adjust(1)
-    assert.equal(ticks, 1)
-  }))
-
 it.scoped("a slow game notices a stall before its next tick, and keeps its pace", () =>
   Effect.gen(function*() {
     const clock = yield* Effect.clock

@@ -48,7 +48,7 @@ export const mutants: ReadonlyArray<Mutant<string>> = [
   mutant(
     "checking the relays when a peer is cut off",
     "the side that answered changes its address, without frames",
-    edit("layers/network/webrtc/RtcEndpoint.ts", "Complete.ofMeeting(this.meeting).check()", "")
+    edit("layers/network/webrtc/RtcEndpoint.ts", "this.meeting.check()", "")
   ),
   mutant(
     "authenticating a session's later connections",

@@ -33,5 +33,5 @@ it.each(["worker/ownTick", "showcase/worker/builtInTick"])(
 )
 
 it("a Worker that the user bundles includes the engine", async () => {
-  assert.isNotEmpty(await importsOfEngine("runNode"))
+  assert.isNotEmpty(await importsOfEngine("worker/runNode"))
 })

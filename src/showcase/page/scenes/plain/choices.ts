@@ -1,4 +1,5 @@
 /** Derives a game's controls from its input schema alone. */
+import { isObject } from "../../../../protocol/Records.ts"
 
 /** The subset of JSON Schema that Effect's `JSONSchema.make` produces for finite inputs. */
 export interface InputSchema {
@@ -72,8 +73,6 @@ export const choicesOf = (schema: InputSchema): ReadonlyArray<unknown> | null =>
 type Direction = -1 | 0 | 1
 type Fields = { readonly [name: string]: unknown }
 
-const isFields = (value: unknown): value is Fields => typeof value === "object" && value !== null
-
 const directions: ReadonlyArray<unknown> = [-1, 0, 1]
 
 /** Whether the values are exactly −1, 0 and 1. */
@@ -107,9 +106,9 @@ export const steering = (choices: ReadonlyArray<unknown>): Steering | null => {
   if (areDirections(numbers)) {
     return { steer: (dx) => dx, actions: choices.filter((choice) => typeof choice !== "number").map(alone) }
   }
-  const names = new Set(choices.filter(isFields).flatMap(Object.keys))
+  const names = new Set(choices.filter(isObject).flatMap(Object.keys))
   const having = (...fields: ReadonlyArray<string>): ReadonlyArray<Fields> =>
-    choices.filter(isFields).filter((choice) => fields.every((name) => name in choice))
+    choices.filter(isObject).filter((choice) => fields.every((name) => name in choice))
   const [across, down, ...more] = [...names].filter((name) => areDirections(having(name).map((one) => one[name])))
   if (across === undefined || down === undefined || more.length > 0) return null
   const steered = having(across, down)
@@ -128,7 +127,7 @@ export const steering = (choices: ReadonlyArray<unknown>): Steering | null => {
 
 /** The button label for an input. */
 export const wordOf = (choice: unknown): string => {
-  if (!isFields(choice)) return String(choice)
+  if (!isObject(choice)) return String(choice)
   const { _tag, ...rest } = choice
   const fields = Object.entries(rest).map(([name, value]) => value === true ? name : `${name} ${wordOf(value)}`)
   return [...(_tag === undefined ? [] : [String(_tag)]), ...fields].join(", ") || "nothing"

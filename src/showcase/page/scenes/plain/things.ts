@@ -1,5 +1,6 @@
 /** Finds positioned objects, scores and the field's size in the view of an arbitrary game. */
 import type { Point } from "../../../../browser/scene/Scene.ts"
+import { isRecord } from "../../../../protocol/Records.ts"
 
 export interface Thing {
   /** Its path in the view, such as `players.3`. */
@@ -8,9 +9,6 @@ export interface Thing {
   readonly seat: number | null
   readonly at: Point
 }
-
-const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
-  typeof value === "object" && value !== null && !Array.isArray(value)
 
 const pointOf = (value: { readonly [name: string]: unknown }): Point | null =>
   Number.isFinite(value["x"]) && Number.isFinite(value["y"]) ? [value["x"] as number, value["y"] as number] : null

@@ -1,4 +1,4 @@
-"""A room and the thread that keeps it connected. The program's thread only changes wishes, and the other one sends them."""
+"""A room and the thread that keeps it connected. The program's thread only changes its requests, and the other one sends them."""
 
 import asyncio
 import functools
@@ -98,7 +98,7 @@ class Room:
         self._ticket = ""
         self._complaint = ""
         self._patience = PATIENCE_SECONDS
-        # The program's wishes. `_changed` guards them and everything that `wait` may look at.
+        # The program's requests. `_changed` guards them and everything that `wait` may look at.
         self._changed = threading.Condition()
         self._notices: deque[Notice] = deque()
         self._input: str | None = None
@@ -292,13 +292,13 @@ class Room:
                 await socket.send(encode({"type": "ready", "ready": ready[1]}))
             sent_ready = ready
             token = self._token()
-            wishes: dict[str, str | None] = {
+            requests: dict[str, str | None] = {
                 "token": token and encode({"type": "token", "token": token}),
                 "input": self._input and f'{{"type":"input","input":{self._input}}}',
                 "actions": self._next_batch(),
                 "leave": '{"type":"leave"}' if self._is_leaving and not self._batch and not self._waiting else None,
             }
-            for name, text in wishes.items():
+            for name, text in requests.items():
                 if text and text != sent.get(name):
                     await socket.send(text)
                 sent[name] = text
@@ -369,7 +369,7 @@ class Room:
         notices = [Notice("events-missed")] if message.get("eventsMissed") else []
         notices += [Notice("event", one["event"]) for one in message.get("events", [])]
         with self._changed:
-            # A wish to play applies to one match.
+            # A request to play applies to one match.
             if before and before["match"] and state["match"] and before["match"]["round"] != state["match"]["round"]:
                 self._ready = None
                 self._wished.set()

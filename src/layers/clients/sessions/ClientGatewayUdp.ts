@@ -74,14 +74,14 @@ export const endpointLayerOn = (
 
 const make = Effect.gen(function*() {
   const endpoint = yield* ClientEndpoint
-  const screens = yield* Sessions
-  if (screens.invitation !== undefined) endpoint.seal(PlayerKeys.ofServer(screens.invitation, yield* SecureRandom))
+  const sessions = yield* Sessions
+  if (sessions.invitation !== undefined) endpoint.seal(PlayerKeys.ofServer(sessions.invitation, yield* SecureRandom))
   let count = 0
 
   const take = (connection: UdpConnection): void => {
     const source = sourceOf(connection.ends.there)
     // The endpoint closes a connection that is given no handler.
-    if (screens.isFull(source)) return
+    if (sessions.isFull(source)) return
     const splitter = new FrameSplitter(strangerBodyBytesMax)
     let isGone = false
     const gone = (): void => {
@@ -90,7 +90,7 @@ const make = Effect.gen(function*() {
       count -= 1
       session.gone()
     }
-    const session = screens.attach({
+    const session = sessions.attach({
       hasFlowControl: true,
       isOpen: () => !connection.isOver && !connection.isEnding,
       bufferedBytes: () => connection.queuedBytes,

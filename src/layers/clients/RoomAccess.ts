@@ -3,7 +3,7 @@ import { Effect, type Stream } from "effect"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import type { SeatError } from "../../services/clients/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
-import { type ReplicaService, type RoomState } from "../../services/host/Replica.ts"
+import type { ReplicaService, RoomState } from "../../services/host/Replica.ts"
 
 /** Read access to rooms, on a node or a gateway. */
 export interface Rooms extends Omit<ReplicaService, "counters" | "reigns" | "trouble" | "update"> {

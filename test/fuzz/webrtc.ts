@@ -21,7 +21,8 @@ export const dataChannels: Target = {
   name: "data channels",
   seeds: () => {
     const from = "240.0.0.1:1"
-    const body = { _tag: "signal", connection: 1, role: "offer", sdp: "v=0", candidates: ["candidate:1"] }
+    const session = { number: 1, proof: zeros(32) }
+    const body = { _tag: "signal", connection: 1, role: "offer", sdp: "v=0", candidates: ["candidate:1"], session }
     return [
       encodeFrame({ from, to: null, number: 1, body }, "msgpack"),
       encodeFrame({ covered: [from], sealed: zeros(48) }, "msgpack"),

@@ -37,8 +37,10 @@ it(
       })
 
       const refusal = yield* Effect.flip(next.run(visit("south", "Bo", { points: 1 })))
-      assert.match(refusal.message, /Room "south" cannot be migrated from version 1 to 2 .*points2/)
-      assert.lengthOf(lines.filter((line) => line.includes("migration failed")), 1)
+      assert.match(refusal.message, /Room "south" cannot be migrated from version 1 to 2 (?!.*points2)/)
+      const failures = lines.filter((line) => line.includes("migration failed"))
+      assert.lengthOf(failures, 1)
+      assert.include(failures[0], "points2")
       yield* bo.held.action!({ points: 0 })
       assert.deepEqual(yield* old.rooms, ["south"])
 

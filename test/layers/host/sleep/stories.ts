@@ -298,7 +298,7 @@ export const alone = {
     await servers.start(1)
     await moved(servers, "a", 1)
     await restart(servers, second(null))
-    await refused(servers.visit("ann", "a"), /^migration: .*saved by version 1/)
+    await refused(servers.visit("ann", "a"), /^migration: .*from version 1 to 2/)
     logged(servers, /Add migrations\[1\] to continue the match, or startsAfreshAt: 2/)
     await restart(servers, stamped)
     await hasMoves(servers, "a", [1])

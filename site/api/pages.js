@@ -98,8 +98,7 @@ export const apiPages = () => {
     ...essentialsOf(program.getTypeChecker(), pages),
     "## Advanced",
     "These pages list every export. You need them to embed a node, replace one of its parts or write a transport.",
-    ...pages.map(({ head, name }) => `- [\`hostless/${name}\`](${name}.md)  \n  ${head.split("\n\n")[0]}`),
-    "`hostless` itself exports four of these as `Games`, `Layers`, `Protocol` and `Services`."
+    ...pages.map(({ head, name }) => `- [\`hostless/${name}\`](${name}.md)  \n  ${head.split("\n\n")[0]}`)
   ]
   return [{ name: "index", markdown: index.join("\n\n") }, ...pages]
 }

@@ -61,8 +61,6 @@ export const Heartbeat = Schema.Struct({
   /** Set beyond a LAN if the sender hears all its peers: how many they are, and the longest round trip to one. */
   reach: optional(Reach),
   /** How often the two tabs have restarted their engines, so that a late heartbeat is not taken for a new engine's. */
-  restarts: optional(Count),
-  /** Reserved for a message authentication code. */
-  mac: Schema.NullOr(Schema.String.pipe(Schema.maxLength(64)))
+  restarts: optional(Count)
 })
 export type Heartbeat = typeof Heartbeat.Type

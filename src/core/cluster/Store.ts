@@ -70,7 +70,7 @@ export class Store {
   /** Keyed by group and room, least recently written first. */
   readonly journals = new Map<string, Array<JournalRow>>()
   readonly listings = new ListingIndex()
-  /** How many unfinished rooms this copy has evicted. @internal */
+  /** How many unfinished rooms this copy has evicted. */
   evicted = 0
   private bytes = 0
 
@@ -111,7 +111,6 @@ export class Store {
     return this.append(to, [row])
   }
 
-  /** @internal */
   purge({ epoch, group, rows, shard, targets }: Purge): boolean {
     if (locksOf(this.registry, group)[shard]?.epoch !== epoch) return false
     if (!targets.every((target) => this.mayTake(target))) return false
@@ -122,7 +121,6 @@ export class Store {
     return this.append(group, rows)
   }
 
-  /** @internal */
   search({ account, after, before, containing, groups, limit }: Search): SearchPage {
     const keys = (account === undefined ? [...this.journals.keys()] : this.keysOf(account))
       .filter((key) => groups.includes(groupIn(key)))
@@ -172,7 +170,7 @@ export class Store {
       [...this.listings.keys()].reduce((sum, key) => sum + bytesOf(this.journals.get(key)!), 0) > listedBytesMax
   }
 
-  /** Whether unfinished rooms will soon be evicted. It may look at every room. @internal */
+  /** Whether unfinished rooms will soon be evicted. It may look at every room. */
   isNearlyFull(): boolean {
     return this.bytes > listedBytesMax &&
       [...this.journals.values()].reduce((sum, rows) => sum + (isFinished(rows) ? 0 : bytesOf(rows)), 0) >

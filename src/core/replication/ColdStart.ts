@@ -34,7 +34,7 @@ export interface Restart {
   readonly isIdle?: () => boolean
   /** Whether the head is this node's stored log, unchanged since the restart, and should replace a peer's. */
   readonly prevailsOver?: (head: Head) => boolean
-  /** See `mayBeAbandoned`. @internal */
+  /** See `mayBeAbandoned`. */
   readonly abandonedTicks?: number
 }
 

@@ -67,11 +67,11 @@ class LoggedRoom extends LiveRoom implements StoredRoom {
 /** The read-only part of the store. */
 export type HeldRooms = Pick<RoomStore, "get" | "head" | "heads" | "ids">
 
-/** A store's room as its host sees it. `StoredRoom` is the part that other programs may rely on. @internal */
+/** A store's room as its host sees it. `StoredRoom` is the part that other programs may rely on. */
 export const liveIn = (rooms: HeldRooms, room: RoomId): LiveRoom | undefined =>
   rooms.get(room) as LoggedRoom | undefined
 
-/** See `RoomStore.changes`. @internal */
+/** See `RoomStore.changes`. */
 export const trackerOf = (rooms: HeldRooms): Tracker => (rooms as Partial<RoomStore>).changes?.track() ?? (() => null)
 
 export const headOf = ({ clock, reign, room, seed, seq, why }: RoomState): Head => ({
@@ -88,9 +88,9 @@ export const isEndOf = (end: Head | undefined, head: Head): boolean =>
   end?.ended === true && head.ended !== true && end.seed === head.seed && Room.compareHeads(end, head) >= 0
 
 export class RoomStore {
-  /** Marks a room whenever its latest state changes. @internal */
+  /** Marks a room whenever its latest state changes. */
   readonly changes: ChangedRooms = new ChangedRooms()
-  /** The most rooms that it holds. @internal */
+  /** The most rooms that it holds. */
   limit: number = roomsMax
   /** Each room is held under the name in its state. */
   private readonly rooms = new Map<RoomId, LoggedRoom>()

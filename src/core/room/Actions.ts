@@ -67,7 +67,6 @@ export const refusing = ({ actions, number, since }: Batch, reason: string): Res
 export interface ActionRules {
   readonly Action?: AnyRules["Action"] | undefined
   readonly actionBytesMax?: number | undefined
-  /** @internal */
   readonly context?: AnyRules["context"]
 }
 

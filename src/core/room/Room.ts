@@ -129,7 +129,7 @@ const completedInTime = (rules: AnyRules, before: RoomState, state: Applying, ev
   return RoomTime.recorded(before, Pauses.charged(rules, before, fired, event), event)
 }
 
-/** Begins an epoch. It needs no rules. @internal */
+/** Begins an epoch. It needs no rules. */
 export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: EventOf<"reigned">): RoomState =>
   Outbox.salted({
     ...Nonces.recorded(state, event),
@@ -233,7 +233,7 @@ export const applyUntried = (
   }
 }
 
-/** The room after an event that has made its rules throw. @internal */
+/** The room after an event that has made its rules throw. */
 export const endedByRules = (state: RoomState | null, event: Event): RoomState | Refusal => {
   if (state === null) return "not-open"
   // The handler has run, even if `onAnswer` throws.

@@ -103,9 +103,8 @@ export interface Rules<State, Input, Action = any> {
    * state that the `lobby` has left.
    */
   readonly initial: (seed: number, options?: unknown, secret?: SecretRandom, lobby?: State) => State
-  /** @internal */
   readonly context?: ContextRules
-  /** With `context`: begins a game or a match, and runs `join` for its first players. @internal */
+  /** With `context`: begins a game or a match, and runs `join` for its first players. */
   readonly setup?: (state: State) => State
   /** Adds a player. `account` is set if the server file's `onAuth` has admitted the player. */
   readonly join: (state: State, seat: SeatId, profile: Profile, account?: Account) => State

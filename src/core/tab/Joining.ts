@@ -72,7 +72,7 @@ export interface Facts {
   readonly absent: ReadonlyArray<string | null> | null
   /** Whether the tab was frozen and has not caught up yet. */
   readonly isReconnecting: boolean
-  /** Whether a narrow link between replicas slows this tab's play. @internal */
+  /** Whether a narrow link between replicas slows this tab's play. */
   readonly isWeak?: boolean
   /** Describes the rules of each linked node that has others than this one. Either side's can continue the match. */
   readonly otherRules?: ReadonlyArray<string>

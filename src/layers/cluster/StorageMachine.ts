@@ -89,10 +89,8 @@ export class StorageMachine implements StateMachineService {
 
   constructor(private readonly nowMs: () => number = () => 0) {}
 
-  /** @internal */
   readonly hasDeleted = (): boolean => this.purgedAtMs !== Infinity
 
-  /** @internal */
   readonly wantsSnapshot = (): boolean => this.hasDeleted() && this.nowMs() - this.purgedAtMs >= snapshotAfterPurgeMs
 
   /** Returns one byte: 1 if this piece completed a request and none of it was fenced. */

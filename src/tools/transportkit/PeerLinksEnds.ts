@@ -130,7 +130,7 @@ export const misuse = (test: Test, describe: Describe): void => {
       raw.write(frames(2 * input.messagesPerPeer, "input", quit))
       const heartbeat = { hostless: protocolVersion, cluster: "test", from: idOf(1), to: idOf(9), number: 1 } as const
       raw.write(
-        frames(2 * hint.messagesPerPeer, "beat", { ...heartbeat, echo: 0, echoAgeMs: 0, passed: 0, reign, mac: null })
+        frames(2 * hint.messagesPerPeer, "beat", { ...heartbeat, echo: 0, echoAgeMs: 0, passed: 0, reign })
       )
       raw.say("bully", probe(1))
       yield* receive(node, "bully", 1)

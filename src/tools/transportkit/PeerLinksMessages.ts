@@ -87,7 +87,7 @@ export const hintsAndCounters = (test: Test, describe: Describe): void => {
       const heartbeat = { hostless: protocolVersion, cluster: "test", from: a.peerId, to: b.peerId } as const
       const count = 100
       for (let number = 1; number <= count; number++) {
-        const sent = { ...heartbeat, number, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null }
+        const sent = { ...heartbeat, number, echo: 0, echoAgeMs: 0, passed: 0, reign: null }
         assert.ok(yield* a.links.send(b.peerId, "beat", sent))
         if (number % 10 === 0) yield* Effect.yieldNow()
       }

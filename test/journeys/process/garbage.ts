@@ -228,8 +228,7 @@ export const beatOn = ({ closed, me, node, send }: StrangeLink): void => {
       echo: number,
       echoAgeMs: 0,
       passed: 0,
-      reign: null,
-      mac: null
+      reign: null
     } as const
     send(encodeMessage("beat", beat, "msgpack"))
   }, 50)
@@ -334,7 +333,6 @@ export const beats = (target: Target): { readonly [kind: string]: () => Uint8Arr
       echoAgeMs: 0,
       passed: 0,
       reign: null,
-      mac: null,
       ...more
     }, "msgpack"))
   return {

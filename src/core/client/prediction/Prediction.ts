@@ -141,7 +141,7 @@ export class Prediction<View> {
     this.acknowledged = 0
   }
 
-  /** Discards the prediction, and keeps these numbered inputs for the next view. @internal */
+  /** Discards the prediction, and keeps these numbered inputs for the next view. */
   restartWith(pending: ReadonlyArray<readonly [number: number, input: unknown]>, nowMs: number): void {
     this.restart()
     for (const [number, input] of pending) this.want(number, input, nowMs)

@@ -16,7 +16,7 @@ import type { ReceivedView } from "./Views.ts"
 /** A subscriber that is notified of new views. */
 export interface Watcher {
   readonly viewed: () => void
-  /** Called for a `lagging` watcher while the previous view is still the feed's newest. @internal */
+  /** Called for a `lagging` watcher while the previous view is still the feed's newest. */
   readonly willView?: (next: ReceivedView) => void
 }
 
@@ -68,13 +68,13 @@ export class RoomFeed {
   readonly watchers = new Set<Watcher>()
   /** The watchers that are notified of every view. The others are notified only of news and acknowledgements. */
   readonly eager = new Set<Watcher>()
-  /** The watchers that have not been sent a view that is due. @internal */
+  /** The watchers that have not been sent a view that is due. */
   readonly lagging = new Set<Watcher>()
   /** The newest view. */
   head: Base | null = null
-  /** Called when a message exceeds `viewBytesMax`, and is not sent. @internal */
+  /** Called when a message exceeds `viewBytesMax`, and is not sent. */
   onOversized: ((rule: "view" | "privateView", bytes: number) => void) | undefined
-  /** While it is set, it takes the place of the game's own view, which is too large. @internal */
+  /** While it is set, it takes the place of the game's own view, which is too large. */
   standIn: Pick<RoomView, "game" | "state"> | null = null
 
   private readonly heartbeatTicks: number

@@ -56,18 +56,17 @@ export interface Player {
   readonly tokens?: TokenStore | undefined
   /**
    * For a thin client: where to keep how far the player has seen the room.
-   * @internal
    */
   readonly positions?: PositionStore | undefined
   /** For a gateway: the tokens that its client has presented. */
   readonly renewal?: Renewal
   /** For a gateway: the account that it has verified. Any request but a `retry` takes the account's seat over. */
   readonly account?: Account
-  /** With `account`, the client's own first token. @internal */
+  /** With `account`, the client's own first token. */
   readonly clientToken?: SeatToken
-  /** See `Join.keepsSeat`. @internal */
+  /** See `Join.keepsSeat`. */
   readonly keepsSeat?: boolean | undefined
-  /** Set unless the player has asked for the seat. @internal */
+  /** Set unless the player has asked for the seat. */
   readonly retry?: Retry | undefined
   /** For a gateway: the game options that its client has chosen, in case taking the seat opens the room. */
   readonly options?: RoomOptions
@@ -103,7 +102,7 @@ export interface State {
   readonly isWelcome: boolean
   /** The codec for packed views, once it is known. */
   readonly codec: ViewReader | null
-  /** Set once the client has failed to reproduce a state. @internal */
+  /** Set once the client has failed to reproduce a state. */
   readonly divergence?: Divergence
   /** The latest node's welcome. Nodes with another game than the first are rejected. */
   readonly node: typeof Welcome.Type | null
@@ -123,16 +122,15 @@ export interface State {
   readonly views: Views.Views
   /** The room's fault, with the subscription that has reported it. */
   readonly fault?: Fault & { readonly subscription: number } | undefined
-  /** Set from a refusal that `awaitsRepair` until the next view. @internal */
+  /** Set from a refusal that `awaitsRepair` until the next view. */
   readonly isBarred?: boolean
   readonly losses: Losses.Losses
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
   readonly played?: Played | undefined
-  /** The marks of the shown view's log, and the latest that a node has sent. @internal */
+  /** The marks of the shown view's log, and the latest that a node has sent. */
   readonly reigns?: ReignMarks | undefined
-  /** @internal */
   readonly nextReigns?: ReignMarks | undefined
-  /** Set once new marks have contradicted what the player has seen, until the next view replaces that. @internal */
+  /** Set once new marks have contradicted what the player has seen, until the next view replaces that. */
   readonly forkedTicks?: number | undefined
   /** The id of the cluster that sent the shown view. */
   readonly viewedIn?: string | undefined

@@ -59,7 +59,7 @@ export interface Viewed extends NonNullable<Parameters<typeof sharedViewOf>[0]> 
 export interface ViewReader extends Codec<SharedView> {
   /** The codec of each client's own part. Set only for a game with secrets. */
   readonly own?: Codec<OwnView | null>
-  /** Set only for a game with `prediction`. @internal */
+  /** Set only for a game with `prediction`. */
   readonly predicted?: {
     /** A codec works best for one room, because it remembers the last state and the size of its difference. */
     readonly forRoom: () => ViewCodec

@@ -118,7 +118,7 @@ export class ViewSender {
   readsBits: Packing = false
   /** Whether the client extrapolates with the game's `ahead` between views. */
   foresees = false
-  /** Whether a delta may have a base of any age. A full view would only set a slow client further back. @internal */
+  /** Whether a delta may have a base of any age. A full view would only set a slow client further back. */
   reachesAnyBase = false
   /** The client's own part of each view, in a game with secrets. */
   readonly own = new OwnViews()
@@ -152,12 +152,12 @@ export class ViewSender {
     this.seq = Infinity
   }
 
-  /** Whether the client has been sent any view of its room. @internal */
+  /** Whether the client has been sent any view of its room. */
   get hasSent(): boolean {
     return this.seq !== Infinity
   }
 
-  /** Whether this view has forgotten events that the client has not been sent. @internal */
+  /** Whether this view has forgotten events that the client has not been sent. */
   wouldMissEvents(shown: ReceivedView, seat: SeatId | null): boolean {
     const { events, seatEvents } = shown.view
     const own = seatEvents === undefined || seat === null ? this.own.viewer?.(shown)?.events : seatEvents[seat]

@@ -44,7 +44,7 @@ export interface Reader {
   readonly codec: ViewReader | null
   /** Whether a first view is older than one from an earlier session. */
   readonly isBehind?: ((view: Position) => boolean) | undefined
-  /** Set if the shown view belongs to another history, so that their numbers cannot be compared. @internal */
+  /** Set if the shown view belongs to another history, so that their numbers cannot be compared. */
   readonly isForked?: boolean
 }
 

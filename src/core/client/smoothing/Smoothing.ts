@@ -155,7 +155,6 @@ export class Smoothing {
   /**
    * Like `push`, but a view of the latest tick replaces the previous one, as after an action or a join. If the room `idles`,
    * a tick without a view has changed nothing.
-   * @internal
    */
   update(clock: number, points: Points, nowMs: number, foreseen: ReadonlyArray<Points>, idles = false): void {
     const newest = this.samples.at(-1 - this.foreseen)?.clock ?? -Infinity

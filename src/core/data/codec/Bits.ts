@@ -11,7 +11,7 @@ class Steps {
   private b = 0
   private c = 0
   private d = 0
-  /** @internal Set within bits that other messages may reuse, and that therefore cannot refer to earlier steps. */
+  /** Set within bits that other messages may reuse, and that therefore cannot refer to earlier steps. */
   isPaused = false
 
   at(index: number): number {
@@ -37,12 +37,11 @@ class Steps {
   }
 }
 
-/** @internal Writes a change, or repeats its bits from another message. */
+/** Writes a change, or repeats its bits from another message. */
 export interface Reuse {
   write<A>(writer: Writer<A>, out: BitWriter, value: A, base: A): boolean
 }
 
-/** @internal */
 export interface Writer<A> {
   readonly write: (out: BitWriter, value: A, base: A) => boolean
 }
@@ -55,9 +54,8 @@ export class BitWriter {
   /** The current depth in a recursive schema. */
   depth = 0
   readonly steps = new Steps()
-  /** @internal */
   encoding: Encoding = "stored"
-  /** @internal Set if other messages of the encoding `edits` contain the same changes. */
+  /** Set if other messages of the encoding `edits` contain the same changes. */
   memo: Reuse | null = null
 
   clear(): void {
@@ -91,7 +89,7 @@ export class BitWriter {
     this.bits(Math.floor(value / two32), width - 32)
   }
 
-  /** @internal The 24 bits at an earlier position. Those beyond the end are arbitrary. */
+  /** The 24 bits at an earlier position. Those beyond the end are arbitrary. */
   wordAt(at: number): number {
     const { bytes } = this
     const byte = at >>> 3
@@ -134,14 +132,12 @@ export class BitReader {
   /** The current depth in a recursive schema. */
   depth = 0
   readonly steps = new Steps()
-  /** @internal */
   encoding: Encoding = "stored"
-  /** @internal */
   private copiedBytes = 0
 
   constructor(private readonly bytes: Uint8Array) {}
 
-  /** @internal An edit of a few bits copies a whole collection, so the message's length does not limit the work. */
+  /** An edit of a few bits copies a whole collection, so the message's length does not limit the work. */
   copies(bytes: number): void {
     this.copiedBytes += bytes
     if (this.copiedBytes > copiedBytesMax) throw new Unreadable("the edited value is too large")

@@ -33,7 +33,7 @@ export class ReplayCursor {
     this.enter(0)
   }
 
-  /** How far the next event advances the clock. @internal */
+  /** How far the next event advances the clock. */
   get nextTicks(): number {
     const following = this.segments[this.index + 1]
     const next = this.events[this.at] ?? (following && eventsOf(this.game, following)[0])

@@ -175,11 +175,11 @@ export interface Moment {
   readonly now: number
   /** The weight of this node's reign. `outranksUpTo` is set for a stored match (see `ColdStart.outranksUpTo`). */
   readonly weight: Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number }
-  /** How many light clients a node serves. They count when a split heals. @internal */
+  /** How many light clients a node serves. They count when a split heals. */
   readonly lightClientsAt?: (node: PeerId) => number
-  /** Whether any tab of this match has been a light client. @internal */
+  /** Whether any tab of this match has been a light client. */
   readonly hadLightClients?: () => boolean
-  /** The highest epoch that others may have used while this node was a light client. @internal */
+  /** The highest epoch that others may have used while this node was a light client. */
   readonly unseenEpoch?: () => number
   /** How long a peer has been silent, in milliseconds. */
   readonly silentMs: (peer: PeerId) => number

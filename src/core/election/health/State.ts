@@ -63,7 +63,7 @@ export interface Watched<P extends Linked> {
   suspectAt: number
   /** The send times of recent heartbeats, indexed by number modulo `rememberedBeats`. */
   readonly sentAt: Array<number>
-  /** The last heartbeat that was sent to the peer. @internal */
+  /** The last heartbeat that was sent to the peer. */
   sentNumber?: number
   heardNumber: number
   heardNumberAt: number
@@ -93,9 +93,9 @@ export interface Watched<P extends Linked> {
   eventsBehind: number | null
   /** Whether the peer is shutting down. */
   leaving: boolean
-  /** Whether the peer can store moves, if it reports that. @internal */
+  /** Whether the peer can store moves, if it reports that. */
   stores?: boolean | undefined
-  /** Whether the peer reports that all its paths are congested. @internal */
+  /** Whether the peer reports that all its paths are congested. */
   isCongested?: boolean
   /** The state of the peer's browser tab, if it runs in one. */
   tab?: TabState | undefined
@@ -111,10 +111,8 @@ export interface Watched<P extends Linked> {
   offeredSince: number | null
   /**
    * Whether the peer's last heartbeat reported steady traffic, and for how many ticks its own has arrived (see `Traffic`).
-   * @internal
    */
   flows?: boolean
-  /** @internal */
   fedLooks?: number
   /** The bytes received over its link. `streamedAt` is when that last grew, or when the idle timer was reset. */
   streamed: number
@@ -141,11 +139,11 @@ export interface State<P extends Linked> {
   lookedAt: number
   /** Whether this node's last heartbeats allowed its peers to slow down, so that their silence means nothing. */
   isPatient?: boolean
-  /** Whether traffic may stand in for heartbeats. @internal */
+  /** Whether traffic may stand in for heartbeats. */
   countsTraffic?: boolean
   /** Until when this node assumes that its own network has failed (see `CutOff`). */
   cutOffUntil: number
-  /** Kept only over the internet. A peer's entry outlasts its link, which a long queue may break. @internal */
+  /** Kept only over the internet. A peer's entry outlasts its link, which a long queue may break. */
   readonly congestion?: Map<PeerId, Congestion>
 }
 

@@ -18,7 +18,7 @@ export class TokenBucket {
     return true
   }
 
-  /** Returns tokens that have just been taken. @internal */
+  /** Returns tokens that have just been taken. */
   refund(cost: number): void {
     this.tokens += cost
   }

@@ -78,7 +78,7 @@ export interface UpdateStatus {
   readonly hasRules: boolean
   /** The names of the nodes that have to restart, or to return, before it can serve its players. */
   readonly waitsFor: ReadonlyArray<string>
-  /** Set while rooms are closed because they belong to this newer version. @internal */
+  /** Set while rooms are closed because they belong to this newer version. */
   readonly closedVersion?: number | undefined
   /** The rooms that the replica leaves out, stranded ones included. */
   readonly opaque?: () => ReadonlyArray<RoomState>

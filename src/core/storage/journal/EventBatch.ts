@@ -13,11 +13,11 @@ export class EventBatch {
   readonly hashes: Array<number> = []
   /** Whether the history that ends with this batch was replaced by another one. */
   isUndone = false
-  /** Whether it may only be written together with a record of `to`. @internal */
+  /** Whether it may only be written together with a record of `to`. */
   needsRecord = false
-  /** Whether it has events other than plain ticks. @internal */
+  /** Whether it has events other than plain ticks. */
   hasMoves = false
-  /** False if the states between `from` and `to` are unknown, so that `hashes` is incomplete. @internal */
+  /** False if the states between `from` and `to` are unknown, so that `hashes` is incomplete. */
   hasHashes = true
   /** An upper bound on the size of the events in bytes. */
   weight = 0
@@ -33,7 +33,7 @@ export class EventBatch {
     this.to = from
   }
 
-  /** The stored events between two state records. @internal */
+  /** The stored events between two state records. */
   static between(from: RoomState, events: ReadonlyArray<Event>, to: RoomState): EventBatch {
     const batch = new EventBatch(from, false)
     batch.hasHashes = false
@@ -50,7 +50,7 @@ export class EventBatch {
     return this.busy.length === 0 && this.to.game === this.from.game
   }
 
-  /** Whether it is only a snapshot, which the next one makes unnecessary. @internal */
+  /** Whether it is only a snapshot, which the next one makes unnecessary. */
   get isReplaceable(): boolean {
     return this.length === 0 && !this.isUndone && !this.to.ended
   }

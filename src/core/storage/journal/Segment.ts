@@ -88,7 +88,6 @@ export const read = (from: BitReader): Segment => {
 /**
  * If this state can be the entry of a change of rules, which begins an epoch: the last event of the history that it
  * continues. Otherwise null.
- * @internal
  */
 export const entryAfter = ({ lineage, seq, unsealedAt }: RoomState): number | null =>
   lineage.at(-1)!.seq === seq || unsealedAt === seq ? lineage.at(-1)!.seq - 1 : null

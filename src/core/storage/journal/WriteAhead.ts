@@ -65,9 +65,9 @@ const recordsOf = ({ ends, rooms }: Held): ReadonlyArray<Record> => [
 export class WriteAhead {
   /** Events dropped because the disk was too slow. A snapshot replaces them. */
   shed = 0
-  /** The rooms with a waiting change that must survive a power cut (see `Durability`). All are in `waiting`. @internal */
+  /** The rooms with a waiting change that must survive a power cut (see `Durability`). All are in `waiting`. */
   readonly roomsToSync = new Set<RoomId>()
-  /** Whether the waiting changes are more than one batch of plain ticks for each room. False if none wait. @internal */
+  /** Whether the waiting changes are more than one batch of plain ticks for each room. False if none wait. */
   isWriteDue = false
   /** The state of each open room after its last change, whether or not that is written. None has ended. */
   private readonly newest = new Map<RoomId, RoomState>()
@@ -96,7 +96,6 @@ export class WriteAhead {
     return (this.unrecorded.values().next().value?.sinceMs ?? Infinity) + recordAfterMs
   }
 
-  /** @internal */
   get waitingRooms(): Iterable<RoomId> {
     return this.waiting.keys()
   }
@@ -172,7 +171,7 @@ export class WriteAhead {
     return Math.min(keptBefore(this.onItsWay?.get(room)), keptBefore(this.waiting.get(room)))
   }
 
-  /** The same, but plain ticks count as written. @internal */
+  /** The same, but plain ticks count as written. */
   movesKeptUpTo(room: RoomId): number {
     const first = this.onItsWay?.get(room)
     const next = this.waiting.get(room)

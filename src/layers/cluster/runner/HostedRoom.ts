@@ -33,13 +33,11 @@ export interface RoomContext {
   /** Milliseconds since 1970. */
   readonly wallMs: () => number
   readonly isThere: (gateway: PeerId) => boolean
-  /** @internal */
   readonly membership?: { readonly isAwaited: (nowMs: number) => boolean }
-  /** When the last gateway went away. @internal */
+  /** When the last gateway went away. */
   readonly outage?: { atMs: number }
   readonly ruleRunner: RuleRunner
   readonly counters: InputCounters & { inputsApplied: number }
-  /** @internal */
   readonly actionWrites?: {
     readonly add: (room: HostedRoom) => void
     readonly isNeeded: (shard: OwnedShard) => boolean

@@ -187,7 +187,7 @@ export interface Options {
    * ordered.
    */
   readonly released?: ((state: RoomState, ageMs: number) => void) | undefined
-  /** @internal Where others reach this runner, if not where its links listen. */
+  /** Where others reach this runner, if not where its links listen. */
   readonly advertised?: AdvertisedPlace | undefined
 }
 

@@ -52,12 +52,11 @@ export class Known implements AffiliationService {
   readonly judge = ({ founding, peerId }: Introduction): string | null =>
     this.meet(peerId, founding ?? null, founding?.hasLog ?? false)
 
-  /** @internal */
   readonly onRefusal = (detail: string): void => {
     this.conflict = { detail, checksLeft: conflictChecks }
   }
 
-  /** Call once a second, so that refusals that are not repeated are forgotten. @internal */
+  /** Call once a second, so that refusals that are not repeated are forgotten. */
   ageRefusals(): void {
     this.refused.clear()
     if (this.conflict !== null && --this.conflict.checksLeft === 0) this.conflict = null

@@ -81,9 +81,9 @@ export interface Options extends Partial<RaftLogLinks.Options> {
   readonly unresolved?: ReadonlyArray<string> | undefined
   /** The id of a cluster whose majority is lost for good. This runner continues it as its only voter. */
   readonly recover?: string | undefined
-  /** @internal The list with its current addresses, in place of a fixed one. */
+  /** The list with its current addresses, in place of a fixed one. */
   readonly entries?: (() => ReadonlyArray<Listed.Entry>) | undefined
-  /** @internal Where others reach this runner, if not where its links listen. */
+  /** Where others reach this runner, if not where its links listen. */
   readonly advertised?: AdvertisedPlace | undefined
 }
 
@@ -114,7 +114,6 @@ const fixedEntries = (listed: ReadonlyArray<PeerId>, { places, unresolved = [] }
 const olderId = (voters: ReadonlyArray<PeerId>): GroupId =>
   GroupId.make(wordToHex(Hash.string(voters.join())) + VoterLog.olderGroup)
 
-/** @internal */
 export const make = Effect.fnUntraced(
   function*(known: Known, listed: ReadonlyArray<PeerId>, disk: RaftStorageService, options: Options) {
     const [{ name, peerId }, links, queues] = yield* Effect.all([NodeIdentity, PeerLinks, MessageQueues])

@@ -201,13 +201,13 @@ export class RaftNode {
     return changed
   }
 
-  /** Leader only: starts to transfer the leadership. @internal */
+  /** Leader only: starts to transfer the leadership. */
   transfer(to: PeerId): void {
     this.raft.transfer(to)
     this.owner.wake()
   }
 
-  /** Leader only: transfers the leadership to the voter that has stored the most, if one has caught up. @internal */
+  /** Leader only: transfers the leadership to the voter that has stored the most, if one has caught up. */
   resign(): void {
     const { configuration: { voters }, followers, self } = this.raft
     const [best] = voters.filter((voter) => voter !== self && this.hasCaughtUp(voter))

@@ -14,21 +14,21 @@ import type { EarlierRooms, Origin } from "./EarlierRooms.ts"
 import { RoomsMachine, type RoomsWatcher } from "./RoomsMachine.ts"
 
 export interface RoomsService {
-  /** This node's own rules. @internal */
+  /** This node's own rules. */
   readonly rules: RulesId
-  /** The storage sets it before the node enters a log. @internal */
+  /** The storage sets it before the node enters a log. */
   origin: Origin
   /** Creates the state machine for a log that this node is joining. Its rooms become the current ones. */
   readonly machine: () => StateMachineService
-  /** Set while the log holds a match of an earlier release whose rooms this node does not know. @internal */
+  /** Set while the log holds a match of an earlier release whose rooms this node does not know. */
   readonly awaiting: () => EarlierRooms | null
   /** The rooms that this node's rules may run. */
   readonly present: () => ReadonlyMap<RoomId, RoomState>
-  /** Null before this node has a log. @internal */
+  /** Null before this node has a log. */
   readonly log: () => RoomsMachine | null
   /** The newest committed `Reign`. */
   readonly reign: () => ReignRef | null
-  /** Registers a watcher for the lifetime of the layer. @internal */
+  /** Registers a watcher for the lifetime of the layer. */
   readonly watch: (watcher: Partial<RoomsWatcher>) => void
 }
 

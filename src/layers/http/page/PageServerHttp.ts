@@ -104,7 +104,7 @@ export interface PageServerOptions {
    * @default the first free port from 8080
    */
   readonly port?: number | undefined
-  /** The value of PORT, which may belong to another program. Without `port`, it is used if it is free. @internal */
+  /** The value of PORT, which may belong to another program. Without `port`, it is used if it is free. */
   readonly platformPort?: number | undefined
   /** The local IPv4 address at which others reach this node, or `0.0.0.0` for all of them. */
   readonly address: string

@@ -26,7 +26,7 @@ export interface DriverEvents {
 export interface DriverConnection {
   /** Sends a datagram, or drops it if the socket or the broker is applying backpressure. */
   readonly publish: (to: string, datagram: Uint8Array, from: string) => void
-  /** Writes what `publish` has buffered, without waiting for the event loop. Not every library can. @internal */
+  /** Writes what `publish` has buffered, without waiting for the event loop. Not every library can. */
   readonly flush?: () => void
   /** Completes when the broker has confirmed the subscription. */
   readonly subscribe: (subject: string) => Effect.Effect<void, BrokerError>

@@ -38,7 +38,6 @@ export interface Carrier<Source> {
 /** The services that supply the contents of a node's announcement. */
 export type Needs = NodeIdentity | ClusterConfig | Application
 
-/** @internal */
 export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>) {
   const { incarnation, name, peerId } = yield* NodeIdentity
   const { announceEveryMs, cluster, invitation } = yield* ClusterConfig

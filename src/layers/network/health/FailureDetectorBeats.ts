@@ -185,8 +185,7 @@ export const layer = Layer.scoped(
         to: to.peerId,
         ...heartbeat,
         ...(idle && { idle }),
-        ...ownReports(),
-        mac: null
+        ...ownReports()
       }
       tap?.(true, to.peerId, heartbeat.number, "beat", whole)
       return Effect.flatMap(

@@ -7,7 +7,7 @@ export interface AffiliationService {
   readonly introduce: () => Pick<Introduction, "founding" | "fingerprint">
   /** Returns the reason to refuse a node, or null. */
   readonly judge: (other: Introduction) => string | null
-  /** Called when either side has refused a link for that reason. @internal */
+  /** Called when either side has refused a link for that reason. */
   readonly onRefusal?: (detail: string) => void
 }
 

@@ -41,7 +41,7 @@ export interface Wire {
   readonly refused?: (refusal: Refusal) => void
   /** Called when the outbox has frames. Send only what the transport accepts now, and leave the rest in the outbox. */
   readonly wake: () => void
-  /** Does at once what `wake` has put off until a later turn of the event loop. @internal */
+  /** Does at once what `wake` has put off until a later turn of the event loop. */
   readonly flush?: () => void
   /** Flushes pending frames, waiting only briefly, and then closes. */
   readonly end: () => void
@@ -55,7 +55,7 @@ export interface LinkEnd {
   readonly outbox: Outbox
   /** Delivers received bytes. They must be in order, but may be split anywhere. */
   readonly receive: (chunk: Uint8Array) => void
-  /** The two halves of `receive`: `enqueue` parses messages, and `deliver` has those of all links handled. @internal */
+  /** The two halves of `receive`: `enqueue` parses messages, and `deliver` has those of all links handled. */
   readonly batching?: { readonly enqueue: (chunk: Uint8Array) => void; readonly deliver: () => void }
   /** Delivers the body of a `hint` frame that arrived outside the ordered stream. */
   readonly receiveHint: (body: Uint8Array) => void
@@ -85,7 +85,6 @@ export interface LinkOwner {
   readonly invalid: (link: Link, detail: string) => void
   /** The peer has answered a ping. */
   readonly answered: (link: Link, ping: number) => void
-  /** @internal */
   readonly slow: (from: PeerId, notice: SlowRules) => void
   /** The byte stream is corrupt and cannot be parsed any further. */
   readonly broken: (link: Link, detail: string) => void
@@ -105,7 +104,7 @@ export class Link implements LinkEnd {
   /** How long an answer may take, judging by the handshake. It is 0 for a fast link. */
   allowanceMs = 0
   bytesIn = 0
-  /** Whether the peer has given up this link without leaving. @internal */
+  /** Whether the peer has given up this link without leaving. */
   isDropped = false
   /**
    * For traces: the sequence number of the last message in each direction, not counting hints. Both ends start counting
@@ -193,7 +192,6 @@ export class Link implements LinkEnd {
     this.splitter.allow(bodyBytesMax)
   }
 
-  /** @internal */
   readonly batching: NonNullable<LinkEnd["batching"]> = {
     enqueue: (chunk) => this.enqueue(chunk),
     deliver: () => this.owner.received?.()

@@ -110,7 +110,6 @@ export interface MeshOptions {
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
   readonly affiliation?: AffiliationService
-  /** @internal */
   readonly overlay?: OverlayService | null
   /** Set in a private cluster. */
   readonly privacy?: Privacy.Privacy | undefined
@@ -233,7 +232,6 @@ export class LinkMesh implements LinkOwner {
 
   /** Set by the dialer. */
   unanswered: () => ReadonlyArray<Unanswered> = () => []
-  /** @internal */
   listed: NonNullable<Links["listed"]> = () => []
 
   /** Set by a transport that chooses among routes. */
@@ -293,7 +291,7 @@ export class LinkMesh implements LinkOwner {
     link.newcomers.answered(ping, ++this.serial)
   }
 
-  /** Set by the node's supervision. @internal */
+  /** Set by the node's supervision. */
   slow: LinkOwner["slow"] = () => {}
 
   encode(message: HandshakeMessage): Uint8Array {

@@ -239,7 +239,7 @@ const ofOpenCluster: MembersService = {
   excluded: Effect.never
 }
 
-/** For a cluster that is known to be private, as a tab's is. @internal */
+/** For a cluster that is known to be private, as a tab's is. */
 export const layerPrivate = Layer.provideMerge(
   Layer.scopedContext(Effect.flatMap(PeerLinks, ({ admission }) => make(admission!))),
   Calls.layer

@@ -18,11 +18,10 @@ export interface Disk {
   /** The location to show in messages. */
   readonly place: string
   readonly list: Effect.Effect<ReadonlyArray<FileInfo>, JournalError>
-  /** The two halves of `list`, for a large directory. `describe` leaves out the names that are not files. @internal */
+  /** The two halves of `list`, for a large directory. `describe` leaves out the names that are not files. */
   readonly names?: Effect.Effect<ReadonlyArray<string>, JournalError>
-  /** @internal */
   readonly describe?: (names: Iterable<string>) => Effect.Effect<ReadonlyArray<FileInfo>, JournalError>
-  /** Replaces a closed file atomically and durably. @internal */
+  /** Replaces a closed file atomically and durably. */
   readonly replace?: (name: string, bytes: Uint8Array) => Effect.Effect<void, JournalError>
   /** Returns no bytes if the file does not exist. */
   readonly read: (name: string) => Effect.Effect<Uint8Array, JournalError>

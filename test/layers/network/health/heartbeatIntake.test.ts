@@ -11,7 +11,7 @@ const node = Layer.merge(NodeIdentityFixed.layer({ peerId: idOf(1) }), ClusterCo
 it.effect("a heartbeat with any one bit flipped is rejected", () =>
   Effect.gen(function*() {
     const intake = yield* HeartbeatIntake.make
-    const header = { hostless: protocolVersion, cluster: "test", from: idOf(2), to: idOf(1), mac: null } as const
+    const header = { hostless: protocolVersion, cluster: "test", from: idOf(2), to: idOf(1) } as const
     const good = HeartbeatIntake.encode({ ...header, number: 7, echo: 0, echoAgeMs: 0, passed: 0, reign: null })
     for (let bit = 0; bit < 8 * good.length; bit++) {
       intake.receive(good.map((byte, at) => at === bit >> 3 ? byte ^ (1 << bit % 8) : byte))

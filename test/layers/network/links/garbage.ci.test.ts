@@ -194,7 +194,6 @@ describe("garbage on the heartbeat port", () => {
       echoAgeMs: 0,
       passed: 0,
       reign: null,
-      mac: null,
       ...other
     })
   const good = heartbeat()
@@ -225,7 +224,7 @@ describe("garbage on the heartbeat port", () => {
         // A valid one still arrives, and is the first to be delivered.
         const peer = (yield* other.links.peers)[0]!
         const mine = { hostless: protocolVersion, cluster: "test", from: idOf(2), to: idOf(1), number: 7 } as const
-        yield* other.heartbeats.send(peer, { ...mine, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null })
+        yield* other.heartbeats.send(peer, { ...mine, echo: 0, echoAgeMs: 0, passed: 0, reign: null })
         assert.deepStrictEqual((yield* target.heartbeats.take).map(({ number }) => number), [7])
       }))
   }

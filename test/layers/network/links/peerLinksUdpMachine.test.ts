@@ -92,7 +92,7 @@ describe("the newest-wins channel", () => {
       const { connection, raw } = yield* UdpRaw.dialled(mortal, "127.0.5.12", node.links.place)
       const heartbeat = { hostless: protocolVersion, cluster: "test", from: idOf(1), to: idOf(9), number: 1 } as const
       const hint = encodeBody(
-        ["beat", { ...heartbeat, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null }],
+        ["beat", { ...heartbeat, echo: 0, echoAgeMs: 0, passed: 0, reign: null }],
         "msgpack"
       )
       // It may have overtaken the handshake.

@@ -107,7 +107,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the player key at a server",
     welcoming,
     /a client without the key is welcomed/,
-    edit("layers/clients/sessions/ClientGatewayUdp.ts", "screens.invitation !== undefined", "false")
+    edit("layers/clients/sessions/ClientGatewayUdp.ts", "sessions.invitation !== undefined", "false")
   ),
   mutant(
     "encryption at a thin client",
@@ -137,6 +137,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "binding a handshake to its connection",
     "a recorded handshake does not open another connection",
     /a recorded handshake was answered/,
-    edit(sealing, "joined([protocol, this.header.subarray(2)])", "protocol")
+    edit(sealing, "concatBytes(protocol, this.header.subarray(2))", "protocol")
   )
 ]

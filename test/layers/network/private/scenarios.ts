@@ -67,8 +67,7 @@ const heartbeatOf = (from: LinksNode, to: LinksNode, number: number): Heartbeat 
   echo: 0,
   echoAgeMs: 0,
   passed: 0,
-  reign: null,
-  mac: null
+  reign: null
 })
 
 const sendBeat = Effect.fnUntraced(function*(from: LinksNode, to: LinksNode, heartbeat: Heartbeat) {

@@ -35,7 +35,7 @@ const player = Effect.fnUntraced(function*(internet: Internet, n: number) {
     links.peers,
     Effect.forEach(({ peerId: to }) =>
       Effect.zipRight(
-        links.send(to, "beat", { ...heartbeat, to, passed: 0, reign: null, mac: null } as Heartbeat),
+        links.send(to, "beat", { ...heartbeat, to, passed: 0, reign: null } as Heartbeat),
         links.send(to, "bully", probe(++peer(to).sent))
       )
     )

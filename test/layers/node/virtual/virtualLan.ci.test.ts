@@ -162,8 +162,7 @@ describe("a virtual LAN", () => {
           echo: 0,
           echoAgeMs: 0,
           passed: 0,
-          reign: null,
-          mac: null
+          reign: null
         })
       yield* heartbeat(1)
       yield* lan.cut(a.id, b.id)

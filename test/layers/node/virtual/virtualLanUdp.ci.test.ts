@@ -44,8 +44,7 @@ const heartbeat = (number: number) => ({
   echo: 0,
   echoAgeMs: 0,
   passed: 0,
-  reign: null,
-  mac: null
+  reign: null
 })
 
 const test = <E>(name: string, body: () => Effect.Effect<void, E, Scope.Scope>) =>

@@ -60,7 +60,6 @@ const heartbeat = (number: number): Heartbeat => ({
   from: idOf(1),
   to: idOf(2),
   reign: null,
-  mac: null,
   number,
   echo: 0,
   echoAgeMs: 0,

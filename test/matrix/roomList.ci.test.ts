@@ -6,7 +6,7 @@ const listOf = ({ rooms }) =>
   Object.fromEntries(rooms.filter(({ players }) => players > 0).map(({ id, players }) => [id, players]))
 
 it.each(["servers", "committed", "runners", "tabs"] as const)(
-  "the room list follows each client's wish, through a failover (%s)",
+  "the room list follows each client's choice, through a failover (%s)",
   (way) =>
     story(way, notebook(way === "committed" ? way : "tick"), null, async (running, world) => {
       const ada = await running.join("Ada", { room: "a" })
@@ -18,7 +18,8 @@ it.each(["servers", "committed", "runners", "tabs"] as const)(
       await Promise.all([bo.join({ room: "a" }), cy.watch("a")])
       await world.sleep(2_000)
       await ada.join({ room: "c" })
-      await world.sleep(4_000)
+      // A light client may have sent its `leave` to the dead replica. That seat goes when it expires.
+      await world.sleep(way === "tabs" ? 14_000 : 4_000)
       assert.deepEqual([ada, bo, cy].map(listOf), [{ a: 1, c: 1 }, { a: 1 }, { a: 1, c: 1 }])
     }, { limitMs: 60_000 })
 )

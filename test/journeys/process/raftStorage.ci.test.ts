@@ -14,7 +14,7 @@ const url = (path: string): string => JSON.stringify(pathToFileURL(join(dist, pa
 /** Writes a vote in one run and reads it in the next. `more` holds extra options for the layer. */
 const script = (more: string): string => `
 import { Effect } from "effect"
-import { RaftStorageSqlite } from ${url("layers/index.js")}
+import { RaftStorageSqlite } from ${url("entries/layers.js")}
 import { RaftStorage } from ${url("services/consensus/RaftStorage.js")}
 const layer = RaftStorageSqlite.layer({ directory: ${JSON.stringify(join(temporaryDirectory(), "raft"))}, ${more} })
 const hardState = { term: 3, vote: "00000000-0000-4000-8000-000000000001", commit: 0 }

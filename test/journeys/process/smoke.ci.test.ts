@@ -55,7 +55,7 @@ const projectOf = async (directory: string): Promise<string> => {
   const source = join(root, "docs", "examples", "own-game.ts")
   const file = join(directory, "game.mjs")
   const { code } = await transformWithEsbuild(readFileSync(source, "utf8"), source)
-  writeFileSync(file, `import "hostless"\n${code}`)
+  writeFileSync(file, `import "hostless/layers"\n${code}`)
   return file
 }
 

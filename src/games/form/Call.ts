@@ -11,6 +11,7 @@ import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { Envelope, Facts, Timer } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import { copyOf } from "../Mutations.ts"
+import { adopted, mutableCopy } from "../twin/Twin.ts"
 import type { Dice, Ending, LobbyContext, Player, TimerContext, TimerKey } from "./Context.ts"
 import type { Plan } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
@@ -90,9 +91,9 @@ export class Call {
     this.result = before.result
   }
 
-  /** Call it while the state's draft is alive, because the lobby may refer to parts of that. */
+  /** Call it when the rule has returned. The lobby may refer to constants, or to parts of the twin. */
   settleLobby(): void {
-    if (this.ownLobby !== null) this.ownLobby = { value: copyOf(this.ownLobby.value) }
+    if (this.ownLobby !== null) this.ownLobby = { value: adopted(this.ownLobby.value) }
   }
 
   /** The envelope after the call. It keeps its identity if nothing has changed. */
@@ -146,7 +147,7 @@ export class Call {
       throw new TypeError(`With prediction, clients run ${rule}, so it cannot read an account. Do that in join.`)
     }
     this.player(seat)
-    return copyOf(room.seats.find((record) => record.seat === seat)?.account ?? null)
+    return mutableCopy(room.seats.find((record) => record.seat === seat)?.account ?? null)
   }
 
   get options(): RoomOptions {
@@ -154,7 +155,7 @@ export class Call {
   }
 
   get lobby(): unknown {
-    this.ownLobby ??= { value: copyOf(this.before.lobby) }
+    this.ownLobby ??= { value: mutableCopy(this.before.lobby) }
     return this.ownLobby.value
   }
 

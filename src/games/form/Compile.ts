@@ -17,9 +17,8 @@ import { stateKey } from "../../protocol/StateKey.ts"
 import type { AnyGame, Bot, MatchRules, Migration, Outcome } from "../Contract.ts"
 import { withDefaults } from "../Defaults.ts"
 import { check } from "../GameChecks.ts"
-import { copyOf } from "../Mutations.ts"
+import { mutableCopy, Twin } from "../twin/Twin.ts"
 import { Call } from "./Call.ts"
-import { changed } from "./Drafts.ts"
 import type { Form, Upgrade } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
 import { checkForm, invalid } from "./Mistakes.ts"
@@ -57,13 +56,15 @@ const botOf = (think: NonNullable<Form["bot"]>): Bot<unknown, unknown> => ({
   }
 })
 
-const predictionOf =
-  (predictions: NonNullable<Form["predictMoves"]>): NonNullable<AnyGame["predictAction"]> =>
-  (view, { arg, move }: Move, seat, privateView) => {
+const predictionOf = (predictions: NonNullable<Form["predictMoves"]>): NonNullable<AnyGame["predictAction"]> => {
+  // A client's successive views share most of their objects.
+  const twin = new Twin()
+  return (view, { arg, move }: Move, seat, privateView) => {
     const predict = Object.hasOwn(predictions, move) ? predictions[move] : undefined
     if (predict === undefined || view === null) return { view, privateView }
-    return changed({ view, privateView, seat }, (seen) => predict(seen, copyOf(arg)))
+    return twin.change({ view, privateView, seat }, (seen) => predict(seen, mutableCopy(arg)))
   }
+}
 
 /** A game has no state before `setup`, and its view is then null. */
 const viewRules = (form: Form): Partial<AnyGame> => {

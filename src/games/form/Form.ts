@@ -3,8 +3,8 @@ import type { Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/room
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Backend, Game, PredictionOptions } from "../Contract.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
+import type { Draft } from "../twin/Twin.ts"
 import type { Context, ContextTypes, LobbyContext, PlayerContext, TimerContext } from "./Context.ts"
-import type { Draft } from "./Drafts.ts"
 import type { Frozen } from "./Marks.ts"
 
 /** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */

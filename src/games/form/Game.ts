@@ -2,9 +2,9 @@
 import type { Backend } from "../Contract.ts"
 import type { Literals } from "../Game.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
+import type { Draft } from "../twin/Twin.ts"
 import { compile } from "./Compile.ts"
 import type { LobbyContext, PlayerContext, TimerContext } from "./Context.ts"
-import type { Draft } from "./Drafts.ts"
 import type {
   BotContext,
   ContextGame,

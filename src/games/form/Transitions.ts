@@ -1,5 +1,4 @@
 /** Runs a definition's rules on an envelope. Each function here is a rule of the engine's contract. */
-import { isDraft } from "mutative"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { type ContextCommand, including } from "../../core/room/Commands.ts"
 import { type FactRules, RoomFacts } from "../../core/room/context/RoomFacts.ts"
@@ -10,9 +9,8 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import type { Stage } from "../../protocol/Match.ts"
 import type { Envelope, Facts } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
-import { copyOf } from "../Mutations.ts"
+import { adopted, changed, handOver, mutableCopy } from "../twin/Twin.ts"
 import { Call, type Occasion, refused } from "./Call.ts"
-import { changed } from "./Drafts.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
 import type { Plan } from "./Plan.ts"
 
@@ -39,6 +37,17 @@ export const checkSynchronous = (rule: string, returned: unknown): void => {
   if (!(returned instanceof Promise)) return
   returned.catch(() => {})
   throw new TypeError(`${rule} returned a Promise, but a rule cannot wait. Use a timer, or an effect with onAnswer.`)
+}
+
+/** Whether a rule has returned something like its state that is no part of it. An arrow function may return any part. */
+const isAnotherState = (returned: unknown, state: object): boolean => {
+  if (!isContainer(returned) || !Object.keys(state).every((key) => key in returned)) return false
+  const parts = new Set<object>([state])
+  for (const part of parts) {
+    if (part === returned) return false
+    for (const inner of Object.values(part)) if (isContainer(inner)) parts.add(inner)
+  }
+  return true
 }
 
 /** An envelope on its way through the rules of one event. */
@@ -83,7 +92,7 @@ class Transition {
     if (call.commands !== null) this.commands = [...this.commands, ...call.commands]
   }
 
-  /** Runs a rule on the game's state. `given` comes from the log, which a rule with a draft could change by mistake. */
+  /** Runs a rule on the game's state. `given` comes from the log, which a rule that works in place could change by mistake. */
   run(
     { isWithoutDraft, run }: Marked,
     given: ReadonlyArray<unknown>,
@@ -102,14 +111,18 @@ class Transition {
       }
       if (isWithoutDraft) {
         const next = invoke(before, given)
-        if (isContainer(next)) return next
-        throw new TypeError(`${rule} uses withoutDraft, so it must return the next state.`)
+        if (!isContainer(next)) throw new TypeError(`${rule} uses withoutDraft, so it must return the next state.`)
+        handOver(before, next)
+        return next
       }
       let hasReturnedState = false
-      const next = changed(before, (draft) => {
-        const returned = invoke(draft, given.map((one) => copyOf(one)))
-        hasReturnedState = isContainer(returned) && !isDraft(returned) &&
-          Object.keys(before).every((key) => key in returned)
+      const next = changed(before, (twin) => {
+        try {
+          hasReturnedState = isAnotherState(invoke(twin, given.map(mutableCopy)), twin)
+        } catch (thrown) {
+          // Refusals are common, and an exception would cost the twin. `call` ignores the next state.
+          if (thrown !== refused) throw thrown
+        }
       })
       if (hasReturnedState && next === before) {
         throw new TypeError(
@@ -148,7 +161,7 @@ export class Transitions {
       checkSynchronous("setup", state)
       if (!isContainer(state)) throw new TypeError("setup must return the first state, which is an object or an array.")
       call.settleLobby()
-      return state
+      return adopted(state)
     })
     for (const seat of seats) this.runFor(transition, "join", seat)
     return transition.result(true)
@@ -213,7 +226,8 @@ export class Transitions {
     const occasion = { ...sender, rule: rule.path, isRepeatable: true }
     if (inLobby !== undefined) {
       transition.call({ ...occasion, kind: "lobby move" }, (call) => {
-        checkSynchronous(rule.path, rule.run(call.lobby, ...given.map((one) => copyOf(one)), call.context))
+        checkSynchronous(rule.path, rule.run(call.lobby, ...given.map(mutableCopy), call.context))
+        call.settleLobby()
         return before[stateKey]
       })
       return transition.result()

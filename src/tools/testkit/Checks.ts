@@ -4,11 +4,13 @@ import { exactChangeGuard } from "../../core/data/checks/ChangeValidation.ts"
 import { check } from "../../core/data/ClientValues.ts"
 import { isEqual } from "../../core/data/StateHash.ts"
 import { stateBytesMax, StateCheck } from "../../core/host/faults/StateCheck.ts"
+import { ownState } from "../../core/room/context/OwnState.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
 import { FrozenCopies } from "../../games/FrozenCopies.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { differenceOf } from "../../games/Mutations.ts"
+import { forget } from "../../games/twin/Twin.ts"
 import { mainRoom } from "../../protocol/Ids.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 
@@ -58,6 +60,7 @@ export class StateGuard {
     if (before !== this.validated || !isEqual(this.copies.of(before), before)) {
       this.copies = new FrozenCopies()
       this.validated = undefined
+      forget(ownState(before))
     }
     const copy = this.copies.of(before)
     const result = run()

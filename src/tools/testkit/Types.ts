@@ -1,8 +1,8 @@
 /** The public types of a test room. */
 import type { Answer } from "../../core/room/Rules.ts"
-import type { Draft } from "../../games/form/Drafts.ts"
 import type { ContextGame, MatchEnd, MoveCalls } from "../../games/form/Form.ts"
 import type { AnyGame, Outcome } from "../../games/Game.ts"
+import type { Draft } from "../../games/twin/Twin.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { SavedMatch } from "./Saved.ts"
 

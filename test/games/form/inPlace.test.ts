@@ -1,8 +1,10 @@
 // oxlint-disable no-sequences -- It keeps each small rule on one line.
 import { assert, it } from "@effect/vitest"
+import { inspect } from "node:util"
+import { runInNewContext } from "node:vm"
 import { z } from "zod"
-import { game, move, withoutDraft } from "../../../src/entries/games.ts"
-import { changed } from "../../../src/games/form/Drafts.ts"
+import { game, move, Schema, Spatial, timer, withoutDraft } from "../../../src/entries/games.ts"
+import { changed } from "../../../src/games/twin/Twin.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { fc } from "../../setup/chance.ts"
 
@@ -96,7 +98,7 @@ it("stores 0 for −0", () => {
   assert.isTrue(Object.is(room.state.near.n, 0))
 })
 
-it("lets a rule opt out of drafts", () => {
+it("lets a rule build its next state itself", () => {
   const room = roomWith(withoutDraft((state, ctx) => ({ ...state, near: { n: ctx.seat } })))
   room.moves(1).go()
   assert.equal(room.state.near.n, 1)
@@ -114,4 +116,106 @@ it.each([
   [(_, ctx) => ctx.random.int(2, 1), /min <= max/]
 ])("names the mistake in a rule: %#", (rule, message) => {
   assert.throws(() => roomWith(rule).moves(1).go(), message)
+})
+
+const anyRoom = (setup, moves, more = {}) =>
+  testRoom(game({ State: Schema.Any, setup, moves, ...more }), { players: ["Ada"] })
+
+it("gives a rule objects that can be printed and cloned", () => {
+  let printed = ""
+  const room = anyRoom(() => ({ board: [[0]], undo: [] }), {
+    put: (state) => {
+      printed = inspect(state.board)
+      state.undo.push(structuredClone(state.board))
+      state.board[0][0]++
+    }
+  })
+  room.moves(1).put()
+  assert.deepEqual([printed, room.state], ["[ [ 0 ] ]", { board: [[1]], undo: [[[0]]] }])
+})
+
+it.each([
+  ["without a prototype", () => Object.assign(Object.create(null), { odd: [1, 3] })],
+  ["from another realm", () => runInNewContext("({ odd: [1, 3] })")]
+])("treats a record %s like any other", (_, piles) => {
+  const room = anyRoom(() => ({ piles: piles() }), {
+    take: (state) => void state.piles.odd.pop(),
+    fail: (state, ctx) => (state.piles.odd.pop(), ctx.refuse("No.")),
+    again: (state) => void (state.piles = piles())
+  })
+  for (let round = 0; round < 2; round++) {
+    const before = room.state
+    room.moves(1).take()
+    room.moves(1).fail()
+    assert.deepStrictEqual([before.piles.odd.length, room.state.piles.odd], [2, [1]])
+    room.moves(1).again()
+  }
+})
+
+it("copies what leaves a rule in an event, an effect, a timer or the lobby", () => {
+  const room = anyRoom(() => ({ card: { n: 0 }, due: null }), {
+    show: (state, ctx) => {
+      ctx.announce(state.card)
+      ctx.emit(state.card)
+      ctx.after(10, "later", { arg: state.card })
+      ctx.lobby.card = state.card
+    },
+    turn: (state) => void state.card.n++
+  }, {
+    players: { min: 1 },
+    lobby: { State: Schema.Any, setup: () => ({}) },
+    Event: Schema.Any,
+    Effect: Schema.Any,
+    timers: { later: timer(Schema.Any, (state, card) => void (state.due = card)) }
+  })
+  room.moves(1).show()
+  room.moves(1).turn()
+  room.sleep(100)
+  for (const card of [room.events[0], room.effects[0], room.state.due, room.lobby.card]) {
+    assert.deepEqual(card, { n: 0 })
+  }
+})
+
+it("sees what a test has arranged in place, and what withoutDraft has built", () => {
+  const room = anyRoom(() => ({ box: { n: 0 } }), {
+    add: (state) => void state.box.n++,
+    double: withoutDraft(({ box }) => ({ box: { n: box.n * 2 } }))
+  })
+  room.moves(1).add()
+  room.state.box.n = 10
+  room.moves(1).add()
+  room.moves(1).double()
+  room.moves(1).add()
+  assert.equal(room.state.box.n, 23)
+})
+
+it("lets a rule return a part of its state that looks like the whole", () => {
+  const room = anyRoom(() => [[0, 0], [0, 0]], { clear: (state) => state[0] = [0, 0] })
+  assert.isNull(room.moves(1).clear())
+})
+
+it.each([
+  [(state) => void (state.box.self = state.box.other = state), /state\.box\.\w+\..* is circular/],
+  [(state) => void (state.box.at = new Map()), /state.box.at is an instance of Map/],
+  [(state) => void (state.list[3] = 1), /state.list.1 is undefined/],
+  [(state) => void (state.list[4e9] = 1), /an array of length 4000000001/],
+  [(state) => void (state.box["__proto__"] = { n: 1 }), /state.box is an instance of a class/],
+  [(state) => void (state.box = JSON.parse(`{ "__proto__": {} }`)), /state.box.__proto__ is a reserved key/]
+])("refuses what is not plain data, and continues without it: %#", (spoil, message) => {
+  const room = anyRoom(() => ({ box: {}, list: [0] }), { spoil, add: (state) => void state.list[0]++ })
+  assert.throws(() => room.moves(1).spoil(), message)
+  room.moves(1).add()
+  assert.deepStrictEqual(room.state, { box: {}, list: [1] })
+})
+
+it("searches the present positions with Spatial, in every rule", () => {
+  const units = () => Array.from({ length: 200 }, (_, id) => ({ id, x: id * 10, y: 0 }))
+  const room = anyRoom(() => ({ units: units(), found: -1 }), {}, {
+    step: (state) => {
+      state.found = Spatial.near(state.units, { x: 0, y: 0 }, 1)[0]?.id ?? -1
+      if (++state.units[199].y > 3) state.units.forEach((unit) => unit.x -= 500)
+    }
+  })
+  room.tick(6)
+  assert.equal(room.state.found, 100)
 })

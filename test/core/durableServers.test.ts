@@ -36,11 +36,11 @@ describe("the count of listed peers", () => {
 })
 
 it("a group yields only if it is known to have less to lose", () => {
-  const phases = ["founding", "unplayed", "played", "unknown", undefined] as const
+  const phases = ["founding", "unplayed", "played", "unknown"] as const
   assert.deepEqual(phases.map((mine) => phases.map((theirs) => verdict(mine, theirs)).join(" ")), [
-    "weigh yield yield stay yield",
-    "stay weigh yield stay yield",
-    ...Array(3).fill("stay stay stay stay stay")
+    "weigh yield yield stay",
+    "stay weigh yield stay",
+    ...Array(2).fill("stay stay stay stay")
   ])
 })
 

@@ -105,16 +105,6 @@ export const findings: ReadonlyArray<Finding> = [
     quorum: true
   },
   {
-    what: "members of one cluster followed a node that had founded another",
-    tests: [
-      ["core/bully.quorum.test.ts", "without a majority does not follow another lineage, however high its epoch"]
-    ],
-    seed: 19n,
-    seconds: 30,
-    mode: "safety",
-    quorum: true
-  },
-  {
     what: "a node showed its own log when a newer host released more of a different one",
     tests: [
       [
@@ -165,17 +155,6 @@ export const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "a founder counted members that had never heard of its cluster",
-    tests: [
-      ["core/bully.quorum.test.ts", "founds a cluster with only the nodes that accepted it"]
-    ],
-    seed: 36n,
-    seconds: 30,
-    kinds: ["one-way", "flapping", "clog-reign"],
-    mode: "safety",
-    quorum: true
-  },
-  {
     what: "a node that became reachable again was followed in an epoch that it had left",
     tests: [
       ["core/health.reports.test.ts", "a peer's current reign is reported before its recovery"]
@@ -195,26 +174,6 @@ export const findings: ReadonlyArray<Finding> = [
     seconds: 60,
     mode: "liveness",
     quorum: false
-  },
-  {
-    what: "a lower node, alone in its cluster, waited forever for higher nodes of another",
-    tests: [
-      ["core/bully.quorum.test.ts", "skips higher nodes of another lineage, and the hosts negotiate afterwards"]
-    ],
-    seed: 200787n,
-    seconds: 60,
-    mode: "liveness",
-    quorum: true
-  },
-  {
-    what: "a member that had moved to another cluster reported only its epoch and was not followed",
-    tests: [
-      ["core/bully.quorum.test.ts", "from another lineage is followed once a member is seen to have joined it"]
-    ],
-    seed: 200585n,
-    seconds: 60,
-    mode: "liveness",
-    quorum: true
   },
   {
     what: "a state shown at the instant of a host change was attributed to the new epoch",

@@ -450,6 +450,7 @@ export class MemoryGame {
       clock: room?.clock ?? 0,
       tickRate: this.options.game.tickRate,
       uptimeMs: 1,
+      otherProtocols: [],
       firstViewMs: null,
       loadMs: null,
       peers: [],

@@ -235,7 +235,7 @@ const sessions: Target = {
   name: "sessions",
   seeds: () => [...streamsOf(ClientMessage), ...streamsOf(NodeMessage), viewStream()],
   run: (input) => {
-    let state = Screen.initial({ version: protocolVersion, isView })
+    let state = Screen.initial({ isView, sender: "0".repeat(32) as never })
     let ms = 0
     const take = (happened: Screen.Input): void => {
       state = screenStep(state, happened, ms += 100).state

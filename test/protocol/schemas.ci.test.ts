@@ -86,8 +86,7 @@ describe("datagrams", () => {
       echo: countMax,
       echoAgeMs: 12_345.678,
       passed: 11,
-      reign: { epoch: Epoch.make(countMax), host: id },
-      mac: "f".repeat(64)
+      reign: { epoch: Epoch.make(countMax), host: id }
     }
     assert.isAtMost(HeartbeatIntake.encode(beat).length, heartbeatBytesMax)
   })

@@ -58,6 +58,7 @@ it("both report each other through a broker", () =>
     const published: Array<{ readonly subject: string; readonly datagram: Uint8Array }> = []
     const broker = Layer.succeed(Broker, {
       name: "memory",
+      flush: () => {},
       publish: (subject, datagram) => void published.push({ subject, datagram }),
       subscribe: (subject, taker) =>
         Effect.sync(() => {

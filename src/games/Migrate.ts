@@ -17,6 +17,7 @@ import * as RoomTime from "../core/room/RoomTime.ts"
 import { ruleReturns } from "../core/room/RuleReturns.ts"
 import { optionRulesOf } from "../core/room/Rules.ts"
 import type { SeatRecord } from "../protocol/Event.ts"
+import { withoutKeptFields } from "../protocol/ForeignMark.ts"
 import { decodeBody, encodeBody } from "../protocol/Frame.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { Pending } from "../protocol/Outbox.ts"
@@ -83,7 +84,7 @@ const optionsOf = (game: AnyGame, from: number, old: RoomState["options"]): Room
   const rules = optionRulesOf(game)
   if (rules === undefined) return game.context === undefined ? old : null
   const given = { ...rules.defaults, ...convert(game, from, "options", old ?? {}) as object }
-  const options = Boundary.options(game, given)
+  const options = Boundary.options(game, withoutKeptFields(rules.Options.ast, given))
   if (options !== null) return options
   throw new Unfit(`the room's options do not match Options: ${schemaProblem(rules.Options, given) ?? "too many"}`)
 }
@@ -99,7 +100,7 @@ const pendingOf = (game: AnyGame, from: number, pending: Pending): Pending => {
 const withPlayerOptions = (game: AnyGame, from: number, { options: old, ...record }: SeatRecord): SeatRecord => {
   if (old === undefined || game.context?.playerOptions === undefined) return record
   const options = convert(game, from, "playerOptions", old) as RoomOptions
-  const problem = playerOptionsProblem(game, options)
+  const problem = playerOptionsProblem(game, options, true)
   if (problem === null) return { ...record, options }
   throw new Unfit(`the options of seat ${record.seat} do not fit. ${withoutValue(problem)}`)
 }

@@ -4,76 +4,111 @@
  */
 import type { StandardJSONSchemaV1, StandardSchemaV1 } from "@standard-schema/spec"
 import { Predicate, Schema } from "effect"
-import { firstDifferences, hash, isEqual } from "../core/data/StateHash.ts"
+import { hash } from "../core/data/StateHash.ts"
 import { foreignMark } from "../protocol/ForeignMark.ts"
-import { outlineFrom } from "../protocol/Outline.ts"
+import { type Json, outlineFrom } from "../protocol/Outline.ts"
+import { acceptanceOf } from "./standard/Acceptance.ts"
+import { orNull, Problem, problemAsGiven } from "./standard/Library.ts"
+import { parse } from "./standard/Parsing.ts"
+import { isKnownLibrary } from "./standard/Structure.ts"
+import { unnamedFieldFinder } from "./standard/UnnamedFields.ts"
 
-/** A schema of Effect 3, or a Standard Schema of a library such as Zod or Valibot. It must not transform its values. */
+/** A schema of Effect 3, or a Standard Schema of a library such as Zod, Valibot or ArkType. It must not transform its values. */
 export type SchemaOf<A> = Schema.Schema<A> | StandardSchemaV1<unknown, A>
 
-interface Problem {
-  readonly path: ReadonlyArray<PropertyKey>
-  readonly message: string
+/** The schema of a move's argument. It turns what a client has sent into what the rule gets. */
+export type ArgumentSchema<A, Sent> = Schema.Schema<A, Sent> | StandardSchemaV1<Sent, A>
+
+type AnySchema = Schema.Schema.AnyNoContext
+
+const isForeign = (given: unknown): given is StandardSchemaV1 =>
+  !Schema.isSchema(given) && Predicate.hasProperty(given, "~standard")
+
+const jsonOf = (schema: StandardSchemaV1, side: "input" | "output"): Json | null =>
+  orNull(() => (schema["~standard"] as unknown as StandardJSONSchemaV1.Props).jsonSchema[side]({ target: "draft-07" }))
+
+/** ArkType leaves out what JSON Schema cannot say only if it is asked to. */
+const lenientJsonOf = (schema: StandardSchemaV1): Json | null =>
+  orNull(() => Reflect.get(schema, "toJsonSchema").call(schema, { fallback: ({ base }: { base: Json }) => base }))
+
+/** Finds a field that the library would keep although the schema does not name it. Zod and Valibot keep none. */
+const keptFieldFinder = (schema: StandardSchemaV1): (value: unknown) => Problem | null => {
+  const json = isKnownLibrary(schema) ? null : jsonOf(schema, "input") ?? lenientJsonOf(schema)
+  return json === null ? () => null : unnamedFieldFinder(json)
 }
 
-const orNull = <A>(run: () => A): A | null => {
-  try {
-    return run()
-  } catch {
-    return null
-  }
-}
+/** `before` is undefined or valid, so the parts that the value shares with it need no check. */
+type ProblemOf = (value: unknown, isExact: boolean, before?: unknown) => Problem | null
 
-/** Zod and Valibot strip unknown fields and fill in defaults, but the nodes keep the value as it was given. */
-const differenceOf = (given: unknown, result: unknown): Problem | null => {
-  if (isEqual(given, result)) return null
-  const [first] = orNull(() => firstDifferences(given, result, 1)) ?? []
-  const message = first?.a === undefined && first?.b !== undefined
-    ? "is missing, and a schema's default does not count"
-    : first?.b === undefined && first?.a !== undefined
-    ? "is unexpected"
-    : "is changed by its schema, which may only check values"
-  return { path: first?.path.split("/").slice(1) ?? [], message }
-}
-
-const problemOf = (schema: StandardSchemaV1, value: unknown): Problem | null => {
-  const result = schema["~standard"].validate(value)
-  if ("then" in result) {
-    result.then(undefined, () => {})
-    return { path: [], message: "The schema is asynchronous, which rules cannot wait for" }
-  }
-  if (result.issues === undefined) return differenceOf(value, result.value)
-  const { message = "is invalid", path = [] } = result.issues[0] ?? {}
-  return {
-    path: path.map((step) => typeof step === "object" ? step.key : step),
-    // In Effect's wording, the value can be removed from the logs of a game with secrets.
-    message: message.replace(/,? (?:but )?received:? (?=["\d-])| \(was (?=.*\)$)/i, ", actual ")
-  }
-}
-
-const wrapped = (schema: StandardSchemaV1): Schema.Schema.AnyNoContext => {
-  const { jsonSchema, vendor } = schema["~standard"] as StandardSchemaV1.Props & Partial<StandardJSONSchemaV1.Props>
-  const json = orNull(() => jsonSchema!.output({ target: "draft-07" }))
+const wrapped = (schema: StandardSchemaV1, json: Json | null, problemOf: ProblemOf): AnySchema => {
   const text = orNull(() => JSON.stringify(json ?? schema)) ?? ""
-  return Schema.Unknown.pipe(Schema.filter((value) => problemOf(schema, value) ?? true, {
+  return Schema.Unknown.pipe(Schema.filter((value, how) => problemOf(value, how.onExcessProperty === "error") ?? true, {
     // A dev server notices a changed schema by its title.
-    title: `${vendor} schema ${hash(text).toString(16)}`,
+    title: `${schema["~standard"].vendor} schema ${hash(text).toString(16)}`,
     // The inspector's forms would look for a reference in the wrong document.
     jsonSchema: text.includes(`"$ref"`) ? {} : json ?? {},
     ...foreignMark({
       outline: json && orNull(() => outlineFrom(json).ast),
-      faultIn: (value) => problemOf(schema, value)?.path ?? null
+      accepts: (value, isExact, before) => problemOf(value, isExact, before) === null,
+      faultIn: (value) => problemOf(value, true)?.path ?? null
     })
   }))
 }
 
-/** The same schema keeps its wrapper, and so its compiled checks. */
-const wrappers = /* @__PURE__ */ new WeakMap<object, Schema.Schema.AnyNoContext>()
+const libraryCheck = (schema: StandardSchemaV1): ProblemOf => (value) => problemAsGiven(schema, value)
 
-/** The wrapper of a foreign schema. Any other value is returned as it is. */
-export const adapted = (given: unknown): unknown => {
-  if (Schema.isSchema(given) || !Predicate.hasProperty(given, "~standard")) return given
-  return wrappers.get(given) ?? wrappers.set(given, wrapped(given as StandardSchemaV1)).get(given)
+const lenientCheck = (schema: StandardSchemaV1): ProblemOf => {
+  const accepts = isKnownLibrary(schema) ? acceptanceOf(schema) : null
+  return (value, _isExact, before) => accepts?.(value, before) ? null : problemAsGiven(schema, value)
+}
+
+const strictCheck = (schema: StandardSchemaV1): ProblemOf => {
+  const problemOf = lenientCheck(schema)
+  const keptField = keptFieldFinder(schema)
+  return (value, isExact, before) => problemOf(value, isExact, before) ?? (isExact ? keptField(value) : null)
+}
+
+/** The same schema keeps its wrapper, and so its compiled checks. Any value but a foreign schema is returned as it is. */
+const adapter = (checkOf: (schema: StandardSchemaV1) => ProblemOf): (given: unknown) => unknown => {
+  const wrappers = new WeakMap<object, AnySchema>()
+  return (given) => {
+    if (!isForeign(given)) return given
+    if (!wrappers.has(given)) wrappers.set(given, wrapped(given, jsonOf(given, "output"), checkOf(given)))
+    return wrappers.get(given)
+  }
+}
+
+/** For what clients send and receive: exact checks refuse every field that the schema does not name. */
+export const adapted = /* @__PURE__ */ adapter(strictCheck)
+
+/** For the data of the rules and the backend. It may have the fields that its library keeps, as stored rooms do. */
+export const adaptedLeniently = /* @__PURE__ */ adapter(lenientCheck)
+
+/** For an action that was logged as it was sent. Applying it checks it again, so these verdicts must never change. */
+const adaptedForLogs = /* @__PURE__ */ adapter(libraryCheck)
+
+/** The schema of a move's argument, which may transform it. */
+export interface Argument {
+  /** Makes the schema of what clients send, for which this function decides whether a value is valid. */
+  readonly sent: (problemOf: (given: unknown) => Problem | null) => AnySchema
+  /** Accepts an argument that was logged as it was sent. */
+  readonly Unparsed: AnySchema
+  /** Returns the output, or a `Problem`. */
+  readonly parse: (given: unknown) => unknown
+}
+
+/** Null unless the schema is a foreign one. */
+export const foreignArgument = (schema: unknown): Argument | null => {
+  if (!isForeign(schema)) return null
+  const keptField = keptFieldFinder(schema)
+  return {
+    sent: (problemOf) => wrapped(schema, jsonOf(schema, "input"), problemOf),
+    Unparsed: adaptedForLogs(schema) as AnySchema,
+    parse: (given) => {
+      const output = parse(schema, given)
+      return output instanceof Problem ? output : keptField(given) ?? output
+    }
+  }
 }
 
 /** Why this member cannot be used as a schema, or null. */
@@ -84,6 +119,12 @@ export const schemaMistake = (name: string, member: unknown): string | null => {
     : `${name} must be a schema of Effect 3, or a Standard Schema of a library such as Zod or Valibot`
 }
 
+const lenientMembers = /* @__PURE__ */ new Set(["State", "Effect", "Answer", "AccountData", "Command"])
+
+/** The wrapper for the schema of this member of a game. */
+export const adaptedAs = (member: string, given: unknown): unknown =>
+  (member === "Action" ? adaptedForLogs : lenientMembers.has(member) ? adaptedLeniently : adapted)(given)
+
 const members = ["State", "Input", "Action", "View", "PrivateView", "Event", "Effect", "Answer", "AccountData"]
 
 /** A definition whose schemas are all Effect's. One that has no others keeps its identity. */
@@ -93,7 +134,7 @@ export const withEffectSchemas = <Given extends object>(given: Given): Given => 
   const names = [...members, ...onCommand ? ["Command"] : [], ...summary ? ["Summary"] : []]
   const Options = adapted(match?.Options)
   const changed = [
-    ...names.map((name) => [name, adapted(Reflect.get(given, name))] as const),
+    ...names.map((name) => [name, adaptedAs(name, Reflect.get(given, name))] as const),
     ["match", Options === match?.Options ? match : { ...match, Options }] as const
   ].filter(([name, member]) => member !== Reflect.get(given, name))
   return changed.length === 0 ? given : { ...given, ...Object.fromEntries(changed) }

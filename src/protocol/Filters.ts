@@ -3,10 +3,12 @@ import { Option, Schema, SchemaAST } from "effect"
 
 const noOptions: SchemaAST.ParseOptions = {}
 
-export const passes = (ast: SchemaAST.Refinement, value: unknown): boolean =>
-  Option.isNone(ast.filter(value, noOptions, ast))
+export const exactly: SchemaAST.ParseOptions = { onExcessProperty: "error" }
 
-interface Range {
+export const passes = (ast: SchemaAST.Refinement, value: unknown, options = noOptions): boolean =>
+  Option.isNone(ast.filter(value, options, ast))
+
+export interface Range {
   readonly min: number
   readonly max: number
   readonly isWhole: boolean

@@ -6,8 +6,11 @@ import { Schema, type SchemaAST } from "effect"
 
 type AnySchema = Schema.Schema.AnyNoContext
 
-/** The part of JSON Schema draft 7 that an outline uses. */
-interface Json {
+/** The part of JSON Schema draft 7 that hostless reads. */
+export interface Json {
+  readonly $ref?: string
+  readonly allOf?: ReadonlyArray<Json>
+  readonly pattern?: string
   readonly type?: string | ReadonlyArray<string>
   readonly const?: unknown
   readonly enum?: ReadonlyArray<unknown>
@@ -19,6 +22,8 @@ interface Json {
   readonly exclusiveMaximum?: number
   readonly items?: Json | ReadonlyArray<Json>
   readonly properties?: Readonly<Record<string, Json>>
+  readonly additionalItems?: Json | boolean
+  readonly patternProperties?: Readonly<Record<string, Json>>
   readonly required?: ReadonlyArray<string>
   readonly additionalProperties?: Json | boolean
 }

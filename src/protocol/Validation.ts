@@ -4,7 +4,7 @@
  * fails the check goes through the schema's own decoder, which reports the error or strips extra fields.
  */
 import { Either, type ParseResult, Schema, type SchemaAST } from "effect"
-import { isWithin, passes, rangeOf } from "./Filters.ts"
+import { exactly, isWithin, passes, rangeOf } from "./Filters.ts"
 import { isRecord } from "./Records.ts"
 
 type Check = (value: unknown) => boolean
@@ -54,7 +54,9 @@ const all = (inner: Compiler, asts: ReadonlyArray<SchemaAST.AST>): ReadonlyArray
 const refined = (inner: Compiler, ast: SchemaAST.Refinement): Check | null => {
   const from = inner(ast.from)
   const range = rangeOf(ast)
-  return from && ((value) => (range !== null && isWithin(range, value)) || (from(value) && passes(ast, value)))
+  // The filter that stands for a foreign schema has to refuse extra fields itself.
+  const options = inner === compileExact ? exactly : undefined
+  return from && ((value) => (range !== null && isWithin(range, value)) || (from(value) && passes(ast, value, options)))
 }
 
 const tuple = (inner: Compiler, { elements, rest }: SchemaAST.TupleType): Check | null => {
@@ -184,7 +186,7 @@ export const isBuiltIn: Check = (value) =>
 const compileExact = (ast: SchemaAST.AST): Check => {
   const check = compileWith(compileExact, ast) ?? (ast._tag === "Union"
     ? some(ast.types.map(compileExact))
-    : Schema.is(Schema.make(ast), { onExcessProperty: "error" }))
+    : Schema.is(Schema.make(ast), exactly))
   return ast._tag === "TypeLiteral" ? (value) => !isBuiltIn(value) && check(value) : check
 }
 

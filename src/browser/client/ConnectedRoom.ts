@@ -190,7 +190,7 @@ export class ConnectedRoom implements Room {
           : error
       }))
     this.countdowns = new Countdowns(game, () => clock.nowMs())
-    this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
+    this.optimism = game?.predictAction && new OptimisticViews(game.predictAction, game)
     this.unwatchTab = tab === null
       ? []
       : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]

@@ -2,6 +2,7 @@
 import type { ActionQueue } from "../../core/client/session/ActionQueue.ts"
 import { type Unconfirmed, unconfirmed } from "../../core/client/session/Unconfirmed.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
+import { parsed } from "../../core/room/Actions.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomState } from "./Room.ts"
@@ -14,7 +15,10 @@ export class OptimisticViews {
   private last: { readonly from: Views; readonly actions: ReadonlyArray<unknown>; readonly to: Views } | null = null
   private hasFailed = false
 
-  constructor(private readonly predictAction: NonNullable<AnyGame["predictAction"]>) {}
+  constructor(
+    private readonly predictAction: NonNullable<AnyGame["predictAction"]>,
+    private readonly rules: Pick<AnyGame, "context">
+  ) {}
 
   /** Null if the confirmed views apply. `seat` is the player's seat in `shown`. */
   views(shown: ReceivedView, queue: ActionQueue, seat: SeatId | null, idles?: boolean): Views | null {
@@ -39,8 +43,8 @@ export class OptimisticViews {
   /** An action that cannot be predicted appears once it is confirmed. The mistake recurs, so it is reported only once. */
   private after(views: Views, action: unknown, seat: SeatId): Views {
     try {
-      const { privateView = views.privateView, view } = this.predictAction(views.view, action, seat, views.privateView)
-        ?? {}
+      const predicted = this.predictAction(views.view, parsed(this.rules, action), seat, views.privateView)
+      const { privateView = views.privateView, view } = predicted ?? {}
       if (view === undefined) throw new TypeError("It must return { view, privateView? }.")
       return { view, privateView }
     } catch (thrown) {

@@ -26,6 +26,7 @@ export type Checked<A = unknown> = { readonly value: A } | string
 const kinds = {
   input: { schema: "Input", bytesMax: inputBytesMax },
   action: { schema: "Action", bytesMax: actionBytesMax },
+  "parsed move": { schema: "Action", bytesMax: actionBytesMax },
   effect: { schema: "Effect", bytesMax: effectBytesMax },
   command: { schema: "Command", bytesMax: effectBytesMax },
   summary: { schema: "Summary", bytesMax: 256 },

@@ -13,6 +13,13 @@ const unhashedKey = Symbol.for("hostless/Shape/unhashed")
  */
 export const unhashed = { [unhashedKey]: true } as const
 
+const hashedAsKey = Symbol.for("hostless/Shape/hashedAs")
+
+/** Gives a schema the hash of another, which stored rooms know it by. */
+export const hashedAs = ({ ast }: Schema.Schema.All): { readonly [hashedAsKey]: SchemaAST.AST } => ({
+  [hashedAsKey]: ast
+})
+
 type Suspended = ReadonlyArray<SchemaAST.AST>
 
 const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
@@ -52,7 +59,7 @@ const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
 
 /** The structural hash of the schemas, as an unsigned 32-bit integer. */
 export const shapeHash = (schemas: ReadonlyArray<Schema.Schema.All>): number =>
-  hash(schemas.map(({ ast }) => shapeOf(ast, [])))
+  hash(schemas.map(({ ast }) => shapeOf(ast.annotations[hashedAsKey] as SchemaAST.AST | undefined ?? ast, [])))
 
 /** The hash of the schemas that all nodes of a game must share. */
 export const gameShape = (

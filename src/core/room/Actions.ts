@@ -84,8 +84,13 @@ export const sendable = (
 /** It becomes part of the room's state, so it must not change. */
 export const notAnAction = "The action does not match the game's Action schema."
 
-export const isAction = ({ Action }: AnyRules, action: unknown): boolean =>
-  Action !== undefined && fitsExactly(Action, action)
+/** An action in normal form as the rules get it. Call it once, before the action enters a log or is predicted. */
+export const parsed = ({ context }: Pick<ActionRules, "context">, action: unknown): unknown =>
+  context?.parsing === undefined ? action : context.parsing.parse(action)
+
+/** Whether the rules may get this action of a log. */
+export const isAction = ({ Action, context }: AnyRules, action: unknown): boolean =>
+  Action !== undefined && fitsExactly(context?.parsing?.Logged ?? Action, action)
 
 const isInLobby = ({ onLobbyAction }: AnyRules, { match }: RoomState): boolean =>
   onLobbyAction !== undefined && match !== null && !Match.isOn(match)

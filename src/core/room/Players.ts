@@ -102,7 +102,7 @@ export const entering = (rules: AnyRules, state: Applying, seat: SeatId): Applyi
 }
 
 export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
-  const problem = event.options && playerOptionsProblem(rules, event.options)
+  const problem = event.options && playerOptionsProblem(rules, event.options, true)
   if (problem) throw new TypeError(problem)
   const vacant = vacantSeat(before, event.seat)
   const state = withRecord(before, event)

@@ -3,7 +3,9 @@ import type { Schema } from "effect"
 import { hasSecrets } from "../../protocol/View.ts"
 import type { AnyRules } from "./Rules.ts"
 
-export interface PredictedRules extends Pick<AnyRules, "Action" | "Event" | "onAction" | "outcome" | "step" | "view"> {
+export interface PredictedRules
+  extends Pick<AnyRules, "Action" | "context" | "Event" | "onAction" | "outcome" | "step" | "view">
+{
   readonly State: Schema.Schema.AnyNoContext
   readonly Input?: Schema.Schema.AnyNoContext
   readonly prediction: true | { readonly inputDelayTicks?: number }

@@ -72,6 +72,14 @@ export interface OptionRules {
   readonly defaults?: RoomOptions
 }
 
+/** See `games/form/Arguments.ts`. `Action` describes the moves that clients send. */
+export interface MoveParsing {
+  /** The moves in a log that reach the rules. */
+  readonly Logged: Schema.Schema.AnyNoContext
+  /** Turns a move as it was sent into the one to log. It never throws. */
+  readonly parse: (action: unknown) => unknown
+}
+
 /**
  * Marks the rules that `game` has compiled. Their state is an envelope (`protocol/RuleEnvelope.ts`), and the room itself is the last
  * argument of each rule that returns a state.
@@ -79,6 +87,8 @@ export interface OptionRules {
 export interface ContextRules {
   /** Whether each move takes an argument. */
   readonly moves: Readonly<Record<string, boolean>>
+  /** Set if the schema of a move may transform its argument. */
+  readonly parsing?: MoveParsing
   readonly shownTimers: ReadonlyArray<string>
   /** Those of a game without `match`. */
   readonly options?: Required<OptionRules>

@@ -17,12 +17,14 @@ import { stateKey } from "../../protocol/StateKey.ts"
 import type { AnyGame, Bot, MatchRules, Migration, Outcome } from "../Contract.ts"
 import { withDefaults } from "../Defaults.ts"
 import { check } from "../GameChecks.ts"
+import { adaptedAs } from "../StandardSchemas.ts"
 import { mutableCopy, Twin } from "../twin/Twin.ts"
+import { actionsOf } from "./Arguments.ts"
 import { Call } from "./Call.ts"
 import type { Form, Upgrade } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
 import { checkForm, invalid } from "./Mistakes.ts"
-import { effectSchema, type Named, type Plan, planOf } from "./Plan.ts"
+import { effectSchema, lenientSchema, type Plan, planOf } from "./Plan.ts"
 import { checkSynchronous, type Move, Transitions } from "./Transitions.ts"
 
 // -------------------------------------------------------------------- views
@@ -151,7 +153,7 @@ const problemOf = (plan: Plan, game: AnyGame): string | null => {
   const envelope = asStored(stateOf(Reflect.apply(game.setup!, game, [first, room]))) as typeof first
   const found = findNotPlain(envelope)
   if (found !== null) return `after setup, ${statePath(found.path)} is ${found.what}, which is not plain data`
-  const mismatch = schemaProblem(effectSchema(form.State)!, envelope[stateKey], true)
+  const mismatch = schemaProblem(lenientSchema(form.State)!, envelope[stateKey], true)
   if (mismatch !== null) return `the result of setup does not match the State schema: ${mismatch}`
   const shown = form.View && schemaProblem(effectSchema(form.View)!, game.view(envelope), true)
   return shown ? `the result of view does not match the View schema: ${shown}` : null
@@ -175,25 +177,18 @@ const trySetup = (plan: Plan, game: AnyGame): void => {
 const given = <A extends object>(members: A): A =>
   Object.fromEntries(Object.entries(members).filter(([, member]) => member !== undefined)) as A
 
-const actionOf = (moves: ReadonlyMap<string, Named>): Schema.Schema.AnyNoContext =>
-  Schema.Union(
-    ...[...moves].map(([name, { Arg }]) => Schema.Struct({ move: Schema.Literal(name), ...Arg && { arg: Arg } }))
-  ) as never
-
-const schemasOf = ({ form, lobbyMoves, moves }: Plan): Partial<AnyGame> => {
-  const State = effectSchema(form.State)!
-  const all = new Map([...moves, ...lobbyMoves])
+const schemasOf = ({ form }: Plan): Partial<AnyGame> => {
+  const State = lenientSchema(form.State)!
   const Summary = effectSchema(form.Summary)
   return given({
-    State: envelopeOf(State, effectSchema(form.lobby?.State) ?? Schema.Null),
+    State: envelopeOf(State, lenientSchema(form.lobby?.State) ?? Schema.Null),
     View: Schema.NullOr(form.view === undefined ? State : effectSchema(form.View) ?? Schema.Unknown),
     PrivateView: form.privateView && (effectSchema(form.PrivateView) ?? Schema.Unknown),
-    Action: all.size === 0 ? undefined : actionOf(all),
     Summary: Summary && Schema.NullOr(Summary),
     ...Object.fromEntries(
       (["Input", "Event", "Effect", "Answer", "AccountData", "Command"] as const).map((
         name
-      ) => [name, effectSchema(form[name])])
+      ) => [name, adaptedAs(name, form[name])])
     )
   }) as Partial<AnyGame>
 }
@@ -286,12 +281,15 @@ export const compile = (form: Form): AnyGame => {
     undoVersion,
     version
   } = form
-  const factRules = { tickRate: plan.tickRate, context: contextOf(plan), ...plan.hasLobby && { match: matchOf(plan) } }
+  const { Action, parsing } = actionsOf(plan)
+  const context = { ...contextOf(plan), ...parsing && { parsing } }
+  const factRules = { tickRate: plan.tickRate, context, ...plan.hasLobby && { match: matchOf(plan) } }
   const { max, min } = typeof form.players === "function" ? { min: 1, max: playersMax } : plan.playersFor({})
   const game = withDefaults({
     ...given({ actionBytesMax, lifetime, name, ordering, prediction, prepare, startsAfreshAt, undoVersion, version }),
     ...factRules,
     ...schemasOf(plan),
+    ...Action && { Action },
     ...transitionsOf(plan, factRules),
     ...viewRules(form),
     ...!plan.predicts && { hasSecrets: true },

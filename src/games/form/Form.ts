@@ -196,7 +196,8 @@ export interface MatchEnd {
 /** A function for each of these moves. */
 export type MoveCalls<Action, Outcome> = unknown extends Action ? Readonly<Record<string, (arg?: any) => Outcome>> : {
   readonly [One in Action as One extends { readonly move: infer Name extends string } ? Name : never]: One extends
-    { readonly arg: infer Arg } ? (arg: Arg) => Outcome : () => Outcome
+    { readonly arg: infer Arg } ? (...given: undefined extends Arg ? [arg?: Arg] : [arg: Arg]) => Outcome :
+    () => Outcome
 }
 
 /** A definition as the compiler of `game` sees it, once it has been checked. */

@@ -1,5 +1,5 @@
 /** `move`, `timer`, `forEveryone` and `withoutDraft`, which add to a rule what a plain function cannot say. */
-import type { SchemaOf } from "../StandardSchemas.ts"
+import type { ArgumentSchema, SchemaOf } from "../StandardSchemas.ts"
 
 /** A registered symbol, because a game's bundle may contain its own copy of this module. */
 const key = Symbol.for("hostless/Rule")
@@ -26,10 +26,13 @@ const marked = (helper: string, rule: unknown, marks: Omit<Marked, "run">): neve
   }) as never
 }
 
+/** A schema that coerces, or is declared by its output alone, has no useful type for its input. */
+type Input<Sent, Arg> = unknown extends Sent ? Arg : Sent
+
 // The helpers return anonymous function types. Only then does the compiler wait for `State` before it checks their rules.
 
 /**
- * A move with an argument, which is checked against the schema before the rule runs. A move without one is a plain function.
+ * A move with an argument, which the schema parses before the rule gets it. A move without one is a plain function.
  * @example
  * ```ts
  * moves: {
@@ -40,10 +43,11 @@ const marked = (helper: string, rule: unknown, marks: Omit<Marked, "run">): neve
  * }
  * ```
  */
-export const move = <Arg, State, Ctx>(
-  Arg: SchemaOf<Arg>,
+export const move = <Arg, State, Ctx, Sent = Arg>(
+  Arg: ArgumentSchema<Arg, Sent>,
   rule: (state: State, arg: NoInfer<Arg>, ctx: Ctx) => void
-): { (state: State, ctx: Ctx): void; readonly "~arg": [Arg] } => marked("move", rule, { takes: { Arg } })
+): { (state: State, ctx: Ctx): void; readonly "~arg": [Input<Sent, Arg>]; readonly "~parsed": [Arg] } =>
+  marked("move", rule, { takes: { Arg } })
 
 /** A timer with an argument, which `ctx.after` takes as `arg`. A timer without one is a plain function. */
 export const timer = <Arg, State, Ctx>(
@@ -61,10 +65,10 @@ export type Anyone<Ctx> = Omit<Ctx, "seat"> & { readonly seat: number | null }
  * chat: moveForEveryone(Schema.String, (lobby, text, ctx) => lobby.lines.push(`${ctx.name}: ${text}`))
  * ```
  */
-export const moveForEveryone = <Arg, State, Ctx>(
-  Arg: SchemaOf<Arg>,
+export const moveForEveryone = <Arg, State, Ctx, Sent = Arg>(
+  Arg: ArgumentSchema<Arg, Sent>,
   rule: (state: State, arg: NoInfer<Arg>, ctx: Anyone<Ctx>) => void
-): { (state: State, ctx: Ctx): void; readonly "~arg": [Arg] } =>
+): { (state: State, ctx: Ctx): void; readonly "~arg": [Input<Sent, Arg>]; readonly "~parsed": [Arg] } =>
   marked("moveForEveryone", rule, { takes: { Arg }, isForEveryone: true })
 
 /** The opposite of `Draft`. */

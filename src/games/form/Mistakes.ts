@@ -8,7 +8,7 @@ import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { schemaMistake } from "../StandardSchemas.ts"
 import type { Form } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
-import { effectSchema, hasLobby } from "./Plan.ts"
+import { effectSchema, hasLobby, lenientSchema } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
 
 type Kind = "rule" | "schema" | "other"
@@ -186,7 +186,7 @@ function* inFirstLobby(State: unknown, setup: unknown): Iterable<string> {
   if (typeof setup !== "function") return yield "lobby.setup must be a function"
   const first = asStored(setup())
   if (!isContainer(first)) yield "lobby.setup must return an object or an array"
-  const problem = schemaProblem(effectSchema(State)!, first, true)
+  const problem = schemaProblem(lenientSchema(State)!, first, true)
   if (problem !== null) yield `the result of lobby.setup does not match lobby.State: ${problem}`
 }
 

@@ -2,7 +2,7 @@
 import type { Schema } from "effect"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { defaults } from "../Defaults.ts"
-import { adapted } from "../StandardSchemas.ts"
+import { adapted, adaptedLeniently } from "../StandardSchemas.ts"
 import type { Form, PlayerCount } from "./Form.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
 
@@ -27,11 +27,15 @@ export interface Plan {
 export const effectSchema = (schema: unknown): Schema.Schema.AnyNoContext | undefined =>
   adapted(schema) as Schema.Schema.AnyNoContext | undefined
 
+/** For a state or a timer's argument. */
+export const lenientSchema = (schema: unknown): Schema.Schema.AnyNoContext | undefined =>
+  adaptedLeniently(schema) as Schema.Schema.AnyNoContext | undefined
+
 const named = (group: string, rules: Readonly<Record<string, Run>> = {}): ReadonlyMap<string, Named> =>
   new Map(
     Object.entries(rules).map(([name, rule]) => {
       const marks = marksOf(rule)
-      return [name, { ...marks, path: `${group}.${name}`, Arg: effectSchema(marks.takes?.Arg) }]
+      return [name, { ...marks, path: `${group}.${name}`, Arg: lenientSchema(marks.takes?.Arg) }]
     })
   )
 

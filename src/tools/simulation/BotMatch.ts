@@ -3,6 +3,7 @@ import { source } from "../../core/data/Random.ts"
 import { forTest } from "../../core/data/SecretRandom.ts"
 import * as Replay from "../../core/diagnosis/replay/Replay.ts"
 import type { AppliedEntry } from "../../core/replication/replica/CheckedStates.ts"
+import { parsed } from "../../core/room/Actions.ts"
 import * as Match from "../../core/room/Match.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
 import * as Room from "../../core/room/Room.ts"
@@ -58,7 +59,7 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
       const own = game.privateView && privateView(game, before, seat)
       const { action, input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance, own)
       memories.set(seat, memory)
-      if (action !== undefined) yield append({ _tag: "actions", by: seat, actions: [action] })
+      if (action !== undefined) yield append({ _tag: "actions", by: seat, actions: [parsed(game, action)] })
       acted ||= action !== undefined
       if (input !== null) inputs.push([seat, lastInput + 1 as InputNumber, input])
     }

@@ -2,7 +2,7 @@
 import * as Random from "../../core/data/Random.ts"
 import { forTest } from "../../core/data/SecretRandom.ts"
 import { summaryOf } from "../../core/host/backend/Summaries.ts"
-import { sendable } from "../../core/room/Actions.ts"
+import { parsed, sendable } from "../../core/room/Actions.ts"
 import { eventOf } from "../../core/room/Announcing.ts"
 import * as CommandKeys from "../../core/room/CommandKeys.ts"
 import { commandsOf, normalised } from "../../core/room/Commands.ts"
@@ -218,7 +218,7 @@ export class ContextRoom {
   send(from: number | string, given: unknown): string | null {
     const checked = this.game.Action === undefined ? "This game has no moves." : sendable(given, this.game)
     if (typeof checked === "string") throw new TypeError(checked)
-    const { action } = checked
+    const action = parsed(this.game, checked.action)
     if (this.isClosed) return "The room is closed."
     const by = typeof from === "string" ? from : this.taken(from).seat
     if (typeof by === "string" && this.game.onSpectatorAction === undefined) {

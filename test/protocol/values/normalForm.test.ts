@@ -67,7 +67,7 @@ it("a client's input has the form in which followers decode it, whatever the ord
 it("any name and colour become a valid profile", () =>
   fc.assert(
     fc.property(text, text, (name, color) => {
-      const { profile } = Boundary.request({ _tag: "take-seat", profile: { name, color, admin: true } as Profile })!
+      const { profile } = Boundary.request({ _tag: "take-seat", profile: { name, color, admin: true } as Profile }, {})!
       return Schema.is(Profile, { onExcessProperty: "error" })(profile) && profile.name !== "__proto__"
     }),
     runs

@@ -51,10 +51,10 @@ export class CallsCodec {
   /** A rule is encoded as its position here plus 1, and the end of the calls as 0. */
   private readonly rules: ReadonlyArray<readonly [PublicRule, ...ReadonlyArray<Argument>]>
 
-  constructor({ Action, Input }: PredictedRules) {
+  constructor({ Action, context, Input }: PredictedRules) {
     this.rules = [
       ["step", inputsOf(exact(Input))],
-      ["onAction", exact(Action), seat],
+      ["onAction", exact(context?.parsing?.Logged ?? Action), seat],
       ["join", seat, exact(Profile)],
       ["leave", seat],
       ["away", seat],

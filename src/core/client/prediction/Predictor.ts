@@ -7,6 +7,7 @@
  */
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { RoomView } from "../../../protocol/View.ts"
+import { parsed } from "../../room/Actions.ts"
 import type { Numbered } from "../../room/InputLedger.ts"
 import type { PredictedRules } from "../../room/PredictedRules.ts"
 import { type ActionQueue, empty as noActions } from "../session/ActionQueue.ts"
@@ -60,7 +61,7 @@ class Moves {
   private landed: Array<readonly [number: number, move: Move]> = []
   private actions = new Map<number, Move>()
 
-  constructor(private readonly seat: SeatId) {}
+  constructor(private readonly seat: SeatId, private readonly rules: PredictedRules) {}
 
   /** Returns the ticks that the pending inputs name. New ones get `tick`. */
   name(pending: ReadonlyArray<Numbered>, tick: number): ReadonlyArray<number> {
@@ -100,7 +101,8 @@ class Moves {
     isAction: boolean
   ): Map<Key, Move> {
     return new Map(pending.map(([key, value]) => {
-      const move = known.get(key) ?? { tick, seat: this.seat, isAction, value }
+      const move = known.get(key) ??
+        { tick, seat: this.seat, isAction, value: isAction ? parsed(this.rules, value) : value }
       // If the clock has been set back, a move must not wait for a tick that lies far ahead now.
       move.tick = Math.min(move.tick, tick)
       return [key, move]
@@ -232,7 +234,7 @@ export class Predictor {
     this.clock = new InputClock({ ...rules.prediction !== true && rules.prediction, tickRate })
     this.timeline = new Timeline(rules, threw)
     this.budget = new Budget(budgetMs)
-    this.moves = seat === null ? null : new Moves(seat)
+    this.moves = seat === null ? null : new Moves(seat, rules)
     this.picture = new Picture((state) => {
       const view = rules.view(state)
       return { view, points: track?.(view) ?? {} }

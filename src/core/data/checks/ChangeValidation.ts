@@ -1,6 +1,7 @@
 /** Validates an immutable value at the cost of its differences from an earlier, valid one. */
 import type { Schema, SchemaAST } from "effect"
 import { isWithin, passes, rangeOf } from "../../../protocol/Filters.ts"
+import { foreignOf } from "../../../protocol/ForeignMark.ts"
 import { exactGuardOf, guardOf, typeOf } from "../../../protocol/PlainForm.ts"
 import { isRecord } from "../../../protocol/Records.ts"
 import { isBuiltIn, isPrimitive, stateGuard } from "../../../protocol/Validation.ts"
@@ -109,6 +110,8 @@ const union = ({ types }: SchemaAST.Union, isExact: boolean): Check => {
 }
 
 const refined = (ast: SchemaAST.Refinement, isExact: boolean): Check => {
+  const foreign = foreignOf(ast)
+  if (foreign !== undefined) return (value, before) => foreign.accepts(value, isExact, before)
   const from = build(ast.from, isExact)
   const range = rangeOf(ast)
   return (value, before, passed) =>

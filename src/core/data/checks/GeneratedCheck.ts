@@ -1,13 +1,14 @@
 /**
  * The host checks every new state, and in a small one most of that time goes to looking up fields by name. This generates
- * code from the State schema that does the work of `growthOf` and `changeGuard` in one pass. Long lists, unions of objects
- * and recursive schemas are passed on to those two.
+ * code from the State schema that does the work of `growthOf` and `changeGuard` in one pass. Long lists, unions of objects,
+ * recursive schemas and those of other libraries are passed on to those two.
  *
  * The generated code can only confirm a state, which must be in its stored form. In any doubt it returns NaN, and the caller asks the interpreted checks,
  * which also name the problem.
  */
 import type { Schema, SchemaAST } from "effect"
 import { passes, rangeOf } from "../../../protocol/Filters.ts"
+import { foreignOf } from "../../../protocol/ForeignMark.ts"
 import { schemaOf, typeOf } from "../../../protocol/PlainForm.ts"
 import { isRecord } from "../../../protocol/Records.ts"
 import { generated } from "../GeneratedCode.ts"
@@ -92,6 +93,7 @@ class Generator {
   private body(ast: SchemaAST.AST, depthLeft: number): string | null {
     switch (ast._tag) {
       case "Refinement":
+        if (foreignOf(ast) !== undefined) return null
         return `const bytes = ${this.growth(ast.from, "value", "before", depthLeft)}
           return !Number.isNaN(bytes) && passes(${this.constant(ast)}, value) ? bytes : NaN`
       case "Union":

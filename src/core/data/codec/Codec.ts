@@ -6,7 +6,7 @@
  * the encoding does not enforce.
  */
 import type { Schema, SchemaAST } from "effect"
-import { anything, foreignOf } from "../../../protocol/ForeignMark.ts"
+import { anything, type Foreign, foreignOf } from "../../../protocol/ForeignMark.ts"
 import { depthMax } from "../../../protocol/Frame.ts"
 import { exactGuardOf, guardOf } from "../../../protocol/PlainForm.ts"
 import { isRare, type Packing, packingOf } from "../../../protocol/Wire.ts"
@@ -79,8 +79,8 @@ const literalPart = (values: ReadonlyArray<unknown>, { isExact }: Within): Part 
 const partOf = (ast: SchemaAST.AST, within: Within): Part => {
   const literals = literalsOf(ast)
   if (literals !== null) return literalPart(literals, within)
-  const outline = within.isView ? foreignOf(ast)?.outline : null
-  if (outline) return outlined(outline, within)
+  const wrapped = within.isView ? foreignOf(ast) : undefined
+  if (wrapped?.outline) return outlined(wrapped.outline, wrapped.accepts, within)
   switch (ast._tag) {
     case "NumberKeyword":
     case "Refinement":
@@ -224,11 +224,14 @@ const unionOf = (types: ReadonlyArray<SchemaAST.AST>, within: Within): Part => {
     : union([{ is: (value) => values.includes(value), part: literalPart(values, within) }, ...members])
 }
 
-/** A valid value need not fit its outline, and then travels as MessagePack. */
-const outlined = (outline: SchemaAST.AST, within: Within): Part =>
+/**
+ * A valid value need not fit its outline, and then travels as MessagePack. That would carry any field, also one that a rule
+ * has added to an object which the view's check has skipped.
+ */
+const outlined = (outline: SchemaAST.AST, accepts: Foreign["accepts"], within: Within): Part =>
   union([
     { is: exactGuardOf(outline), part: partOf(outline, within) },
-    { is: () => true, part: foreign(anything) }
+    { is: (value) => accepts(value, true, undefined), part: foreign(anything) }
   ])
 
 /** Compiles a recursive schema. */

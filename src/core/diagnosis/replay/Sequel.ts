@@ -7,6 +7,7 @@ import type { NumberedInput } from "../../../protocol/Input.ts"
 import { source } from "../../data/Random.ts"
 import { InputBuffer } from "../../host/InputBuffer.ts"
 import type { PlayedByBots } from "../../host/sequencer/Substitutes.ts"
+import { parsed } from "../../room/Actions.ts"
 import * as Match from "../../room/Match.ts"
 import { after, type RecordedGame } from "../../room/Recorded.ts"
 import * as Room from "../../room/Room.ts"
@@ -51,7 +52,7 @@ export class Sequel {
       if (bot === undefined || (match !== null && match.stage !== "playing")) continue
       const { action, input, memory } = bot.think(view, seat, this.memories.get(seat) ?? bot.start, this.chance)
       this.memories.set(seat, memory)
-      if (action !== undefined) this.append({ _tag: "actions", by: seat, actions: [action] })
+      if (action !== undefined) this.append({ _tag: "actions", by: seat, actions: [parsed(this.game, action)] })
       if (input !== null) this.inputs.offer(seat, lastInput, [[lastInput + 1 as InputNumber, input]])
     }
     this.append({ _tag: "tick", inputs: this.inputs.take(inputsPerTick) })

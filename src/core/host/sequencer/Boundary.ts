@@ -10,6 +10,7 @@ import { check, type Checked, fitsExactly, stripped } from "../../data/ClientVal
 import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
 import { logsCodec } from "../../data/codec/Logs.ts"
 import { firstDifferences } from "../../data/StateHash.ts"
+import { type ActionRules, parsed } from "../../room/Actions.ts"
 import { type AnyRules, optionRulesOf } from "../../room/Rules.ts"
 
 type AnySchema = Schema.Schema.AnyNoContext
@@ -110,13 +111,14 @@ interface Chosen {
   readonly actions?: ReadonlyArray<unknown>
 }
 
-/** A request with its profile, actions and spectator's name in normal form. Null if an action has none. */
-export const request = <R extends Chosen>(given: R, actionBytesMax?: number): R | null => {
+/** A request with its profile, actions and spectator's name in normal form, and its actions parsed. Null if an action has none. */
+export const request = <R extends Chosen>(given: R, rules: ActionRules): R | null => {
   if (given.profile !== undefined) return { ...given, profile: profile(given.profile) }
   if (given.actions === undefined) return given
-  const checked = actions(given.actions, actionBytesMax)
+  const checked = actions(given.actions, rules.actionBytesMax)
   if (typeof checked === "string") return null
-  return { ...given, actions: checked.value, by: typeof given.by === "string" ? playerName(given.by) : given.by }
+  const by = typeof given.by === "string" ? playerName(given.by) : given.by
+  return { ...given, actions: checked.value.map((action) => parsed(rules, action)), by }
 }
 
 /** Effect lets a struct without fields accept anything. */

@@ -142,7 +142,7 @@ export class Sequencer {
     // A deadline that has passed comes before a move. The client repeats its request, unless it is leaving.
     const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.timed(state)
     if (timed.length > 0) return timed
-    const normal = Boundary.request(request, this.game.actionBytesMax)
+    const normal = Boundary.request(request, this.game)
     const awayMs: AwayMs = (record) => this.absences.awayMs(state, record, this.idle?.skipped(state) ?? 0)
     const decision = normal === null ? [] : decide(this.game, state, from, normal, "current", awayMs)
     for (const draft of typeof decision === "string" ? [] : decision) {

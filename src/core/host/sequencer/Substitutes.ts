@@ -6,7 +6,7 @@ import type { Schema } from "effect"
 import { type AppliedInput, bySubstitute } from "../../../protocol/Event.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import { source } from "../../data/Random.ts"
-import { sendable } from "../../room/Actions.ts"
+import { parsed, sendable } from "../../room/Actions.ts"
 import type * as Room from "../../room/Room.ts"
 import { privateView } from "../../room/Secrets.ts"
 import { attempt, orThrow } from "../faults/TimeLimit.ts"
@@ -14,7 +14,7 @@ import type { Bots, LiveRoom } from "../LiveRoom.ts"
 import * as Boundary from "./Boundary.ts"
 
 export interface PlayedByBots
-  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "PrivateView" | "privateView" | "view">
+  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "context" | "PrivateView" | "privateView" | "view">
 {
   readonly Input: Schema.Schema.AnyNoContext
   readonly bot?: {
@@ -70,7 +70,8 @@ export class Substitutes {
       if (input !== null && typeof input !== "string") wanted.push([seat, bySubstitute, input.value])
       if (thought.action === undefined || this.game.Action === undefined) continue
       const checked = sendable(thought.action, this.game)
-      if (typeof checked !== "string") drafts.push({ _tag: "actions", by: seat, actions: [checked.action] })
+      if (typeof checked === "string") continue
+      drafts.push({ _tag: "actions", by: seat, actions: [parsed(this.game, checked.action)] })
     }
     const inputs = wanted.length === 0 ? given : [...given, ...wanted].sort(([a], [b]) => a - b)
     return [...drafts, { _tag: "tick", inputs }]

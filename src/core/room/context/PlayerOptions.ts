@@ -1,15 +1,21 @@
 /** Checks the options that a player brings to a seat. */
+import { withoutKeptFields } from "../../../protocol/ForeignMark.ts"
 import { RoomOptions } from "../../../protocol/Match.ts"
 import { check, fitsExactly } from "../../data/ClientValues.ts"
 import type { AnyRules } from "../Rules.ts"
 
-/** A sentence that says why the game does not accept them, or null. */
-export const playerOptionsProblem = ({ context }: Pick<AnyRules, "context">, given: unknown): string | null => {
+/** A sentence that says why the game does not accept them, or null. With `isLogged`, they come from a log or a room. */
+export const playerOptionsProblem = (
+  { context }: Pick<AnyRules, "context">,
+  given: unknown,
+  isLogged = false
+): string | null => {
   if (context?.playerOptions === undefined) return "This game defines no PlayerOptions."
   if (!fitsExactly(RoomOptions, given)) {
     return "A player's options are up to 16 numbers, booleans and strings of up to 64 characters."
   }
   const { defaults, Options } = context.playerOptions
-  const checked = check("player's choice", { ...defaults, ...given as RoomOptions }, Options)
+  const all = { ...defaults, ...given as RoomOptions }
+  const checked = check("player's choice", isLogged ? withoutKeptFields(Options.ast, all) : all, Options)
   return typeof checked === "string" ? checked : null
 }

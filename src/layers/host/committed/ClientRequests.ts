@@ -36,7 +36,7 @@ export class ClientRequests {
 
   /** `opening` is used if the message opens a room. */
   take(given: InputMessage, opening: Opening): void {
-    const message = Boundary.request(given, this.game.actionBytesMax)
+    const message = Boundary.request(given, this.game)
     if (message === null) return
     switch (message._tag) {
       case "inputs":

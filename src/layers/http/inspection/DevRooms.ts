@@ -13,7 +13,7 @@ import * as BotProfiles from "../../../core/host/BotProfiles.ts"
 import { Cursor } from "../../../core/host/recording/Cursor.ts"
 import { recordedFailure } from "../../../core/host/recording/Failures.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
-import { sendable } from "../../../core/room/Actions.ts"
+import { parsed, sendable } from "../../../core/room/Actions.ts"
 import { holdsDeadline } from "../../../core/room/Pauses.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import { type Draft, numbered, type RoomState } from "../../../core/room/Room.ts"
@@ -140,9 +140,8 @@ const act = (host: DevHost, room: RoomId, request: ControlRequest<"act">): Call<
       }
       const checked = game.Action === undefined ? "This game has no actions." : sendable(action, game)
       if (typeof checked === "string") return yield* invalid("action", checked)
-      return {
-        drafts: [{ _tag: "actions", by: seat, actions: [checked.action], batch: { sender, number: state.seq } }]
-      }
+      const actions = [parsed(game, checked.action)]
+      return { drafts: [{ _tag: "actions", by: seat, actions, batch: { sender, number: state.seq } }] }
     })
   )
 

@@ -1,5 +1,6 @@
 /** What players can do to a room. Unlike an event, a move still makes sense when the moves before it are removed. */
 import { forTest } from "../../../core/data/SecretRandom.ts"
+import { parsed } from "../../../core/room/Actions.ts"
 import * as Match from "../../../core/room/Match.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { playerColors } from "../../../core/room/PlayerColors.ts"
@@ -87,7 +88,7 @@ export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, opene
         yield {
           _tag: "actions",
           by: move.seat ?? "Spectator",
-          actions: [move.action],
+          actions: [parsed(game, move.action)],
           batch: { sender, number: state.seq }
         }
       }

@@ -181,8 +181,13 @@ export interface HostChange {
   readonly failoverMs: number | null
 }
 
+/** Some of the options that a game's `Options` or `PlayerOptions` describes. */
+type Chosen<G, Name extends "options" | "playerOptions"> = G extends { readonly "~types": Record<Name, infer Options> }
+  ? unknown extends Options ? RoomOptions : Partial<Options>
+  : RoomOptions
+
 /** Where to play, and under which name. */
-export interface JoinOptions {
+export interface JoinOptions<G extends AnyGame = AnyGame> {
   /**
    * The room's name. The room is opened if it does not exist.
    * @default the room that this tab was in, or "main"
@@ -197,9 +202,9 @@ export interface JoinOptions {
   /** Takes a seat with other players who have asked for the same `options`. It needs a server. */
   readonly quickMatch?: boolean | undefined
   /** The room's options, if this client opens the room. */
-  readonly options?: RoomOptions | undefined
+  readonly options?: Chosen<G, "options"> | undefined
   /** What this player brings to a new seat, such as a character. The game needs `PlayerOptions`. */
-  readonly playerOptions?: RoomOptions | undefined
+  readonly playerOptions?: Chosen<G, "playerOptions"> | undefined
   /**
    * Up to 24 characters. A seat keeps the name that it was taken with.
    * @default the name that this tab used before, or "Player"
@@ -300,7 +305,7 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   offerCode(listener: (offer: CodeOffer) => void): () => void
 
   /** Takes a seat. If that is refused, the promise rejects and the client spectates. */
-  join(options?: JoinOptions): Promise<void>
+  join(options?: JoinOptions<G>): Promise<void>
   /**
    * Takes the seat back while `connection.isSuperseded` is set. Without an account, it rejects with `token` if the seat has
    * moved to another browser.

@@ -20,7 +20,7 @@ import type { WebOptions } from "./WebTransport.ts"
 
 /** The options of `connect`. Only `game` is required. */
 export interface ConnectOptions<G extends AnyGame = AnyGame>
-  extends JoinOptions, WebOptions, Motion<ViewOf<G>, NonNullable<PrivateViewOf<G>>>
+  extends JoinOptions<G>, WebOptions, Motion<ViewOf<G>, NonNullable<PrivateViewOf<G>>>
 {
   /** The game's definition, the same one that the nodes run. */
   readonly game: G

@@ -1,16 +1,29 @@
 /** What a rule of `game` knows about its room, and what it can ask of it. Everything here comes from the room's log. */
 import type { Stage } from "../../protocol/Match.ts"
+import type { Frozen } from "./Marks.ts"
 
 /** The types that a game's schemas give to its context. A helper may give only those that it wants checked. */
 export interface ContextTypes {
   readonly options: any
   readonly playerOptions: any
   readonly timer: any
+  /** The argument of each timer that has one, by its name. */
+  readonly timerArgs: any
   readonly event: any
   readonly effect: any
   readonly accountData: any
   readonly lobby: any
 }
+
+/** A type that a helper has left out is not checked. */
+type Given<Types, Name extends keyof ContextTypes> = Name extends keyof Types ? Types[Name] : any
+
+/** The options of `after`, which are required if the timer is known to need an argument. */
+type TimerOptions<Args, Name> = unknown extends ArgOf<Args, Name>
+  ? [options?: { readonly key?: TimerKey; readonly arg?: unknown }]
+  : [options: { readonly key?: TimerKey; readonly arg: Frozen<ArgOf<Args, Name>> }]
+
+type ArgOf<Args, Name> = Name extends keyof Args ? Args[Name] : unknown
 
 export interface Player<Options = any> {
   /** Seats count from 1 and are not reused, so they can have gaps. Key your records by seat. */
@@ -51,17 +64,19 @@ export interface Ending {
 }
 
 export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
+  /** It exists only for the compiler, which then compares two contexts by their members, and not by `Types`. */
+  readonly "~members"?: { readonly [Name in keyof Types as never]-?: never }
   /** The players of the game, in the order of their seats. For a lobby's move, everybody who has a seat. */
-  readonly players: ReadonlyArray<Player<Types["playerOptions"]>>
+  readonly players: ReadonlyArray<Player<Given<Types, "playerOptions">>>
   /** @throws RangeError if the seat is empty. In `leave`, it still knows the player who leaves. */
-  player(seat: number): Player<Types["playerOptions"]>
+  player(seat: number): Player<Given<Types, "playerOptions">>
   /** The seat of the next player after `seat`, or of the first player after the last one. `seat` may have left. */
   next(seat: number): number
   /** What the server file's `onAuth` has returned for this seat, or null for a guest. */
-  account(seat: number): { readonly id: string; readonly data: Types["accountData"] } | null
-  readonly options: Types["options"]
+  account(seat: number): { readonly id: string; readonly data: Given<Types, "accountData"> } | null
+  readonly options: Given<Types, "options">
   /** The lobby's state, which outlasts matches and which everybody sees. Change it in place. */
-  readonly lobby: Types["lobby"]
+  readonly lobby: Given<Types, "lobby">
   /** A game without a lobby is `playing` until it ends. */
   readonly stage: Stage
   /** Ticks since the room opened. */
@@ -73,15 +88,19 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   readonly random: Dice
 
   /** Runs a timer after `ms`. Setting the same name and key again replaces it. Timers wait during pauses. */
-  after(ms: number, timer: Types["timer"], options?: { readonly key?: TimerKey; readonly arg?: unknown }): void
-  cancel(timer: Types["timer"], key?: TimerKey): void
+  after<Name extends Given<Types, "timer">>(
+    ms: number,
+    timer: Name,
+    ...options: TimerOptions<Given<Types, "timerArgs">, Name>
+  ): void
+  cancel(timer: Given<Types, "timer">, key?: TimerKey): void
   /** In milliseconds, or null if the timer is not running. */
-  timeLeft(timer: Types["timer"], key?: TimerKey): number | null
+  timeLeft(timer: Given<Types, "timer">, key?: TimerKey): number | null
 
   /** Sends an event to the clients' `room.onEvent`, or with `to` to one seat's. */
-  announce(event: Types["event"], options?: { readonly to: number }): void
+  announce(event: Given<Types, "event">, options?: { readonly to: number }): void
   /** Sends an effect to the server file's `onEffect`. */
-  emit(effect: Types["effect"]): void
+  emit(effect: Given<Types, "effect">): void
   /** Ends the match, and cancels its timers. The rest of this rule still runs. */
   end(ending?: Ending): void
   /** Removes a player, who cannot return to this room. The rule `leave` follows. */
@@ -107,7 +126,7 @@ export interface TimerContext<Types extends Partial<ContextTypes> = ContextTypes
 
 export interface LobbyContext<Types extends Partial<ContextTypes> = ContextTypes> extends PlayerContext<Types> {
   /** Changes some of the options of the next match. It refuses the move if they are invalid, or during a match. */
-  setOptions(options: Partial<Types["options"]>): void
+  setOptions(options: Partial<Given<Types, "options">>): void
   /**
    * Starts a match without waiting for the others. It refuses the move if too few of the seats are present.
    * @default the sender and the players who are ready

@@ -32,7 +32,7 @@ export interface BotContext<View = any, PrivateView = any> {
 
 type Converter<Next, Types extends ContextTypes> = (
   old: any,
-  ctx: Context<Omit<Types, "timer"> & { timer: string }>
+  ctx: Context<Omit<Types, "timer" | "timerArgs"> & { timer: string }>
 ) => Next
 
 /** Converts a room to the next version. The function converts the state. The object can convert the room's other data too. */
@@ -145,13 +145,24 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   ) => Result<PrivateView, Hint>
 }
 
-/** Shows a player's own move at once, by changing the views in place as the host probably will. */
-export type MovePredictions<View, PrivateView> = Readonly<
-  Record<
-    string,
-    (seen: { view: Draft<View>; privateView: Draft<PrivateView>; readonly seat: number }, arg: any) => void
-  >
->
+type MovePrediction<View, PrivateView, Arg> = (
+  seen: { view: Draft<View>; privateView: Draft<PrivateView>; readonly seat: number },
+  arg: Arg
+) => void
+
+/**
+ * Shows a player's own move at once, by changing the views in place as the host probably will. The compiler comes to these
+ * functions before it knows the moves, so it infers no type for their arguments, but checks their names and annotations afterwards.
+ */
+export type MovePredictions<View, PrivateView, Moves = {}> = [keyof Moves] extends [never]
+  ? Readonly<Record<string, MovePrediction<View, PrivateView, any>>>
+  : {
+    readonly [Name in keyof Moves as Name]?: MovePrediction<
+      View,
+      PrivateView,
+      Moves[Name] extends { readonly "~parsed": [infer Arg] } ? Draft<Arg> : undefined
+    >
+  }
 
 export interface LobbyRules<State, Moves, Hint> {
   /** The lobby's own state, such as teams or a chat. It outlasts matches, and everybody sees it. */

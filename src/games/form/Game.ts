@@ -22,20 +22,22 @@ import type { Frozen } from "./Marks.ts"
 type Or<A, Otherwise> = [A] extends [never] ? Otherwise : A
 
 /** While the compiler checks a call of `move`, a type that no schema has given is a kind of `never` that spoils inference. */
-type Types<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby> = Known<
+type Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby> = Known<
   Or<Options, {}>,
   Or<PlayerOptions, {}>,
   Or<Timer, never>,
+  Or<Args, {}>,
   Or<Event, never>,
   Or<Effect, never>,
   Or<Data, unknown>,
   Or<Lobby, null>
 >
 
-interface Known<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby> {
+interface Known<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby> {
   readonly options: Options
   readonly playerOptions: PlayerOptions
   readonly timer: Timer
+  readonly timerArgs: Args
   readonly event: Frozen<Event>
   readonly effect: Frozen<Effect>
   readonly accountData: Data
@@ -86,13 +88,19 @@ export const game = <
   Command = any,
   Summary = any,
   Timer extends string = never,
+  // The arguments of the timers that were defined before this call. The compiler comes to the others too late.
+  Args = {},
   Hint extends Literals = never,
   Players = {},
   Members extends keyof Form = never,
   Shown extends Or<Frozen<View>, unknown> = any,
   Own extends Or<Frozen<PrivateView>, unknown> = any,
-  Moves extends Rules<State, PlayerContext<Types<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby>>> = {},
-  LobbyMoves extends Rules<Lobby, LobbyContext<Types<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby>>> = {}
+  Moves extends Rules<State, PlayerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>> =
+    {},
+  LobbyMoves extends Rules<
+    Lobby,
+    LobbyContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>
+  > = {}
 >(
   definition:
     & Settings
@@ -105,18 +113,20 @@ export const game = <
       /** What players can do. Each move is applied exactly once, and in order. */
       readonly moves?:
         & Moves
-        & NoInfer<Rules<State, PlayerContext<Types<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby>>>>
+        & NoInfer<Rules<State, PlayerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>>
       /** The rules that `ctx.after` runs. */
-      readonly timers?: {
-        readonly [Name in Timer]: Rule<
-          NoInfer<State>,
-          NoInfer<TimerContext<Types<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby>>>
-        >
-      }
+      readonly timers?:
+        & {
+          readonly [Name in Timer]: Rule<
+            NoInfer<State>,
+            NoInfer<TimerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>
+          >
+        }
+        & { readonly [Name in keyof Args]: { readonly "~arg"?: [Args[Name]] } | Function }
       readonly lobby?: LobbyRules<
         Lobby,
         & LobbyMoves
-        & NoInfer<Rules<Lobby, LobbyContext<Types<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby>>>>,
+        & NoInfer<Rules<Lobby, LobbyContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>>,
         Hint
       >
       /** A held control, such as a direction, which `step` receives. */
@@ -144,7 +154,8 @@ export const game = <
       readonly Summary?: SchemaOf<Summary>
       readonly predictMoves?: MovePredictions<
         NoInfer<Or<View, "view" extends Members ? Shown : State>>,
-        NoInfer<Or<PrivateView, Own>>
+        NoInfer<Or<PrivateView, Own>>,
+        NoInfer<Moves & LobbyMoves>
       >
       /** A computer player. It runs on every tick, and returns a move, an input, both, or nothing. */
       readonly bot?: (
@@ -168,7 +179,7 @@ export const game = <
       NoInfer<Value>,
       NoInfer<Command>,
       NoInfer<Summary>,
-      NoInfer<Types<Options, PlayerOptions, Timer, Event, Effect, Data, Lobby>>,
+      NoInfer<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>,
       Hint
     >
 ): ContextGame<

@@ -8,11 +8,20 @@ import { projectWith } from "./gameFile.ts"
 
 const libraries = {
   effect: `import { Schema as S } from "effect"
-const [object, int, text, literals, list] = [S.Struct, S.Int, S.String, S.Literal("bid", "sold"), S.Array]`,
+const [object, int, text, literals, list] = [S.Struct, S.Int, S.String, S.Literal("bid", "sold"), S.Array]
+const length = S.transform(text, int, { decode: (line) => line.length, encode: String })`,
   zod: `import { z } from "zod"
-const [object, int, text, literals, list] = [z.object, z.int(), z.string(), z.enum(["bid", "sold"]), z.array]`,
+const [object, int, text, literals, list] = [z.object, z.int(), z.string(), z.enum(["bid", "sold"]), z.array]
+const length = text.transform((line) => line.length)`,
   valibot: `import * as v from "valibot"
-const [object, int, text, literals, list] = [v.object, v.number(), v.string(), v.picklist(["bid", "sold"]), v.array]`
+const [object, int, text, literals, list] = [v.object, v.number(), v.string(), v.picklist(["bid", "sold"]), v.array]
+const length = v.pipe(text, v.transform((line) => line.length))`,
+  arktype: `import { type Type, type } from "arktype"
+const [int, text, literals] = [type("number"), type("string"), type("'bid' | 'sold'")]
+const object = <Fields extends Record<string, Type<any>>>(fields: Fields) =>
+  type.raw(fields) as unknown as Type<{ [Name in keyof Fields]: Fields[Name]["infer"] }>
+const list = (item: Type<string>) => item.array()
+const length = text.pipe((line) => line.length)`
 }
 
 const source = `
@@ -29,12 +38,18 @@ const roll = (ctx: Context) => ctx.random.die()
 const bot = ({ view }: BotContext<{ high: number }>) => ({ move: "bid", arg: view.high + 1 }) as const
 
 const reset = (ctx: PlayerContext) => ctx.cancel("any", ctx.seat)
+const floorOf = (ctx: Context<{ options: { floor: number } }>) => ctx.options.floor + roll(ctx)
+const mixed = (ctx: PlayerContext<{ timer: "sell" }>) => [roll(ctx), reset(ctx), countDown(ctx), floorOf(ctx)]
+const remind = (ctx: Context<{ timer: "note"; timerArgs: { note: string } }>) => ctx.after(2, "note", { arg: "soon" })
+const fine = timer(int, (state: { high: number }, coins) => state.high -= coins)
 
 export const auction = game({
   players: { min: 2, max: 4 },
   State: object({ high: int, phase: literals, log: list(text) }),
   Options: object({ floor: int }),
   defaults: { floor: 1 },
+  PlayerOptions: object({ hat: text }),
+  playerDefaults: { hat: "cap" },
   Event: object({ sold: int }),
   setup: (ctx) => ({ high: ctx.options.floor, phase: "bid", log: [] }),
   moves: {
@@ -45,11 +60,17 @@ export const auction = game({
       countDown(ctx)
       roll(ctx)
       reset(ctx)
+      mixed(ctx)
+      remind(ctx)
+      ctx.after(3, "fine", { arg: 3 })
+      ctx.after(4, "note", { key: 1, arg: "late" })
     }),
+    spell: move(length, (state, letters) => state.high = letters),
     pass: (state, ctx) => state.log.push(ctx.name),
     double: move(int, withoutDraft((state, by, ctx) => ({ ...state, high: by * ctx.seat })))
   },
   timers: {
+    fine,
     sell: (state, ctx) => ctx.announce({ sold: state.high }),
     note: timer(text, (state, line) => state.log.push(line))
   },
@@ -65,7 +86,9 @@ export const auction = game({
   bot
 })
 
-const room = await connect({ game: auction })
+const room = await connect({ game: auction, options: { floor: 2 }, playerOptions: { hat: "top" } })
+await room.join({ options: { floor: 3 } })
+await room.moves.spell("five")
 await room.moves.bid(5)
 export const high: number | undefined = room.view?.high
 export const useTable = (joined: GameRoom<typeof auction>) => [
@@ -84,6 +107,14 @@ const walk = game({
   step: (state, inputs, ctx) => inputs.forEach(({ input }) => state.x += input.dx + roll(ctx))
 })
 export const x: number = (await connect({ game: walk })).view.x
+
+const only = game({
+  State: object({ n: int }),
+  setup: () => ({ n: 0 }),
+  moves: { add: move(length, (state, by) => state.n += by) },
+  predictMoves: { add: ({ view }, by: number) => view.n += by }
+})
+testRoom(only).moves(1).add("nine")
 
 const old = define({ State: object({ n: int }), Action: int, initial: () => ({ n: 0 }), onAction: (s, by) => ({ n: s.n + by }) })
 testRoom(old).send(1, 8)
@@ -108,13 +139,25 @@ const mistakes: ReadonlyArray<readonly [from: string, to: string, message: RegEx
   ["view.game?.high", "view.game?.hihg", /'hihg' does not exist/],
   ["input.dx +", "input.dy +", /'dy' does not exist/],
   ["  Input:", "  playerView: () => 1, Input:", /'playerView' does not exist/],
+  [`spell("five")`, "spell(5)", /'number' is not assignable/],
+  [`add("nine")`, "add(9)", /'number' is not assignable/],
+  ["state.high = letters", "state.log.push(letters)", /'number' is not assignable/],
+  ["{ arg: 3 }", `{ arg: "3" }`, /'string' is not assignable/],
+  [`"fine", { arg: 3 }`, `"fine"`, /Expected 3 arguments/],
+  [`{ arg: "soon" }`, "{ arg: 2 }", /'number' is not assignable/],
+  ["predictMoves: { bid:", "predictMoves: { bdi:", /'bdi' does not exist/],
+  ["predictMoves: { add:", "predictMoves: { dad:", /'dad' does not exist/],
+  ["by: number) => view.n += by", "by: string) => view.n += by.length", /'number' is not assignable/],
+  ["{ floor: 2 }", "{ flor: 2 }", /'flor' does not exist/],
+  [`{ hat: "top" }`, "{ hat: 1 }", /'number' is not assignable/],
+  ["{ floor: 3 }", `{ floor: "3" }`, /'string' is not assignable/],
   ["send(1, 8)", `send(1, "8")`, /'string' is not assignable/]
 ]
 
 test.each(Object.entries(libraries))("a typo is a type error with %s", (_, header) => {
   const right = header + source
   const files = mistakes.map(([from, to], at) => [`${at}.mts`, right.replace(from, to)] as const)
-  const project = projectWith({ "game.mts": right, ...Object.fromEntries(files) }, "zod", "valibot")
+  const project = projectWith({ "game.mts": right, ...Object.fromEntries(files) }, "zod", "valibot", "arktype")
   const flags = "--strict --noEmit --skipLibCheck --module nodenext --target es2022 game.mts".split(" ")
   const { stdout } = spawnSync(join(root, "node_modules/.bin/tsc"), [...flags, ...files.map(([name]) => name)], {
     cwd: project,

@@ -17,7 +17,6 @@ import * as RoomTime from "../core/room/RoomTime.ts"
 import { ruleReturns } from "../core/room/RuleReturns.ts"
 import { optionRulesOf } from "../core/room/Rules.ts"
 import type { SeatRecord } from "../protocol/Event.ts"
-import { withoutKeptFields } from "../protocol/ForeignMark.ts"
 import { decodeBody, encodeBody } from "../protocol/Frame.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { Pending } from "../protocol/Outbox.ts"
@@ -84,7 +83,7 @@ const optionsOf = (game: AnyGame, from: number, old: RoomState["options"]): Room
   const rules = optionRulesOf(game)
   if (rules === undefined) return game.context === undefined ? old : null
   const given = { ...rules.defaults, ...convert(game, from, "options", old ?? {}) as object }
-  const options = Boundary.options(game, withoutKeptFields(rules.Options.ast, given))
+  const options = Boundary.options(game, given)
   if (options !== null) return options
   throw new Unfit(`the room's options do not match Options: ${schemaProblem(rules.Options, given) ?? "too many"}`)
 }

@@ -8,7 +8,7 @@ import { hash } from "../core/data/StateHash.ts"
 import { foreignMark } from "../protocol/ForeignMark.ts"
 import { type Json, outlineFrom } from "../protocol/Outline.ts"
 import { acceptanceOf } from "./standard/Acceptance.ts"
-import { orNull, Problem, problemAsGiven } from "./standard/Library.ts"
+import { orNull, Problem, problemAsGiven, withoutUnexpected } from "./standard/Library.ts"
 import { parse } from "./standard/Parsing.ts"
 import { isKnownLibrary } from "./standard/Structure.ts"
 import { unnamedFieldFinder } from "./standard/UnnamedFields.ts"
@@ -50,6 +50,7 @@ const wrapped = (schema: StandardSchemaV1, json: Json | null, problemOf: Problem
     ...foreignMark({
       outline: json && orNull(() => outlineFrom(json).ast),
       accepts: (value, isExact, before) => problemOf(value, isExact, before) === null,
+      stripped: (value) => withoutUnexpected(value, (rest) => problemOf(rest, true)),
       faultIn: (value) => problemOf(value, true)?.path ?? null
     })
   }))
@@ -59,7 +60,14 @@ const libraryCheck = (schema: StandardSchemaV1): ProblemOf => (value) => problem
 
 const lenientCheck = (schema: StandardSchemaV1): ProblemOf => {
   const accepts = isKnownLibrary(schema) ? acceptanceOf(schema) : null
-  return (value, _isExact, before) => accepts?.(value, before) ? null : problemAsGiven(schema, value)
+  /** In a game without `view`, the state that has just passed is checked again as the view. */
+  let last: unknown
+  return (value, _isExact, before) => {
+    if (before !== undefined && value !== undefined && value === last) return null
+    if (!accepts?.(value, before)) return problemAsGiven(schema, value)
+    last = value
+    return null
+  }
 }
 
 const strictCheck = (schema: StandardSchemaV1): ProblemOf => {

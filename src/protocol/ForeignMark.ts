@@ -9,6 +9,8 @@ export interface Foreign {
   readonly outline: SchemaAST.AST | null
   /** The filter's verdict. It may skip the parts that the value shares with `before`, which is valid or undefined. */
   readonly accepts: (value: unknown, isExact: boolean, before: unknown) => boolean
+  /** The value without the fields that an exact check finds unexpected. */
+  readonly stripped: (value: unknown) => unknown
   /** The path of the first problem in a value, or null if the value is valid. */
   readonly faultIn: (value: unknown) => ReadonlyArray<PropertyKey> | null
 }
@@ -20,11 +22,3 @@ export const foreignMark = (foreign: Foreign): { readonly [key]: Foreign } => ({
 
 export const foreignOf = ({ annotations }: SchemaAST.AST): Foreign | undefined =>
   annotations[key] as Foreign | undefined
-
-/** Stored options may have fields that only an exact check refuses, because their library keeps unnamed ones. This drops them. */
-export const withoutKeptFields = (ast: SchemaAST.AST, options: object): object => {
-  const foreign = foreignOf(ast)
-  const [kept] = foreign?.accepts(options, false, undefined) ? foreign.faultIn(options) ?? [] : []
-  if (kept === undefined) return options
-  return withoutKeptFields(ast, Object.fromEntries(Object.entries(options).filter(([name]) => name !== kept)))
-}

@@ -4,6 +4,7 @@
  */
 import type { Schema } from "effect"
 import { actionBytesMax } from "../../protocol/Action.ts"
+import { foreignOf } from "../../protocol/ForeignMark.ts"
 import { encodeBody, strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { accountBytesMax, effectBytesMax, eventBytesMax } from "../../protocol/Limits.ts"
 import { exactProblem } from "../../protocol/SchemaProblem.ts"
@@ -103,7 +104,8 @@ export const fitsExactly = (schema: Schema.Schema.AnyNoContext, value: unknown):
 export const stripped = (schema: Schema.Schema.AnyNoContext, value: unknown): unknown => {
   try {
     // Stripping takes the first member of a union that fits, which may have fewer fields than the exact one.
-    return fitsExactly(schema, value) ? value : withoutExcess(schema, value)
+    if (fitsExactly(schema, value)) return value
+    return foreignOf(schema.ast)?.stripped(value) ?? withoutExcess(schema, value)
   } catch {
     return value
   }

@@ -1,6 +1,6 @@
 /** Asks a schema's own library about a value. It works with every Standard Schema. */
 import type { StandardSchemaV1 } from "@standard-schema/spec"
-import { firstDifferences, isEqual } from "../../core/data/StateHash.ts"
+import { firstDifferences, isContainer, isEqual } from "../../core/data/StateHash.ts"
 
 export type Path = ReadonlyArray<PropertyKey>
 
@@ -21,6 +21,31 @@ export const orNull = <A>(run: () => A): A | null => {
   } catch {
     return null
   }
+}
+
+/** A copy with another value at the path. */
+export const replaced = (value: unknown, [key, ...rest]: Path, part: unknown): unknown => {
+  if (key === undefined) return part
+  if (!isContainer(value)) return value
+  const copy = Array.isArray(value) ? [...value] : { ...value }
+  const inner = replaced(Reflect.get(value, key), rest, part)
+  if (inner === undefined) Reflect.deleteProperty(copy, key)
+  else Reflect.set(copy, key, inner)
+  return copy
+}
+
+/** Each field takes another check, so a value with more than this many stays invalid. */
+const strippedMax = 64
+
+/** The value without the fields that `problemOf` finds unexpected. */
+export const withoutUnexpected = (value: unknown, problemOf: (value: unknown) => Problem | null): unknown => {
+  let rest = value
+  for (let count = 0; count < strippedMax; count++) {
+    const problem = problemOf(rest)
+    if (problem?.message !== unexpected) break
+    rest = replaced(rest, problem.path, undefined)
+  }
+  return rest
 }
 
 /** The schema's output, or a `Problem`. */

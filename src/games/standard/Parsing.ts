@@ -5,7 +5,7 @@
 import type { StandardSchemaV1 } from "@standard-schema/spec"
 import { fieldOf } from "../../core/data/checks/Counterparts.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
-import { orNull, type Path, Problem, unexpected, validate } from "./Library.ts"
+import { orNull, type Path, Problem, replaced, unexpected, validate } from "./Library.ts"
 import { type Fields, isPlainRecord, isSpecialKey, type Structure, structureOf } from "./Structure.ts"
 
 /** The fields that a record of the value has, and the same record of the output lacks. */
@@ -18,17 +18,12 @@ function* droppedFrom(value: unknown, output: unknown): Iterable<Path> {
   }
 }
 
-const spoiled = (value: unknown, [key, ...rest]: Path): unknown =>
-  key === undefined ? Symbol() : Object.assign(Array.isArray(value) ? [...value] : { ...value as object }, {
-    [key]: spoiled(Reflect.get(value as object, key), rest)
-  })
-
 /** A transform may drop a field too. The schema has stripped it if it accepts anything in its place. */
 const parseWhole = (schema: StandardSchemaV1, value: unknown): unknown => {
   const output = validate(schema, value)
   if (output instanceof Problem) return output
   for (const path of droppedFrom(value, output)) {
-    const isIgnored = orNull(() => !(validate(schema, spoiled(value, path)) instanceof Problem))
+    const isIgnored = orNull(() => !(validate(schema, replaced(value, path, Symbol())) instanceof Problem))
     if (isIgnored) return new Problem(unexpected, path)
   }
   return output

@@ -167,8 +167,10 @@ describe.each(Object.entries<Library>(libraries))("%s", (name, library) => {
       noting("state", library.object({ units, far: noting("far", library.list(library.number)) }))
     )!
     const before = { units: Array.from({ length: 50 }, (_, x) => ({ x })), far: [] }
-    const next = { ...before, units: before.units.map((unit, at) => at === 20 ? { x: -1 } : unit) }
-    for (const accepts of [() => changeGuard(State)(next, before), () => generatedCheck(State)(next, before) >= 0]) {
+    const next = (): object => ({ ...before, units: before.units.map((unit, at) => at === 20 ? { x: -1 } : unit) })
+    for (
+      const accepts of [() => changeGuard(State)(next(), before), () => generatedCheck(State)(next(), before) >= 0]
+    ) {
       seen.length = 0
       assert.isTrue(accepts())
       if (name === "ArkType") assert.lengthOf(seen, 53)

@@ -68,10 +68,11 @@ describe.each(Object.entries<Library>(libraries))("%s", (name, library) => {
       assert.deepEqual([good, bad].map((arg) => reachesRules(rules, { move: "keep", arg })), [true, false])
     })
 
-    it("is refused in an input", () => {
+    it("is refused in a client's input, and dropped from a bot's", () => {
       const { Input } = keeping(number, { Input: Checked, step: () => {} })
       assert.deepEqual(Boundary.unchangedInput(Input, good), { value: good })
       assert.match(Boundary.unchangedInput(Input, bad) as string, /does not match/)
+      assert.match(JSON.stringify(Boundary.input(Input, bad)), /^{"value":(?!.*secret)/)
     })
 
     it("is refused in a view, a private view and an event", () => {
@@ -91,10 +92,10 @@ describe.each(Object.entries<Library>(libraries))("%s", (name, library) => {
     })
   })
 
-  it("extra options are refused", () => {
+  it("extra options are refused, or dropped by a node", () => {
     const rules = keeping(number, { Options: Point, defaults: point, PlayerOptions: Point, playerDefaults: point })
     assert.match(check("set of options", leak, rules.context.options.Options) as string, /secret: is unexpected/)
-    assert.notDeepEqual(Boundary.options(rules, leak), leak)
+    assert.deepEqual(Boundary.options(rules, leak), point)
     assert.match(playerOptionsProblem(rules, leak)!, /secret: is unexpected/)
     assert.isNull(playerOptionsProblem(rules, point))
     // Earlier releases have stored such options.

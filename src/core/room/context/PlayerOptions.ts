@@ -1,5 +1,5 @@
 /** Checks the options that a player brings to a seat. */
-import { withoutKeptFields } from "../../../protocol/ForeignMark.ts"
+import { foreignOf } from "../../../protocol/ForeignMark.ts"
 import { RoomOptions } from "../../../protocol/Match.ts"
 import { check, fitsExactly } from "../../data/ClientValues.ts"
 import type { AnyRules } from "../Rules.ts"
@@ -16,6 +16,8 @@ export const playerOptionsProblem = (
   }
   const { defaults, Options } = context.playerOptions
   const all = { ...defaults, ...given as RoomOptions }
-  const checked = check("player's choice", isLogged ? withoutKeptFields(Options.ast, all) : all, Options)
+  // Stored options may have unnamed fields that their library keeps.
+  const isKept = isLogged && foreignOf(Options.ast)?.accepts(all, false, undefined) === true
+  const checked = check("player's choice", all, isKept ? undefined : Options)
   return typeof checked === "string" ? checked : null
 }

@@ -74,9 +74,6 @@ const read = async (file: string): Promise<ServerHooks> => {
     const hooks = defineServer(exported["default"] as ServerHooks)
     const problem = misplacedHook(exported, hooks)
     if (problem !== null) throw new Error(`In ${file}, ${problem}`)
-    if ("onAuth" in hooks && hooks.onAuth === undefined) {
-      throw new Error(`In ${file}, onAuth is undefined. Omit it to admit everybody.`)
-    }
     return hooks
   })
 }

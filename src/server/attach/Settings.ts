@@ -128,7 +128,6 @@ const problemOf = ({ dataDir, game, hooks = {}, storage, undoVersion }: Settings
     return `undoVersion takes a newer version than this game's, which is ${game.version}. Remove it after the undo.`
   }
   if ("onAuth" in game) return `onAuth would never run in the rules of ${game.name}. Move it to the option hooks.`
-  if ("onAuth" in hooks && hooks.onAuth === undefined) return "hooks.onAuth is undefined. Omit it to admit everybody."
   return hooksProblem(game, hooks)
 }
 

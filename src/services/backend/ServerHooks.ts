@@ -48,9 +48,13 @@ const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", 
 
 /**
  * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
- * @throws TypeError if a hook is unknown or is not a function, or if there is none.
+ * @throws TypeError if a hook is unknown or is not a function, or if there is none. An `onAuth` that is
+ * `undefined` is refused too, because a missing import would otherwise admit everybody.
  */
 export const defineServer = <G extends AnyGame = AnyGame>(hooks: HooksWith<G, RoomsContext<G>>): ServerHooks<G> => {
+  if (Object.hasOwn(Object(hooks), "onAuth") && hooks.onAuth === undefined) {
+    throw new TypeError("Invalid server file: onAuth is undefined. Omit it to admit everybody.")
+  }
   const given = Object.entries(Object(hooks)).filter(([, hook]) => hook !== undefined)
   const [wrong] = given.find(([name, hook]) => !names.has(name) || typeof hook !== "function") ?? []
   if (given.length > 0 && wrong === undefined) return hooks as ServerHooks<G>

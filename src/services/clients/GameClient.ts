@@ -165,7 +165,7 @@ export interface Client {
   ) => Effect.Effect<void, never, Scope.Scope>
   /**
    * Takes the seat that belongs to the player's token, or a new seat. Opens the room if necessary and waits
-   * indefinitely for a host. If the scope closes without `leave`, the seat is kept for that token for `seatKeptMs`.
+   * indefinitely for a host, and for a suspended room to resume. If the scope closes without `leave`, the seat is kept for that token for `seatKeptMs`.
    */
   readonly take: (room: RoomId, player: Player) => Effect.Effect<HeldSeat, SeatError, Scope.Scope>
   /**

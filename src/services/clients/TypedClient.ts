@@ -14,11 +14,13 @@ import {
 
 type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
 
-interface TypedView<G extends AnyGame> extends ShownView {
+/** A view of this game. */
+export interface TypedView<G extends AnyGame> extends ShownView {
   readonly view: ShownView["view"] & { readonly game: ReturnType<G["view"]> }
 }
 
-interface TypedSeat<G extends AnyGame> extends Omit<HeldSeat, "action" | "privateView"> {
+/** A seat whose actions and private view have the types of this game. */
+export interface TypedSeat<G extends AnyGame> extends Omit<HeldSeat, "action" | "privateView"> {
   /** See `HeldSeat.action`. A move of a game from `game()` is `{ move, arg }`. */
   readonly action: (action: ActionOf<G>) => Effect.Effect<void, ActionError>
   readonly privateView: (shown: ShownView) => NonNullable<G["PrivateView"]>["Type"] | null

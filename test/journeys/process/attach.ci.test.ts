@@ -186,7 +186,7 @@ test.each([
   [{ proxies: ["0.0.0.0/0"] }, "option proxies"],
   [{ onAuth: () => {} }, "Put hooks into the option hooks"],
   [{ hooks: { onauth: () => {} } }, "onauth is not a hook"],
-  [{ hooks: { onAuth: undefined, onError: () => {} } }, "hooks.onAuth is undefined"],
+  [{ hooks: { onAuth: undefined, onError: () => {} } }, "onAuth is undefined"],
   [{ game: { ...game, Effect: Schema.String } }, "Add onEffect to the option hooks"],
   [{ backendToken: key }, "The backend token"]
 ])("rejects wrong options, and gives the path back (%#)", async (options, message) => {

@@ -8,10 +8,12 @@ import {
   BotsPlaying,
   ClusterNode,
   Engine,
+  EngineCommitted,
   GameClientRemote,
   LanNode,
   NodeTransport,
   PeerLinksOver,
+  PeerLinksTcp,
   RaftLogLinks,
   VirtualLan,
   VirtualNode
@@ -74,3 +76,6 @@ export const run = Simulation.run
 export const defaults = Simulation.defaults
 export const gather = Gather
 export const room = Effect.map(state, (s) => s!.match)
+export const committed = EngineCommitted.layer()
+export const tcp = PeerLinksTcp.layer({ address: "x" })
+export const typed = Effect.map(S.gameClient(Gather), ({ take, watch }) => ({ take, views: watch(mainRoom) }))

@@ -268,7 +268,11 @@ const recording = Command.make(
 
 const importRoom = Command.make(
   "import",
-  { file: argument("file", "an exported room"), id: text("id", "ID", "a new id (default: the file's)"), target },
+  {
+    file: argument("file", "an exported room"),
+    id: text("id", "ID", "a new id, which must be a UUID (default: the file's)"),
+    target
+  },
   ({ file, id, target }) =>
     run(
       target,

@@ -3,9 +3,14 @@ import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { lacksData, verified } from "../../../../src/core/host/SignIn.ts"
 import { misplacedHook, misplacedHookInGame } from "../../../../src/programs/node/ServerOption.ts"
+import { defineServer } from "../../../../src/services/backend/ServerHooks.ts"
 import { shop } from "./shop.ts"
 
 const hook = () => ({ id: "ada" })
+
+it.each([{}, { onEffect: hook }])("refuses an onAuth that is undefined, beside %o", (others) => {
+  assert.throws(() => defineServer({ ...others, onAuth: undefined } as never), "onAuth is undefined")
+})
 
 it("refuses a hook that would never run", () => {
   for (const name of ["onAuth", "OnAuth", "on_auth", "onAuht", "onAuthenticate", "onLogin", "onMatchend"]) {

@@ -1,14 +1,17 @@
 /**
  * Warns about mistakes in rules that break nothing at once. A rule that reads a clock or `Math.random` works on one node,
  * and only shows as jitter under prediction, or as a desync when a second node joins. A rule may also read them just to
- * log or to measure, so these are not errors. `Math.sin` and its like show only when two JavaScript engines meet.
+ * log or to measure, so these are not errors. `Math.sin` and its like show only when two JavaScript engines meet. A rule with a
+ * context gets its own `Date` and `Math.random`, and so never reaches the traps for those.
  */
 // oxlint-disable no-restricted-globals -- They are watched here, not read.
 import * as Maths from "../core/data/Maths.ts"
+import { replace, scoped } from "../core/host/faults/Replacements.ts"
 import { commandsOf } from "../core/room/Commands.ts"
 import { writtenName } from "../core/room/context/RuleNames.ts"
 import type { AnyGame } from "./Game.ts"
 import { framesOf, type Rule, wrapRules } from "./Mutations.ts"
+import * as TwinChecks from "./twin/TwinChecks.ts"
 
 const differs = "Nodes and predicting clients each get a different result."
 
@@ -25,13 +28,6 @@ const adviceOn = (name: string): string =>
       ? "Use Math.sqrt(x * x + y * y)"
       : "Use a table, or compute it with Maths from hostless/games"
   } instead.`
-
-/** An interrupted rule skips `finally`, so its traps are still set when the next rule runs. */
-const restores: Array<() => void> = []
-
-const removeTraps = (): void => {
-  while (restores.length > 0) restores.pop()!()
-}
 
 /** Returns a function that runs a rule, and calls `onCall` whenever that uses a clock, `Math.random` or inexact maths. */
 const trapping = (
@@ -59,7 +55,6 @@ const trapping = (
   const uptime = calls("performance.now()", useTicks)
   const maths = inexact.map((name) => [Math, name, calls(`Math.${name}()`, adviceOn(name))] as const)
   return (run) => {
-    removeTraps()
     // They are looked up for each call, because a test may have replaced them since the last.
     const traps: ReadonlyArray<readonly [object, string, ProxyHandler<never>]> = [
       ...maths,
@@ -68,16 +63,10 @@ const trapping = (
       [performance, "now", uptime],
       [globalThis, "Date", currentDate]
     ]
-    for (const [owner, key, handler] of traps) {
-      const original = Reflect.get(owner, key)
-      restores.push(() => Reflect.set(owner, key, original))
-      Reflect.set(owner, key, new Proxy(original, handler))
-    }
-    try {
+    return scoped(() => {
+      for (const [owner, key, handler] of traps) replace(owner, key, new Proxy(Reflect.get(owner, key), handler))
       return run()
-    } finally {
-      removeTraps()
-    }
+    })
   }
 }
 
@@ -115,5 +104,6 @@ export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame
       return result
     }
   }
-  return { ...wrapRules(game, watched), initial: watched("initial", game.initial.bind(game) as Rule) }
+  const initial = watched("initial", game.initial.bind(game) as Rule)
+  return TwinChecks.checking({ ...wrapRules(game, watched), initial }, warn)
 }

@@ -44,6 +44,7 @@ const Reigns = Schema.TaggedStruct("reigns", {
   cause: ReignCause,
   salt,
   nonce: Reigned.fields.nonce,
+  dateMs: Reigned.fields.dateMs,
   /** The latest epoch that the leader has seen in the log. A change of rules counts only directly after it. */
   follows: optional(Count)
 })
@@ -82,7 +83,8 @@ export const CommittedRequest = Schema.Union(
     secret: optional(RoomSecret),
     /** If this is the first room, the holder of this secret moderates all rooms. */
     moderator: optional(TokenHash),
-    salt
+    salt,
+    dateMs: Reigned.fields.dateMs
   }),
   /** Reports how an effect ended. */
   Schema.TaggedStruct("settle", { room: RoomId, ...Settlement.fields }),

@@ -44,6 +44,8 @@ const nonce = optional(Count)
 const isTried = optional(Schema.Literal(true))
 /** The rules that order the log. Missing in logs that 0.4.0 or earlier wrote. */
 const rules = optional(RulesId)
+/** The host's date, in milliseconds since 1970. Set for rules with a context. Missing in logs that 0.6.0 or earlier wrote. */
+const dateMs = optional(Count)
 
 /**
  * Why a room ended while it still had players.
@@ -97,7 +99,8 @@ export const Opened = Schema.TaggedStruct("opened", {
   /** Set if the room's effects are delivered. */
   salt,
   isTried,
-  rules
+  rules,
+  dateMs
 })
 
 /** A new host orders the log from here on. It is the first event of every reign except the one that opened the room. */
@@ -108,7 +111,8 @@ export const Reigned = Schema.TaggedStruct("reigned", {
   salt,
   nonce,
   isTried,
-  rules
+  rules,
+  dateMs
 })
 
 /** A player took a new seat. */
@@ -224,7 +228,8 @@ const Timed = Schema.TaggedStruct("timed", {
   ...numbered,
   atMs: Count,
   /** Turns `RoomTime.pauses` on or off. */
-  countsPauses: optional(Schema.Boolean)
+  countsPauses: optional(Schema.Boolean),
+  dateMs
 })
 
 /** The room moves to this version of the game. Its present rules apply nothing more. */
@@ -382,6 +387,8 @@ export const RoomSnapshot = Schema.Struct({
   fillings: optional(OpenRooms),
   /** Set if the game has a lifetime or deadlines. */
   time: optional(RoomTime),
+  /** The last date in the log, and the tick at which it was logged. A room without `time` counts its date from there. */
+  dated: optional(Schema.Struct({ dateMs: Count, clock: Count })),
   /** Set once the room has been given up to this version of the game. */
   sealed: optional(Count),
   /** Set if the room was taken back after a seal or an update: its first position after that. */

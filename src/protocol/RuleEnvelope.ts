@@ -28,6 +28,8 @@ const Facts = Schema.Struct({
   tick: Count,
   /** How far the room's time is ahead of its ticks. */
   offsetMs: Schema.Int,
+  /** The date at which the room's time was 0, in milliseconds since 1970. Missing until its log has a date. */
+  originMs: optional(Schema.Int),
   stage: Stage,
   /** The tick at which the countdown ends. */
   startTick: Schema.NullOr(Count),
@@ -42,7 +44,7 @@ const Facts = Schema.Struct({
     options: RoomOptions
   }))
 })
-export type Facts = typeof Facts.Type
+export type Facts = Omit<typeof Facts.Type, "originMs"> & { readonly originMs?: number | undefined }
 
 const fields = {
   format: Schema.Literal(envelopeFormat),

@@ -7,9 +7,9 @@ import type { Context, PlayerContext } from "../../games/form/Context.ts"
 import type { BotContext, ContextGame, Upgrade } from "../../games/form/Form.ts"
 import { game } from "../../games/form/Game.ts"
 import { type Anyone, move, moveForEveryone, withoutDraft } from "../../games/form/Marks.ts"
+import { withGlobals } from "../../games/RuleGlobals.ts"
 import { playersMax } from "../../protocol/Match.ts"
 import { engine, type ProcessedGame } from "./Engine.ts"
-import { withGlobals } from "./Globals.ts"
 import type { Request } from "./Match.ts"
 import * as Match from "./Match.ts"
 import { jsonOf, newest, throughJson } from "./Text.ts"
@@ -119,7 +119,7 @@ const requestSchemaOf = ({ flow, moveNames }: ProcessedGame): Schema.Schema<Matc
   )
 }
 
-/** Runs the game's own code. */
+/** Runs the game's own code. Unlike other rules, it has had these globals in the logs that have no date too. */
 const within = <A>(ctx: Context, run: () => A): A =>
   withGlobals({ dateMs: ctx.dateMs, random: () => ctx.random.float() }, run)
 

@@ -114,6 +114,7 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
       awaySince: record.awaySince === null && !suspended ? null : clock
     })),
     ...forgotten(rules, stored, seq),
+    ...(empty.dated && { dated: { ...empty.dated, clock } }),
     ...(backend && { backend }),
     ...(barredAliases && { barredAliases }),
     ...(former && { former }),

@@ -137,6 +137,7 @@ export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: 
     ...(state.time && !event.isTried && { time: Pauses.switched(state.time, false) }),
     ...(event.isTried && { isTried: true }),
     ...(event.rules && { rules: event.rules }),
+    ...RoomTime.datedBy(event, state.clock),
     reign: event.reign,
     lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
   }, event.salt)
@@ -201,9 +202,11 @@ const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, Even
     case "sealed":
       return { ...next, sealed: event.version }
     case "timed":
-      return next.time === undefined || event.countsPauses === undefined
-        ? next
-        : { ...next, time: Pauses.switched(next.time, event.countsPauses) }
+      return {
+        ...next,
+        ...RoomTime.datedBy(event, next.clock),
+        ...(next.time && event.countsPauses !== undefined && { time: Pauses.switched(next.time, event.countsPauses) })
+      }
     case "placed":
       return Placement.placed(next, event)
     case "continued":
@@ -298,6 +301,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   ...(RoomTime.keepsTime(rules) && { time: RoomTime.begun }),
   ...(event.isTried && { isTried: true }),
   ...(event.rules && { rules: event.rules }),
+  ...RoomTime.datedBy(event, 0),
   game: Players.initialGame(rules, event, event.options)
 })
 
@@ -410,6 +414,7 @@ export const hash = (state: RoomState): number => {
   const { barredAliases: _b, former: _f, isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state
   return StateHash.hash({
     ...rest,
+    dated: undefined,
     retried: undefined,
     ...(rest.time && { time: Pauses.switched(rest.time, false) }),
     seats: rest.seats.map(({ aliases: _a, current: _, ...record }) => record)

@@ -27,6 +27,10 @@ export const begunIn = ({ context, tickRate }: AnyRules, { clock }: RoomState): 
   return { ...begun, elapsedMs, usedMs: elapsedMs }
 }
 
+/** Records the date that an event carries. */
+export const datedBy = ({ dateMs }: { readonly dateMs?: number }, clock: number): Pick<RoomState, "dated"> =>
+  dateMs === undefined ? {} : { dated: { dateMs, clock } }
+
 const withTime = (state: Applying, change: Partial<RoomTime>): Applying => ({
   ...state,
   time: { ...state.time!, ...change }

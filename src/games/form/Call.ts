@@ -11,6 +11,8 @@ import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { Envelope, Facts, Timer } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import { copyOf } from "../Mutations.ts"
+import { withGlobals } from "../RuleGlobals.ts"
+import { ruleWatch } from "../twin/RuleWatch.ts"
 import { adopted, mutableCopy } from "../twin/Twin.ts"
 import type { Dice, Ending, LobbyContext, Player, TimerContext, TimerKey } from "./Context.ts"
 import type { Plan } from "./Plan.ts"
@@ -24,21 +26,25 @@ const wordValues = 0x1_0000_0000
  */
 const diceOf = (random: SecretRandom): { readonly dice: Dice; readonly drawn: () => SecretRandom } => {
   const draws = new Draws(random)
+  const below = (limit: number): number => {
+    ruleWatch.watcher?.drew()
+    return draws.below(limit)
+  }
   const int = (min: number, max: number): number => {
     if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || min > max || max - min >= wordValues) {
       throw new RangeError(
         `ctx.random needs integers with min <= max, less than 2^32 apart, but got ${min} and ${max}.`
       )
     }
-    return min + draws.below(max - min + 1)
+    return min + below(max - min + 1)
   }
   const dice: Dice = {
     int,
     die: (sides = 6) => int(1, sides),
-    float: () => draws.below(wordValues) / wordValues,
+    float: () => below(wordValues) / wordValues,
     pick: (items) => {
       if (items.length === 0) throw new RangeError("ctx.random.pick needs at least one item.")
-      return items[draws.below(items.length)]!
+      return items[below(items.length)]!
     },
     shuffle: (items) => draws.shuffled(items)
   }
@@ -93,7 +99,7 @@ export class Call {
 
   /** Call it when the rule has returned. The lobby may refer to constants, or to parts of the twin. */
   settleLobby(): void {
-    if (this.ownLobby !== null) this.ownLobby = { value: adopted(this.ownLobby.value) }
+    if (this.ownLobby !== null) this.ownLobby = { value: adopted("lobby", this.ownLobby.value) }
   }
 
   /** The envelope after the call. It keeps its identity if nothing has changed. */
@@ -104,6 +110,19 @@ export class Call {
       && timers === before.timers && result === before.result
     if (isUnchanged) return before
     return { ...before, [stateKey]: state, lobby, random: generator?.drawn() ?? before.random, timers, result }
+  }
+
+  /** False in the part of a log that 0.6.0 or earlier wrote, whose rules must give the results that they gave then. */
+  get isDated(): boolean {
+    return this.occasion.facts.originMs !== undefined
+  }
+
+  /** Runs the game's own code, with the room's date and generator as `Date` and `Math.random`. */
+  within<A>(run: () => A): A {
+    const { originMs } = this.occasion.facts
+    if (originMs === undefined) return run()
+    const dateMs = this.plan.isCommitted ? null : originMs + this.now
+    return withGlobals({ dateMs, random: () => this.random.float() }, run)
   }
 
   get context(): LobbyContext & TimerContext {

@@ -120,7 +120,7 @@ const upgradeOf = (plan: Plan, factRules: FactRules, from: number, upgrade: Upgr
     }
     if (before[stateKey] === null) return before
     const call = new Call(plan, before, { rule, kind: "migration", facts: new RoomFacts(factRules, room), room })
-    const next = state(before[stateKey], call.context)
+    const next = call.within(() => state(before[stateKey], call.context))
     checkSynchronous(rule, next)
     if (isLast ? !isContainer(next) : next === undefined) throw new TypeError("It must return the new state")
     const envelope = call.envelopeWith(next)
@@ -140,6 +140,7 @@ const roomOf = (plan: Plan, game: AnyGame): object => {
   const players = Array.from({ length: plan.hasLobby ? plan.playersFor(options).min : 0 }, (_, at) => at + 1)
   return {
     clock: 0,
+    dated: { dateMs: 0, clock: 0 },
     options,
     match: plan.hasLobby ? { stage: "playing", players, ready: [] } : null,
     seats: players.map((seat) => ({ seat, profile: { name: `Player ${seat}`, color: "#000000" }, awaySince: null }))

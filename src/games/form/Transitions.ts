@@ -39,6 +39,12 @@ export const checkSynchronous = (rule: string, returned: unknown): void => {
   throw new TypeError(`${rule} returned a Promise, but a rule cannot wait. Use a timer, or an effect with onAnswer.`)
 }
 
+const checkReturned = (call: Call, rule: string, returned: unknown): void => {
+  checkSynchronous(rule, returned)
+  if (returned !== "INVALID_MOVE" || !call.isDated) return
+  throw new TypeError(`${rule} returned boardgame.io's INVALID_MOVE. Use ctx.refuse("the reason") instead.`)
+}
+
 /** Whether a rule has returned something like its state that is no part of it. An arrow function may return any part. */
 const isAnotherState = (returned: unknown, state: object): boolean => {
   if (!isContainer(returned) || !Object.keys(state).every((key) => key in returned)) return false
@@ -102,8 +108,8 @@ class Transition {
     const before = this.envelope[stateKey] as object
     this.call(occasion, (call) => {
       const invoke = (state: unknown, all: ReadonlyArray<unknown>): unknown => {
-        const returned = run(state, ...all, call.context)
-        checkSynchronous(rule, returned)
+        const returned = call.within(() => run(state, ...all, call.context))
+        checkReturned(call, rule, returned)
         const reason = reasonOf(returned)
         if (reason !== null) call.refuse(reason)
         call.settleLobby()
@@ -157,11 +163,11 @@ export class Transitions {
     const seats = room.match?.players ?? []
     const transition = this.begin({ ...before, seats }, room)
     transition.call({ rule: "setup" }, (call) => {
-      const state: unknown = this.plan.form.setup(call.context)
+      const state: unknown = call.within(() => this.plan.form.setup(call.context))
       checkSynchronous("setup", state)
       if (!isContainer(state)) throw new TypeError("setup must return the first state, which is an object or an array.")
       call.settleLobby()
-      return adopted(state)
+      return adopted("state", state)
     })
     for (const seat of seats) this.runFor(transition, "join", seat)
     return transition.result(true)
@@ -205,7 +211,9 @@ export class Transitions {
       transition.run(this.stepRule, [inputs], { rule: "step", isRepeatable: true, ticksAhead: 1 })
     }
     if (transition.envelope.timers.length > 0) transition.runTimers(this.timeOf(facts, 1), 1)
-    if (this.plan.predicts) transition.envelope = { ...transition.envelope, facts: { ...facts, tick: facts.tick + 1 } }
+    if (this.plan.predicts && before.facts !== undefined) {
+      transition.envelope = { ...transition.envelope, facts: { ...before.facts, tick: facts.tick + 1 } }
+    }
     return transition.result()
   }
 
@@ -226,7 +234,7 @@ export class Transitions {
     const occasion = { ...sender, rule: rule.path, isRepeatable: true }
     if (inLobby !== undefined) {
       transition.call({ ...occasion, kind: "lobby move" }, (call) => {
-        checkSynchronous(rule.path, rule.run(call.lobby, ...given.map(mutableCopy), call.context))
+        checkReturned(call, rule.path, call.within(() => rule.run(call.lobby, ...given.map(mutableCopy), call.context)))
         call.settleLobby()
         return before[stateKey]
       })

@@ -2,8 +2,10 @@
 import type { Copied } from "./Pass.ts"
 
 export interface Watcher {
-  /** The pass after a rule has copied these objects into the twin. */
-  readonly settled: (twin: unknown, copied: ReadonlyArray<Copied>) => void
+  /** The pass after a rule has copied these objects into the twin of the `state` or the `lobby`. */
+  readonly settled: (name: string, twin: unknown, copied: ReadonlyArray<Copied>) => void
+  /** A rule that runs on a twin has thrown. */
+  readonly threw: (thrown: unknown) => void
   /** The rule has drawn from the room's generator. */
   readonly drew: () => void
 }

@@ -12,12 +12,16 @@ export type Draft<A> = A extends Uint8Array | string | number | boolean | null |
   : unknown extends A ? A
   : { -readonly [Key in keyof A]: Draft<A[Key]> }
 
-const settled = (twin: unknown, old: unknown): { readonly root: unknown; readonly isTooDeep: boolean } => {
+const settled = (
+  name: string,
+  twin: unknown,
+  old: unknown
+): { readonly root: unknown; readonly isTooDeep: boolean } => {
   const { watcher } = ruleWatch
   const copied: Array<Copied> | null = watcher && []
   const pass = new Pass(copied)
   const root = pass.settle(twin, old)
-  if (copied !== null && copied.length > 0 && !pass.isTooDeep) watcher?.settled(twinOf(root), copied)
+  if (copied !== null && copied.length > 0 && !pass.isTooDeep) watcher?.settled(name, twinOf(root), copied)
   return { root, isTooDeep: pass.isTooDeep }
 }
 
@@ -36,11 +40,14 @@ export class Twin {
     ruleReturns.isInTwin = (object) => holds(before, object)
     try {
       rule(twin)
+    } catch (thrown) {
+      ruleWatch.watcher?.threw(thrown)
+      throw thrown
     } finally {
       ruleReturns.isInTwin = null
       ruleReturns.count++
     }
-    const { isTooDeep, root } = settled(twin, before)
+    const { isTooDeep, root } = settled("state", twin, before)
     if (!isTooDeep) this.root = root
     return valueOf(root) as A
   }
@@ -76,7 +83,8 @@ export const handOver = (state: object, next: object): void => {
 export const forget = (state: unknown): void => void twins.delete(state as object)
 
 /** A value that a rule has built, as a restart would load it. It shares no object with the rule. */
-export const adopted = (value: unknown): unknown => valueOf(settled(value, undefined).root)
+export const adopted = (name: "state" | "lobby", value: unknown): unknown =>
+  valueOf(settled(name, value, undefined).root)
 
 /** A copy that a rule may change. An object that was in two places becomes two objects. */
 export const mutableCopy = (value: unknown): unknown => twinOf(mirrored(value, undefined))

@@ -24,7 +24,8 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
   const options = game.match &&
     { options: { ...game.match.defaults, ...("seats" in game.match.defaults && { seats: players }) } }
   const secret = hasSecrets(game) && { secret: forTest(seed).key }
-  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...secret, ...options } as const
+  const date = game.context && { dateMs: 0 }
+  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...date, ...secret, ...options } as const
   let state = Room.apply(game, null, opened, { epoch: Epoch.make(1), host }) as Room.RoomState
   const append = (draft: Room.Draft): AppliedEntry => {
     const before = state

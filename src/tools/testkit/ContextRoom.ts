@@ -61,7 +61,8 @@ export class ContextRoom {
     this.rules = wrapRules(game, this.listening)
     if (recording !== undefined) {
       const room = replayed(game, recording)
-      this.room = { ...room, outbox: room.outbox ?? { salt, count: 0, pending: [], leavers: [] } }
+      const dated = room.dated ?? { dateMs: 0, clock: 0 }
+      this.room = { ...room, dated, outbox: room.outbox ?? { salt, count: 0, pending: [], leavers: [] } }
       this.startClock()
       return
     }
@@ -300,7 +301,16 @@ export class ContextRoom {
     if (rules === undefined && chosen !== undefined) throw new TypeError("This game defines no Options.")
     const options = rules && matching("The choice of options", { ...rules.defaults, ...chosen }, rules.Options)
     const secret = hasSecrets(this.game) && { secret: forTest(seed).key }
-    return { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, salt, ...secret, ...options && { options } }
+    return {
+      _tag: "opened",
+      seq: 1 as Seq,
+      room: mainRoom,
+      seed,
+      salt,
+      dateMs: 0,
+      ...secret,
+      ...options && { options }
+    }
   }
 
   private seated(seat: number, name: string, given?: Account, options?: RoomOptions): Omit<EventOf<"seated">, "seq"> {

@@ -20,9 +20,22 @@ export const replace = (owner: object, key: string, value: unknown): void => {
   Reflect.set(owner, key, value)
 }
 
-export const restore = (): void => {
-  for (const { key, original, owner, value } of list().splice(0).reverse()) {
+/** Undoes all replacements but the first `kept`. */
+export const restore = (kept = 0): void => {
+  const all = list()
+  while (all.length > kept) {
+    const { key, original, owner, value } = all.pop()!
     if (Reflect.get(owner, key) === value) Reflect.set(owner, key, original)
+  }
+}
+
+/** Undoes the replacements that `run` makes. */
+export const scoped = <A>(run: () => A): A => {
+  const kept = list().length
+  try {
+    return run()
+  } finally {
+    restore(kept)
   }
 }
 

@@ -264,11 +264,13 @@ export class RuleRunner {
     return verdict
   }
 
-  /** From a reign's first event on, its log names these rules, and says that every event has been tried. */
+  /** From a reign's first event on, its log names these rules and the date, and says that every event has been tried. */
   private marked(proposal: Proposal): Proposal {
     const first = proposal.drafts[0]
     if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
-    return { ...proposal, drafts: [{ ...first, isTried: true, rules: this.deps.rules }, ...proposal.drafts.slice(1)] }
+    const date = this.game.context && { dateMs: this.policy().atMs }
+    const named = { ...first, isTried: true, rules: this.deps.rules, ...date } as const
+    return { ...proposal, drafts: [named, ...proposal.drafts.slice(1)] }
   }
 
   /** A listing leaves out the summaries that fail, so this reports them. Ticks are too frequent to be checked. */

@@ -103,7 +103,11 @@ export const attemptEach = <A>(
   const results: Array<A | Failed> = []
   while (results.length < tasks.length) {
     const from = results.length
-    const task = (at: number): void => void (results[from + at] = caught(tasks[from + at]!))
+    const task = (at: number): void => {
+      // A rule that was interrupted while its process was paused begins again.
+      Replacements.restore()
+      results[from + at] = caught(tasks[from + at]!)
+    }
     const stopped = exclusively(() => interrupter.run(task, tasks.length - from, withinMs, onSlow))
     if (stopped === null) break
     Replacements.restore()

@@ -105,15 +105,24 @@ export class Sequencer {
 
   /** The event for the time that has passed without ticks, whether ordered or skipped. */
   private timed(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
-    if (state.time === undefined || !phaseOf(state).plays || this.ruleRunner.isHeld(state)) return none
+    const { dated, time } = state
+    const hasDate = this.game.context !== undefined && this.game.ordering !== "committed"
+    if ((time === undefined && !hasDate) || !phaseOf(state).plays || this.ruleRunner.isHeld(state)) return none
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
+    const dateMs = Math.max(0, Math.round(atMs))
+    const dueMs = atMs - (1 + (this.idle?.skipped(state) ?? 0)) * periodMs
+    if (time === undefined) {
+      const counted = { originMs: dated?.dateMs ?? null, elapsedMs: (state.clock - (dated?.clock ?? 0)) * periodMs }
+      return Sleep.isBehind(counted, dueMs) ? [{ _tag: "timed", atMs: dateMs, dateMs }] : none
+    }
     const countsPauses = Pauses.areCounted(this.game)
-    const change = countsPauses !== (state.time.pauses !== undefined) && { countsPauses }
-    const isBehind = Sleep.isBehind(state.time, atMs - (1 + (this.idle?.skipped(state) ?? 0)) * periodMs)
-    if (!isBehind && !change) return none
-    const loggedMs = isBehind ? Math.round(atMs) : Math.floor(state.time.originMs! + state.time.elapsedMs)
-    return [{ _tag: "timed", atMs: Math.max(0, loggedMs), ...change }]
+    const change = countsPauses !== (time.pauses !== undefined) && { countsPauses }
+    const firstDate = hasDate && dated === undefined && { dateMs }
+    const isBehind = Sleep.isBehind(time, dueMs)
+    if (!isBehind && !change && !firstDate) return none
+    const loggedMs = isBehind ? dateMs : Math.max(0, Math.floor(time.originMs! + time.elapsedMs))
+    return [{ _tag: "timed", atMs: loggedMs, ...change, ...firstDate }]
   }
 
   /** Decides on a request. The driver must append the events immediately. */
@@ -124,7 +133,10 @@ export class Sequencer {
       return none
     }
     const decision = this.decided(room, from, request)
-    return typeof decision === "string" ? decision : this.afterSkipped(state, decision)
+    if (typeof decision === "string") return decision
+    // In a room without timers, a new date causes nothing that the request would have to wait for.
+    const date = state.time === undefined && decision.length > 0 ? this.timed(state) : none
+    return this.afterSkipped(state, date.length === 0 ? decision : [...date, ...decision])
   }
 
   private afterSkipped(state: Room.RoomState, drafts: ReadonlyArray<Room.Draft>): ReadonlyArray<Room.Draft> {

@@ -18,7 +18,7 @@ export const restMs = 5_000
 /** If every host of a room in play has died, the room is woken within two of these, to mark its players away. */
 export const lookAfterMs = 60_000
 
-export const isBehind = ({ elapsedMs, originMs }: RoomTime, wallMs: number): boolean =>
+export const isBehind = ({ elapsedMs, originMs }: Pick<RoomTime, "elapsedMs" | "originMs">, wallMs: number): boolean =>
   originMs === null || wallMs - originMs - elapsedMs >= behindMaxMs
 
 /** When the room next has something to do, in milliseconds since 1970. Null if never. */

@@ -34,14 +34,15 @@ type Drafted = ReadonlyArray<Draft> | Outcome
 
 export const reignedIn = (
   room: RoomId,
-  { cause, nonce, reign, salt }: CommittedRequestOf<"reigns">
+  { cause, dateMs, nonce, reign, salt }: CommittedRequestOf<"reigns">
 ): Extract<Draft, { readonly _tag: "reigned" }> => ({
   _tag: "reigned",
   reign,
   cause,
   // Each room numbers its own effects, so each needs its own salt.
   ...(salt !== undefined && { salt: digest(`${salt} ${room}`).slice(0, salt.length) }),
-  ...(nonce !== undefined && { nonce })
+  ...(nonce !== undefined && { nonce }),
+  ...(dateMs !== undefined && { dateMs })
 })
 
 export const draftsOf = (

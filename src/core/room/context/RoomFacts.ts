@@ -22,6 +22,11 @@ export class RoomFacts implements Facts {
     return time === undefined ? 0 : Math.round(time.elapsedMs - clock * 1_000 / this.rules.tickRate) + 0
   }
 
+  get originMs(): number | undefined {
+    const { dated, time } = this.room
+    return dated && Math.round(time?.originMs ?? dated.dateMs - dated.clock * 1_000 / this.rules.tickRate) + 0
+  }
+
   get stage(): Facts["stage"] {
     return isFinished(this.room) ? "over" : this.room.match?.stage ?? "playing"
   }
@@ -64,8 +69,8 @@ export const envelopeIn = (rules: AnyRules, room: RoomState): Envelope => {
   const timers = timersIn(room)
   const envelope = timers === stored.timers ? stored : { ...stored, timers }
   if (!rules.prediction) return envelope
-  const { offsetMs, options, players, stage, startTick, tick } = new RoomFacts(rules, room)
-  const facts = { tick, offsetMs, stage, startTick, options, players }
+  const { offsetMs, options, originMs, players, stage, startTick, tick } = new RoomFacts(rules, room)
+  const facts = { tick, offsetMs, ...originMs !== undefined && { originMs }, stage, startTick, options, players }
   return isSame(facts, stored.facts) ? envelope : { ...envelope, facts }
 }
 

@@ -42,7 +42,11 @@ const inStep = (lag: ReadonlyMap<PeerId, number>): ReadonlyArray<PeerId> =>
 const openings = Effect.map(
   Effect.all([CurrentGame, Moderator]),
   ([game, moderator]) =>
-    Effect.map(freshSeeds(game), (seeds): Opening => moderator === null ? seeds : { ...seeds, moderator })
+    Effect.zipWith(freshSeeds(game), Clock.currentTimeMillis, (seeds, nowMs): Opening => ({
+      ...seeds,
+      ...(moderator !== null && { moderator }),
+      ...(game.context && { dateMs: Math.max(0, Math.round(nowMs)) })
+    }))
 )
 
 /** Proposes the queue's requests, one command at a time. Returns the latch to open after adding to the queue. */

@@ -19,7 +19,7 @@ import { equals, type ReignCause, type ReignRef } from "../../../protocol/Reign.
 import type { ClusterSettings } from "../../../services/node/ClusterConfig.ts"
 
 /** Parameters of a new room: its seeds and, optionally, its moderator. A new reign uses the fresh seed as its nonce. */
-export type Opening = Pick<CommittedRequestOf<"open">, "seed" | "secret" | "moderator" | "salt">
+export type Opening = Pick<CommittedRequestOf<"open">, "seed" | "secret" | "moderator" | "salt" | "dateMs">
 
 /** The leader's view of the cluster. Times are monotonic milliseconds. */
 export interface LeaderView {
@@ -59,7 +59,14 @@ export class Housekeeping {
     const due: Array<Operation> = []
     if (!equals(committed, reign)) {
       const follows = view.hasVerdicts && committed !== null && { follows: committed.epoch }
-      due.push({ _tag: "reigns", reign, cause, nonce: opening.seed, ...follows, ...Struct.pick(opening, "salt") })
+      due.push({
+        _tag: "reigns",
+        reign,
+        cause,
+        nonce: opening.seed,
+        ...follows,
+        ...Struct.pick(opening, "dateMs", "salt")
+      })
     }
     if (!rooms.has(mainRoom)) due.push({ _tag: "open", room: mainRoom, ...opening })
     const since = new Map<string, number>()

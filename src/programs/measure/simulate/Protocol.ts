@@ -27,6 +27,8 @@ export interface Surveyed {
   readonly moves: Readonly<Record<string, MoveCount>>
   /** As sentences. The first opens the room. */
   readonly deadEnd: ReadonlyArray<string> | null
+  /** Mistakes in the rules that break nothing at once. The saved totals of earlier releases have none. */
+  readonly warnings?: ReadonlyArray<string>
 }
 
 /** The moves that make a rule fail, as sentences. */

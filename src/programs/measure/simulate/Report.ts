@@ -76,14 +76,15 @@ const acceptanceOf = ({ moves }: Surveyed, ink: Ink): ReadonlyArray<string> =>
   ]
 
 /** Chance may miss a legal move, so none of these fails the run. */
-const warningsOf = ({ deadEnd, moves }: Surveyed): ReadonlyArray<string> => {
+const warningsOf = ({ deadEnd, moves, warnings = [] }: Surveyed): ReadonlyArray<string> => {
   const refused = Object.entries(moves).filter(([, { accepted }]) => accepted === 0).map(([name, { reason, tried }]) =>
     readable(`Warning: the move "${name}" was never accepted in ${tried} tries. The usual reason: ${reason}`)
   )
-  if (deadEnd === null) return refused
+  const lines = [...warnings.map((warning) => readable(`Warning: ${warning}`)), ...refused]
+  if (deadEnd === null) return lines
   const [opening, ...rest] = deadEnd
   return [
-    ...refused,
+    ...lines,
     [
       `Warning: the game can get stuck. It is not over, but no player's move changes anything after ${opening}${
         rest.length === 0 ? "." : ", and:"

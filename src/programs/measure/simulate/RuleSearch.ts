@@ -7,6 +7,7 @@ import { Writable } from "node:stream"
 import { install, RuleTimeout } from "../../../core/host/faults/TimeLimit.ts"
 import { recordedFailure } from "../../../core/host/recording/Failures.ts"
 import { writtenName } from "../../../core/room/context/RuleNames.ts"
+import * as TwinChecks from "../../../games/twin/TwinChecks.ts"
 import * as RuleTimeouts from "../../../layers/node/RuleTimeouts.ts"
 import { mainRoom } from "../../../protocol/Ids.ts"
 import type { RecordedFailure } from "../../../protocol/Recording.ts"
@@ -133,7 +134,8 @@ export const run = (
   { directory, movesMax }: SearchOptions,
   note: (text: string) => void
 ): Pick<Ran, "finding" | "survey"> => {
-  const referee = new Referee(game, Date.now())
+  const warnings: Array<string> = []
+  const referee = new Referee(TwinChecks.checking(game, (warning) => warnings.push(warning)), Date.now())
   const hasTime = within(movesMax === null ? Math.max(2_000, durationMs / 10) : Infinity)
   const options = {
     seed: Number(BigInt.asUintN(32, seed)),
@@ -146,5 +148,5 @@ export const run = (
   note(`seed ${seed}: no rule failed in ${counted(tried, "generated move")}`)
   const deadEnd = contained(() => findDeadEnd(referee, survey, within(deadEndMsMax)))
   contained(() => survey.retryRefused(referee))
-  return { finding: null, survey: { moves: survey.counts, deadEnd: deadEnd && sentencesOf(deadEnd) } }
+  return { finding: null, survey: { moves: survey.counts, deadEnd: deadEnd && sentencesOf(deadEnd), warnings } }
 }

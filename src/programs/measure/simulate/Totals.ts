@@ -40,7 +40,8 @@ const Kept = Schema.Struct({
         key: Schema.String,
         value: Schema.Struct({ tried: Schema.Number, accepted: Schema.Number, reason: Schema.NullOr(Schema.String) })
       }),
-      deadEnd: Schema.NullOr(Schema.Array(Schema.String))
+      deadEnd: Schema.NullOr(Schema.Array(Schema.String)),
+      warnings: Schema.optionalWith(Schema.Array(Schema.String), { exact: true })
     }),
     { exact: true }
   ),
@@ -67,7 +68,10 @@ const combined = (before: Surveyed | undefined, added: Surveyed): Surveyed => {
     const sum = moves.get(name) ?? { tried: 0, accepted: 0, reason }
     moves.set(name, { tried: sum.tried + tried, accepted: sum.accepted + accepted, reason: sum.reason ?? reason })
   }
-  return { moves: Object.fromEntries(moves), deadEnd: before?.deadEnd ?? added.deadEnd }
+  // Runs find one mistake at different indexes.
+  const all = [...added.warnings ?? [], ...before?.warnings ?? []]
+  const warnings = [...new Map(all.map((warning) => [warning.replace(/\d+/g, ""), warning])).values()]
+  return { moves: Object.fromEntries(moves), deadEnd: before?.deadEnd ?? added.deadEnd, warnings }
 }
 
 export const add = (totals: Totals, ran: Ran): Totals => {

@@ -68,7 +68,17 @@ export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, opene
     const { options, players, seed } = move
     const secret = hasSecrets(game) && { secret: forTest(seed).key }
     const salt = game.Effect && { salt: "0".repeat(32) }
-    yield { _tag: "opened", room: mainRoom, seed, isTried: true, ...secret, ...salt, ...options && { options } }
+    const date = game.context && { dateMs: openedAtMs }
+    yield {
+      _tag: "opened",
+      room: mainRoom,
+      seed,
+      isTried: true,
+      ...date,
+      ...secret,
+      ...salt,
+      ...options && { options }
+    }
     if (now().time !== undefined) yield { _tag: "timed", atMs: openedAtMs }
     for (let count = 0; count < players; count++) yield* joining(game, now())
     return yield* game.onLobbyAction === undefined ? starting(now) : []

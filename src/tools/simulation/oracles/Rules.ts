@@ -14,6 +14,7 @@ import { FrozenCopies, leavesIntact } from "../../../games/FrozenCopies.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as Mutations from "../../../games/Mutations.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "../../../games/StateProblems.ts"
+import { freezing } from "../../../games/twin/TwinChecks.ts"
 import { Substitutes } from "../Substitutes.ts"
 
 /** A prime, so that the sweeps fall on every kind of call. */
@@ -186,5 +187,5 @@ export const checked = (
   }
 
   const initial = check("initial", game.initial.bind(game) as Mutations.Rule)
-  return { game: { ...Mutations.wrapRules(game, check), initial }, finish: () => purity.sweep() }
+  return { game: { ...Mutations.wrapRules(freezing(game), check), initial }, finish: () => purity.sweep() }
 }

@@ -56,7 +56,6 @@ describe("the packages", () => {
       "ipaddr.js",
       "jose",
       "mime",
-      "mutative",
       "negotiator",
       "node-sqlite3-wasm",
       "nostr-tools",

@@ -40,7 +40,7 @@ const sparseRecord = (): Record<string, never> => {
  * The index of one list or record. A rule may search a collection that it has created, and then change it in place. A node
  * that loads the resulting state indexes it afresh, and all others must find the same objects. So an index is compared
  * with its collection once, at the first search after that rule has returned. A collection in a twin can change in every
- * rule, so it is compared at the first search of each.
+ * rule, so each rule indexes it afresh.
  *
  * It must not refer to its collection, which is its key in a WeakMap. Only a full garbage collection would free the two.
  */
@@ -50,7 +50,6 @@ class Index<A> {
   private readonly grid: Grid<A>
   /** Null once the collection can no longer change. */
   private builtAt: number | null = ruleReturns.count
-  private isInTwin = false
 
   constructor(collection: Collection<A>, private readonly positionOf: (object: A) => Position) {
     const keys = this.keys = keysOf(collection)
@@ -63,9 +62,9 @@ class Index<A> {
     const objects = this.objectsOf(collection)
     if (objects.length !== this.grid.size) return false
     if (this.builtAt === null || this.builtAt === ruleReturns.count) return true
+    if (ruleReturns.isInTwin?.(collection) === true) return false
     if (!this.hasSameEntries(collection) || !this.grid.isCurrent(objects)) return false
-    this.isInTwin ||= ruleReturns.isInTwin?.(collection) === true
-    this.builtAt = this.isInTwin ? ruleReturns.count : null
+    this.builtAt = null
     return true
   }
 

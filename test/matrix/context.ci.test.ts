@@ -134,6 +134,34 @@ describe.each(engines)("%s", (way) => {
     })
   })
 
+  it("Math.random and Date give every node the same result, also after a long wait and a failover", () => {
+    const Stamps = game({
+      State: z.object({ openedAtMs: z.number(), stamps: z.array(z.object({ card: z.number(), atMs: z.number() })) }),
+      setup: () => ({ openedAtMs: Date.now(), stamps: [] }),
+      moves: { stamp: (state) => state.stamps.push({ card: Math.random(), atMs: Date.now() }) }
+    })
+    return story(way, Stamps, null, async (running, world, logs) => {
+      const startMs = Date.now()
+      const ada = await running.join("Ada") as GameRoom<typeof Stamps>
+      const bo = await running.join("Bo") as GameRoom<typeof Stamps>
+      near(ada.view.openedAtMs, startMs, 15_000)
+      const stamp = async () => {
+        await bo.moves.stamp()
+        near(bo.view.stamps.at(-1)!.atMs, Date.now(), 1_500)
+      }
+      await stamp()
+      await world.sleep(60_000)
+      await stamp()
+      await running.settle()
+      const { stamps } = bo.view
+      await running.killHost()
+      await running.settle()
+      await stamp()
+      assert.deepEqual(bo.view.stamps.slice(0, 2), stamps)
+      assert.doesNotMatch(logs.join(), /desync|differs/i)
+    })
+  })
+
   it("clients predict moves, dice and timers", () => {
     const Racing = game({
       prediction: { publicActions: true },
@@ -167,6 +195,25 @@ describe.each(engines)("%s", (way) => {
       assert.deepEqual([ada.view.rolls, ada.view.rang], [rolls, rang])
       assert.doesNotMatch(logs.join(), /desync|differs/i)
     })
+  })
+})
+
+it("a committed game draws Math.random from its log, and fails a move that reads Date", () => {
+  const Stamps = game({
+    ordering: "committed",
+    State: z.object({ seen: z.array(z.number()) }),
+    setup: () => ({ seen: [] }),
+    moves: { draw: (state) => state.seen.push(Math.random()), stamp: (state) => state.seen.push(Date.now()) }
+  })
+  return story("committed", Stamps, null, async (running, _world, logs) => {
+    const ada = await running.join("Ada") as GameRoom<typeof Stamps>
+    await ada.moves.draw()
+    await running.settle()
+    const { seen } = ada.view
+    await running.killHost()
+    await failureOf(ada.moves.stamp())
+    assert.match(logs.join(), /A committed game has no clock/)
+    assert.deepEqual((await running.join("Bo")).view, { seen })
   })
 })
 

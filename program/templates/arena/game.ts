@@ -78,7 +78,7 @@ export default game({
   leave: (state, { seat }) => delete state.ships[seat],
   away: (state, { seat }) => Object.assign(state.ships[seat], idle),
   /**
-   * One tick: move everything, then resolve collisions. A draft of 300 gems and rocks would be slow. So `step` copies the
+   * One tick: move everything, then resolve collisions. Most of the 300 gems and rocks stay as they are. So `step` copies the
    * ships and the lists, and replaces a gem, rock or shot that changes.
    */
   step: withoutDraft((before, inputs, { after, random }) => {

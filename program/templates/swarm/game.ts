@@ -37,7 +37,7 @@ export default game({
       Object.assign(shoal, newShoal(state, random, seat), { heading: shoal.heading, dash: shoal.dash })
     }
   },
-  /** A draft of 2,000 objects would be slow. So `step` copies the shoals, and replaces the other lists as a whole. */
+  /** `step` builds the next state itself: it copies the shoals, and replaces the other lists as a whole. */
   step: withoutDraft((before, inputs, ctx) => {
     const state = { ...before, shoals: before.shoals.map((shoal) => ({ ...shoal })) }
     for (const { input, seat } of inputs) Object.assign(shoalOf(state, seat), input)

@@ -1,4 +1,4 @@
-/** What happens in the sea. Shoals change in place. Plankton and jellyfish are replaced, because `step` has no draft. */
+/** What happens in the sea. Shoals change in place. Plankton and jellyfish are replaced, because `step` uses `withoutDraft`. */
 import { type Context, type Dice, Spatial } from "hostless/games"
 import { decide } from "./bot.ts"
 import {

@@ -77,8 +77,8 @@ export type Frozen<A> = A extends Uint8Array | string | number | boolean | null 
   : { readonly [Key in keyof A]: Frozen<A[Key]> }
 
 /**
- * A rule that gets the state itself, must not change it, and returns the next one. That is faster if the rule visits
- * thousands of objects.
+ * A rule that gets the state itself, must not change it, and returns the next one. That saves the comparison of the whole
+ * state after the rule, and the memory for a mutable copy.
  * @example
  * ```ts
  * step: withoutDraft((state) => ({ ...state, fish: state.fish.map(swim) }))

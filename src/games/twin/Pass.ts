@@ -17,7 +17,7 @@ export interface Copied {
 }
 
 /** No state can be stored with a longer list. `list[id] = …` makes one at no cost, but its copy would fill the memory. */
-const lengthMax = 2 ** 24
+const lengthMax = 0x100_0000
 
 /** Like `Object.is`, which is a call. NaN takes the slow path. */
 const isUnchanged = (now: unknown, old: unknown): boolean => now === old && (now !== 0 || 1 / now > 0)

@@ -9,6 +9,7 @@ import { Count, SeatId } from "./Ids.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { optional } from "./Optional.ts"
 import { stateKey } from "./StateKey.ts"
+import { unhashed } from "./Unhashed.ts"
 
 export const envelopeFormat = 1
 
@@ -29,7 +30,7 @@ const Facts = Schema.Struct({
   /** How far the room's time is ahead of its ticks. */
   offsetMs: Schema.Int,
   /** The date at which the room's time was 0, in milliseconds since 1970. Missing until its log has a date. */
-  originMs: optional(Schema.Int),
+  originMs: optional(Schema.Int.annotations(unhashed)),
   stage: Stage,
   /** The tick at which the countdown ends. */
   startTick: Schema.NullOr(Count),

@@ -3,15 +3,8 @@
  * because the bounds that a schema reports depend on the release that built it.
  */
 import type { Schema, SchemaAST } from "effect"
+import { unhashedKey } from "../../protocol/Unhashed.ts"
 import { hash } from "./StateHash.ts"
-
-const unhashedKey = Symbol.for("hostless/Shape/unhashed")
-
-/**
- * Leaves an optional field out of the hash. It suits a field that only rooms with a new option have, so that nodes and
- * stored logs from before that option remain compatible.
- */
-export const unhashed = { [unhashedKey]: true } as const
 
 const hashedAsKey = Symbol.for("hostless/Shape/hashedAs")
 

@@ -1,6 +1,7 @@
 // oxlint-disable no-sequences -- It keeps each small rule on one line.
 import { assert, it } from "@effect/vitest"
 import { onTestFinished, vi } from "vitest"
+import { gameShape } from "../../../src/core/data/Shape.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { game, Schema, withoutDraft } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
@@ -80,6 +81,11 @@ it("runs a log without a date as it was run then, until a host logs one", () => 
   assert.equal(Room.hash(played(rules, {}, read())), Room.hash(played(plain, {}, read())))
   const reigned = { _tag: "reigned", reign: { epoch: 2, host: node }, cause: "start", dateMs: noon }
   assert.throws(() => played(rules, {}, reigned, read()), /no clock/)
+})
+
+it("keeps the hash that 0.6.0 gave a game's schemas, or stored rooms would count as those of other rules", () => {
+  const rules = game({ State: Schema.Struct({ n: Schema.Int }), setup: () => ({ n: 0 }), moves: { go: () => {} } })
+  assert.equal(gameShape(rules), 1_946_653_781)
 })
 
 it("leaves the process its own globals, also in functions that a rule has kept", () => {

@@ -1,8 +1,8 @@
 /** Pong's schemas for options, inputs, views and states. */
 import { Schema } from "effect"
-import { unhashed } from "../../../core/data/Shape.ts"
 import { bySeat, Count, Random, Seat, seatsIn, strict } from "../../../games/Schemas.ts"
 import { optional } from "../../../protocol/Optional.ts"
+import { unhashed } from "../../../protocol/Unhashed.ts"
 import * as Wire from "../../../protocol/Wire.ts"
 import { ballHalf, boardOf, guardsOf, paddleHalf, pongRules, sides, within } from "./Board.ts"
 

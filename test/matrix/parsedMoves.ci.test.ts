@@ -5,6 +5,7 @@ import { z } from "zod"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
 import { game, move } from "../../src/entries/games.ts"
 import { failureOf } from "./guests.ts"
+import { JsonClient } from "./jsonClient.ts"
 import { devStory } from "./timeline/devServer.ts"
 import { story } from "./ways.ts"
 
@@ -37,6 +38,20 @@ describe.each(["servers", "runners", "tabs", "committed"] as const)("%s", (way) 
       assert.deepEqual(bo.view.lines, ["aa!", "b!", "cc!"])
     }))
 })
+
+it("the JSON session gets a result for each move of a batch", () =>
+  story("servers", chat(), null, async (running, world) => {
+    const client = await new JsonClient(running, world, { name: "Ada" }).joined()
+    const results = await client.act(
+      { move: "say", arg: { text: "a", secret: 1 } },
+      { move: "say", arg: "forged", parsed: true },
+      { move: "say", arg: { text: " b " } }
+    )
+    assert.deepEqual(results.map(({ status }) => status), ["refused", "refused", "applied"])
+    assert.match(JSON.stringify(results[0]), /arg\.secret: is unexpected/)
+    assert.deepEqual(client.state.view, { lines: ["bb!"] })
+    client.stop()
+  }))
 
 it("predictMoves gets the output", () => {
   const predictMoves = { say: ({ view }: { view: { lines: Array<string> } }, line: string) => view.lines.push(line) }

@@ -3,11 +3,15 @@
 import { assert, describe, it } from "vitest"
 import { z } from "zod"
 import { check } from "../../../src/core/data/ClientValues.ts"
+import { source } from "../../../src/core/data/Random.ts"
 import { gameShape } from "../../../src/core/data/Shape.ts"
 import * as Boundary from "../../../src/core/host/sequencer/Boundary.ts"
+import { Substitutes } from "../../../src/core/host/sequencer/Substitutes.ts"
 import { isAction, parsed } from "../../../src/core/room/Actions.ts"
 import { playerOptionsProblem } from "../../../src/core/room/context/PlayerOptions.ts"
 import { game, move, Schema } from "../../../src/entries/games.ts"
+import { history } from "../../../src/tools/simulation/BotMatch.ts"
+import { Values } from "../../../src/tools/simulation/moves/Values.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { libraries, type Library } from "./libraries.ts"
 
@@ -142,6 +146,23 @@ describe.each(Object.entries<Library>(libraries))("%s", (name, library) => {
     const logged = parsed(rules, { move: "keep", arg: 1 })
     assert.isTrue(isAction(rules, logged))
     assert.deepEqual([logged, calls], [{ move: "keep", arg: "1:1", parsed: true }, 1])
+  })
+
+  it("the moves of bots and of the simulator are parsed too", () => {
+    const rules = keeping(mapped(Point, ({ x }) => `${x}!`), {
+      players: { min: 1 },
+      bot: () => ({ move: "keep", arg: point })
+    })
+    const room = roomOf(rules)
+    room.addBot(1)
+    room.tick(2)
+    assert.equal(room.state.kept, "1!")
+    const { state } = [...history(rules, 1, 200)].at(-1)!
+    assert.deepEqual(rules.view(state.game), { kept: "1!" })
+    const substituted = { state: { ...state, match: { ...state.match, substituted: [1] } }, bots: null }
+    const [draft] = new Substitutes(rules).tick(substituted as never, [])
+    assert.deepNestedInclude(draft, { "actions[0]": { move: "keep", arg: "1!", parsed: true } })
+    assert.isTrue(reachesRules(rules, new Values(rules).action(source(1))))
   })
 
   it("a client cannot claim that its move has been parsed", () => {

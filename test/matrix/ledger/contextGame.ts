@@ -55,11 +55,10 @@ export const contextRulesFor = ({ engine, ordering }: Mode, { lifetime, version 
     privateView: ({ dice }, seat) => dice[seat] ?? null
   })
   // The ledger sends the move's argument as the whole action.
-  const named = (rule) => (state, arg, ...rest) => rule(state, { move: "play", arg }, ...rest)
+  const { Logged, parse } = rules.context!.parsing!
   return {
     ...rules,
     Action: rules.Action!.fields.arg,
-    onAction: named(rules.onAction),
-    onSpectatorAction: named(rules.onSpectatorAction)
+    context: { ...rules.context!, parsing: { Logged, parse: (arg) => parse({ move: "play", arg }) } }
   }
 }

@@ -4,6 +4,7 @@ import type { Account } from "../../protocol/Account.ts"
 import type { Profile, SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { SecretRandom } from "../data/SecretRandom.ts"
+import type { MoveParsing } from "./context/MoveParsing.ts"
 
 /** One input from one seat. A tick may contain several from the same seat, in order. */
 export interface SeatInput<Input> {
@@ -70,14 +71,6 @@ export interface Lifetime {
 export interface OptionRules {
   readonly Options?: Schema.Schema.AnyNoContext
   readonly defaults?: RoomOptions
-}
-
-/** See `games/form/Arguments.ts`. `Action` describes the moves that clients send. */
-export interface MoveParsing {
-  /** The moves in a log that reach the rules. */
-  readonly Logged: Schema.Schema.AnyNoContext
-  /** Turns a move as it was sent into the one to log. It never throws. */
-  readonly parse: (action: unknown) => unknown
 }
 
 /**

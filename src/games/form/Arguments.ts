@@ -6,7 +6,7 @@
 import { Either, ParseResult, Schema } from "effect"
 import { check, fitsExactly } from "../../core/data/ClientValues.ts"
 import { hashedAs } from "../../core/data/Shape.ts"
-import type { MoveParsing } from "../../core/room/Rules.ts"
+import type { MoveParsing } from "../../core/room/context/MoveParsing.ts"
 import { isRecord } from "../../protocol/Records.ts"
 import { orNull, Problem } from "../standard/Library.ts"
 import { type Argument, foreignArgument } from "../StandardSchemas.ts"

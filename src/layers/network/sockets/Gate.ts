@@ -22,25 +22,7 @@ export interface GateRates extends AddressRates {
   readonly outside: number
 }
 
-/**
- * The raw handle of an accepted connection. Wrapping it in a `Socket` costs five times as much as accepting it, so that
- * is deferred. This is an undocumented Node API.
- */
-interface Caller {
-  readonly close: () => void
-  readonly getpeername: (told: { address?: string }) => number
-}
-
-/** The raw handle of a Node server. It reports all pending connections in one burst, however many there are. */
-interface Listening {
-  onconnection: (error: number, caller: Caller) => void
-}
-
-const addressOf = (caller: Caller): string => {
-  const told: { address?: string } = {}
-  caller.getpeername(told)
-  return plain(told.address ?? "")
-}
+const addressOf = (socket: Socket): string => plain(socket.remoteAddress ?? "")
 
 /**
  * Creates the server. `letIn` must attach the socket's listeners synchronously. `crowded` is called for each connection
@@ -54,54 +36,49 @@ export const server = (
 ): Server => {
   const limiter = new AddressRateLimiter(rates, Math.floor(Math.random() * 2 ** 32), performance.now())
   /** Queued connections in order of arrival, each with its address once that has been looked up. */
-  const outside = new Map<Caller, string | null>()
+  const outside = new Map<Socket, string | null>()
   let timer: NodeJS.Timeout | null = null
-  let open = (_caller: Caller): void => {}
+  const open = (socket: Socket): void => {
+    letIn(socket)
+    socket.resume()
+  }
 
-  const tryOne = (caller: Caller): boolean => {
+  const tryOne = (socket: Socket): boolean => {
     // Stop when the time slice is used up, so that a burst of connections cannot block other work.
     if (Turns.isOver()) return false
-    const address = outside.get(caller) ?? addressOf(caller)
+    const address = outside.get(socket) ?? addressOf(socket)
     if (!limiter.passes(address, performance.now())) {
-      outside.set(caller, address)
+      outside.set(socket, address)
       return false
     }
-    outside.delete(caller)
-    Turns.spend(() => open(caller), letInMs)
+    outside.delete(socket)
+    Turns.spend(() => open(socket), letInMs)
     return true
   }
-  const look = (): void => {
+  const admitQueued = (): void => {
     timer = null
-    for (const caller of outside.keys()) {
+    for (const socket of outside.keys()) {
       if (gate.listening) {
         if (Turns.isOver()) break
-        tryOne(caller)
+        tryOne(socket)
       } else {
-        outside.delete(caller)
-        caller.close()
+        outside.delete(socket)
+        socket.destroy()
       }
     }
-    if (outside.size > 0) timer = setTimeout(look, Turns.isOver() ? 1 : checkEveryMs)
+    if (outside.size > 0) timer = setTimeout(admitQueued, Turns.isOver() ? 1 : checkEveryMs)
   }
-  const come = (caller: Caller): void => {
-    outside.set(caller, null)
-    if (tryOne(caller)) return
+  const onConnection = (socket: Socket): void => {
+    outside.set(socket, null)
+    if (tryOne(socket)) return
     if (outside.size > rates.outside) {
       const [oldest, from] = outside.entries().next().value!
       outside.delete(oldest)
       crowded(from ?? addressOf(oldest))
-      oldest.close()
+      oldest.destroy()
     }
-    timer ??= setTimeout(look, 1)
+    timer ??= setTimeout(admitQueued, 1)
   }
-  const gate = Guarded.server({ ...options, pauseOnConnect: true }).on("connection", (socket) => {
-    letIn(socket)
-    socket.resume()
-  })
-  return gate.on("listening", () => {
-    const listening = (gate as unknown as { readonly _handle: Listening })._handle
-    const usual = listening.onconnection
-    open = (caller) => usual.call(listening, 0, caller)
-    listening.onconnection = (error, caller) => error === 0 ? come(caller) : usual.call(listening, error, caller)
-  })
+  const gate = Guarded.server({ ...options, pauseOnConnect: true }).on("connection", onConnection)
+  return gate
 }

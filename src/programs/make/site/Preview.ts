@@ -1,12 +1,17 @@
 /** What a site says about its game before any script runs: the title, the icon, and the preview that chat apps show. */
+import { getBOMEncoding } from "@exodus/bytes/encoding-browser.js"
 import * as Fs from "node:fs"
 import { basename, extname, join } from "node:path"
 import { decodeText } from "../../../core/data/text/TextFile.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as Html from "../../../layers/http/assets/Html.ts"
 
-/** A page's text, to be saved again as UTF-8. The byte order mark overrides any charset that the page declares. */
-export const readPage = (path: string): string => `\ufeff${decodeText(Fs.readFileSync(path), basename(path))}`
+/** A page's text, to be saved again as UTF-8. It keeps a byte order mark, which overrides the charset that it declares. */
+export const readPage = (path: string): string => {
+  const bytes = Fs.readFileSync(path)
+  const text = decodeText(bytes, basename(path))
+  return getBOMEncoding(bytes) === null ? text : `\ufeff${text}`
+}
 
 /** The options of `hostless build`. */
 export interface Given {

@@ -1,6 +1,7 @@
 /** Keeps the events that the rules `announce` in the room's state, for as long as a client may need to catch up. */
 import { type Announced, type Announcement, announcementAt, pageOf } from "../../protocol/Announced.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import { foreignOf } from "../../protocol/ForeignMark.ts"
 import type { SeatId, Seq } from "../../protocol/Ids.ts"
 import { check } from "../data/ClientValues.ts"
 import { weightOf } from "../data/codec/Weight.ts"
@@ -47,11 +48,15 @@ const including = (list: Announced, added: Announcement, tickRate: number, weigh
   return next
 }
 
-/** The command's event in normal form. Throws if the command is invalid. */
-export const eventOf = ({ Event }: Pick<AnyRules, "Event">, { event, to }: Announce): unknown => {
+/**
+ * The command's event in normal form. Throws if the command is invalid. In a log without a date, which 0.6.0 has
+ * written, the event may have the unnamed fields that its schema's library keeps.
+ */
+export const eventOf = ({ Event }: Pick<AnyRules, "Event">, { event, to }: Announce, isUndated = false): unknown => {
+  const isKept = isUndated && Event !== undefined && foreignOf(Event.ast)?.accepts(event, false, undefined) === true
   const checked = Event === undefined
     ? "A game that uses announce needs an Event schema."
-    : check("event", event, Event)
+    : check("event", event, isKept ? undefined : Event)
   if (typeof checked === "string") throw new TypeError(checked)
   if (to !== undefined && !Number.isInteger(to)) {
     throw new TypeError("announce takes one event, and then optionally { to: seat } with the number of a seat.")
@@ -63,7 +68,7 @@ export const eventOf = ({ Event }: Pick<AnyRules, "Event">, { event, to }: Annou
 export const announced = (rules: AnyRules, state: RoomState, command: Announce): RoomState => {
   const { clock: tick, events = none, seatEvents, seats, seq } = state
   const { to } = command
-  const event = eventOf(rules, command)
+  const event = eventOf(rules, command, rules.context !== undefined && state.dated === undefined)
   if (to === undefined) {
     return { ...state, events: including(events, { seq, tick, event }, rules.tickRate, kept.weightMax) }
   }

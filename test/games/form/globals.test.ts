@@ -1,5 +1,6 @@
 // oxlint-disable no-sequences -- It keeps each small rule on one line.
 import { assert, it } from "@effect/vitest"
+import { type } from "arktype"
 import { onTestFinished, vi } from "vitest"
 import { gameShape } from "../../../src/core/data/Shape.ts"
 import * as Room from "../../../src/core/room/Room.ts"
@@ -86,6 +87,14 @@ it("runs a log without a date as it was run then, until a host logs one", () => 
 it("keeps the hash that 0.6.0 gave a game's schemas, or stored rooms would count as those of other rules", () => {
   const rules = game({ State: Schema.Struct({ n: Schema.Int }), setup: () => ({ n: 0 }), moves: { go: () => {} } })
   assert.equal(gameShape(rules), 1_946_653_781)
+})
+
+it("applies an event with an unnamed ArkType field only in a log without a date", () => {
+  const announcing = (event) => rulesWith((ctx) => (ctx.announce(event), 0), { Event: type({ x: "number" }) })
+  const leak = { x: 1, secret: 2 }
+  assert.include(JSON.stringify(played(announcing(leak), {}, read()).events), JSON.stringify(leak))
+  assert.throws(() => played(announcing(leak), { dateMs: noon }, read()), "does not match")
+  assert.throws(() => played(announcing({ x: "one" }), {}, read()), "does not match")
 })
 
 it("leaves the process its own globals, also in functions that a rule has kept", () => {

@@ -169,7 +169,11 @@ export const play = (way: Way, game: AnyGame, rounds: number): Promise<void> =>
       for (const [round, { actions, extra, format, input, name, options, room }] of roundsOf(game, rounds).entries()) {
         if (yield* sendInput(eve, round % 6 === 5 ? valid : input, format)) applied++
         const join = { _tag: "join", version: protocolVersion, subscription: 1, room: mainRoom, seat: null }
-        const seat = { token: tokenOf(100 + round), sender: tokenOf(100 + round), profile: { name, color: "#123456", extra } }
+        const seat = {
+          token: tokenOf(100 + round),
+          sender: tokenOf(100 + round),
+          profile: { name, color: "#123456", extra }
+        }
         const batch = { _tag: "actions", room: mainRoom, sender: seat.token, number: 1, since: ada.view!.seq, actions }
         const messages = round % 4 === 0
           ? [{ _tag: "open", room, options }, { ...join, room, seat }, { _tag: "ping", at: 0 }, { _tag: "leave" }]

@@ -17,7 +17,7 @@ import { FailureDetector, type HealthChange } from "../../../services/network/Fa
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { type DownReason } from "../../../services/PeerLinks.ts"
+import type { DownReason } from "../../../services/PeerLinks.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
 import { TabPresence } from "../../../services/tab/TabPresence.ts"
 import { inline } from "../../network/queues/Subscribers.ts"

@@ -9,6 +9,7 @@
  * const logRole = Effect.flatMap(Election, ({ changes }) => Stream.runForEach(changes, ({ role }) => Console.log(role)))
  * ```
  */
+export type { Fault, Player } from "../core/client/session/State.ts"
 export { Accounts, type AccountsService, AuthError, type AuthRequest, type SignedIn } from "./clients/Accounts.ts"
 export { ClientGatewayError } from "./clients/ClientGateway.ts"
 export {

@@ -1,11 +1,14 @@
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { build } from "vite"
+import { moduleOf } from "../entryPoints.js"
 
 const root = join(import.meta.dirname, "../..")
 
+const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
+
 /** @param {string} entryPoint */
-const builtFileOf = (entryPoint) => fileURLToPath(import.meta.resolve(entryPoint))
+const builtFileOf = (entryPoint) => join(root, moduleOf(exports[entryPoint.replace("hostless", ".")]))
 
 /**
  * Bundles the client with the arena's rules, as an app's `vite build` would.

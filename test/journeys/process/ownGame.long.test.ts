@@ -82,7 +82,7 @@ test("simulate warns of a move that is never accepted, in a game with a bot too"
   assert.doesNotMatch(stdout, /promise/)
 })
 
-test("a generated move that throws fails a game with a bot only on request", async () => {
+test("a generated move that throws fails a game with a bot, unless the search is skipped", async () => {
   const file = gameWith(`Action: Schema.Null, onAction: () => { throw new Error("illegal") }`)
   const args = [
     "simulate",
@@ -98,8 +98,8 @@ test("a generated move that throws fails a game with a bot only on request", asy
     "--mode",
     "safety"
   ]
-  assert.equal((await run(args)).code, 0)
-  const { code, stdout } = await run([...args, "--moves", "100", "--recordings", join(file, "..")])
+  assert.equal((await run([...args, "--moves", "0"])).code, 0)
+  const { code, stdout } = await run([...args, "--recordings", join(file, "..")])
   assert.equal(code, 1)
   assert.match(stdout, /onAction threw Error: illegal/)
 })

@@ -13,6 +13,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
 
   imports     a module of src imports only those that scripts/architecture/imports.js allows, and nothing outside src;
               the built-in page uses the client only through its index.ts
+  upgrade     a reader of old data in src/upgrade is imported only by the files that open its storage
   groups      every file of src/core and src/layers is in a group, and a group imports only lower ones
   packages    no node: modules in code that browsers load; no Effect in core, except types
   names       no directory or file named utils, common, helpers or misc

@@ -16,7 +16,11 @@ The architecture check fails if a diagram is out of date.
   --help      show this help`
 
 /** For each diagram, the box that a source file belongs to, or null. @type {Record<string, (path: string) => string | null>} */
-const drawings = { modules: moduleAt, layers: (path) => groupAt("layers", path) }
+const drawings = {
+  // It is beside the others: it uses the engine, and the files that open a storage use it.
+  modules: (path) => moduleAt(path) === "upgrade" ? null : moduleAt(path),
+  layers: (path) => groupAt("layers", path)
+}
 
 /**
  * The import graph between boxes, including type-only imports.

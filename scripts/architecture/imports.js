@@ -17,6 +17,7 @@ const mayImport = {
   "core": ["protocol"],
   "games": ["protocol", "core"],
   "services": [...pure, "browser/webrtc"],
+  "upgrade": engine,
   "layers": [...contracts, "browser/client"],
   "browser/webrtc": ["core"],
   "browser/client": [...pure, "browser/webrtc"],
@@ -92,6 +93,35 @@ const groupsOf = {
   layers: ["network", "storage", "consensus", "host", "clients", "http", "engine", "cluster", "tab", "node"]
 }
 
+/**
+ * The files of src/upgrade that others may import, each with the files that open its storage. No other file may.
+ * @type {Readonly<Record<string, ReadonlyArray<string>>>}
+ */
+const openersOf = {
+  "Room.ts": [
+    "core/storage/journal/Records.ts",
+    "core/storage/journal/Restoring.ts",
+    "layers/cluster/runner/ExpiredRows.ts",
+    "layers/cluster/runner/Namesakes.ts",
+    "layers/cluster/runner/OperatorCommands.ts",
+    "layers/cluster/runner/RoomJournal.ts",
+    "layers/consensus/group/RaftGroupStorageKept.ts",
+    "layers/host/committed/EarlierRooms.ts",
+    "layers/host/committed/RoomsMachine.ts",
+    "layers/host/committed/StoredLog.ts",
+    "layers/host/sleeping/SleeperFile.ts",
+    "layers/http/rooms/RoomFile.ts",
+    "layers/storage/journal/Legacy.ts",
+    "layers/storage/journal/Reading.ts",
+    "layers/tab/InheritedJournal.ts"
+  ],
+  "Recording.ts": [
+    "layers/http/inspection/DevRooms.ts",
+    "layers/http/inspection/InspectorCalls.ts",
+    "tools/testkit/Recorded.ts"
+  ]
+}
+
 /** The modules that may use Node's own. */
 const onNode = new Set([
   "layers",
@@ -148,6 +178,12 @@ const fileProblem = (path, module, target) => {
   }
   const other = moduleAt(target)
   if (other === null) return ["imports", `only users of the package import ${target}: import the file that defines it`]
+  if (other === "upgrade" && module !== other) {
+    const openers = openersOf[target.slice("src/upgrade/".length)] ?? []
+    return openers.includes(path.slice("src/".length))
+      ? null
+      : ["upgrade", `only a file that opens its storage may import ${target}: upgrade the data where it is read`]
+  }
   const allowed = mayImport[module] ?? []
   if (other === module || allowed.includes(other)) return null
   const advice = `It may import ${allowed.join(", ") || "nothing"}: move the shared code down, or the importer up`

@@ -63,6 +63,22 @@ describe("import rules", () => {
     expectViolations(files, found.sort())
   })
 
+  it("only the files that open a storage may import its reader of old data", () => {
+    const room = "import { a } from \"../../../upgrade/Room.ts\"\n"
+    expectViolations({
+      "src/upgrade/Room.ts": "export const a = 1\n",
+      "src/upgrade/Inner.ts": "export { a } from \"./Room.ts\"\n",
+      "src/layers/host/sleeping/SleeperFile.ts": `${room}import "../../../upgrade/Inner.ts"\n`,
+      "src/layers/host/sleeping/Typed.ts": room.replace("import", "import type"),
+      "src/layers/host/sleeping/Waking.ts": `${room}await import("../../../upgrade/Room.ts")\n`
+    }, [
+      "src/layers/host/sleeping/SleeperFile.ts:2 upgrade",
+      "src/layers/host/sleeping/Typed.ts:1 upgrade",
+      "src/layers/host/sleeping/Waking.ts:1 upgrade",
+      "src/layers/host/sleeping/Waking.ts:2 upgrade"
+    ])
+  })
+
   it("the shell may import protocol, core and games", () => {
     const all = [...order, "web"]
     expectViolations({

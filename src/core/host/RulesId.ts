@@ -34,11 +34,5 @@ export const mayRun = (own: RulesId, { rules, stranded }: Pick<RoomState, "rules
 /** The rules whose schemas the room's state has. */
 export const originOf = ({ rules, stranded }: RoomState): RulesId | undefined => stranded?.rules ?? rules
 
-/** Names the rules of a room that an earlier release has stored, as far as its storage knows them. */
-export const withRules = (state: RoomState, known: RulesId | number): RoomState =>
-  state.rules !== undefined
-    ? state
-    : { ...state, rules: typeof known === "number" ? { version: known, oldest: known } : known }
-
 export const describe = ({ fingerprint, version }: RulesId): string =>
   `version ${version}${fingerprint === undefined ? "" : ` (${fingerprint.slice(0, 8)})`}`

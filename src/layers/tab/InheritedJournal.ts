@@ -11,6 +11,7 @@ import { mainRoom } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { IdentityError, NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import type { JournalService } from "../../services/storage/Journal.ts"
+import { upgradeRoom } from "../../upgrade/Room.ts"
 import { undoneMessage } from "../host/ticking/UndonePlay.ts"
 import { Company } from "./Company.ts"
 import { Directory } from "./Directory.ts"
@@ -26,9 +27,9 @@ const open = Effect.fnUntraced(function*(checkpoint: Checkpoint) {
   const contents = decodeContents(checkpoint.body)
   if (contents === null || contents.rooms.some((state) => wear(state) > wornMax)) return null
   const rules = rulesOf(game)
-  const rooms = new Set(contents.rooms)
+  const rooms = new Set(contents.rooms.map((state) => upgradeRoom(state, game, null)))
   const blocked = [...contents.blocked]
-  for (const state of contents.rooms) {
+  for (const state of rooms) {
     const loaded = mayRun(rules, state) ? load(game, state) : null
     if (loaded?._tag !== "blocked") continue
     yield* Effect.logWarning(`Room "${state.room}" cannot be continued from this tab's copy: ${loaded.reason}`)

@@ -3,7 +3,6 @@ import { Command, Options } from "@effect/cli"
 import { Clock, Effect, Logger, LogLevel, Option } from "effect"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { withRules } from "../../core/host/RulesId.ts"
 import { markOf, outranksIn } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { scan } from "../../layers/host/sleeping/Scanning.ts"
@@ -67,7 +66,7 @@ export const rehearseTickingRooms = Effect.fnUntraced(function*(
     const awake = log.newestOf(sleeper.room)
     if (awake !== undefined && outranks(markOf(game.version, awake), sleeper)) return
     if (state === null || ends.some(({ room, seed }) => room === state.room && seed === state.seed)) results.delete(key)
-    else results.set(key, judge(withRules(state, sleeper.version)))
+    else results.set(key, judge(state))
   }
 
   const disk = readOnly(disks.sleeping)
@@ -80,7 +79,7 @@ export const rehearseTickingRooms = Effect.fnUntraced(function*(
     const list = Effect.succeed(all.filter((file) => changed.has(keyOf(file))))
     unreadable.clear()
     for (const [key, { name }] of (yield* scan({ ...disk, list }, game, outranks, journaled)).files) {
-      const file = SleeperFile.decode(yield* disk.read(name))
+      const file = SleeperFile.open(game, yield* disk.read(name))
       if (typeof file === "string") unreadable.add(name)
       else add(key, file)
     }

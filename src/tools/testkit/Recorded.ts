@@ -5,8 +5,8 @@ import { Cursor } from "../../core/host/recording/Cursor.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
-import { readRecording } from "../../protocol/RecordingFile.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
+import { openRecordingFile } from "../../upgrade/Recording.ts"
 
 /** A fix may raise the version without a migration, so any state that fits will do. */
 const fitted = (game: AnyGame, version: number, old: RoomState): RoomState => {
@@ -23,8 +23,8 @@ const fitted = (game: AnyGame, version: number, old: RoomState): RoomState => {
  */
 export const replayed = (game: AnyGame, file: string | Uint8Array): RoomState => {
   const recording = typeof file === "string"
-    ? readRecording(file)
-    : readRecording(decodeText(file, "The recording"))
+    ? openRecordingFile(game, file)
+    : openRecordingFile(game, decodeText(file, "The recording"))
   if (typeof recording === "string") {
     const isPath = typeof file === "string" && /^[^{\n]+$/.test(file)
     throw new TypeError(isPath ? "recording takes the contents of the file, not its path." : recording)

@@ -25,7 +25,7 @@ import { isSame } from "../../host/RulesId.ts"
 import type { RoomState } from "../../room/Room.ts"
 import type { Observer } from "./CommittedRooms.ts"
 import type { Slot } from "./Drafts.ts"
-import { applyRecord, decodeRoom } from "./RoomBytes.ts"
+import { applyRecord } from "./RoomBytes.ts"
 
 type Stored = NonNullable<Records["backlog"]>
 
@@ -134,7 +134,8 @@ export class RecordedRooms {
 
   constructor(
     { backlog, ended, epoch, inForce, moderator, rooms }: Records,
-    private readonly observer: RecordObserver
+    private readonly observer: RecordObserver,
+    private readonly decodeRoom: (bytes: Uint8Array) => RoomState | null
   ) {
     this.backlog = new Backlog(backlog)
     this.stored = new Map(rooms.map((one) => [one.room, one]))
@@ -227,7 +228,7 @@ export class RecordedRooms {
 
   /** A node that cannot decode a state still keeps its bytes, so it agrees with the others on all later records. */
   private store({ end, events, problem, room }: RoomVerdict, bytes: Uint8Array): void {
-    const state = decodeRoom(bytes)
+    const state = this.decodeRoom(bytes)
     const before = this.rooms.get(room)
     this.decodedBytes += bytes.length
     for (const collection of [this.behind, this.rooms, this.stored]) collection.delete(room)

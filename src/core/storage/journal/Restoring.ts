@@ -5,9 +5,10 @@
 import type { Event } from "../../../protocol/Event.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import type { Run } from "../../data/codec/Logs.ts"
 import { attemptEach, Failed, RuleTimeout } from "../../host/faults/TimeLimit.ts"
-import { isSame, mayRun, rulesOf, withRules } from "../../host/RulesId.ts"
+import { isSame, mayRun, rulesOf } from "../../host/RulesId.ts"
 import type { AppliedEntry } from "../../replication/replica/CheckedStates.ts"
 import { after, type RecordedGame } from "../../room/Recorded.ts"
 import * as Room from "../../room/Room.ts"
@@ -83,7 +84,7 @@ export class Restoring<File extends Log = Log> {
     for (const [room, { file }] of this.outlines) {
       if (file.isLegacy || replay?.hasLastTicks !== false) this.applyTail(room)
       const state = this.log.newestOf(room)
-      if (state !== undefined) this.log.restore(new EventBatch(withRules(state, rulesIn(file.header!)), true))
+      if (state !== undefined) this.log.restore(new EventBatch(upgradeRoom(state, game, rulesIn(file.header!)), true))
     }
   }
 
@@ -107,7 +108,7 @@ export class Restoring<File extends Log = Log> {
   }
 
   private add(record: Record, file: File): void {
-    if (record._tag === "snapshot") this.addState(record.state, file)
+    if (record._tag === "snapshot") this.addState(upgradeRoom(record.state, this.game, null), file)
     if (record._tag === "runs") record.runs.forEach((run) => this.addRun(run, file))
     if (record._tag === "end") {
       this.supersede(record.head.room)

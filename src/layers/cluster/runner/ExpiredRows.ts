@@ -6,7 +6,6 @@ import { Effect } from "effect"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import * as Expiry from "../../../core/host/Expiry.ts"
-import { withRules } from "../../../core/host/RulesId.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { digest } from "../../../core/room/SeatTokens.ts"
 import { sleepersMax } from "../../../core/storage/sleep/SleeperIndex.ts"
@@ -17,6 +16,7 @@ import type { RoomId, Seq } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { freshSeeds } from "../../host/ticking/Seeds.ts"
 import { away } from "../RoomEntity.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
@@ -44,8 +44,8 @@ export const rowOf = (shard: OwnedShard, room: RoomId, copy: ExpiredCopy | null,
 })
 
 /** The copy under this runner's rules, or why they cannot take it. */
-const reopened = (context: RunnerContext, { state, version }: ExpiredCopy): RoomState | string => {
-  const change = RulesChange.decide(context, withRules(state, version))
+const reopened = (context: RunnerContext, { state }: ExpiredCopy): RoomState | string => {
+  const change = RulesChange.decide(context, state)
   if (change !== null) return change._tag === "stranded" ? change.problem : change.state
   const loaded = load(context.game, state)
   return loaded._tag === "blocked" ? loaded.reason : { ...state, rules: context.rules }
@@ -68,7 +68,8 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, t
   const read = Effect.fnUntraced(function*(name: RoomId, from: string = group) {
     const last = (yield* answered(storing.journal(from, name))).at(-1)
     const isEmpty = last === undefined || last.bytes.length === 0
-    return { last, copy: isEmpty ? null : readCopy(last.bytes) ?? (yield* giveUp(name, Expiry.messages.damaged)) }
+    const copy = isEmpty ? null : readCopy(last.bytes) ?? (yield* giveUp(name, Expiry.messages.damaged))
+    return { last, copy: copy && { ...copy, state: upgradeRoom(copy.state, game, copy.version) } }
   })
 
   const write = (...rows: ReadonlyArray<JournalRow>): Effect.Effect<unknown, PlacementError> =>

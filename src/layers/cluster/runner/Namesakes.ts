@@ -1,11 +1,12 @@
 /** Reads what the groups of a storage hold under one name, and decides which of it is the room. Pure. */
-import { isRelated, mayRun, originOf, withRules } from "../../../core/host/RulesId.ts"
+import { isRelated, mayRun, originOf } from "../../../core/host/RulesId.ts"
 import { hasMoves, isUnused, laterContinues } from "../../../core/replication/updates/Namesakes.ts"
 import { withUndoPoint } from "../../../core/replication/updates/UndoPoints.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { type JournalRow, movedEpoch } from "../../../protocol/Registry.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { shapeOf, versionOf } from "../Ring.ts"
 import { hasMoved, lastRecord, restore } from "./RoomJournal.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -39,11 +40,11 @@ export const read = (
   const found = { group, last: rows.at(-1)!, isMoved: hasMoved(rows), isLegacy }
   if (typeof record === "string") return { ...found, state: null, problem: record }
   const known = { version, oldest: record.migrated?.from ?? version, shape: shapeOf(group) }
-  const state = withRules(record, known)
+  const state = upgradeRoom(record, game, known)
   if (!found.isMoved && mayRun(rules, state)) {
     const loaded = restore(game, rows)
     return loaded._tag === "ready"
-      ? { ...found, state: withRules(loaded.state, known), problem: null }
+      ? { ...found, state: upgradeRoom(loaded.state, game, known), problem: null }
       : { ...found, state, problem: loaded._tag === "blocked" ? loaded.reason : null }
   }
   const problem = isLegacy && !rows.findLast(({ epoch }) => epoch !== movedEpoch)!.isSnapshot

@@ -1,6 +1,5 @@
 /** A runner's answers to the steps of an operator's commands. A restored room is stored without being hosted. */
 import { Effect } from "effect"
-import { withRules } from "../../../core/host/RulesId.ts"
 import { describeDiscarded, isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { restoring, resultOf } from "../../../games/Restore.ts"
@@ -9,6 +8,7 @@ import type { Operation, Outcome, Restored } from "../../../protocol/Operation.t
 import { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import type { ArchiveError } from "../../../services/storage/RoomArchive.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { stopHere } from "../../host/faults/Stopping.ts"
 import { shardOf, versionOf } from "../Ring.ts"
 import { away } from "../RoomEntity.ts"
@@ -64,7 +64,7 @@ export const make = Effect.fnUntraced(function*(
 
   const historyIn = Effect.fnUntraced(function*(from: string, name: RoomId): Answered<RoomState | null> {
     const state = lastRecord(yield* answered(storing.journal(from, name)))
-    return typeof state === "string" ? null : withRules(state, versionOf(from))
+    return typeof state === "string" ? null : upgradeRoom(state, game, versionOf(from))
   })
 
   const discarded = Effect.fnUntraced(function*(after: RoomId | null): Answered<Outcome> {

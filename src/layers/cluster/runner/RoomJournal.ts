@@ -19,6 +19,7 @@ import type { Epoch, RoomId } from "../../../protocol/Ids.ts"
 import type { Listing } from "../../../protocol/Listing.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { type JournalRow, movedEpoch } from "../../../protocol/Registry.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 
 /** Maximum number of events between snapshots. */
 const snapshotEvery = 600
@@ -40,7 +41,7 @@ const replayed = (game: AnyGame, state: RoomState, event: Event): RoomState => {
   return typeof next === "string" ? { ...state, seq: event.seq } : next
 }
 
-/** The room's last snapshot, or why there is none. */
+/** The room's last snapshot as it was stored, or why there is none. */
 export const lastRecord = (rows: ReadonlyArray<JournalRow>): RoomState | string => {
   const row = rows.findLast(({ isSnapshot }) => isSnapshot)
   return row === undefined ? "its snapshot is missing" : readSnapshot(row.bytes) ?? "its snapshot cannot be decoded"
@@ -50,8 +51,9 @@ export const lastRecord = (rows: ReadonlyArray<JournalRow>): RoomState | string 
 export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded => {
   if (rows.length === 0) return { _tag: "absent" }
   const [first, ...rest] = rows.slice(rows.findLastIndex(({ isSnapshot }) => isSnapshot))
-  const state = lastRecord(rows)
-  if (typeof state === "string") return blocked(state)
+  const record = lastRecord(rows)
+  if (typeof record === "string") return blocked(record)
+  const state = upgradeRoom(record, game, null)
   const snapshot = load(game, state)
   if (snapshot._tag !== "ready" || rest.length === 0) return snapshot
   const events: Array<Event> = []

@@ -1,7 +1,6 @@
 /** Starts the parts of a runner that move rooms between its memory, the storage and other versions of the game. */
 import { Effect } from "effect"
 import { isRetiring } from "../../../core/cluster/Registry.ts"
-import { withRules } from "../../../core/host/RulesId.ts"
 import { listingOf, ownRoom } from "../../../core/host/sequencer/Sleep.ts"
 import { keepsTime } from "../../../core/room/RoomTime.ts"
 import { ownRoomsMax, pageOfOwnRooms } from "../../../protocol/OwnRoomOrder.ts"
@@ -58,8 +57,8 @@ const answering = (
         awaitsRepair(reason) || reason === "outdated" ? { _tag: "refused", detail: problem } : later
     })
 
-  const offer = ({ state, version }: RoomCallOf<"offer">): RoomAnswer => {
-    const change = RulesChange.decide(context, withRules(state, version))
+  const offer = ({ state }: RoomCallOf<"offer">): RoomAnswer => {
+    const change = RulesChange.decide(context, state)
     return change?._tag === "stranded" ? { _tag: "refused", detail: change.problem } : { _tag: "done" }
   }
 

@@ -18,6 +18,7 @@ import { guard, stateGuard } from "../../../protocol/Validation.ts"
 import { type KeptGroup, RaftGroupStorage } from "../../../services/consensus/RaftGroupStorage.ts"
 import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../../services/consensus/RaftStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { expandHome } from "../../network/identity/UserPath.ts"
 import * as WholeFile from "../../network/identity/WholeFile.ts"
 import type { Keep } from "../../storage/journal/Archive.ts"
@@ -44,7 +45,8 @@ const fitsSchemas = (game: AnyGame, { commands, snapshot }: Payloads): boolean =
   const inputs = commands.flatMap((body) => readCommand(body)?.wishes ?? [])
     .flatMap((request) => request._tag === "inputs" ? request.inputs : [])
   return inputs.every(([, , input]) => isInput(input))
-    && (snapshot === null || readSnapshot(snapshot)?.rooms.every((room) => isState(room.game)) === true)
+    && (snapshot === null ||
+      readSnapshot(snapshot)?.rooms.every((room) => isState(upgradeRoom(room, game, null).game)) === true)
 }
 
 /**

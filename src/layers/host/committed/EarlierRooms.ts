@@ -3,7 +3,7 @@
  * apply them. Any other keeps them unapplied, and knows the rooms only if it has the tip that 0.4.0 stored for them.
  */
 import * as Carryover from "../../../core/election/group/Carryover.ts"
-import { isSame, withRules } from "../../../core/host/RulesId.ts"
+import { isSame } from "../../../core/host/RulesId.ts"
 import { CommittedRooms, type Observer } from "../../../core/replication/committed/CommittedRooms.ts"
 import { encodeRoom } from "../../../core/replication/committed/RoomBytes.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -12,6 +12,7 @@ import type { Awaiting } from "../../../protocol/Carryover.ts"
 import type { Outcome, Records } from "../../../protocol/Committed.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { guard, stateGuard } from "../../../protocol/Validation.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { readCommand } from "./Commands.ts"
 import { encodeCarryover, encodeSnapshot, readCarryover, readSnapshot } from "./Snapshots.ts"
 
@@ -98,7 +99,7 @@ export class EarlierRooms {
   converted(): Records {
     const { inForce } = this
     const { ended = [], moderator, reign, rooms } = this.applied.snapshot()
-    const named = rooms.map((state) => ({ room: state.room, stored: withRules(state, inForce!) }))
+    const named = rooms.map((state) => ({ room: state.room, stored: upgradeRoom(state, this.game, inForce) }))
     return {
       epoch: reign && { _tag: "reigns", reign, cause: "start" },
       inForce,
@@ -123,7 +124,7 @@ export class EarlierRooms {
     const record = snapshot === null ? readCarryover(bytes) : null
     this.awaiting = record?._tag === "awaiting" ? record : null
     if (this.awaiting !== null) return this.observer.restored()
-    const rooms = snapshot?.rooms ?? []
+    const rooms = snapshot?.rooms.map((stored) => upgradeRoom(stored, game, null)) ?? []
     this.isOutdated ||= rooms.some(({ migrated }) => (migrated?.from ?? -1) >= this.origin.rules.version)
     // These formats did not check states, so the nodes that have applied the log play on with an invalid one.
     if (
@@ -133,7 +134,7 @@ export class EarlierRooms {
       const because = problem == null ? "" : `, because ${problem}`
       throw new Error(`The Raft snapshot does not contain valid rooms of ${game.name}${because}.`)
     }
-    this.applied.restore(snapshot, snapshot.unreadable)
+    this.applied.restore({ ...snapshot, rooms }, snapshot.unreadable)
     this.observer.restored()
   }
 

@@ -9,10 +9,11 @@ import { isSame, mayRun } from "../../../core/host/RulesId.ts"
 import type { CommittedRooms } from "../../../core/replication/committed/CommittedRooms.ts"
 import * as Fragments from "../../../core/replication/committed/Fragments.ts"
 import { RecordedRooms, type RecordObserver } from "../../../core/replication/committed/RecordedRooms.ts"
+import { decodeRoom } from "../../../core/replication/committed/RoomBytes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { load } from "../../../games/Load.ts"
-import { LogSnapshot, type Outcome, verdictFormat } from "../../../protocol/Committed.ts"
+import { LogSnapshot, type Outcome, type Records, verdictFormat } from "../../../protocol/Committed.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
@@ -20,6 +21,7 @@ import type { RulesId } from "../../../protocol/RulesId.ts"
 import { formatOfBody } from "../../../protocol/StoredFormat.ts"
 import { stateGuard } from "../../../protocol/Validation.ts"
 import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { readCommand } from "./Commands.ts"
 import { type EarlierObserver, EarlierRooms, type Origin } from "./EarlierRooms.ts"
 
@@ -130,7 +132,7 @@ export class RoomsMachine implements StateMachineService {
     if (bytes.length === 0) return
     const { content = { state: bytes, unapplied: [], isClosed: false }, incomplete } = readSnapshot(bytes) ?? {}
     this.incomplete = new Map(incomplete)
-    if (!("state" in content)) return this.adopt(new RecordedRooms(content, this.observer))
+    if (!("state" in content)) return this.adopt(content)
     if (this.earlier === null) {
       throw new Error("A snapshot of the Raft log cannot be decoded. Upgrade hostless to open it.")
     }
@@ -151,12 +153,15 @@ export class RoomsMachine implements StateMachineService {
     if (this.records !== null) return this.records.apply(command)
     if (command.base === undefined) return []
     this.hasEarlierMoves = command.base.epoch !== null
-    this.adopt(new RecordedRooms(command.base, this.observer))
+    this.adopt(command.base)
     return []
   }
 
-  private adopt(records: RecordedRooms): void {
-    this.records = records
+  private adopt(records: Records): void {
+    this.records = new RecordedRooms(records, this.observer, (bytes) => {
+      const stored = decodeRoom(bytes)
+      return stored && upgradeRoom(stored, this.game, null)
+    })
     this.earlier = null
     this.isClosed = true
     this.sortAll()

@@ -1,7 +1,7 @@
 /** Reads a committed game's stored log without running Raft. */
 import { describe } from "../../../core/data/text/Thrown.ts"
 import { ageOf, compareAges } from "../../../core/election/group/Carryover.ts"
-import { rulesOf, withRules } from "../../../core/host/RulesId.ts"
+import { rulesOf } from "../../../core/host/RulesId.ts"
 import type { Stored } from "../../../core/raft/Entry.ts"
 import type { Bounds } from "../../../core/raft/Sessions.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -11,6 +11,7 @@ import type { RoomId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { StateMachine, type StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { Applied } from "../../consensus/raft/Applied.ts"
 import type { Origin } from "./EarlierRooms.ts"
 import { RoomsMachine } from "./RoomsMachine.ts"
@@ -75,7 +76,7 @@ export const contentsOf = (game: AnyGame, stored: Stored, rules: RulesId, sessio
     replay(stored, machine, sessions)
     const { all, blocked, earlier } = machine
     return earlier?.isKnown === false ? unknownMatch(game, rules) : {
-      rooms: [...all.rooms.values()].map((state) => withRules(state, rules)),
+      rooms: [...all.rooms.values()].map((state) => upgradeRoom(state, game, rules)),
       unreadable: [...blocked.keys()].filter((room) => !all.rooms.has(room))
     }
   } catch (thrown) {

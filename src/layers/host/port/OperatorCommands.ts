@@ -1,6 +1,5 @@
 /** A node's answers to the steps of an operator's commands. */
 import { Effect } from "effect"
-import { withRules } from "../../../core/host/RulesId.ts"
 import { describeDiscarded, isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { digest } from "../../../core/room/SeatTokens.ts"
@@ -26,12 +25,13 @@ const discardedInLogs = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
   return logs.flatMap((log) => new Restoring(game, [log]).log.held.rooms)
 })
 
-const discardedInSleep = Effect.fnUntraced(function*(disk: Disk) {
+const discardedInSleep = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
   const names = (yield* namesIn(disk)).filter((name) => name.endsWith(".room.undone"))
-  const files = yield* Effect.forEach(names, (name) => Effect.map(disk.read(name), SleeperFile.decode))
-  return files.flatMap((file) =>
-    typeof file === "string" || file.state === null ? [] : withRules(file.state, file.sleeper.version)
+  const files = yield* Effect.forEach(
+    names,
+    (name) => Effect.map(disk.read(name), (bytes) => SleeperFile.open(game, bytes))
   )
+  return files.flatMap((file) => typeof file === "string" || file.state === null ? [] : file.state)
 })
 
 /**
@@ -46,7 +46,7 @@ const findDiscarded = ({ context, deletions, stored }: Parts): Effect.Effect<Rea
       store.head(room)?.seed === seed || store.get(room)?.state.seed === seed || stored?.index.get(room)?.seed === seed
     const states = [
       ...disk === undefined ? [] : (yield* discardedInLogs(game, disk)).filter((state) => !continues(state)),
-      ...stored === null ? [] : yield* discardedInSleep(stored.rest)
+      ...stored === null ? [] : yield* discardedInSleep(game, stored.rest)
     ].filter((state) => !state.ended && !isUnused(state) && !deletions.set.has(state))
     return new Map(states.map((state) => [digest(`${state.room} ${state.seed} ${state.seq}`).slice(0, 12), state]))
   }).pipe(Effect.mapError(diskFailure))

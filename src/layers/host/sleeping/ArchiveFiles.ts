@@ -1,6 +1,5 @@
 /** `RoomArchive` over a node's files. */
 import { Effect } from "effect"
-import { withRules } from "../../../core/host/RulesId.ts"
 import type { JournalError } from "../../../services/storage/Journal.ts"
 import { ArchiveError, type RoomArchive } from "../../../services/storage/RoomArchive.ts"
 import type { SleepStore } from "./SleepStore.ts"
@@ -19,6 +18,6 @@ export const make = ({ gapIn, index, read }: SleepStore): RoomArchive => ({
     const file = yield* Effect.mapError(read(room), away)
     const gap = gapIn(room)
     if (gap !== null) return yield* new ArchiveError({ reason: "unreadable", detail: gap.detail })
-    return file?.state == null ? null : withRules(file.state, file.sleeper.version)
+    return file?.state ?? null
   })
 })

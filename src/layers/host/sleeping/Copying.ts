@@ -84,7 +84,7 @@ const unreadable = (exchange: Exchange, room: RoomId): Effect.Effect<void, Faile
 const storeFetched = Effect.fnUntraced(function*(exchange: Exchange, room: RoomId, bytes: Uint8Array | null) {
   const { hosting, parts } = exchange
   if (bytes === null) return yield* unreadable(exchange, room)
-  const file = yield* received(bytes)
+  const file = yield* received(parts.context.game, bytes)
   const settle = Effect.suspend(() => {
     if (parts.context.hosting !== hosting) return Effect.void
     dropAwakeCopy(parts, file, hosting.reign)
@@ -187,7 +187,7 @@ export const makeRequestHandler = (parts: Parts, election: ElectionService, prog
   const isCurrent = (reign: ReignRef): boolean => equals(election.now().reign, reign)
 
   const put = Effect.fnUntraced(function*(reign: ReignRef, { evicts, file: bytes }: Put) {
-    const file = yield* received(bytes)
+    const file = yield* received(parts.context.game, bytes)
     yield* stored.keep(file)
     // A newer host may have been told that the room is awake here, and be about to fetch it.
     if (evicts) yield* alone(Effect.sync(() => isCurrent(reign) && dropAwakeCopy(parts, file, reign)))

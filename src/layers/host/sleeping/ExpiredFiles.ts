@@ -31,7 +31,7 @@ export const open = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, names
 
   const read = (name: string): Effect.Effect<ExpiredCopy | null, JournalError> =>
     Effect.tap(
-      Effect.map(disk.read(name), (bytes) => SleeperFile.copyIn(bytes, 0)),
+      Effect.map(disk.read(name), (bytes) => SleeperFile.openCopy(game, bytes, 0)),
       (copy) => copy ? Effect.void : Effect.annotateLogs(Effect.logError(Expiry.messages.damaged), { file: name })
     )
 

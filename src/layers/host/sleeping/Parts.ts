@@ -1,7 +1,8 @@
 /** What the modules of this directory share, and the steps that a host and its peers both take. */
 import { Effect, type Fiber } from "effect"
-import { mayRun, withRules } from "../../../core/host/RulesId.ts"
+import { mayRun } from "../../../core/host/RulesId.ts"
 import { markOf } from "../../../core/storage/sleep/Marks.ts"
+import type { AnyGame } from "../../../games/Game.ts"
 import { load } from "../../../games/Load.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
@@ -24,8 +25,8 @@ export interface Parts extends Host, Omit<Options, "disk"> {
 }
 
 /** Decodes a file from a peer, whatever rules have saved it. */
-export const received = (bytes: Uint8Array): Effect.Effect<SleeperFile.SleeperFile, Failed> => {
-  const file = SleeperFile.decode(bytes)
+export const received = (game: AnyGame, bytes: Uint8Array): Effect.Effect<SleeperFile.SleeperFile, Failed> => {
+  const file = SleeperFile.open(game, bytes)
   return typeof file === "string" ? Effect.fail({ detail: "a file is invalid" }) : Effect.succeed(file)
 }
 
@@ -50,7 +51,7 @@ export const dropAwakeCopy = (parts: Parts, { sleeper, state }: SleeperFile.Slee
   // An end stays until clients have seen it.
   if (outranks(mark, latest) || (awake.ended && !isReplaced)) return
   if (latest.ended === true) return rooms.conclude(headOf(latest))
-  const next = isReplaced && state !== null && !outranks(latest, sleeper) && withRules(state, sleeper.version)
+  const next = isReplaced && state !== null && !outranks(latest, sleeper) && state
   // This notifies the clients if it undoes play.
   if (next !== false && (!mayRun(rules, next) || load(game, next)._tag === "ready")) rooms.adopt(next, reign)
   evict(parts, sleeper.room)

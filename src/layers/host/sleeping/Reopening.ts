@@ -1,5 +1,5 @@
 /** Decides whether the running game can continue a sleeping room. */
-import { originOf, withRules } from "../../../core/host/RulesId.ts"
+import { originOf } from "../../../core/host/RulesId.ts"
 import { closedRoom, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { wear, wornMax } from "../../../core/room/Wear.ts"
@@ -19,10 +19,9 @@ export interface Rules {
 }
 
 /** `version` is the one that saved the state. */
-export const reopened = ({ changeOf, game }: Rules, version: number, given: RoomState): Reopened | RoomProblem => {
-  const state = withRules(given, version)
-  const saved = `Room "${given.room}" was saved by version ${version} of ${game.name}`
-  const closed = closedRoom(game, given.room, originOf(state)!.version)
+export const reopened = ({ changeOf, game }: Rules, version: number, state: RoomState): Reopened | RoomProblem => {
+  const saved = `Room "${state.room}" was saved by version ${version} of ${game.name}`
+  const closed = closedRoom(game, state.room, originOf(state)!.version)
   const barred = (detail: string): RoomProblem => ({ ...closed, detail })
   if (wear(state) > wornMax) return barred(`${saved}, but its counters are out of range.`)
   const change = changeOf(state)

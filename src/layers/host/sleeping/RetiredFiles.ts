@@ -19,7 +19,7 @@ export const keep = Effect.fnUntraced(
     const lost = old === null || old.ended === true ? 0 : eventsLost(old, sleeper, state)
     if (old !== null && lost === 0) return
     const bytes = yield* disk.read(name)
-    const file = SleeperFile.decode(bytes)
+    const file = SleeperFile.open(game, bytes)
     const hasMoves = typeof file === "string" || file.state === null || state === null || dropsMoves(state, file.state)
     // Most crashes of a host leave a few ticks that nobody saw.
     if (old?.seed === sleeper.seed && lost <= game.tickRate && !hasMoves) return

@@ -31,7 +31,7 @@ type Expired = Effect.Effect.Success<ReturnType<typeof ExpiredFiles.open>>
 const lockCount = 16
 
 /** Finds, reads and removes a room's files, and keeps the index true to what it finds. */
-const makeRoomFiles = (disk: Disk, { files, index, segments }: Loaded, expired: Expired) => {
+const makeRoomFiles = (disk: Disk, game: AnyGame, { files, index, segments }: Loaded, expired: Expired) => {
   const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
 
   /** A room that start-up took from the stored index enters `files` when it is first used. */
@@ -53,7 +53,7 @@ const makeRoomFiles = (disk: Disk, { files, index, segments }: Loaded, expired: 
       return SleeperFile.ofEnd(sleeper, kept && (yield* expired.read(kept.name)))
     }
     if (sleeper === undefined || stored === undefined) return null
-    const file = SleeperFile.decode(yield* disk.read(stored.name))
+    const file = SleeperFile.open(game, yield* disk.read(stored.name))
     const isIntact = typeof file !== "string" && file.sleeper.room === room
     if (isIntact && hashOf(file.sleeper) === hashOf(sleeper)) return { ...file, sleeper }
     // An intact file that differs from its entry has been restored under the same name.
@@ -93,9 +93,9 @@ export type SleepStore = Effect.Effect.Success<ReturnType<typeof open>>
 /** The copy to keep before an expired room's end replaces its file: the one that came with the end, or else that file. */
 const copyFor = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, end: File, before?: Scanning.Files) {
   const { room, savedAtMs, seed } = end.sleeper
-  const sent = SleeperFile.copyIn(end.bytes, 1)
+  const sent = SleeperFile.openCopy(game, end.bytes, 1)
   if (sent?.state.room === room && sent.state.seed === seed) return sent
-  const old = before?.sleeper?.seed === seed ? SleeperFile.decode(yield* disk.read(before.name)) : "none"
+  const old = before?.sleeper?.seed === seed ? SleeperFile.open(game, yield* disk.read(before.name)) : "none"
   return typeof old === "string" ? null : old.state && Expiry.copyOf(game, old.sleeper.version, old.state, savedAtMs)
 })
 
@@ -118,7 +118,7 @@ export const open = Effect.fnUntraced(
     const { files, index, segments, strays } = found
     const rest = narrowed(disk, strays)
     const expired = yield* ExpiredFiles.open(rest, game, strays)
-    const { filesOf, read, remove, withFiles } = makeRoomFiles(disk, found, expired)
+    const { filesOf, read, remove, withFiles } = makeRoomFiles(disk, game, found, expired)
     let number = found.lastNumber
     for (const name of found.losers) {
       const file = SleeperFile.decode(yield* disk.read(name))

@@ -14,6 +14,7 @@ import type { RoomId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { fileBytesMax, type Mark, Sleeper, sleeperFormat } from "../../../protocol/Sleeper.ts"
 import { formatOfBody } from "../../../protocol/StoredFormat.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 
 export interface SleeperFile {
   readonly sleeper: Sleeper
@@ -29,7 +30,7 @@ const readCopy = bodyReader(ExpiredCopy)
 export const encode = (...records: ReadonlyArray<unknown>): Uint8Array =>
   new FrameWriter().write(records.map((record) => ({ kind: 1, body: encodeBody(record, "msgpack") })))
 
-/** `torn`: the file is incomplete, as after a crash during its write. */
+/** The file as it was stored. `torn`: it is incomplete, as after a crash during its write. */
 export const decode = (bytes: Uint8Array): SleeperFile | "torn" | "damaged" => {
   const { ending, frames: [first, second] } = readFrames(bytes)
   if (ending !== "whole" || first === undefined) return ending === "damaged" ? ending : "torn"
@@ -39,6 +40,13 @@ export const decode = (bytes: Uint8Array): SleeperFile | "torn" | "damaged" => {
   if (second === undefined) return "torn"
   const state = readState(second.body)
   return state?.room === sleeper.room && compareHeads(state, sleeper) === 0 ? { sleeper, state, bytes } : "damaged"
+}
+
+/** Like `decode`, for a caller that goes on to use the room. */
+export const open = (game: AnyGame, bytes: Uint8Array): ReturnType<typeof decode> => {
+  const file = decode(bytes)
+  if (typeof file === "string" || file.state === null) return file
+  return { ...file, state: upgradeRoom(file.state, game, file.sleeper.version) }
 }
 
 /** The first record, which may have survived damage to the rest. */
@@ -93,6 +101,12 @@ export const ofEnd = (sleeper: Sleeper, copy: ExpiredCopy | null = null): Sleepe
 export const copyIn = (bytes: Uint8Array, position: number): ExpiredCopy | null => {
   const frame = readFrames(bytes).frames[position]
   return frame === undefined ? null : readCopy(frame.body)
+}
+
+/** Like `copyIn`, for a caller that goes on to use the room. */
+export const openCopy = (game: AnyGame, bytes: Uint8Array, position: number): ExpiredCopy | null => {
+  const copy = copyIn(bytes, position)
+  return copy && { ...copy, state: upgradeRoom(copy.state, game, copy.version) }
 }
 
 /** Whether a migration leads from the file's version to the game's, or back. Other versions have separate rooms. */

@@ -1,6 +1,6 @@
 /** Connects a node's `Deploy` to its peers, its election and its rooms. */
 import { Effect } from "effect"
-import { describe, isSame, mayRun, rulesOf, withRules } from "../../../core/host/RulesId.ts"
+import { describe, isSame, mayRun, rulesOf } from "../../../core/host/RulesId.ts"
 import { hasPlayers } from "../../../core/host/sequencer/Lifecycle.ts"
 import type { HeldRooms } from "../../../core/replication/RoomStore.ts"
 import { closedRoom, type RoomProblem } from "../../../core/replication/updates/ClosedRoom.ts"
@@ -26,10 +26,6 @@ export type Deploying = NonNullable<RoomOrdering["Type"]["deploying"]>
 
 /** A tab that is closed only falls silent, and its friends are watching. */
 const patienceMs = { server: 60_000, tab: 15_000 }
-
-/** A room that names no rules has those of the peer that sent it. */
-export const received = ({ deploy }: Deploying, from: PeerId, state: RoomState): RoomState =>
-  deploy.hasOtherRules(from) ? withRules(state, deploy.rulesOf(from)) : state
 
 /** The reasons that show that a process has ended. */
 const stops: ReadonlySet<DownReason> = new Set(["left", "closed", "reset"])
@@ -89,8 +85,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
   const problems = new WeakMap<RoomState, string | null>()
 
   const voters = (): ReadonlyArray<PeerId> | null => config.quorum ? election.now().reign?.members ?? [] : null
-  const inForce = (): RulesId | null =>
-    Rollout.inForce(store.ids().map((room) => withRules(store.get(room)!.state, rules)))
+  const inForce = (): RulesId | null => Rollout.inForce(store.ids().map((room) => store.get(room)!.state))
   const awaited = (present: RulesId): ReadonlyArray<PeerId> =>
     config.quorum ? [] : deploy.missing(present).filter(({ untilMs }) => nowMs() < untilMs).map(({ peerId }) => peerId)
 

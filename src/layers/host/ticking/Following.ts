@@ -18,7 +18,7 @@ import type { LogEvents, ProgressMessage, ReplicationMessage } from "../../../pr
 import type { ElectionService } from "../../../services/Election.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import type { Links } from "../../../services/PeerLinks.ts"
-import { type Deploying, received } from "./Deploying.ts"
+import type { Deploying } from "./Deploying.ts"
 import type { Desyncs } from "./Desyncs.ts"
 import type { ReplicaJournal } from "./ReplicaJournal.ts"
 
@@ -126,9 +126,8 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
 
   const onSnapshot = Effect.fnUntraced(function*(
     from: PeerId,
-    { compared, reign, shown, snapshot: sent }: MessageOf<"snapshot">
+    { compared, reign, shown, snapshot }: MessageOf<"snapshot">
   ) {
-    const snapshot = received(deps.deploying, from, sent)
     if (wear(snapshot) > wornMax) return yield* links.reject(from, "invalid room state")
     const loaded = logApplier.mayRun(snapshot) ? load(game, snapshot) : null
     if (loaded?._tag === "blocked") return yield* decline(from, reign, [headOf(snapshot)], loaded.reason)

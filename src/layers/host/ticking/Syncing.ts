@@ -20,7 +20,6 @@ import * as Acknowledgements from "./Acknowledgements.ts"
 import * as CatchingUp from "./CatchingUp.ts"
 import type { SendSnapshot } from "./ChangingRules.ts"
 import * as ChangingRules from "./ChangingRules.ts"
-import { received } from "./Deploying.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting, IsSure } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
@@ -227,7 +226,7 @@ const receiving = (
     from: PeerId,
     message: MessageOf<"sync-state">
   ) {
-    const snapshot = received(context.deploying, from, message.snapshot)
+    const { snapshot } = message
     // A running host only adopts rooms from the other side of a partition, or from a late journal.
     const wins = hosting.running && late.wins(hosting, from, snapshot)
     if (hosting.running && !wins && store.get(snapshot.room) !== undefined) return

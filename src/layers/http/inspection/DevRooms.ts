@@ -24,11 +24,12 @@ import { bySubstitute, type Event, type SeatRecord } from "../../../protocol/Eve
 import { readable, type RoomId, type Seq, type TokenHash } from "../../../protocol/Ids.ts"
 import type { ControlAnswer, Controlled, ControlName, ControlRequest } from "../../../protocol/Inspection.ts"
 import type { Recording } from "../../../protocol/Recording.ts"
-import { readRecording, writeRecording } from "../../../protocol/RecordingFile.ts"
+import { writeRecording } from "../../../protocol/RecordingFile.ts"
 import type { GameClient } from "../../../services/clients/GameClient.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { every, runner, supervised } from "../../../services/node/Supervisor.ts"
+import { openRecordingFile } from "../../../upgrade/Recording.ts"
 import * as BotsPlaying from "../../clients/BotsPlaying.ts"
 import { DevHooks } from "../../host/ticking/DevHooks.ts"
 import type { Call } from "../rooms/Queries.ts"
@@ -203,7 +204,7 @@ const openRecording = Effect.fnUntraced(function*(host: DevHost, file: Recording
 const load = Effect.fnUntraced(
   function*(host: DevHost, room: RoomId, { file }: ControlRequest<"load">): Effect.fn.Return<Controlled, RoomsError> {
     const { game } = host.context
-    const recording = readRecording(file)
+    const recording = openRecordingFile(game, file)
     if (typeof recording === "string") return yield* unusable(recording)
     if (recording.game !== game.name) {
       return yield* unusable(`The file belongs to ${recording.game}, not to ${game.name}.`)

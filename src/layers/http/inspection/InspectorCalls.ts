@@ -16,10 +16,10 @@ import { roomsMax } from "../../../protocol/Event.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { type ControlName, controls, type Inspection, InspectRequest } from "../../../protocol/Inspection.ts"
 import type { RecordedFailure, Recording } from "../../../protocol/Recording.ts"
-import { readRecording } from "../../../protocol/RecordingFile.ts"
 import type { RoomsService } from "../../../services/clients/Rooms.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { openRecordingFile } from "../../../upgrade/Recording.ts"
 import type { OtherCalls } from "../rooms/BackendRoutes.ts"
 import type { Call } from "../rooms/Queries.ts"
 import { roomOf, validateBy } from "../rooms/Requests.ts"
@@ -74,7 +74,7 @@ const makeInspect = ({ game, host, quietly, rooms }: Surroundings): (request: In
 
   const recordingOf = (room: RoomId, key?: string): Call<Recording> =>
     Effect.flatMap(logging(rooms.recording(room, key === undefined ? {} : { key })), (file) => {
-      const read = readRecording(file)
+      const read = openRecordingFile(game, file)
       return typeof read === "string" ? new RoomsError({ reason: "unreadable", detail: read }) : Effect.succeed(read)
     })
 

@@ -3,7 +3,7 @@
  * API. Each call handles one page, so its memory is bounded.
  */
 import { Array as Arr, Effect, Option } from "effect"
-import { rulesOf, withRules } from "../../../core/host/RulesId.ts"
+import { rulesOf } from "../../../core/host/RulesId.ts"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -63,7 +63,7 @@ const backup = (backend: Backend, { after }: RequestOf<"backup">): Call<Answers[
 const statesIn = (game: AnyGame, lines: ReadonlyArray<string>): Call<ReadonlyArray<RoomState>> =>
   Effect.forEach(lines, (line) => {
     const saved = RoomFile.savedIn(game, line)
-    return typeof saved === "string" ? invalid("room", saved) : Effect.succeed(withRules(saved.state, saved.version))
+    return typeof saved === "string" ? invalid("room", saved) : Effect.succeed(saved.state)
   })
 
 const firstUsed = Effect.fnUntraced(function*(backend: Backend) {

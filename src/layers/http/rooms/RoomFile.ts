@@ -14,6 +14,7 @@ import { formatOfJson, tooNew } from "../../../protocol/StoredFormat.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { FoundRoom } from "../../../services/clients/RoomPort.ts"
 import type { RoomsError } from "../../../services/clients/RoomsError.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { invalid } from "./Requests.ts"
 
 /** Raise it with every change that an older release would misread. */
@@ -71,7 +72,7 @@ export const savedIn = (game: AnyGame, text: string): Omit<FoundRoom, "isAwake">
   const state = readSnapshot(bytes)
   if (state === null) return "Its snapshot is not that of a room."
   if (idOfRoom(state.room) !== file.id) return "Its id was edited. Give the new id to the import instead."
-  return { state, version: file.version }
+  return { state: upgradeRoom(state, game, file.version), version: file.version }
 }
 
 export const read = (game: AnyGame, text: string): Effect.Effect<RoomState, RoomsError> => {

@@ -6,7 +6,6 @@
  * - `waiting`: the rooms that a changed schema of the log's own version has rejected.
  */
 import { Effect } from "effect"
-import { withRules } from "../../../core/host/RulesId.ts"
 import { withUndoPoint } from "../../../core/replication/updates/UndoPoints.ts"
 import type { RecordedGame } from "../../../core/room/Recorded.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -15,6 +14,7 @@ import { matchesIn } from "../../../core/storage/journal/LogReader.ts"
 import { misfitOf } from "../../../core/storage/journal/Records.ts"
 import type { WriteAhead } from "../../../core/storage/journal/WriteAhead.ts"
 import { JournalError } from "../../../services/storage/Journal.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { type Disk, type FileInfo, idOf, numbered } from "./Disk.ts"
 import { readLog, type StoredLog } from "./StoredLog.ts"
 
@@ -91,15 +91,19 @@ const undoable = (state: RoomState, olds: ReadonlyArray<RoomState>): RoomState =
 }
 
 /** Gives the rooms that 0.4.0 has migrated their undo points. Every start does, because a host's snapshot may lack them. */
-export const addUndoPoints = Effect.fnUntraced(function*(disk: Disk, log: WriteAhead, ownerTag: string) {
-  const rooms = log.held.rooms.filter(lacksUndoPoint)
-  if (rooms.length === 0) return
-  const olds: Array<RoomState> = []
-  for (const info of numbered(yield* disk.list).filter(({ id }) => id === ownerTag)) {
-    const file = yield* readLog(disk, info)
-    if (file.isLegacy && file.isFinal) olds.push(...matchesIn(file).map((old) => withRules(old, file.header!.version)))
+export const addUndoPoints = Effect.fnUntraced(
+  function*(disk: Disk, game: RecordedGame, log: WriteAhead, ownerTag: string) {
+    const rooms = log.held.rooms.filter(lacksUndoPoint)
+    if (rooms.length === 0) return
+    const olds: Array<RoomState> = []
+    for (const info of numbered(yield* disk.list).filter(({ id }) => id === ownerTag)) {
+      const file = yield* readLog(disk, info)
+      if (file.isLegacy && file.isFinal) {
+        olds.push(...matchesIn(file).map((old) => upgradeRoom(old, game, file.header!.version)))
+      }
+    }
+    for (const state of rooms) {
+      log.restore(new EventBatch(undoable(state, olds.filter((old) => idOf(old) === idOf(state))), true))
+    }
   }
-  for (const state of rooms) {
-    log.restore(new EventBatch(undoable(state, olds.filter((old) => idOf(old) === idOf(state))), true))
-  }
-})
+)

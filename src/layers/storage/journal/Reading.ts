@@ -1,7 +1,7 @@
 /** Reads a journal's recordings. That is possible while a node is writing. */
 import { Effect } from "effect"
 import { type Played, splitByRules } from "../../../core/diagnosis/replay/Changes.ts"
-import { isSame, rulesOf, withRules } from "../../../core/host/RulesId.ts"
+import { isSame, rulesOf } from "../../../core/host/RulesId.ts"
 import type { RecordedGame } from "../../../core/room/Recorded.ts"
 import { matchesIn } from "../../../core/storage/journal/LogReader.ts"
 import * as Records from "../../../core/storage/journal/Records.ts"
@@ -9,6 +9,7 @@ import { Restoring } from "../../../core/storage/journal/Restoring.ts"
 import * as Segment from "../../../core/storage/journal/Segment.ts"
 import type { Header, Recording } from "../../../protocol/Journal.ts"
 import type { JournalError } from "../../../services/storage/Journal.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { type Disk, idOf, matchOf, type Numbered, numbered, roomOf } from "./Disk.ts"
 import * as Legacy from "./Legacy.ts"
 import { checkFormat, readLog, type StoredLog } from "./StoredLog.ts"
@@ -36,10 +37,14 @@ export const recordings = Effect.fnUntraced(function*(disk: Disk) {
   return [...all.values()].sort((a, b) => b.atMs - a.atMs)
 })
 
-const playedIn = (header: Header, segments: ReadonlyArray<Segment.Segment>): ReadonlyArray<Played> =>
-  segments.map(({ from, ...rest }) => ({ ...rest, header, from: from && withRules(from, header.version) }))
+const playedIn = (
+  game: RecordedGame,
+  header: Header,
+  segments: ReadonlyArray<Segment.Segment>
+): ReadonlyArray<Played> =>
+  segments.map(({ from, ...rest }) => ({ ...rest, header, from: from && upgradeRoom(from, game, header.version) }))
 
-const ofArchive = Effect.fnUntraced(function*(disk: Disk, { name }: Numbered) {
+const ofArchive = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyArray<RecordedGame>, { name }: Numbered) {
   const bytes = yield* disk.read(name)
   const header = Records.headerIn(bytes)
   const { ending, records } = Records.read(null, bytes)
@@ -47,7 +52,9 @@ const ofArchive = Effect.fnUntraced(function*(disk: Disk, { name }: Numbered) {
   if (ending === "damaged") {
     yield* Effect.logWarning(`${name} in ${disk.place} is damaged after ${records.length} records.`)
   }
-  return header === null ? [] : playedIn(header, Records.segmentsIn(records))
+  if (header === null) return []
+  const game = games.find(({ version }) => version === header.version) ?? games[0]!
+  return playedIn(game, header, Records.segmentsIn(records))
 })
 
 /** The last ticks of a kept log were dropped when it was continued. */
@@ -58,10 +65,13 @@ const ofLog = Effect.fnUntraced(function*(game: RecordedGame, file: StoredLog, m
     yield* Effect.logWarning(`The rules fail at events of ${match} in ${file.name} with ${failures.get(room)}`)
   }
   const stretches = log.checkpoint().stretches.filter(({ length, to }) => length > 0 && idOf(to) === match)
-  return playedIn(file.header!, stretches.map((stretch) => Segment.of(game, stretch, true)))
+  return playedIn(game, file.header!, stretches.map((stretch) => Segment.of(game, stretch, true)))
 })
 
-/** A recording's segments under all rules, in the order of their writes, and the versions of logs that no game can read. */
+/**
+ * A recording's segments under all rules, in the order of their writes, and the versions of logs that no game can read.
+ * `games` has at least one.
+ */
 export const written = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyArray<RecordedGame>, id: string) {
   const match = matchOf(id)
   const segments: Array<Played> = []
@@ -83,7 +93,7 @@ export const written = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyAr
   // An undone history shares the match's files up to its own.
   for (const file of id === match ? files : files.slice(0, 1 + files.findLastIndex((one) => one.id === id))) {
     if (file.kind === "kept") segments.push(...yield* segmentsOf(yield* readLog(disk, file)))
-    else if (file.id === id || file.id === match) segments.push(...yield* ofArchive(disk, file))
+    else if (file.id === id || file.id === match) segments.push(...yield* ofArchive(disk, games, file))
   }
   if (id !== match) return { segments, unread }
   for (const file of logs) segments.push(...yield* segmentsOf(file))

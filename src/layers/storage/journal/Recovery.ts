@@ -184,7 +184,7 @@ export const recover = Effect.fnUntraced(
     const earlier = yield* BlockedFiles.read(disk, all, ownTag, rules.oldest, highest)
     const unloadable = [...removed, ...back.unloadable]
     const blocked = yield* Loading.settle(disk, game, log, { earlier, unloadable, ownTag, hasQuorum })
-    yield* Legacy.addUndoPoints(disk, log, ownTag)
+    yield* Legacy.addUndoPoints(disk, game, log, ownTag)
     const nowMs = yield* Clock.currentTimeMillis
     const reserving = [...setAside, ...unused.filter(() => foreignTo(owner, previous, isGuest) === null)]
       .map((file) => ({ name: movedName(file.number, "aside", ownTag), rooms: reservedIn(game, file, nowMs) }))

@@ -3,8 +3,10 @@ import { Schema } from "effect"
 import { afterEach, assert, it } from "vitest"
 import { LiveRoom } from "../../src/core/host/LiveRoom.ts"
 import { Substitutes } from "../../src/core/host/sequencer/Substitutes.ts"
-import type { RoomState } from "../../src/core/room/Room.ts"
+import { withOwnState } from "../../src/core/room/context/OwnState.ts"
+import { apply, type RoomState } from "../../src/core/room/Room.ts"
 import { raceOf } from "../layers/node/mesh/race.ts"
+import { reignOf } from "./logs.ts"
 
 const real = Math.random
 afterEach(() => {
@@ -12,14 +14,8 @@ afterEach(() => {
 })
 
 /** A bot whose input is a random number. */
-const game = {
-  ...raceOf({ goal: 10, absence: "bot" }),
-  Input: Schema.Number,
-  bot: {
-    start: null,
-    think: (_view: unknown, _seat: unknown, memory: null, random: () => number) => ({ input: random(), memory })
-  }
-}
+const game = raceOf({ goal: 10, absence: "bot" }, { Input: Schema.Number, bot: ({ random }) => ({ input: random() }) })
+const opened = apply(game, null, { _tag: "opened", seq: 1, room: "main", seed: 1 } as never, reignOf(1)) as RoomState
 
 const stateOf = (seed: number, clock: number): RoomState =>
   ({
@@ -27,7 +23,7 @@ const stateOf = (seed: number, clock: number): RoomState =>
     seed,
     clock,
     match: { stage: "playing", substituted: [1, 2] },
-    game: { goal: 10, ticks: 0, pushes: {} }
+    game: withOwnState(opened.game, { ticks: 0, pushes: {} })
   }) as unknown as RoomState
 
 const played = (seed: number, clock = 100) => {

@@ -10,9 +10,14 @@ import { watching } from "../../src/programs/rules/MutationWatch.ts"
 import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, makeCluster } from "../layers/node/mesh/cluster.ts"
-import { tallyOf } from "../layers/node/mesh/tally.ts"
 
-const tally: AnyGame = tallyOf()
+const tally: AnyGame = define({
+  name: "tally",
+  State: Schema.Struct({ mark: Schema.Int, ticks: Schema.NonNegativeInt }),
+  initial: () => ({ mark: 0, ticks: 0 }),
+  step: (state) => ({ ...state, ticks: state.ticks + 1 }),
+  bot: { start: null, think: () => ({ input: null, memory: null }) }
+})
 
 const holding = (field: Schema.Schema.AnyNoContext, value: unknown): AnyGame => ({
   ...tally,

@@ -9,23 +9,16 @@ import { ReplayCursor } from "../../../src/core/diagnosis/replay/ReplayCursor.ts
 import { verify } from "../../../src/core/diagnosis/replay/Verify.ts"
 import { hashOf } from "../../../src/core/room/Recorded.ts"
 import { FrameWriter, readFrames } from "../../../src/core/storage/journal/Frames.ts"
-import { games, Gather } from "../../../src/entries/games.ts"
-import type { AnyGame } from "../../../src/games/Game.ts"
+import { games, Gather, withoutDraft } from "../../../src/entries/games.ts"
 import { type InputNumber, mainRoom, SeatId } from "../../../src/protocol/Ids.ts"
 import { history } from "../../../src/tools/simulation/BotMatch.ts"
-import { tallyOf, type TallyState } from "../../layers/node/mesh/tally.ts"
+import { slippingTally, tallyOf, tallyStep } from "../../layers/node/mesh/tally.ts"
 import { fc } from "../../setup/chance.ts"
 
 const tally = tallyOf()
 const played = [...history(tally, 1, 2_500)]
 const replay = Replay.of(tally, played)
 const file = Replay.encode(tally, replay)
-
-/** The same rules, except for one tick. */
-const slipping = (tick: number): AnyGame => ({
-  ...tally,
-  step: (state: TallyState, inputs) => tally.step(state.ticks + 1 === tick ? { ...state, mark: 0 } : state, inputs)
-})
 
 describe("frames", () => {
   const frames = [[1, 2, 3], [], [0, 0], [9]].map((body) => ({ kind: 1, body: Uint8Array.from(body) }))
@@ -75,15 +68,18 @@ describe("verify", () => {
   })
 
   it("reports the exact tick at which a changed rule first matters", () => {
-    for (const tick of [1, 1_234, 2_500]) assert.include(verify(slipping(tick), file), { kind: "rules", tick })
-    assert.include(verify({ ...tally, initial: () => tally.initial(1) }, file), { kind: "rules", tick: 0 })
+    for (const tick of [1, 1_234, 2_500]) assert.include(verify(slippingTally(tick), file), { kind: "rules", tick })
+    assert.include(verify(tallyOf({ setup: () => ({ mark: 1, ticks: 0, seats: {} }) }), file), {
+      kind: "rules",
+      tick: 0
+    })
     assert.match(verify({ ...tally, version: 2 }, file)!.detail, /version 1 of tally, but this is version 2/)
   })
 
   it("detects a forged outcome or snapshot despite valid checksums", () => {
     const trailer = { ...replay.trailer!, outcome: { ...replay.trailer!.outcome, winner: SeatId.make(1) } }
     assert.include(verify(tally, Replay.encode(tally, { ...replay, trailer })), { kind: "outcome", tick: 2_500 })
-    const other = Replay.of(tally, history(slipping(5), 1, 2_500))
+    const other = Replay.of(tally, history(slippingTally(5), 1, 2_500))
     const spliced = Replay.encode(tally, { ...other, segments: other.segments.with(0, replay.segments[0]!) })
     assert.include(verify(tally, spliced), { kind: "gap", tick: 1_200 })
     assert.isNull(verify(tally, spliced, { allowGaps: true }))
@@ -91,14 +87,14 @@ describe("verify", () => {
 
   it("detects, on repeated runs, rules that depend on state outside the snapshot", () => {
     const made = new WeakSet<object>()
-    const game: AnyGame = {
-      ...tally,
-      step: (state: TallyState, inputs) => {
-        const next = tally.step(state.ticks === 0 || made.has(state) ? state : { ...state, mark: 0 }, inputs)
+    const game = tallyOf({
+      step: withoutDraft((state, inputs) => {
+        const next = structuredClone(state.ticks === 0 || made.has(state) ? state : { ...state, mark: 0 })
+        tallyStep(next, inputs)
         made.add(next)
         return next
-      }
-    }
+      })
+    })
     assert.isNull(verify(game, file))
     assert.include(verify(game, file, { twice: true }), { kind: "saving", tick: 1_200 })
   })
@@ -118,7 +114,7 @@ describe("diff", () => {
   })
 
   it("reports the tick and field at which a machine diverged", () => {
-    const { fields, tick } = diff(tally, replay, Replay.of(tally, history(slipping(1_500), 1, 2_500))) as Parting
+    const { fields, tick } = diff(tally, replay, Replay.of(tally, history(slippingTally(1_500), 1, 2_500))) as Parting
     assert.deepEqual([tick, fields.map(({ path }) => path)], [1_500, ["/game/mark"]])
   })
 })

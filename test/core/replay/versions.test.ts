@@ -97,7 +97,7 @@ it("after an undo, the match continues from before the update, and the undone hi
 it("edited code verifies with a file for each edition, and with one if the edit is harmless", () => {
   const [harmless, edited] = [
     edition(v1, "comment"),
-    edition({ ...v1, step: (state) => v1.step(v1.step(state, []), []) }, "fix")
+    edition(tallyOf({ step: (state) => void (state.ticks += 2) }), "fix")
   ]
   assert.deepStrictEqual(verdictsOf(exported(playedBy(v1, harmless), harmless).file, [harmless]), ["v1 0-20 opening"])
   const disk = playedBy(v1, edited, v1)
@@ -115,7 +115,7 @@ it("a match verifies across a failed migration and its correction", () => {
 })
 
 it("the events before a crash reach the replay, even if the next version cannot decode them", () => {
-  const next: AnyGame = { ...v2, Input: Schema.Literal("x", "y") }
+  const next = tallyAt(2, undefined, { Input: Schema.Literal("x", "y") })
   const { killed } = run(new MemoryDisk(), v1, playing([seated, ...ticks(700), away, ...ticks(3)], opened))
   run(killed, next, playing(ticks(10)))
   assert.deepStrictEqual(verdictsOf(exported(killed, v1, next).file, [v1, next]), [

@@ -4,6 +4,7 @@ import { divergedTicks } from "../../../src/core/client/session/Views.ts"
 import { withSource } from "../../../src/core/host/faults/Revision.ts"
 import { mayRun, rulesOf } from "../../../src/core/host/RulesId.ts"
 import { withUndoPoint } from "../../../src/core/replication/updates/UndoPoints.ts"
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { decide, entryOf } from "../../../src/games/Change.ts"
 import { Changes } from "../../../src/games/Changes.ts"
@@ -26,7 +27,8 @@ const seated = {
   profile: { name: "Ada", color: "#ff0000" },
   node: peerIdOf(1)
 }
-const empty = (game: AnyGame) => after(game, null, { _tag: "opened", room: "table", seed: 1, rules: rulesOf(game) })
+const empty = (game: AnyGame) =>
+  after(game, null, { _tag: "opened", room: "table", seed: 1, secret: "0".repeat(32), rules: rulesOf(game) })
 const played = (game: AnyGame) => after(game, empty(game), seated, tick)
 
 /** Deploys the game, expects this kind of change, and returns its entry. */
@@ -49,13 +51,13 @@ test("a migration continues the log, and its undo is a rollback", () => {
     null,
     2
   ])
-  assert.deepInclude(deploy(v3, after(v1, back, tick), "updated").game, { ticks: 2, upgrades: 2 })
+  assert.deepInclude(ownState(deploy(v3, after(v1, back, tick), "updated").game), { ticks: 2, upgrades: 2 })
 })
 
 test("an undo may cross several versions, or stop at one that the room has skipped", () => {
   const first = played(v1)
   assert.deepEqual(deploy(v1, deploy(v3, deploy(v2, first, "updated"), "updated"), "undone").game, first.game)
-  assert.deepInclude(deploy(v2, after(v3, deploy(v3, first, "updated"), tick), "undone").game, {
+  assert.deepInclude(ownState(deploy(v2, after(v3, deploy(v3, first, "updated"), tick), "undone").game), {
     ticks: 1,
     upgrades: 1
   })
@@ -73,15 +75,16 @@ test("a room of an undone version goes aside, but only on request", () => {
 })
 
 test("a room that does not fit keeps its state and its time, unless it is unused", () => {
-  const timed = (game: AnyGame): AnyGame => ({ ...game, onDeadline: (state) => state })
-  const old = played(timed(v1))
-  const stranded = deploy(timed(faulty), { ...old, time: { ...old.time!, deadlineMs: 500 } }, "stranded", {
+  const timers = { turn: () => {} }
+  const [timed, faultyTimed] = [tallyAt(2, undefined, { timers }), tallyAt(2, () => ({}), { timers })]
+  const old = played(tallyOf({ timers, join: (_state, ctx) => ctx.after(500, "turn") }))
+  const stranded = deploy(faultyTimed, old, "stranded", {
     atMs: 1_000
   })
-  const again = deploy(timed(faulty), stranded, "stranded", { atMs: 2_000 })
-  assert.equal(deploy(timed(v2), again, "updated", { atMs: 9_000 }).time!.deadlineMs, 8_500)
+  const again = deploy(faultyTimed, stranded, "stranded", { atMs: 2_000 })
+  assert.equal(deploy(timed, again, "updated", { atMs: 9_000 }).time!.deadlineMs, 8_500)
   assert.deepEqual(deploy(v1, again, "updated").game, old.game)
-  deploy({ ...v2, version: 1, migrations: {} }, old, "stranded")
+  deploy(tallyAt(1), old, "stranded")
   deploy(faulty, empty(v1), "aside")
 })
 

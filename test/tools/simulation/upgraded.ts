@@ -5,8 +5,8 @@ import { tallyAt, tallyOf } from "../../layers/node/mesh/tally.ts"
 
 /** The tally and its third version, whose state counts its migrations. */
 export const tallies = (ordering: AnyGame["ordering"]): { readonly game: AnyGame; readonly upgrade: AnyGame } => ({
-  game: { ...tallyOf(), ordering },
-  upgrade: { ...tallyAt(3), ordering }
+  game: tallyOf({ ordering }),
+  upgrade: tallyAt(3, undefined, { ordering })
 })
 
 /** Every kind of cluster that can be upgraded. */

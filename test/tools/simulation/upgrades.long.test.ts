@@ -28,16 +28,16 @@ it("a client that starts with the old version beside upgraded servers waits for 
 })
 
 it.each(["tick", "committed"] as const)("a migration that fails is reported with its field (%s)", (ordering) => {
-  const upgrade = { ...tallyAt(2, (state) => ({ ...state, upgrades: "one" })), ordering }
+  const upgrade = tallyAt(2, (state) => ({ ...state, upgrades: "one" }), { ordering })
   const { violation } = Simulation.run(settings({ ...tallies(ordering), upgrade, kinds: [], durationMs: 5_000 }))
   assert.equal(violation?.promise, "upgrade")
   assert.match(violation!.detail, /Room "main" cannot be migrated .* upgrades: /)
 })
 
 it("an upgrade without a migration is refused", () => {
-  const { game, upgrade } = tallies("tick")
+  const { game } = tallies("tick")
   assert.throws(
-    () => Simulation.run(settings({ game, upgrade: { ...upgrade, migrations: {} } })),
+    () => Simulation.run(settings({ game, upgrade: tallyAt(3, undefined, { migrations: {} }) })),
     /no migration from version 1/
   )
 })

@@ -6,7 +6,8 @@ import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { initial } from "../../../../src/core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../../../src/core/raft/Entry.ts"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
+import { type AnyGame, game } from "../../../../src/entries/games.ts"
 import * as AsideRetention from "../../../../src/layers/consensus/group/AsideRetention.ts"
 import * as RaftGroupStorageKept from "../../../../src/layers/consensus/group/RaftGroupStorageKept.ts"
 import * as Command from "../../../../src/layers/consensus/raft/Command.ts"
@@ -30,20 +31,14 @@ const thread = children()("storageThread")
 
 /** The state is the total of all taps. */
 const taps = (version: number, worth: number, name = "taps"): AnyGame =>
-  define({
+  game({
     name,
     version,
-    tickRate: 20,
     ordering: "committed",
-    seats: { min: 1, max: 8 },
-    State: Schema.Int,
+    State: Schema.Struct({ total: Schema.Int }),
     Input: Schema.Literal("tap"),
-    initial: () => 0,
-    join: (total) => total,
-    leave: (total) => total,
-    step: (total, inputs) => total + worth * inputs.length,
-    view: (total) => total,
-    outcome: () => ({ standings: [], winner: null, over: false })
+    setup: () => ({ total: 0 }),
+    step: (state, inputs) => void (state.total += worth * inputs.length)
   })
 
 const until = <A>(find: () => A | null | false): Effect.Effect<A> =>
@@ -71,7 +66,7 @@ const play = async (directory: string, game: AnyGame, count: number) => {
     yield* Effect.repeat(Effect.delay(count === 0 ? Effect.void : held.input(inputs as never), 5), {
       until: () => seat()?.lastInput === count
     })
-    return room()!.game
+    return (ownState(room()!.game) as { readonly total: number }).total
   }).pipe(Effect.scoped, Effect.provide(Logger.replace(Logger.defaultLogger, logger)), Effect.runPromise)
   return { total, warnings }
 }

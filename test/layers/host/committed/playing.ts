@@ -1,6 +1,7 @@
 /** Clusters that play a committed game, and assertions for the nodes that survive a scenario. */
 import { Context, Effect } from "effect"
 import { assert } from "vitest"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import { GroupDisk } from "../../../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import type { SeatId } from "../../../../src/protocol/Ids.ts"
@@ -20,7 +21,7 @@ import {
 import { tallyOf, type TallyState } from "../../node/mesh/tally.ts"
 
 /** Every input affects the state, as does their order. */
-export const game = { ...tallyOf({ seatsMax: 16 }), name: "committed-tally", ordering: "committed" as const }
+export const game = tallyOf({ seatsMax: 16, name: "committed-tally", ordering: "committed" })
 
 export const make = (options: Omit<NonNullable<Parameters<typeof makeCluster>[0]>, "game"> = {}) =>
   makeCluster({ ...options, game })
@@ -76,7 +77,7 @@ export const founded = Effect.fnUntraced(function*(
 
 /** The total number of inputs applied. */
 export const countOf = (state: Room.RoomState): number =>
-  Object.values((state.game as TallyState).seats).reduce((sum, { count }) => sum + count, 0)
+  Object.values((ownState(state.game) as TallyState).seats).reduce((sum, { count }) => sum + count, 0)
 
 export const awayAt = (state: Room.RoomState, node: TestNode | number): ReadonlyArray<SeatId> => {
   const id = typeof node === "number" ? idOf(node) : node.peerId

@@ -33,16 +33,15 @@ const policies = { strfry, nostream, "nostr-rs-relay": nostrRsRelay }
 const timeouts = { beatEveryMs: 4_000, suspectAfterMs: 12_000, stallMs: 6_000, repeatMs: 1_000, freezeAfterMs: 12_000 }
 
 /** The turn passes to the next seat every second, so each player moves six times a minute. */
-const game: ReturnType<typeof tallyOf> = {
-  ...tallyOf({ tickRate: 1, seatsMax: 9 }),
-  bot: {
-    start: -1,
-    think: ({ ticks }, seat, last) => ({
-      input: ticks !== last && ticks % 10 === seat % 10 ? { add: ticks } : null,
-      memory: ticks
-    })
+const game = tallyOf({
+  tickRate: 1,
+  seatsMax: 9,
+  bot: ({ memory, seat, view: { ticks } }) => {
+    const isNew = ticks !== memory["ticks"]
+    memory["ticks"] = ticks
+    return isNew && ticks % 10 === seat % 10 ? { input: { add: ticks } } : null
   }
-}
+})
 
 /** A whole node with a player, which stays until the scope closes. */
 const openTab = Effect.fnUntraced(function*(drivers: Drivers, isFounder: boolean = false) {

@@ -6,17 +6,15 @@ import * as Replay from "../../../../src/core/diagnosis/replay/Replay.ts"
 import { DesyncReports } from "../../../../src/services/storage/DesyncReports.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, differentStates, makeCluster, statusOf } from "./cluster.ts"
-import { tallyOf } from "./tally.ts"
+import { slippingTally, tallyOf } from "./tally.ts"
 
 it("writes both states of the diverging tick to a file, logs it, and adopts the host's state", () =>
   VirtualTime.runSync(Effect.gen(function*() {
     const tally = tallyOf()
-    const step: typeof tally.step = (state, inputs) =>
-      tally.step(state.ticks === 136 ? { ...state, mark: 0 } : state, inputs)
     const files: Array<Uint8Array> = []
     const cluster = yield* makeCluster()
     yield* cluster.start(2, { bots: 1 })
-    const odd = yield* cluster.start(1, { rules: { ...tally, step } }).pipe(
+    const odd = yield* cluster.start(1, { rules: slippingTally(137) }).pipe(
       Effect.provideService(DesyncReports, {
         retain: () => Effect.void,
         keep: (file) => Effect.sync(() => `file-${files.push(file)}`)

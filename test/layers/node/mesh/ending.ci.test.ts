@@ -5,11 +5,12 @@ import type * as Room from "../../../../src/core/room/Room.ts"
 import { countMax, mainRoom, type Seq } from "../../../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../../../src/protocol/Reign.ts"
 import { Deployment } from "../../../../src/services/host/RuleErrors.ts"
+import { foldAll } from "../../../core/logs.ts"
 import { inTime } from "./checks.ts"
 import { advance, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 import * as Puppet from "./puppet.ts"
 import { raceOf } from "./race.ts"
-import { tallyOf, type TallyState } from "./tally.ts"
+import { tallyOf, type TallyState, tallyStep } from "./tally.ts"
 
 const ends = ({ notices }: TestNode) => notices.filter((notice) => "ended" in notice)
 const ofRules = { room: mainRoom, ended: "rules" }
@@ -25,17 +26,10 @@ describe("without storage, a server's main room whose rules throw", () => {
     if (isDue(state)) throw new RangeError("the rules of this test")
     return state
   }
-  const tally = tallyOf()
   const games = {
-    "as the game goes on": {
-      ...tally,
-      step: (...of: Parameters<typeof tally.step>) => tally.step(thrower(of[0]), of[1])
-    },
-    "when they are asked for a view": { ...tally, view: (state: TallyState) => thrower(state) },
-    "when they are asked for the scores": {
-      ...tally,
-      outcome: (state: TallyState) => tally.outcome(thrower(state))
-    }
+    "as the game goes on": tallyOf({ step: (state, inputs) => tallyStep(thrower(state), inputs) }),
+    "when they are asked for a view": tallyOf({ view: thrower }),
+    "when they are asked for the scores": tallyOf({ scores: (state) => ({ 1: thrower(state).ticks }) })
   }
   for (const [when, game] of Object.entries(games)) {
     inTime(`${when} ends on all nodes without crashing them, and is reopened`, () =>
@@ -85,10 +79,9 @@ describe("without storage, a server's main room whose rules throw", () => {
 describe("a match whose game throws when handling absent players", () => {
   inTime("ends on all nodes without crashing them", () =>
     Effect.gen(function*() {
-      const race = raceOf({ goal: 5_000, absence: "bot" })
       const absence = () => assert.fail("the rules of this test")
       const cluster = yield* makeCluster({
-        game: { ...race, match: { ...race.match!, absence } },
+        game: raceOf({ goal: 5_000, absence: "bot" }, { absence }),
         settings: { preempt: false }
       })
       yield* cluster.startAll([3, 1, 2], { bots: 1 })
@@ -128,7 +121,7 @@ describe("a room with counters near their maximum", () => {
         nextSeat: 1 as Room.RoomState["nextSeat"],
         seats: [],
         match: null,
-        game: tallyOf().initial(1)
+        game: foldAll([{ _tag: "opened", seq: 1 as Seq, room: mainRoom, seed: 1 }]).game
       }
       yield* puppet.say(1, "replication", { _tag: "snapshot", reign: ref(reign), snapshot, shown: seq, why: "join" })
       yield* advance(50)

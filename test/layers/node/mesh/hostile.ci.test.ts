@@ -161,7 +161,7 @@ describe("a peer that sends arbitrary well-formed messages", () => {
         if (add < 0) throw unreportable
         return true
       }
-      const game = { ...tally, Input: tally.Input.pipe(Schema.filter(isRight)) }
+      const game = tallyOf({ tickRate: 5, Input: tally.Input.pipe(Schema.filter(isRight)) })
       const { ended } = yield* afterAll("a planted fault", { game, times: 20 }, takenBy(tally))
       assert.isNotEmpty(ended.filter((detail) => detail.includes("planted")))
     }))

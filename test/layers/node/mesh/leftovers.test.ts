@@ -1,6 +1,7 @@
 /** What a node must forget when a partition heals or a peer falls silent. */
 import { Effect } from "effect"
 import { assert } from "vitest"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { hashToken } from "../../../../src/core/room/SeatTokens.ts"
 import { type InputNumber, mainRoom, type SeatId, type SeatToken } from "../../../../src/protocol/Ids.ts"
 import { ref, type ReignRef } from "../../../../src/protocol/Reign.ts"
@@ -41,7 +42,7 @@ inTime(
       assert.strictEqual(healed.cause, "heal")
       yield* input(ref(healed.reign), 2)
       yield* advance(400)
-      assert.deepInclude(((yield* state).game as TallyState).seats[seat], { sum: 2, count: 1 })
+      assert.deepInclude((ownState((yield* state).game) as TallyState).seats[seat], { sum: 2, count: 1 })
     })
 )
 

@@ -1,6 +1,7 @@
 /** Matches among whole nodes, whose bots are always ready. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import * as BotsPlaying from "../../../../src/layers/clients/BotsPlaying.ts"
 import { afterMatch } from "../../../../src/layers/clients/LateJoin.ts"
 import { mainRoom, type SeatToken } from "../../../../src/protocol/Ids.ts"
@@ -86,7 +87,7 @@ describe("a match", () => {
       assert.lengthOf(match!.substituted, 1)
       const pushes = () =>
         Effect.map(stateOf(cluster.node(3)), (state) =>
-          (state.game as { pushes: Record<string, number> }).pushes[match!.substituted[0]!]!)
+          (ownState(state.game) as { pushes: Record<string, number> }).pushes[match!.substituted[0]!]!)
       const before = yield* pushes()
       yield* advance(1_000)
       assert.isAbove(yield* pushes(), before + 10)
@@ -113,7 +114,8 @@ describe("a match", () => {
       yield* cluster.inside(cluster.node(2), Effect.scoped(Effect.zipRight(taking, Effect.never)))
       yield* advance(100)
       const pushes = () =>
-        Effect.map(stateOf(cluster.node(3)), ({ game }) => (game as { pushes: Record<string, number> }).pushes[seat!]!)
+        Effect.map(stateOf(cluster.node(3)), ({ game }) =>
+          (ownState(game) as { pushes: Record<string, number> }).pushes[seat!]!)
       assert.isEmpty((yield* stateOf(cluster.node(3))).match!.substituted)
       const before = yield* pushes()
       yield* advance(1_000)

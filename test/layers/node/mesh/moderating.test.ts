@@ -1,6 +1,7 @@
 /** Only the player who started a game can moderate it, whichever node hosts. */
 import { Context, Effect, Either, Fiber, Scope, Stream } from "effect"
 import { assert, describe } from "vitest"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { Raftian } from "../../../../src/entries/games.ts"
 import { mainRoom, type RoomId, type SeatToken, type TokenHash } from "../../../../src/protocol/Ids.ts"
 import type { Measure } from "../../../../src/protocol/Moderation.ts"
@@ -50,7 +51,7 @@ describe("the player who started the game", () => {
         // This player's machine stays up.
         const first = (yield* stateOf(founder)).seats.find(({ node }) => node === cluster.node(2).peerId)?.seat
         const applied = Effect.map(stateOf(founder), ({ game, seats }) => ({
-          sum: (game as TallyState).seats[first!]!.sum,
+          sum: (ownState(game) as TallyState).seats[first!]!.sum,
           input: seats.find(({ seat }) => seat === first)!.lastInput
         }))
         assert.isNull(yield* moderate(cluster, founder, { _tag: "mute", seat: first!, on: true }))

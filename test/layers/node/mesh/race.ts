@@ -1,68 +1,38 @@
 /** A minimal game with matches: the first player to reach the target number of pushes wins. */
-import { Schema } from "effect"
-import { define } from "../../../../src/games/Game.ts"
-import type { SeatId } from "../../../../src/protocol/Ids.ts"
-
-interface RaceState {
-  readonly goal: number
-  readonly ticks: number
-  readonly pushes: { readonly [seat: string]: number }
-}
+import { game, Schema } from "../../../../src/entries/games.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
 const Options = Schema.Struct({
-  goal: Schema.Int.pipe(Schema.between(1, 1_000)),
+  goal: Schema.Int.pipe(Schema.between(1, 5_000)),
   absence: Schema.Literal("bot", "forfeit")
 })
-type Options = typeof Options.Type
 
-const winnerOf = ({ goal, pushes }: RaceState): SeatId | null => {
-  const first = Object.entries(pushes).find(([, count]) => count >= goal) ?? null
-  return first === null ? null : Number(first[0]) as SeatId
-}
-
-export const raceOf = (defaults: Options) =>
-  define<RaceState, { readonly push: true }, RaceState>({
+export const raceOf = (defaults: typeof Options.Type, changes: Definition = {}) =>
+  game({
     name: "race",
-    version: 1,
-    tickRate: 20,
-    ordering: "tick",
-    seats: { min: 2, max: 4 },
-    match: {
-      Options,
-      defaults,
-      players: () => ({ min: 2, max: 4 }),
-      absence: (options: Options) => options.absence
-    },
+    players: { min: 2, max: 4 },
+    Options,
+    defaults,
+    absence: ({ absence }) => absence,
     State: Schema.Struct({
-      goal: Schema.Int,
       ticks: Schema.NonNegativeInt,
       pushes: Schema.Record({ key: Schema.String, value: Schema.NonNegativeInt })
     }),
     Input: Schema.Struct({ push: Schema.Literal(true) }),
-    initial: (_seed, options) => ({ goal: (options as Options).goal, ticks: 0, pushes: {} }),
-    join: (state, seat) => ({ ...state, pushes: { ...state.pushes, [seat]: 0 } }),
-    leave: (state, seat) => {
-      const { [seat]: _, ...pushes } = state.pushes
-      return { ...state, pushes }
+    setup: () => ({ ticks: 0, pushes: {} }),
+    join: ({ pushes }, { seat }) => void (pushes[seat] = 0),
+    leave: ({ pushes }, { seat }) => void delete pushes[seat],
+    step: (state, inputs, ctx) => {
+      state.ticks++
+      for (const { seat } of inputs) state.pushes[seat] = (state.pushes[seat] ?? 0) + 1
+      const first = Object.entries(state.pushes).find(([, count]) => count >= ctx.options.goal)
+      if (first !== undefined) ctx.end({ winner: Number(first[0]) })
     },
-    step: (state, inputs) => {
-      const pushes: Record<string, number> = { ...state.pushes }
-      for (const { seat } of inputs) pushes[seat] = (pushes[seat] ?? 0) + 1
-      return { ...state, ticks: state.ticks + 1, pushes }
+    scores: ({ pushes }) => pushes,
+    bot: ({ memory, view: { ticks } }) => {
+      if (memory["ticks"] === ticks) return null
+      memory["ticks"] = ticks
+      return { input: { push: true } }
     },
-    view: (state) => state,
-    outcome: (state) => ({
-      standings: Object.entries(state.pushes).map(([seat, score]) => ({
-        seat: Number(seat) as SeatId,
-        score,
-        gamesWon: 0
-      })),
-      winner: winnerOf(state),
-      over: winnerOf(state) !== null || Object.keys(state.pushes).length < 2
-    }),
-    bot: {
-      start: -1,
-      think: (view, _seat, last: number) =>
-        view.ticks === last ? { input: null, memory: last } : { input: { push: true }, memory: view.ticks }
-    }
+    ...changes as {}
   })

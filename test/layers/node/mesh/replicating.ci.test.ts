@@ -2,6 +2,7 @@
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { logsCodec } from "../../../../src/core/data/codec/Logs.ts"
+import { withOwnState } from "../../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import type { Event, Head } from "../../../../src/protocol/Event.ts"
 import { mainRoom, type Seq } from "../../../../src/protocol/Ids.ts"
@@ -302,7 +303,8 @@ describe("a follower", () => {
       assert.isEmpty(Puppet.ofKind(puppet.heard.progress, "differs"))
       yield* give(puppet, [tick(3)], { digest: 12345 })
       assert.lengthOf(Puppet.ofKind(puppet.heard.progress, "differs"), 1)
-      const truth = { ...fold([...log, tick(3)]), game: { mark: 99, ticks: 2, seats: {} } }
+      const own = fold([...log, tick(3)])
+      const truth = { ...own, game: withOwnState(own.game, { mark: 99, ticks: 2, seats: {} }) }
       yield* puppet.say(1, "replication", {
         _tag: "snapshot",
         reign: ref(reign),
@@ -322,7 +324,7 @@ describe("a follower", () => {
       yield* puppet.say(1, "replication", {
         _tag: "snapshot",
         reign: ref(reign),
-        snapshot: { ...fold([opened, tick(2)]), game: { mark: "?" } },
+        snapshot: { ...fold([opened, tick(2)]), game: withOwnState(fold([opened]).game, { mark: "?" }) },
         shown: 2 as Seq,
         why: "lag"
       })

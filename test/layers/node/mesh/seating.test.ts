@@ -1,8 +1,8 @@
 /** How a real host handles seat requests from a test-controlled peer. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { hashToken } from "../../../../src/core/room/SeatTokens.ts"
-import type { AnyGame } from "../../../../src/games/Game.ts"
 import type { SeatRecord } from "../../../../src/protocol/Event.ts"
 import {
   type InputNumber,
@@ -31,7 +31,7 @@ const seatsAt = (cluster: Cluster, room = mainRoom) => Effect.map(stateOf(cluste
 const sumOf = (cluster: Cluster, seat: SeatId) =>
   Effect.map(
     stateOf(cluster.node(2)),
-    ({ game }) => (game as { seats: Record<string, { sum: number }> }).seats[seat]?.sum
+    ({ game }) => (ownState(game) as { seats: Record<string, { sum: number }> }).seats[seat]?.sum
   )
 
 const taking = (reign: ReignRef, n: number, node = idOf(1), room = mainRoom) =>
@@ -224,7 +224,7 @@ describe("a host of matches", () => {
     "assigns only as many seats as the match has players, even if the game allows more",
     () =>
       Effect.gen(function*() {
-        const two = { ...game, match: { ...game.match!, players: () => ({ min: 2, max: 2 }) } } as AnyGame
+        const two = raceOf({ goal: 1_000, absence: "forfeit" }, { players: () => ({ min: 2, max: 2 }) })
         const { cluster, puppet, reign, say } = yield* seated({ game: two })
         yield* say(taking(reign, 3))
         assert.lengthOf(yield* seatsAt(cluster), 2)

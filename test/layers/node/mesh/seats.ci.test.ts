@@ -1,5 +1,6 @@
 import { Context, Effect, Exit, Fiber, Option, Scope, Stream } from "effect"
 import { assert, describe } from "vitest"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { RoomId, type SeatToken } from "../../../../src/protocol/Ids.ts"
 import { GameClient, type SeatError } from "../../../../src/services/clients/GameClient.ts"
 import { PeerLinks } from "../../../../src/services/PeerLinks.ts"
@@ -87,7 +88,9 @@ describe("a seat", () => {
       yield* moved.held.input([input, [2 as never, { add: 6 }]])
       yield* advance(200)
       const state = yield* stateOf(cluster.node(2))
-      assert.deepInclude(state.game as object, { seats: { [seat!.seat]: { sum: 11, count: 2, away: false } } })
+      assert.deepInclude(ownState(state.game) as object, {
+        seats: { [seat!.seat]: { sum: 11, count: 2, away: false } }
+      })
     }))
 
   slow(inTime)("is kept for a while for an absent player, and then released", () =>
@@ -100,7 +103,7 @@ describe("a seat", () => {
       assert.lengthOf((yield* stateOf(cluster.node(1))).seats, 1)
       yield* advance(300)
       assert.isEmpty((yield* stateOf(cluster.node(1))).seats)
-      assert.isEmpty(((yield* stateOf(cluster.node(1))).game as { seats: object[] }).seats)
+      assert.isEmpty((ownState((yield* stateOf(cluster.node(1))).game) as { seats: object[] }).seats)
     }))
 
   inTime("is marked away even if the host was silent when its player left", () =>

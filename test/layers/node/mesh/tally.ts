@@ -3,7 +3,8 @@
  * order.
  */
 import { Schema } from "effect"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { type AnyGame, type Context, type Draft, game, type SeatInput } from "../../../../src/entries/games.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
 export interface TallyState {
   /** Remixed on every tick. */
@@ -20,99 +21,92 @@ export interface TallyInput {
 
 const Seat = Schema.Struct({ sum: Schema.Int, count: Schema.NonNegativeInt, away: Schema.Boolean })
 
+const fields = {
+  mark: Schema.Int,
+  ticks: Schema.NonNegativeInt,
+  seats: Schema.Record({ key: Schema.String, value: Seat })
+}
+
 const mix = (mark: number, value: number): number => (Math.imul(mark ^ value, 0x01000193) + 0x9e3779b9) | 0
 
-/** A tally with the given tick rate, whose bots pad their inputs by about this many bytes. */
+const setup = ({ seed }: Context): TallyState => ({ mark: seed | 0, ticks: 0, seats: {} })
+
+export const tallyStep = (state: Draft<TallyState>, inputs: ReadonlyArray<SeatInput<TallyInput>>): void => {
+  state.mark = mix(state.mark, inputs.length)
+  state.ticks++
+  for (const { input, seat } of inputs) {
+    const line = state.seats[seat]
+    if (line === undefined) continue
+    state.mark = mix(mix(state.mark, seat), input.add)
+    line.sum = (line.sum + input.add) | 0
+    line.count++
+  }
+}
+
+/** A tally whose bots pad their inputs by about `inputBytes`. */
 export const tallyOf = (
-  { inputBytes = 0, seatsMax = 8, tickRate = 20 }: {
+  { inputBytes = 0, seatsMax = 8, ...changes }: Definition & {
     readonly inputBytes?: number
     readonly seatsMax?: number
-    readonly tickRate?: number
   } = {}
 ) =>
-  define<TallyState, TallyInput, TallyState>({
+  game({
     name: "tally",
-    version: 1,
-    tickRate,
-    ordering: "tick",
-    seats: { min: 1, max: seatsMax },
-    State: Schema.Struct({
-      mark: Schema.Int,
-      ticks: Schema.NonNegativeInt,
-      seats: Schema.Record({ key: Schema.String, value: Seat })
-    }),
+    players: { max: seatsMax },
+    State: Schema.Struct(fields),
     Input: Schema.Struct({ add: Schema.Int, pad: Schema.optionalWith(Schema.String, { exact: true }) }),
-    initial: (seed) => ({ mark: seed | 0, ticks: 0, seats: {} }),
-    join: (state, seat) => ({
-      ...state,
-      mark: mix(state.mark, seat),
-      seats: { ...state.seats, [seat]: { sum: 0, count: 0, away: false } }
-    }),
-    leave: (state, seat) => {
-      const { [seat]: _, ...seats } = state.seats
-      return { ...state, mark: mix(state.mark, -seat), seats }
+    setup,
+    join: (state, { seat }) => {
+      state.mark = mix(state.mark, seat)
+      state.seats[seat] = { sum: 0, count: 0, away: false }
     },
-    away: (state, seat) => withAway(state, seat, true),
-    back: (state, seat) => withAway(state, seat, false),
-    step: (state, inputs) => {
-      let mark = mix(state.mark, inputs.length)
-      const seats: Record<string, TallyState["seats"][string]> = { ...state.seats }
-      for (const { input, seat } of inputs) {
-        const line = seats[seat]
-        if (line === undefined) continue
-        mark = mix(mix(mark, seat), input.add)
-        seats[seat] = { ...line, sum: (line.sum + input.add) | 0, count: line.count + 1 }
-      }
-      return { mark, ticks: state.ticks + 1, seats }
+    leave: (state, { seat }) => {
+      state.mark = mix(state.mark, -seat)
+      delete state.seats[seat]
     },
-    view: (state) => state,
-    outcome: (state) => ({
-      standings: Object.entries(state.seats).map(([seat, line]) => ({
-        seat: Number(seat) as never,
-        score: line.sum,
-        gamesWon: 0
-      })),
-      winner: null,
-      over: false
-    }),
+    away: (state, { seat }) => void (state.seats[seat]!.away = true),
+    back: (state, { seat }) => void (state.seats[seat]!.away = false),
+    step: tallyStep,
+    scores: ({ seats }) => Object.fromEntries(Object.entries(seats).map(([seat, { sum }]) => [seat, sum])),
     // Adds the tick that it saw, so that inputs differ.
-    bot: {
-      start: -1,
-      think: (view, _seat, last: number) =>
-        view.ticks === last ? { input: null, memory: last } : {
-          input: inputBytes === 0 ? { add: view.ticks } : { add: view.ticks, pad: "x".repeat(inputBytes) },
-          memory: view.ticks
-        }
-    }
+    bot: ({ memory, view: { ticks } }) => {
+      if (memory["ticks"] === ticks) return null
+      memory["ticks"] = ticks
+      return { input: inputBytes === 0 ? { add: ticks } : { add: ticks, pad: "x".repeat(inputBytes) } }
+    },
+    ...changes as {}
   })
 
 /** A tally whose only player sends nothing. If it ticks, the seat stays theirs, so that no request tells two logs apart. */
-export const idleTally = (ordering: "tick" | "committed"): AnyGame => ({
-  ...tallyOf({ tickRate: 60 }),
-  ordering,
-  ...(ordering === "tick" && { seats: { min: 1, max: 1 }, lifetime: { roomMs: 600_000 } }),
-  bot: { start: null, think: () => ({ input: null, memory: null }) }
-})
+export const idleTally = (ordering: "tick" | "committed"): AnyGame =>
+  tallyOf({
+    tickRate: 60,
+    ordering,
+    ...(ordering === "tick" && { seatsMax: 1, lifetime: { roomMs: 600_000 } }),
+    bot: () => null
+  })
 
 /** Version 2 or later of the tally, whose state counts its migrations. `first` replaces the one from version 1. */
-export const tallyAt = (version: number, first?: (state: TallyState) => unknown): AnyGame => {
-  const old = tallyOf()
+export const tallyAt = (version: number, first?: (state: TallyState) => unknown, changes: Definition = {}): AnyGame => {
   const counted = (state: TallyState & { readonly upgrades?: number }) => ({
     ...state,
     upgrades: (state.upgrades ?? 0) + 1
   })
   const steps = Array.from({ length: version - 1 }, (_, at) => [at + 1, at === 0 ? first ?? counted : counted])
-  return {
-    ...old,
+  return tallyOf({
     version,
-    State: Schema.extend(old.State, Schema.Struct({ upgrades: Schema.Int })),
-    initial: (seed: number) => ({ mark: seed | 0, ticks: 0, seats: {}, upgrades: 0 }),
-    step: (state: TallyState, inputs: Parameters<typeof old.step>[1]) => ({ ...state, ...old.step(state, inputs) }),
-    migrations: Object.fromEntries(steps)
-  }
+    State: Schema.Struct({ ...fields, upgrades: Schema.Int }),
+    setup: (ctx) => ({ ...setup(ctx), upgrades: 0 }),
+    migrations: Object.fromEntries(steps),
+    ...changes
+  })
 }
 
-const withAway = (state: TallyState, seat: number, away: boolean): TallyState => {
-  const line = state.seats[seat]
-  return line === undefined ? state : { ...state, seats: { ...state.seats, [seat]: { ...line, away } } }
-}
+/** A tally that loses its mark in this tick. */
+export const slippingTally = (tick: number) =>
+  tallyOf({
+    step: (state, inputs) => {
+      if (state.ticks + 1 === tick) state.mark = 0
+      tallyStep(state, inputs)
+    }
+  })

@@ -1,6 +1,7 @@
 /** Three of the matrix's nodes for tests of updates. Each has its own player, and leaves the voters when it stops. */
 import { Effect, Exit, Scope, Stream } from "effect"
 import { assert, it } from "vitest"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import type { AnyGame } from "../../../../src/games/Game.ts"
 import type { VirtualLan } from "../../../../src/layers/node/virtual/VirtualLan.ts"
@@ -99,7 +100,7 @@ export const continues = Effect.fnUntraced(
     for (const { losses, state } of all) {
       const now = (yield* state)!
       assert.isTrue(now.seed === last.seed && Room.contains(now, last) && now.seq > last.seq, "the match continues")
-      assert.equal((now.game as { upgrades?: number }).upgrades ?? 0, upgrades)
+      assert.equal((ownState(now.game) as { upgrades?: number }).upgrades ?? 0, upgrades)
       const present = now.seats.filter(({ awaySince }) => awaySince === null)
       assert.lengthOf(present, all.length)
       for (const { profile, seat, tokenHash } of last.seats) {

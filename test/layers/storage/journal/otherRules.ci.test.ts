@@ -14,7 +14,7 @@ import { copyOf, matchOf } from "./disks.ts"
 import { away, changeOf, diskWith, edition, legacyLog, playing, run, tick, ticks } from "./starts.ts"
 
 const [v1, v2, v3] = [edition(tallyOf(), "first"), tallyAt(2), tallyAt(3)]
-const forgot: AnyGame = { ...v2, migrations: {} }
+const forgot = tallyAt(2, undefined, { migrations: {} })
 const main = matchOf(v1, 5).at(-1)!.state
 const side: RoomState = { ...main, room: RoomId.make("side") }
 
@@ -41,8 +41,14 @@ describe("a log of related rules", () => {
   it.each<[string, AnyGame]>([
     ["a later version", v3],
     ["edited code", edition(v1, "second")],
-    ["another Input schema", { ...v1, Input: Schema.Literal("x", "y") }],
-    ["another State schema", { ...v1, State: Schema.Struct({ other: Schema.Int }) }]
+    ["another Input schema", edition(tallyOf({ Input: Schema.Literal("x", "y") }), "first")],
+    [
+      "another State schema",
+      edition(
+        tallyOf({ State: Schema.Struct({ other: Schema.Int }), setup: () => ({ other: 0 }), scores: () => ({}) }),
+        "first"
+      )
+    ]
   ])("is continued as it is by %s", (_, game) => {
     const [disk, { rooms }] = [crashed(), run(crashed(), v1)]
     for (const one of [game, game, v1]) assert.deepInclude(run(disk, one), { rooms, isWhole: true, warnings: "" })
@@ -59,7 +65,8 @@ describe("a log of related rules", () => {
     const disk = crashed()
     run(disk, v2, playing([]))
     run(disk, v1)
-    assert.equal(summary(run(disk, { ...v3, migrations: { 2: (old: unknown) => old } })), "main +3 v2, side +3 v2")
+    const fromV2 = tallyAt(3, undefined, { migrations: { 2: (old) => old } })
+    assert.equal(summary(run(disk, fromV2)), "main +3 v2, side +3 v2")
   })
 
   it("is not continued in another cluster", () => {
@@ -163,7 +170,8 @@ describe("the journal of release 0.4.0", () => {
   })
 
   it("ends a room whose rules throw, as that release did", () => {
-    const { ends } = run(diskWith({ "1.log": legacyLog(v1, [side], [tick]) }), { ...v1, step: () => JSON.parse("") })
+    const throwing = edition(tallyOf({ step: () => JSON.parse("") }), "first")
+    const { ends } = run(diskWith({ "1.log": legacyLog(v1, [side], [tick]) }), throwing)
     assert.deepEqual(ends.map(({ why }) => why), ["rules"])
   })
 })

@@ -22,7 +22,7 @@ export const recordRules = {
   "an action is never applied again": () => {
     const { killed } = run(new MemoryDisk(), v1, playing([tick, away], main))
     const fails = () => assert.fail("applied")
-    const { rooms } = run(killed, { ...v1, away: fails, step: fails })
+    const { rooms } = run(killed, edition(tallyOf({ away: fails, step: fails }), "first"))
     assert.equal(rooms[0]?.seq, main.seq + 2, "lost: an action without its record")
   },
 

@@ -1,6 +1,7 @@
 /** The rehearsal of a deploy over a journal and sleeping rooms. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
+import { ownState, withOwnState } from "../../../../src/core/room/context/OwnState.ts"
 import type { RoomState } from "../../../../src/core/room/Room.ts"
 import type { AnyGame } from "../../../../src/games/Game.ts"
 import * as SleeperFile from "../../../../src/layers/host/sleeping/SleeperFile.ts"
@@ -16,9 +17,12 @@ import { diskWith, playing, run, tick } from "./starts.ts"
 
 const [v1, v2] = [tallyOf(), tallyAt(2, (state) => ({ ...state, upgrades: state.mark === 13 ? "one" : 1 }))]
 const main = matchOf(v1, 5).at(-1)!.state
-const room = (name: string, mark: number, later = 0): RoomState => (
-  { ...main, room: RoomId.make(name), seq: main.seq + later as Seq, game: { ...main.game as object, mark } }
-)
+const room = (name: string, mark: number, later = 0): RoomState => ({
+  ...main,
+  room: RoomId.make(name),
+  seq: main.seq + later as Seq,
+  game: withOwnState(main.game, { ...ownState(main.game) as object, mark })
+})
 
 const stored = () => ({
   journal: run(new MemoryDisk(), v1, playing([tick], room("awake", 13), room("woken", 1, 5))).killed,
@@ -42,7 +46,7 @@ it("judges each room's latest state, and writes nothing", () => {
   const before = Object.values(disks).map((disk) => copyOf(disk).files)
   assert.equal(outcomes(disks, v2), "awake failed, woken updated, asleep failed")
   assert.equal(outcomes(disks, v1), "awake unchanged, woken unchanged, asleep unchanged")
-  assert.throws(() => outcomes(disks, { ...v2, migrations: {} }), /No migration connects/)
+  assert.throws(() => outcomes(disks, tallyAt(2, undefined, { migrations: {} })), /No migration connects/)
   assert.deepEqual(Object.values(disks).map(({ files }) => files), before)
 })
 

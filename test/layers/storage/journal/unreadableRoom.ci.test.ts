@@ -8,9 +8,10 @@ import { verify } from "../../../../src/core/diagnosis/replay/Verify.ts"
 import { install } from "../../../../src/core/host/faults/TimeLimit.ts"
 import { rulesOf } from "../../../../src/core/host/RulesId.ts"
 import { withFailed } from "../../../../src/core/room/Actions.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { after } from "../../../../src/core/room/Recorded.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { type AnyGame, game as gameOf, type SeatInput, withoutDraft } from "../../../../src/entries/games.ts"
 import { migrate } from "../../../../src/games/Migrate.ts"
 import * as RuleTimeouts from "../../../../src/layers/node/RuleTimeouts.ts"
 import { MemoryDisk } from "../../../../src/layers/storage/journal/JournalMemory.ts"
@@ -20,24 +21,28 @@ import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import { reignOf } from "../../../core/logs.ts"
+import type { Definition } from "../../../setup/definition.ts"
 import { rarely } from "../../../setup/slow.ts"
 
 const Note = Schema.Struct({ text: Schema.String.pipe(Schema.maxLength(4_000)) })
-const game = define({
-  name: "spreading",
-  version: 1,
-  tickRate: 10,
-  ordering: "tick",
-  seats: { min: 1, max: 1 },
-  State: Schema.Struct({ last: Note, score: Schema.Int }),
-  Input: Note,
-  initial: () => ({ last: { text: "" }, score: 0 }),
-  join: (state) => state,
-  leave: (state) => state,
-  step: (state, inputs) => Object.assign({}, state, ...inputs.flatMap(({ input }) => [{ last: input }, input])),
-  view: () => null,
-  outcome: () => ({ standings: [], winner: null, over: false })
-})
+
+const spread = (state: object, inputs: ReadonlyArray<SeatInput<object>>) =>
+  Object.assign({}, state, ...inputs.flatMap(({ input }) => [{ last: input }, input]))
+
+/** Its `step` returns the next state, so that nothing copies or checks what an input brings into it. */
+const spreading = (changes: Definition = {}): AnyGame =>
+  gameOf({
+    name: "spreading",
+    tickRate: 10,
+    players: { max: 1 },
+    State: Schema.Struct({ last: Note, score: Schema.Int }),
+    Input: Note,
+    setup: () => ({ last: { text: "" }, score: 0 }),
+    step: withoutDraft(spread),
+    view: () => null,
+    ...changes as {}
+  })
+const game = spreading()
 
 const reign = reignOf(1)
 const nested = (depth: number): unknown => depth === 0 ? 0 : [nested(depth - 1)]
@@ -118,7 +123,7 @@ describe("the other rooms keep their matches", () => {
         const { blocked, found, left, spoilt, warnings } = yield* play(ticks, once(input))
         assert.match(warnings.join(), /Room "spoilt" cannot be continued: its .* cannot be (decoded|stored)/)
         assert.deepEqual(blocked, [["spoilt", spoilt.seq]])
-        assert.notProperty(found("spoilt")?.game ?? {}, "pad")
+        assert.notProperty(ownState(found("spoilt")?.game) ?? {}, "pad")
         assert.isEmpty((yield* open(left())).warnings)
       })
     }
@@ -167,7 +172,7 @@ describe("the other rooms keep their matches", () => {
     assert.deepEqual(second.blocked, [["spoilt", spoilt.seq]])
     second.room("later").tick()
     yield* Effect.sleep(100)
-    const third = yield* open(second.left(), { ...game, State: Schema.Struct({ last: Note, score: Schema.Number }) })
+    const third = yield* open(second.left(), spreading({ State: Schema.Struct({ last: Note, score: Schema.Number }) }))
     assert.deepEqual(third.found("spoilt"), spoilt)
     assert.isEmpty(third.blocked)
     assert.sameMembers(third.journal.found.rooms.map(({ room }) => room), ["before", "spoilt", "behind", "later"])
@@ -185,7 +190,7 @@ test("a room with more input between two checkpoints than one record holds is st
 test("inputs that an earlier release logged with extra fields are applied and verified as they were", function*() {
   const { found, journal, spoilt, warnings } = yield* play(130, (tick) => [{ text: "", score: tick }])
   assert.deepEqual([found("spoilt"), warnings], [spoilt, []])
-  assert.propertyVal(spoilt.game, "score", 129)
+  assert.propertyVal(ownState(spoilt.game), "score", 129)
   const file = Replay.encode(game, Replay.seal(game, yield* journal.read("spoilt-00000001")))
   assert.isNull(verify(game, Replay.decode(game, file) as Replay.Replay))
 })
@@ -197,9 +202,8 @@ describe("rules that have been edited since a crash, without a fingerprint,", ()
   const loops = (): never => {
     for (;;) continue
   }
-  const edited = (fail: () => never): AnyGame => (
-    { ...game, step: (state, inputs) => state.last.text === "trap" ? fail() : game.step(state, inputs) }
-  )
+  const edited = (fail: () => never): AnyGame =>
+    spreading({ step: withoutDraft((state, inputs) => state.last.text === "trap" ? fail() : spread(state, inputs)) })
   /** The first tick shares its write with the seat. */
   const recordedSeq = 3
   const limited = Effect.acquireRelease(Effect.sync(() => install(RuleTimeouts.make(100))), Effect.sync)
@@ -233,7 +237,7 @@ describe("rules that have been edited since a crash, without a fingerprint,", ()
 
   test("leave its last record to a later version", function*() {
     const { left } = yield* open((yield* crash()).disk, edited(throws), { keep: { bytes: 1 } })
-    const { blocked, found } = yield* open(left(), { ...game, version: 2, migrations: { 1: throws } })
+    const { blocked, found } = yield* open(left(), spreading({ version: 2, migrations: { 1: throws } }))
     assert.deepEqual([blocked, found("spoilt")?.seq], [[], recordedSeq])
   })
 
@@ -255,7 +259,7 @@ describe("rules that have been edited since a crash, without a fingerprint,", ()
 
   test("fail a migration that loops", function*() {
     yield* limited
-    const result = migrate({ ...game, version: 2, migrations: { 1: loops } }, 1, (yield* crash()).spoilt)
+    const result = migrate(spreading({ version: 2, migrations: { 1: loops } }), 1, (yield* crash()).spoilt)
     assert.match(String(result), /cannot be migrated.*did not return/)
   })
 })

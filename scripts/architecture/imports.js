@@ -17,7 +17,7 @@ const mayImport = {
   "core": ["protocol"],
   "games": ["protocol", "core"],
   "services": [...pure, "browser/webrtc"],
-  "upgrade": engine,
+  "upgrade": [...engine, "browser/client"],
   "layers": [...contracts, "browser/client"],
   "browser/webrtc": ["core"],
   "browser/client": [...pure, "browser/webrtc"],
@@ -100,21 +100,34 @@ const groupsOf = {
 const openersOf = {
   "Room.ts": [
     "core/storage/journal/Records.ts",
-    "core/storage/journal/Restoring.ts",
     "layers/cluster/runner/ExpiredRows.ts",
     "layers/cluster/runner/Namesakes.ts",
     "layers/cluster/runner/OperatorCommands.ts",
     "layers/cluster/runner/RoomJournal.ts",
-    "layers/consensus/group/RaftGroupStorageKept.ts",
-    "layers/host/committed/EarlierRooms.ts",
     "layers/host/committed/RoomsMachine.ts",
     "layers/host/committed/StoredLog.ts",
     "layers/host/sleeping/SleeperFile.ts",
     "layers/http/rooms/RoomFile.ts",
-    "layers/storage/journal/Legacy.ts",
     "layers/storage/journal/Reading.ts",
     "layers/tab/InheritedJournal.ts"
   ],
+  "CommittedLog.ts": [
+    "layers/host/committed/MatchStorage.ts",
+    "layers/host/committed/RoomsMachine.ts",
+    "layers/host/committed/StoredLog.ts",
+    "layers/tab/StoredGroup.ts"
+  ],
+  "Journal.ts": [
+    "layers/host/port/OperatorCommands.ts",
+    "layers/host/port/Remains.ts",
+    "layers/storage/journal/Loading.ts",
+    "layers/storage/journal/Reading.ts",
+    "layers/storage/journal/Recovery.ts"
+  ],
+  "Postgres.ts": ["layers/storage/postgres/PageArchivePostgres.ts"],
+  "RaftGroup.ts": ["layers/consensus/group/RaftGroupStorageKept.ts"],
+  "RunnerRows.ts": ["layers/cluster/runner/Namesakes.ts"],
+  "Seats.ts": ["browser/client/Seats.ts"],
   "Recording.ts": [
     "layers/http/inspection/DevRooms.ts",
     "layers/http/inspection/InspectorCalls.ts",

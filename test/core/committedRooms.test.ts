@@ -1,9 +1,9 @@
 /** Successive rooms with the same name in a committed log. */
 import { assert, it } from "vitest"
-import { CommittedRooms } from "../../src/core/replication/committed/CommittedRooms.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import type { CommittedRequest } from "../../src/protocol/Committed.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
+import { CommittedRooms } from "../../src/upgrade/committed/CommittedRooms.ts"
 import { reignOf, rules as tally } from "./logs.ts"
 
 const step: typeof tally.step = (state, inputs) => {

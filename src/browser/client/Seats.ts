@@ -14,6 +14,7 @@ import { playerColors } from "../../core/room/PlayerColors.ts"
 import { mainRoom, Profile, RoomId, SeatToken } from "../../protocol/Ids.ts"
 import { TokenChain } from "../../protocol/SeatTokens.ts"
 import { guard } from "../../protocol/Validation.ts"
+import { copyToRoom, seatOfOldPage } from "../../upgrade/Seats.ts"
 import { KeptSeat, type MatchIndex } from "./saved/MatchIndex.ts"
 import type { TabStore } from "./TabStore.ts"
 
@@ -37,7 +38,6 @@ const isWanted = guard(Wanted)
 const isChain = guard(TokenChain)
 const isKept = guard(Schema.Array(KeptSeat))
 
-/** Up to 0.3.0, one entry held the tokens of whichever room was used. */
 const tokensName = (room: RoomId): string => room === mainRoom ? "tokens" : `tokens:${room}`
 
 export class Seats {
@@ -49,21 +49,11 @@ export class Seats {
     private readonly lasting: TabStore | null,
     private readonly index: MatchIndex | null = null
   ) {
-    const last = store.readJson("seat", isWanted) ?? this.ofOldPage()
-    this.last = last
-    if (last.token === null || store.read(`seat:${last.room}`) !== null) return
-    store.write(`seat:${last.room}`, JSON.stringify(last))
-    store.write(tokensName(last.room), store.read("tokens") ?? "null")
-  }
-
-  /** The built-in page of 0.3.0 stored each field under its own name. */
-  private ofOldPage(): Wanted {
-    const [room, token, profile] = ["room", "token", "profile"].map((name) => this.store.read(name))
-    const [color, ...name] = (profile ?? this.lasting?.read("profile") ?? "").split(" ")
-    const old = { room, token, profile: { name: name.join(" "), color } }
-    return isWanted(old)
-      ? old
+    const last = store.readJson("seat", isWanted) ?? seatOfOldPage(store, lasting)
+    this.last = isWanted(last)
+      ? last
       : { room: mainRoom, profile: { name: defaultName, color: playerColors[0]! }, token: null }
+    copyToRoom(store, this.last, tokensName(this.last.room))
   }
 
   of(room: RoomId): Wanted | null {

@@ -12,7 +12,7 @@ import {
   type RaftGroupStorageService
 } from "../../services/consensus/RaftGroupStorage.ts"
 import { RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/consensus/RaftStorage.ts"
-import { tipOf } from "../host/committed/StoredLog.ts"
+import { playedAtMs } from "../../upgrade/CommittedLog.ts"
 import { type Change, endOf, numbered, put, removeAll, type Store } from "./Store.ts"
 
 const empty = fresh(initial([]))
@@ -78,7 +78,7 @@ const logsIn = (all: ReadonlyArray<readonly [string, unknown]>) =>
     const version = Number(number)
     const named = number !== undefined && { rules: { version, oldest: version, shape: Number(shape) } }
     const use = all.find(([one]) => one === keysOf(root).use)?.[1] as Use | undefined ?? { ...onlyBy(version), turn: 0 }
-    return stored === null ? [] : [{ root, use, stored, kept: { ...named, ...kept! }, atMs: tipOf(stored)?.atMs ?? 0 }]
+    return stored === null ? [] : [{ root, use, stored, kept: { ...named, ...kept! }, atMs: playedAtMs(stored) }]
   }).sort((a, b) => b.use.turn - a.use.turn || b.atMs - a.atMs || b.use.version - a.use.version)
 
 /** The Raft log whose keys begin with `root`. */

@@ -17,7 +17,7 @@ export interface KeptGroup {
 }
 
 /** The log of an earlier version of a committed game. */
-export interface EarlierLog {
+export interface SetAsideLog {
   readonly version: number
   /** Where the log is stored, for messages. */
   readonly place: string
@@ -34,7 +34,7 @@ export interface RaftGroupStorageService {
   /**
    * The logs that 0.4.0 has set aside for versions that the running game can migrate. They are never changed.
    */
-  readonly earlier: Effect.Effect<ReadonlyArray<EarlierLog>, RaftStorageError>
+  readonly earlier: Effect.Effect<ReadonlyArray<SetAsideLog>, RaftStorageError>
   /** The group that this node was in when it last stopped, with its storage, or null. Read once. */
   readonly last: Effect.Effect<
     {

@@ -42,7 +42,7 @@ const played = (word: string) => {
     { _tag: "inputs", room, inputs: [[1, 1, input]] }
   ]
   const wishes = [{ _tag: "reigns", reign: reignOf(1), cause: "start" }, ...vote("a", word), ...vote("b", "yes")]
-  node.machine.apply(encodeCommand({ node: reignOf(1).host, wishes } as never))
+  node.machine.apply(encodeCommand({ format: 2, node: reignOf(1).host, wishes } as never))
   return node
 }
 

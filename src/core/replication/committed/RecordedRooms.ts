@@ -23,7 +23,7 @@ import type { RulesId } from "../../../protocol/RulesId.ts"
 import { setBounded } from "../../data/BoundedMap.ts"
 import { isSame } from "../../host/RulesId.ts"
 import type { RoomState } from "../../room/Room.ts"
-import type { Observer } from "./CommittedRooms.ts"
+import type { End } from "../replica/LogApplier.ts"
 import type { Slot } from "./Drafts.ts"
 import { applyRecord } from "./RoomBytes.ts"
 
@@ -93,6 +93,15 @@ class Backlog {
     const { allChangedAt, changedAt, position, waiting } = this
     return { position, waiting: [...waiting], changedAt: [...changedAt], allChangedAt }
   }
+}
+
+/** Notified of the changes that a command makes, in order. */
+export interface Observer {
+  readonly applied: (state: RoomState) => void
+  readonly reigned: (reign: ReignRef, cause: CommittedRequestOf<"reigns">["cause"]) => void
+  readonly ended: (end: End) => void
+  /** A node has asked to open a room that exists. */
+  readonly wanted?: (room: RoomId) => void
 }
 
 export interface RecordObserver extends Observer {

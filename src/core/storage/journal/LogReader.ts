@@ -1,7 +1,7 @@
-/** Decodes one file of the write-ahead log, of this release or an earlier one. Only its events need a game. Never throws. */
+/** Decodes one file of the write-ahead log. Only its events need a game. Never throws. */
 import { Head } from "../../../protocol/Event.ts"
 import { RoomId } from "../../../protocol/Ids.ts"
-import { formatVersion, type Header, StoredState } from "../../../protocol/Journal.ts"
+import { type Header, StoredState } from "../../../protocol/Journal.ts"
 import { fieldOf, fieldsOf } from "../../../protocol/MsgpackField.ts"
 import { guardOf } from "../../../protocol/PlainForm.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
@@ -21,11 +21,9 @@ export interface Log {
   /** Whether bytes changed after they were written. A torn end is no damage: every power cut leaves one. */
   readonly isDamaged: boolean
   readonly hasCheckpoint: boolean
+  /** The last record that completes a checkpoint. */
+  readonly checkpoint: Extract<Record, { readonly _tag: "checkpoint" }> | undefined
   readonly hasEvents: boolean
-  /** Whether release 0.4.0 or an earlier one wrote it. */
-  readonly isLegacy: boolean
-  /** Whether nothing but ticks can follow a room's last state, so that other rules can continue it. */
-  readonly isFinal: boolean
 }
 
 const checkpointBytesMax = 64
@@ -37,11 +35,9 @@ export const open = (bytes: Uint8Array): Log => {
     .map(({ body, kind }) => ({ body, kind: kind & ~moreFollows }))
   const checkpoint = frames.map((frame) => frame.body.length > checkpointBytesMax ? null : plainOf(frame))
     .findLast((record) => record?._tag === "checkpoint")
-  const isLegacy = header?.format === formatVersion
   const hasEvents = frames.some(({ kind }) => kind === kinds.runs)
-  const isFinal = !isLegacy || !hasEvents || checkpoint?.onlyTicksFollow === true
   const hasCheckpoint = checkpoint !== undefined
-  return { header, frames, isDamaged: ending === "damaged", hasCheckpoint, hasEvents, isLegacy, isFinal }
+  return { header, frames, isDamaged: ending === "damaged", hasCheckpoint, checkpoint, hasEvents }
 }
 
 /** A run with an invalid event becomes an `unreadable` record. The runs of other rooms are not affected. */

@@ -45,9 +45,14 @@ const runsWithout = (game: RecordedGame, log: Log, frame: Frame, rooms: Readonly
 
 /**
  * The log's new bytes, without a damaged end. Events of another Input schema cannot be told apart, so all of them are left
- * out. Null if other rooms would lose moves with them, which only happens in the logs of earlier releases.
+ * out. Null if other rooms would lose moves with them, because more than ticks follow their states (`isUnfinished`).
  */
-export const without = (game: RecordedGame, log: Log, isDeleted: (match: MatchRef) => boolean): Uint8Array | null => {
+export const without = (
+  game: RecordedGame,
+  log: Log,
+  isDeleted: (match: MatchRef) => boolean,
+  isUnfinished: boolean
+): Uint8Array | null => {
   const hasEvents = readsEvents(game, log)
   const kept: Array<Frame> = []
   const hidden = new Set<RoomId>()
@@ -55,7 +60,7 @@ export const without = (game: RecordedGame, log: Log, isDeleted: (match: MatchRe
     if (frame.kind === kinds.runs) kept.push(...hasEvents ? runsWithout(game, log, frame, hidden) : [])
     else if (match === null) kept.push(frame)
     else if (isDeleted(match)) hidden.add(match.room)
-    else if (!hasEvents && !log.isFinal) return null
+    else if (!hasEvents && isUnfinished) return null
     else {
       // The next match of a name may begin with its difference from the deleted one.
       const needsWhole = hidden.delete(match.room) && frame.kind === kinds.state

@@ -5,7 +5,6 @@
 import type { Event } from "../../../protocol/Event.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
-import { upgradeRoom } from "../../../upgrade/Room.ts"
 import type { Run } from "../../data/codec/Logs.ts"
 import { attemptEach, Failed, RuleTimeout } from "../../host/faults/TimeLimit.ts"
 import { isSame, mayRun, rulesOf } from "../../host/RulesId.ts"
@@ -16,7 +15,7 @@ import type { RoomState } from "../../room/Room.ts"
 import { needsRecord } from "../../room/StateRecords.ts"
 import { EventBatch } from "./EventBatch.ts"
 import { type Log, recordsIn } from "./LogReader.ts"
-import { advanced, type Outline, outlineOf, unstored } from "./Outlines.ts"
+import { type Outline, outlineOf, unstored } from "./Outlines.ts"
 import { fits, misfitOf, readsBack, type Record, rulesIn } from "./Records.ts"
 import { WriteAhead } from "./WriteAhead.ts"
 
@@ -68,9 +67,9 @@ export class Restoring<File extends Log = Log> {
 
   /** A log has two files if its node stopped during a checkpoint. */
   constructor(
-    private readonly game: RecordedGame,
+    protected readonly game: RecordedGame,
     readonly files: ReadonlyArray<File>,
-    private readonly replay?: ForReplay
+    protected readonly replay?: ForReplay
   ) {
     this.rules = rulesOf(game)
     let hasCheckpoint = false
@@ -82,9 +81,9 @@ export class Restoring<File extends Log = Log> {
       this.read(file)
     }
     for (const [room, { file }] of this.outlines) {
-      if (file.isLegacy || replay?.hasLastTicks !== false) this.applyTail(room)
+      if (this.hasLastTicks(file)) this.applyTail(room)
       const state = this.log.newestOf(room)
-      if (state !== undefined) this.log.restore(new EventBatch(upgradeRoom(state, game, rulesIn(file.header!)), true))
+      if (state !== undefined) this.log.restore(new EventBatch(this.completed(state, file), true))
     }
   }
 
@@ -98,6 +97,26 @@ export class Restoring<File extends Log = Log> {
       && (this.replay !== undefined || isSame(this.rules, rulesIn(header)))
   }
 
+  /** Why the state of a room whose last record is in this file is not its latest, or null. */
+  gapIn(_file: File): string | null {
+    return null
+  }
+
+  /** Whether the events after a room's last state in this file are applied. */
+  protected hasLastTicks(_file: File): boolean {
+    return this.replay?.hasLastTicks !== false
+  }
+
+  /** A room's state once its events have been applied. */
+  protected completed(state: RoomState, _file: File): RoomState {
+    return state
+  }
+
+  /** A stored tick had no consequences when it was ordered. If it has some now, the rules have changed without a fingerprint. */
+  protected deviates({ before, event, state }: AppliedEntry, _file: File): boolean {
+    return needsRecord(before, event, state)
+  }
+
   private read(file: File): void {
     let count = 0
     for (const record of recordsIn(file, this.readsEventsOf(file) ? this.game : null, this.replay?.room)) {
@@ -108,7 +127,7 @@ export class Restoring<File extends Log = Log> {
   }
 
   private add(record: Record, file: File): void {
-    if (record._tag === "snapshot") this.addState(upgradeRoom(record.state, this.game, null), file)
+    if (record._tag === "snapshot") this.addState(record.state, file)
     if (record._tag === "runs") record.runs.forEach((run) => this.addRun(run, file))
     if (record._tag === "end") {
       this.supersede(record.head.room)
@@ -121,7 +140,7 @@ export class Restoring<File extends Log = Log> {
     }
   }
 
-  private addState(state: RoomState, file: File): void {
+  protected addState(state: RoomState, file: File): void {
     const { room, seed, seq } = state
     const events = this.supersede(room)
     const before = this.log.newestOf(room)
@@ -131,27 +150,22 @@ export class Restoring<File extends Log = Log> {
     if (!state.ended) this.tails.set(room, [])
   }
 
-  /** Forgets the room's previous record, and returns the events since. An earlier release did not record their result. */
-  private supersede(room: RoomId): ReadonlyArray<Event> {
-    if (this.outlines.get(room)?.file.isFinal === false) this.applyTail(room)
+  /** Forgets the room's previous record, and returns the events since. */
+  protected supersede(room: RoomId): ReadonlyArray<Event> {
     const events = this.tails.get(room) ?? []
     for (const known of [this.tails, this.outlines, this.cut, this.reapplying.failures]) known.delete(room)
     return events
   }
 
-  private addRun({ events, room }: Run, file: File): void {
+  protected addRun({ events, room }: Run, file: File): void {
     if (room !== (this.replay?.room ?? room)) return
     const tail = this.tails.get(room)
-    const outline = this.outlines.get(room)
     const seq = events[0]!.seq - 1
-    if (!file.isFinal && outline?.head.seq === seq) {
-      this.outlines.set(room, { ...events.reduce(advanced, outline), file })
-    }
     if (tail && !this.cut.has(room) && (tail.at(-1) ?? this.log.newestOf(room))?.seq === seq) tail.push(...events)
     else this.cut.set(room, file)
   }
 
-  private applyTail(room: RoomId): void {
+  protected applyTail(room: RoomId): void {
     const { game, log } = this
     const from = log.newestOf(room)
     const events = this.tails.get(room) ?? []
@@ -159,11 +173,10 @@ export class Restoring<File extends Log = Log> {
     this.tails.delete(room)
     if (from === undefined || events.length === 0 || !mayRun(this.rules, from) || !fits(game, from)) return
     try {
-      for (const { before, event, state } of this.reapplying.apply(game, from, events)) {
-        // This tick had no consequences when it was ordered, so the rules have changed without a fingerprint to show it.
-        if (!file.isLegacy && needsRecord(before, event, state)) break
-        const batch = new EventBatch(before, false)
-        batch.push(event, state)
+      for (const entry of this.reapplying.apply(game, from, events)) {
+        if (this.deviates(entry, file)) break
+        const batch = new EventBatch(entry.before, false)
+        batch.push(entry.event, entry.state)
         log.restore(batch)
       }
     } catch {

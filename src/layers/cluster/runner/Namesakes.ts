@@ -4,9 +4,10 @@ import { hasMoves, isUnused, laterContinues } from "../../../core/replication/up
 import { withUndoPoint } from "../../../core/replication/updates/UndoPoints.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
-import { type JournalRow, movedEpoch } from "../../../protocol/Registry.ts"
+import type { JournalRow } from "../../../protocol/Registry.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
+import { gapIn, isLegacyRecord } from "../../../upgrade/RunnerRows.ts"
 import { shapeOf, versionOf } from "../Ring.ts"
 import { hasMoved, lastRecord, restore } from "./RoomJournal.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -36,7 +37,7 @@ export const read = (
   if (rows.length === 0) return undefined
   const record = lastRecord(rows)
   const version = versionOf(group)
-  const isLegacy = typeof record !== "string" && record.rules === undefined
+  const isLegacy = isLegacyRecord(record)
   const found = { group, last: rows.at(-1)!, isMoved: hasMoved(rows), isLegacy }
   if (typeof record === "string") return { ...found, state: null, problem: record }
   const known = { version, oldest: record.migrated?.from ?? version, shape: shapeOf(group) }
@@ -47,10 +48,7 @@ export const read = (
       ? { ...found, state: upgradeRoom(loaded.state, game, known), problem: null }
       : { ...found, state, problem: loaded._tag === "blocked" ? loaded.reason : null }
   }
-  const problem = isLegacy && !rows.findLast(({ epoch }) => epoch !== movedEpoch)!.isSnapshot
-    ? `an earlier release of hostless has left events that only the rules of that time can apply. Run those rules `
-      + `(version ${version}) once with this release, until it logs "rooms of an earlier release converted"`
-    : null
+  const problem = isLegacy ? gapIn(rows, version) : null
   return { ...found, state, problem }
 }
 

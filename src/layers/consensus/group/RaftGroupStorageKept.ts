@@ -11,20 +11,17 @@ import { rulesOf } from "../../../core/host/RulesId.ts"
 import type { Stored } from "../../../core/raft/Entry.ts"
 import { openedBy } from "../../../core/replication/committed/LogUse.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import { Command, CommittedSnapshot } from "../../../protocol/Committed.ts"
-import { bodyReader } from "../../../protocol/Reading.ts"
 import { formatOfBody, formats, tooNew } from "../../../protocol/StoredFormat.ts"
-import { guard, stateGuard } from "../../../protocol/Validation.ts"
 import { type KeptGroup, RaftGroupStorage } from "../../../services/consensus/RaftGroupStorage.ts"
 import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../../services/consensus/RaftStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import { upgradeRoom } from "../../../upgrade/Room.ts"
+import { fitsSchemas } from "../../../upgrade/RaftGroup.ts"
 import { expandHome } from "../../network/identity/UserPath.ts"
 import * as WholeFile from "../../network/identity/WholeFile.ts"
 import type { Keep } from "../../storage/journal/Archive.ts"
 import { usualKeep } from "../../storage/journal/JournalOver.ts"
 import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
-import { type Payloads, payloadsOf } from "../raft/StoredPayloads.ts"
+import { payloadsOf } from "../raft/StoredPayloads.ts"
 import * as AsideRetention from "./AsideRetention.ts"
 import * as GroupFile from "./GroupFile.ts"
 import * as LogsAside from "./LogsAside.ts"
@@ -34,20 +31,6 @@ const recordedRulesOf = (game: AnyGame): GroupFile.Rules => ({
   version: game.version,
   shape: gameShape(game)
 })
-
-const readCommand = bodyReader(Command)
-const readSnapshot = bodyReader(CommittedSnapshot)
-
-/** Whether the game's schemas accept every stored state and input. */
-const fitsSchemas = (game: AnyGame, { commands, snapshot }: Payloads): boolean => {
-  const isState = stateGuard(game.State)
-  const isInput = guard(game.Input)
-  const inputs = commands.flatMap((body) => readCommand(body)?.wishes ?? [])
-    .flatMap((request) => request._tag === "inputs" ? request.inputs : [])
-  return inputs.every(([, , input]) => isInput(input))
-    && (snapshot === null ||
-      readSnapshot(snapshot)?.rooms.every((room) => isState(upgradeRoom(room, game, null).game)) === true)
-}
 
 /**
  * Checks the stored log of a committed game before any of it is applied.

@@ -1,6 +1,8 @@
-/** Extracts the state machine's own data from a stored log, so that it can be checked before the log is started. */
+/** Reads the state machine's own data in a stored log, without starting the log. */
 import type { Stored } from "../../../core/raft/Entry.ts"
-import { decodeState } from "./Applied.ts"
+import type { Bounds } from "../../../core/raft/Sessions.ts"
+import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { Applied, decodeState } from "./Applied.ts"
 import * as Command from "./Command.ts"
 
 export interface Payloads {
@@ -18,4 +20,21 @@ export const payloadsOf = ({ entries, snapshot }: Stored): Payloads => {
       return command?._tag === "numbered" ? [command.body] : []
     })
   }
+}
+
+const ignore = (): void => {}
+const nobody = {
+  opened: ignore,
+  settled: ignore,
+  unknownSession: ignore,
+  restored: ignore,
+  add: ignore,
+  addEntry: ignore
+}
+
+/** Applies all entries to the machine, whether they are committed or not. */
+export const replay = ({ entries, snapshot }: Stored, machine: StateMachineService, sessions: Bounds): void => {
+  const applied = new Applied(machine, sessions, nobody, nobody)
+  if (snapshot.index > 0) applied.restore(snapshot)
+  for (const entry of entries) if (entry.index > snapshot.index) applied.apply(entry)
 }

@@ -9,16 +9,7 @@ import { formats, refusingNewer } from "../../../protocol/StoredFormat.ts"
 export const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", formats.committed)
 const readOutcomes = bodyReader(Outcomes)
 
-/** Until the log has switched to records, a command has the oldest format that can hold it. */
-const formatOf = ({ wishes: requests }: Command): number =>
-  requests.some((request) =>
-      request._tag === "settle" || request._tag === "match" || "salt" in request || "account" in request
-    )
-    ? 3
-    : 2
-
-export const encodeCommand = (command: Command): Uint8Array =>
-  encodeBody({ format: formatOf(command), ...command }, "msgpack")
+export const encodeCommand = (command: Command): Uint8Array => encodeBody(command, "msgpack")
 /** Returns an empty list if the command was invalid. */
 export const decodeOutcomes = (bytes: Uint8Array): ReadonlyArray<Outcome> => readOutcomes(bytes) ?? []
 

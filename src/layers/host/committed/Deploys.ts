@@ -19,7 +19,6 @@ import type { Peer } from "../../../services/PeerLinks.ts"
 import { inline } from "../../network/queues/Subscribers.ts"
 import * as UndoNotices from "../backend/UndoNotices.ts"
 import { Rooms } from "./Rooms.ts"
-import { unknownMatch } from "./StoredLog.ts"
 
 /** The pause after an offer, so that a successor that does not take over cannot keep the game stalled. */
 const offerAgainMs = 2_000
@@ -69,7 +68,7 @@ const makePlanner = Effect.fnUntraced(function*(peers: ReadonlyMap<PeerId, Peer>
   return (health: ReadonlyMap<PeerId, PeerHealth>): Plan => {
     const voters = group.now()?.voters ?? []
     const log = rooms.log()
-    log?.earlier?.catchUp()
+    log?.catchUp()
     const inForce = log?.inForce ?? null
     const others = voters.filter((one) =>
       peers.has(one) && health.get(one)?.state === "up" && !health.get(one)!.leaving
@@ -121,7 +120,7 @@ const make = Effect.gen(function*() {
     const nowMs = Monotonic.nowMs(clock)
     unknownSinceMs = rooms.awaiting() === null ? Infinity : Math.min(unknownSinceMs, nowMs)
     if (failure === null && nowMs - unknownSinceMs >= reportAfterMs) {
-      failure = unknownMatch(game, rooms.origin.rules)
+      failure = rooms.awaiting()
       yield* Effect.logError(failure)
     }
     if (plan.isClosed && !wasClosed) yield* Effect.logWarning(Rollout.closedRooms(rooms.log()!.inForce!.version))

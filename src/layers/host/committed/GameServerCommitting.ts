@@ -122,8 +122,7 @@ const startHousekeeping = Effect.fnUntraced(
         health,
         nowMs: nowMs(),
         opening: yield* opening,
-        hasOtherRules: deploys.hasOtherRules,
-        hasVerdicts: rooms.log()?.records != null
+        hasOtherRules: deploys.hasOtherRules
       })
       for (const request of wanted) queue.add(request)
       if (wanted.length > 0) yield* work.open

@@ -35,7 +35,6 @@ export interface LeaderView {
   readonly opening: Opening
   /** The players at a peer with other rules cannot play until the deploy is over. */
   readonly hasOtherRules: (peer: PeerId) => boolean
-  readonly hasVerdicts: boolean
 }
 
 type Operation = Exclude<CommittedRequest, { readonly _tag: "inputs" }>
@@ -58,7 +57,7 @@ export class Housekeeping {
     const { cause, committed, opening, reign, rooms } = view
     const due: Array<Operation> = []
     if (!equals(committed, reign)) {
-      const follows = view.hasVerdicts && committed !== null && { follows: committed.epoch }
+      const follows = committed !== null && { follows: committed.epoch }
       due.push({
         _tag: "reigns",
         reign,
@@ -97,7 +96,7 @@ export class Housekeeping {
   }
 
   private absent(
-    { hasOtherRules, hasVerdicts, health, reign, rooms, self }: LeaderView,
+    { hasOtherRules, health, reign, rooms, self }: LeaderView,
     age: (what: string) => number
   ): ReadonlyArray<Operation> {
     const nodes = new Map<PeerId, Set<RoomId>>()
@@ -110,10 +109,7 @@ export class Housekeeping {
     return [...nodes].filter(([node]) => {
       const missing = node === self ? null : hasOtherRules(node) ? "gone" : missingBy(health.get(node))
       return missing !== null && age(`absent ${node}`) >= absentAfterMs(missing)
-    }).flatMap(([node, used]) => {
-      const request = { _tag: "absent", reign, node } as const
-      return hasVerdicts ? [...used].map((room) => ({ ...request, room })) : [request]
-    })
+    }).flatMap(([node, used]) => [...used].map((room) => ({ _tag: "absent", reign, node, room } as const)))
   }
 
   private over(

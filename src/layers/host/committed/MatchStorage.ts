@@ -1,13 +1,11 @@
 /** The `RaftGroupStorage` as a committed game uses it. It gives `Rooms` the origin of each log, and keeps replaced logs. */
 import { Effect, Layer } from "effect"
-import { ageOf } from "../../../core/election/group/Carryover.ts"
 import type { Entry, Stored } from "../../../core/raft/Entry.ts"
 import type { Bounds } from "../../../core/raft/Sessions.ts"
 import { outlives } from "../../../core/replication/replica/Losses.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { LogCopy } from "../../../services/consensus/LogCopy.ts"
 import {
-  type EarlierLog,
   type KeptGroup,
   RaftGroupStorage,
   type RaftGroupStorageService
@@ -16,6 +14,7 @@ import type { RaftStorageService, StoredWrite } from "../../../services/consensu
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
+import { originOf, replacementFor } from "../../../upgrade/CommittedLog.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
 import { Rooms } from "./Rooms.ts"
 import type { Contents } from "./StoredLog.ts"
@@ -31,6 +30,8 @@ interface Log {
   readonly kept: KeptGroup
   readonly stored: Stored
 }
+
+const lastIndexOf = ({ entries, snapshot }: Stored): number => Math.max(entries.at(-1)?.index ?? 0, snapshot.index)
 
 /** The rooms that have had a player. Null if the log cannot be read completely. */
 const playedIn = (contents: Contents | string): ReadonlyArray<RoomState> | null =>
@@ -82,7 +83,7 @@ const keepReplacedLogs = Effect.fnUntraced(
       if (played === null) return yield* withPlace(Effect.logWarning(unverifiedMessage))
       yield* withPlace(Effect.logInfo("keeping a copy of the Raft log while this node changes groups"))
       const hasArrived = (): boolean =>
-        rooms.log() !== before && rooms.reign() !== null && ageOf(next.stored)[1] >= next.kept.welcomedAt
+        rooms.log() !== before && rooms.reign() !== null && lastIndexOf(next.stored) >= next.kept.welcomedAt
       run(withPlace(verify(played, copy, hasArrived)))
     })
   }
@@ -110,20 +111,6 @@ class Mirror {
   }
 }
 
-/**
- * 0.4.0 migrated a match into a blank copy of its log. If that never got the match, the original continues, with the
- * later of the two votes. After an undone update, the log that was played last is not that of the highest version.
- */
-const originalOf = ({ hardState: blank }: Stored, logs: ReadonlyArray<EarlierLog>): EarlierLog | undefined => {
-  const playedMs = ({ stored }: EarlierLog): number => StoredLog.tipOf(stored)?.atMs ?? 0
-  const [log] = logs.filter(({ stored }) => !StoredLog.isAwaiting(stored))
-    .sort((a, b) => playedMs(b) - playedMs(a) || b.version - a.version)
-  if (log === undefined) return undefined
-  const { commit, term, vote } = log.stored.hardState
-  const isLater = blank.term > term || (blank.term === term && vote === null)
-  return isLater ? { ...log, stored: { ...log.stored, hardState: { ...blank, commit } } } : log
-}
-
 const make = Effect.fnUntraced(function*(sessions: Bounds) {
   const [groups, game, rooms, links] = yield* Effect.all([RaftGroupStorage, CurrentGame, Rooms, PeerLinks])
   const replacing = yield* keepReplacedLogs(
@@ -134,7 +121,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds) {
 
   const enter = (log: Mirror, stored: Stored, storage: RaftStorageService): RaftStorageService => {
     present = log
-    rooms.origin = StoredLog.originOf(stored, log.kept.rules ?? rooms.rules, sessions)
+    rooms.origin = originOf(stored, log.kept.rules ?? rooms.rules, sessions)
     return {
       load: Effect.succeed(stored),
       write: (writes) =>
@@ -155,7 +142,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds) {
   /** A recovery continues this node's own log. A newcomer gets that of the leader, for which it counts as having voted. */
   const begin = Effect.fnUntraced(function*(kept: KeptGroup, first: Stored) {
     const tip = present?.stored.tip
-    if (ageOf(first)[1] > 0) {
+    if (lastIndexOf(first) > 0) {
       return yield* create({ ...kept, rules: rooms.origin.rules }, { ...first, ...(tip && { tip }) })
     }
     const leader = (yield* links.peers).find(({ peerId }) => peerId === first.hardState.vote)
@@ -168,7 +155,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds) {
     const stored = own && (yield* own.storage.load)
     if (own === null || stored === null) return null
     const { kept, storage } = own
-    const original = StoredLog.isAwaiting(stored) && groups.earlier && originalOf(stored, yield* groups.earlier)
+    const original = yield* replacementFor(stored, groups)
     return original
       ? { kept: original.kept, storage: yield* create(original.kept, original.stored) }
       : { kept, storage: enter(new Mirror(kept, stored), stored, storage) }

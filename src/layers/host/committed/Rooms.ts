@@ -10,7 +10,7 @@ import type { ReignRef } from "../../../protocol/Reign.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import type { EarlierRooms, Origin } from "./EarlierRooms.ts"
+import type { Origin } from "./EarlierLog.ts"
 import { RoomsMachine, type RoomsWatcher } from "./RoomsMachine.ts"
 
 export interface RoomsService {
@@ -20,8 +20,8 @@ export interface RoomsService {
   origin: Origin
   /** Creates the state machine for a log that this node is joining. Its rooms become the current ones. */
   readonly machine: () => StateMachineService
-  /** Set while the log holds a match of an earlier release whose rooms this node does not know. */
-  readonly awaiting: () => EarlierRooms | null
+  /** While this node cannot tell which rooms the log holds, the reason. */
+  readonly awaiting: () => string | null
   /** The rooms that this node's rules may run. */
   readonly present: () => ReadonlyMap<RoomId, RoomState>
   /** Null before this node has a log. */
@@ -72,7 +72,7 @@ export const layer = Layer.effect(
         for (const watcher of watchers) watcher.begun()
         return machine
       },
-      awaiting: () => current?.earlier?.isKnown === false ? current.earlier : null,
+      awaiting: () => current?.problem ?? null,
       present: () => current?.present ?? none,
       log: () => current,
       reign: () => current?.all.reign ?? null,

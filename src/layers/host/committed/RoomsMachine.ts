@@ -1,12 +1,11 @@
 /**
  * The state machine of one committed log, and the rooms in it that this node's rules may run.
  *
- * A log begins in the formats of earlier releases. Two commands switch it to records. The first closes the earlier part,
- * so that no move can follow the states that the second then supplies.
+ * Two commands begin the records. The first closes the log to the formats of earlier releases, and the second supplies the
+ * rooms that those have left, or none. A leader cannot tell a new log from an old one until it has applied the first.
  */
 import { sourceOf } from "../../../core/host/faults/Revision.ts"
 import { isSame, mayRun } from "../../../core/host/RulesId.ts"
-import type { CommittedRooms } from "../../../core/replication/committed/CommittedRooms.ts"
 import * as Fragments from "../../../core/replication/committed/Fragments.ts"
 import { RecordedRooms, type RecordObserver } from "../../../core/replication/committed/RecordedRooms.ts"
 import { decodeRoom } from "../../../core/replication/committed/RoomBytes.ts"
@@ -21,9 +20,10 @@ import type { RulesId } from "../../../protocol/RulesId.ts"
 import { formatOfBody } from "../../../protocol/StoredFormat.ts"
 import { stateGuard } from "../../../protocol/Validation.ts"
 import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import { openEarlierLog } from "../../../upgrade/CommittedLog.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { readCommand } from "./Commands.ts"
-import { type EarlierObserver, EarlierRooms, type Origin } from "./EarlierRooms.ts"
+import type { EarlierLog, EarlierObserver, Origin } from "./EarlierLog.ts"
 
 /** Receives changes to the rooms, synchronously and in order. `applied` is only for those that this node may run. */
 export interface RoomsWatcher extends RecordObserver, EarlierObserver {
@@ -42,16 +42,20 @@ const replayBytesMax = 32 * 1024 * 1024
 
 const readSnapshot = bodyReader(LogSnapshot)
 
+const noRooms: RoomsMachine["all"] = { ends: new Map(), reign: null, rooms: new Map() }
+const noRecords: Records = { epoch: null, inForce: null, rooms: [], ended: [] }
+
 export class RoomsMachine implements StateMachineService {
-  /** Exactly one of these two is set. */
+  /** Null until both commands have been applied. */
   records: RecordedRooms | null = null
-  earlier: EarlierRooms | null
-  /** Whether the earlier part has been closed. */
+  /** Whether the first of them has been applied. */
   isClosed = false
   hasSkipped = false
   readonly present = new Map<RoomId, RoomState>()
   /** The other rooms, each with its problem, or with null if it only has other rules. */
   readonly blocked = new Map<RoomId, string | null>()
+  /** Set only before the records begin, and only if an earlier release has written to the log. */
+  private earlier: EarlierLog | null = null
   private incomplete: Fragments.Incomplete = new Map()
   private hasEarlierMoves = false
   private readonly isState: (state: unknown) => boolean
@@ -84,24 +88,38 @@ export class RoomsMachine implements StateMachineService {
   constructor(
     private readonly game: AnyGame,
     private readonly own: RulesId,
-    origin: Origin,
+    private readonly origin: Origin,
     private readonly notify: Notify = () => {}
   ) {
     this.isState = stateGuard(game.State)
-    this.earlier = new EarlierRooms(game, own, origin, this.observer)
   }
 
   /** All rooms, whatever their rules. */
-  get all(): Pick<CommittedRooms, "ends" | "reign" | "rooms"> {
-    return this.records ?? this.earlier!.applied
+  get all(): Pick<RecordedRooms, "ends" | "reign" | "rooms"> {
+    return this.records ?? this.earlier?.applied ?? noRooms
   }
 
   get inForce(): RulesId | null {
-    return (this.records ?? this.earlier!).inForce
+    return (this.records ?? this.earlier)?.inForce ?? null
   }
 
   get hasRules(): boolean {
     return this.inForce === null || (this.earlier?.isOwn ?? isSame(this.own, this.inForce))
+  }
+
+  /** Why this node cannot tell which rooms the log holds, or null if it can. */
+  get problem(): string | null {
+    return this.earlier?.problem ?? null
+  }
+
+  /** Applies the commands of an earlier release that were put off. */
+  catchUp(): void {
+    this.earlier?.catchUp()
+  }
+
+  /** The rooms with which the records begin. Call it only if there is no `problem`. */
+  base(): Records {
+    return this.earlier?.converted() ?? noRecords
   }
 
   apply(bytes: Uint8Array): Uint8Array {
@@ -120,7 +138,8 @@ export class RoomsMachine implements StateMachineService {
 
   snapshot(): Uint8Array {
     const { earlier, isClosed, records } = this
-    const content = records?.snapshot() ?? { state: earlier!.snapshot(), unapplied: earlier!.unapplied, isClosed }
+    const content = records?.snapshot()
+      ?? { state: earlier?.snapshot() ?? new Uint8Array(), unapplied: earlier?.unapplied ?? [], isClosed }
     if ("state" in content && !isClosed && content.unapplied.length === 0) return content.state
     this.hasEarlierMoves = false
     const snapshot: LogSnapshot = { format: verdictFormat, content, incomplete: [...this.incomplete] }
@@ -133,16 +152,18 @@ export class RoomsMachine implements StateMachineService {
     const { content = { state: bytes, unapplied: [], isClosed: false }, incomplete } = readSnapshot(bytes) ?? {}
     this.incomplete = new Map(incomplete)
     if (!("state" in content)) return this.adopt(content)
-    if (this.earlier === null) {
+    if (this.records !== null) {
       throw new Error("A snapshot of the Raft log cannot be decoded. Upgrade hostless to open it.")
     }
     this.isClosed = content.isClosed
-    this.earlier.restore(content.state, content.unapplied)
+    if (content.state.length > 0) this.openEarlier().restore(content.state, content.unapplied)
   }
 
   private run(bytes: Uint8Array): ReadonlyArray<Outcome> {
     const command = readCommand(bytes)
-    if (!this.isClosed && (command?.format ?? formatOfBody(bytes)) < verdictFormat) return this.earlier!.apply(bytes)
+    if (!this.isClosed && (command?.format ?? formatOfBody(bytes)) < verdictFormat) {
+      return this.openEarlier().apply(bytes)
+    }
     // Its node could read it, and so may others. It does not even say which rooms would differ from theirs.
     if (command === null) throw new Error("An entry of the Raft log cannot be decoded. The log was left untouched.")
     this.isClosed = true
@@ -155,6 +176,11 @@ export class RoomsMachine implements StateMachineService {
     this.hasEarlierMoves = command.base.epoch !== null
     this.adopt(command.base)
     return []
+  }
+
+  private openEarlier(): EarlierLog {
+    this.earlier ??= openEarlierLog(this.game, this.own, this.origin, this.observer)
+    return this.earlier
   }
 
   private adopt(records: Records): void {
@@ -170,7 +196,7 @@ export class RoomsMachine implements StateMachineService {
   private sortAll(): void {
     this.present.clear()
     this.blocked.clear()
-    for (const { room } of this.records?.stored.values() ?? this.earlier!.applied.unreadable) {
+    for (const { room } of this.records?.stored.values() ?? this.earlier?.applied.unreadable ?? []) {
       this.blocked.set(room, `Room "${room}" cannot be continued: its stored state cannot be decoded.`)
     }
     for (const state of this.all.rooms.values()) this.sort(state)

@@ -145,23 +145,22 @@ export class Vetting {
   get isNeeded(): boolean {
     const log = this.rooms.log()
     if (log === null || !this.group.isLeader()) return false
-    const { earlier, records } = log
-    if (records === null) return earlier!.isKnown
+    const { problem, records } = log
+    if (records === null) return problem === null
     return this.isHost(records) && records.behind.size + records.backlog.rooms.length + (this.orders?.size ?? 0) > 0
   }
 
-  /** Whether requests have to wait for the first leader, or for the switch to the present format. */
+  /** Whether requests have to wait for the first leader, or for the log's records to begin. */
   get mustWait(): boolean {
     const log = this.rooms.log()
-    if (log === null || (log.inForce === null && !this.group.isLeader())) return true
-    return log.earlier !== null && (log.isClosed || !log.earlier.isOwn || !log.earlier.isKnown)
+    return log?.records == null || (log.inForce === null && !this.group.isLeader())
   }
 
-  /** The next command of that switch, if this node should propose it. */
+  /** The next of the two commands that begin the records, if this node should propose it. */
   conversion(): Command | null {
     const log = this.rooms.log()
-    if (log?.earlier == null || !this.isNeeded) return null
-    const base = log.isClosed && { base: log.earlier.converted() }
+    if (log === null || log.records !== null || !this.isNeeded) return null
+    const base = log.isClosed && { base: log.base() }
     return { format: verdictFormat, node: this.group.self, wishes: [], ...base }
   }
 
@@ -172,15 +171,13 @@ export class Vetting {
     // Without this node's verdict, a retry would run under the leader's rules and keep the next retry from having one.
     const isRetry = request._tag === "fault" && request.event._tag === "resumed"
     if (isRetry && records !== null && !this.isHost(records) && !isSettled(records, room)) return false
-    return hasRules && !blocked.has(room) &&
-      (records !== null || (request._tag !== "fault" && request._tag !== "absent"))
+    return hasRules && !blocked.has(room)
   }
 
-  /** The command for these requests, with verdicts and possibly one more request. */
+  /** The command for these requests, with verdicts and possibly one more request. Call it only if `mustWait` is false. */
   command(requests: ReadonlyArray<CommittedRequest>): Command {
-    const log = this.rooms.log()!.records
+    const log = this.rooms.log()!.records!
     const node = this.group.self
-    if (log === null) return { node, wishes: requests }
     const verdicts: Array<RoomVerdict> = []
     const command = { format: verdictFormat, node, rules: this.rooms.rules, wishes: requests, verdicts }
     let bytes = 0

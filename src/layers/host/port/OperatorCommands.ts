@@ -3,12 +3,12 @@ import { Effect } from "effect"
 import { describeDiscarded, isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { digest } from "../../../core/room/SeatTokens.ts"
-import { Restoring } from "../../../core/storage/journal/Restoring.ts"
 import { sleepersMax } from "../../../core/storage/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { restoring, resultOf } from "../../../games/Restore.ts"
 import type { Operation, Outcome, OutcomeOf, Restored, Stop } from "../../../protocol/Operation.ts"
 import { type Failed, failed } from "../../../protocol/PortMessage.ts"
+import * as Earlier from "../../../upgrade/Journal.ts"
 import { type Disk, numbered } from "../../storage/journal/Disk.ts"
 import { storageOf } from "../../storage/journal/Storage.ts"
 import { readLog } from "../../storage/journal/StoredLog.ts"
@@ -22,7 +22,7 @@ import { diskFailure, isReady, type Parts, unreadable, until, untilSafe } from "
 const discardedInLogs = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
   const files = numbered((yield* namesIn(disk)).map((name) => ({ name, bytes: 0, atMs: 0 })))
   const logs = yield* Effect.forEach(files.filter(({ kind }) => kind === "replaced"), (file) => readLog(disk, file))
-  return logs.flatMap((log) => new Restoring(game, [log]).log.held.rooms)
+  return logs.flatMap((log) => Earlier.restore(game, [log]).log.held.rooms)
 })
 
 const discardedInSleep = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {

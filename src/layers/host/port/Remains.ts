@@ -10,6 +10,7 @@ import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Search } from "../../../protocol/PortMessage.ts"
 import type { DesyncReportsService } from "../../../services/storage/DesyncReports.ts"
 import type { JournalError } from "../../../services/storage/Journal.ts"
+import { isFinal } from "../../../upgrade/Journal.ts"
 import { type Disk, matchOf, numbered, replace, roomOf } from "../../storage/journal/Disk.ts"
 import type { Storage } from "../../storage/journal/Storage.ts"
 import { namesIn, narrowed } from "../sleeping/Directory.ts"
@@ -66,7 +67,7 @@ export const inJournal = (game: AnyGame, { checkpoint, disk, mayName, remove }: 
     let isAffected = unread.length > 4 && [...rooms].some((room) => Mentions.namesRoom(unread, room))
     for (const { match } of Redaction.statesIn(log)) isAffected ||= match !== null && isDeleted(match)
     if (!isAffected) return
-    const rest = Redaction.without(game, log, isDeleted)
+    const rest = Redaction.without(game, log, isDeleted, !isFinal(log))
     if (rest !== null) return yield* replace(disk, name, rest)
     yield* Effect.logWarning(
       `${name} in ${disk.place} holds a deleted room, and moves of other rooms that only version ` +

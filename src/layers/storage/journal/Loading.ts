@@ -9,11 +9,12 @@ import { compareHeads } from "../../../core/room/Room.ts"
 import * as LogReader from "../../../core/storage/journal/LogReader.ts"
 import type { Outline } from "../../../core/storage/journal/Outlines.ts"
 import * as Records from "../../../core/storage/journal/Records.ts"
-import { Restoring } from "../../../core/storage/journal/Restoring.ts"
+import type { Restoring } from "../../../core/storage/journal/Restoring.ts"
 import type { WriteAhead } from "../../../core/storage/journal/WriteAhead.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { blocked, load, type Loaded } from "../../../games/Load.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
+import * as Earlier from "../../../upgrade/Journal.ts"
 import { encode, type Entry, nameOf } from "./BlockedFiles.ts"
 import type { Disk } from "./Disk.ts"
 
@@ -26,20 +27,13 @@ const loadFrom = (game: AnyGame, restored: Restoring, room: RoomId): Loaded => {
   if (problem !== undefined) return blocked(problem)
   if (failures.has(room)) return blocked(`the rules fail at its stored events with ${failures.get(room)}`)
   if (state === undefined) return { _tag: "absent" }
-  if (isUnfinished(restored, file)) {
-    return blocked(
-      `version ${file.header!.version} did not stop cleanly under an earlier release of hostless, `
-        + "and only its own rules can apply its last events"
-    )
-  }
+  const gap = restored.gapIn(file)
+  if (gap !== null) return blocked(gap)
   if (!mayRun(rules, state)) return { _tag: "ready", state }
   return Records.readsBack(game, state)
     ? load(game, state)
     : blocked("its events lead to a state that cannot be stored")
 }
-
-const isUnfinished = (restored: Restoring, file: LogReader.Log): boolean =>
-  !file.isFinal && !restored.readsEventsOf(file)
 
 /** Takes the blocked rooms out of the restored log. Returns those that may have been played in, each with its last file. */
 export const removeBlocked = <File extends LogReader.Log>(game: AnyGame, restored: Restoring<File>) =>
@@ -47,7 +41,7 @@ export const removeBlocked = <File extends LogReader.Log>(game: AnyGame, restore
     const loaded = loadFrom(game, restored, room)
     if (loaded._tag !== "blocked") return []
     restored.log.release(room)
-    return hasMatch || isUnfinished(restored, file) ? [{ file, head, reason: loaded.reason }] : []
+    return hasMatch || restored.gapIn(file) !== null ? [{ file, head, reason: loaded.reason }] : []
   })
 
 /** Whether the log has the blocked match after all, or its end. */
@@ -93,7 +87,7 @@ export const settle = Effect.fnUntraced(function*(
   const open = earlier.filter((entry) => !isSupplied(log, entry))
   for (const name of new Set(open.map((entry) => entry.log))) {
     const entries = open.filter((entry) => entry.log === name)
-    const kept = name === undefined ? null : new Restoring(game, [LogReader.open(yield* disk.read(name))])
+    const kept = name === undefined ? null : Earlier.restore(game, [LogReader.open(yield* disk.read(name))])
     for (const entry of entries) {
       const { room, seed, seq } = entry.head
       const loaded = kept === null

@@ -5,13 +5,12 @@ import { isSame, rulesOf } from "../../../core/host/RulesId.ts"
 import type { RecordedGame } from "../../../core/room/Recorded.ts"
 import { matchesIn } from "../../../core/storage/journal/LogReader.ts"
 import * as Records from "../../../core/storage/journal/Records.ts"
-import { Restoring } from "../../../core/storage/journal/Restoring.ts"
 import * as Segment from "../../../core/storage/journal/Segment.ts"
 import type { Header, Recording } from "../../../protocol/Journal.ts"
 import type { JournalError } from "../../../services/storage/Journal.ts"
+import * as Earlier from "../../../upgrade/Journal.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { type Disk, idOf, matchOf, type Numbered, numbered, roomOf } from "./Disk.ts"
-import * as Legacy from "./Legacy.ts"
 import { checkFormat, readLog, type StoredLog } from "./StoredLog.ts"
 
 /** See `Journal.recordings`. */
@@ -28,7 +27,7 @@ export const recordings = Effect.fnUntraced(function*(disk: Disk) {
     if (kind === "room") add(id, file, matchOf(id) === id ? undefined : "undone")
     else {
       const ids = new Set(matchesIn(yield* readLog(disk, file)).map(idOf))
-      const continued = yield* Legacy.continued(disk, number)
+      const continued = yield* Earlier.continued(disk, number)
       for (const match of ids.size > 0 ? ids : [`unreadable-${number}`]) {
         add(match, file, kind === "kept" || (kind === "aside" && continued.has(roomOf(match))) ? undefined : kind)
       }
@@ -60,7 +59,7 @@ const ofArchive = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyArray<R
 /** The last ticks of a kept log were dropped when it was continued. */
 const ofLog = Effect.fnUntraced(function*(game: RecordedGame, file: StoredLog, match: string) {
   const room = roomOf(match)
-  const { failures, log } = new Restoring(game, [file], { room, hasLastTicks: file.kind !== "kept" })
+  const { failures, log } = Earlier.restore(game, [file], { room, hasLastTicks: file.kind !== "kept" })
   if (failures.has(room) && idOf(log.newestOf(room)!) === match) {
     yield* Effect.logWarning(`The rules fail at events of ${match} in ${file.name} with ${failures.get(room)}`)
   }

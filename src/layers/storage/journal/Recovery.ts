@@ -8,14 +8,14 @@ import { awaitsMigration, type Reservation, reservationOf } from "../../../core/
 import type { Return } from "../../../core/room/Renewal.ts"
 import { matchesIn } from "../../../core/storage/journal/LogReader.ts"
 import { formatProblem, misfitOf, rulesIn } from "../../../core/storage/journal/Records.ts"
-import { Restoring } from "../../../core/storage/journal/Restoring.ts"
+import type { Restoring } from "../../../core/storage/journal/Restoring.ts"
 import { verdictOf } from "../../../core/storage/journal/Returning.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { mainRoom } from "../../../protocol/Ids.ts"
+import * as Earlier from "../../../upgrade/Journal.ts"
 import * as BlockedFiles from "./BlockedFiles.ts"
 import { Copies, named, type Unusable, type Write } from "./Copies.ts"
 import { type Disk, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
-import * as Legacy from "./Legacy.ts"
 import * as Loading from "./Loading.ts"
 import * as Owner from "./Owner.ts"
 import { checkFormat, readLog, type StoredLog } from "./StoredLog.ts"
@@ -30,20 +30,17 @@ const bringBack = Effect.fnUntraced(
     const { files, log } = current
     const before = log.held.rooms
     const unloadable: Array<Loading.Unloadable> = []
-    // This version has failed to take those rooms before, so a new release of hostless must not end a match for them.
-    const yields = files.some(({ header, isLegacy }) => isLegacy && header!.version === game.version)
-    const hadPeers = aside.length > 0 && (yield* Legacy.hadPeers(disk))
+    const yields = Earlier.outranksAside(game, files)
     let hasReturned = false
 
     for (const file of [...aside].reverse()) {
       const newer = [...aside, ...files].filter(({ hasCheckpoint, number }) => hasCheckpoint && number > file.number)
-      const waits = yield* Legacy.waitingIn(disk, game, file, newer)
-      const restored = new Restoring(game, [file])
+      const waits = yield* Earlier.waitingIn(disk, game, file, newer)
+      const restored = Earlier.restore(game, [file])
       const ends = new Map(log.held.ends.map((end) => [end.room, end]))
       for (const one of Loading.removeBlocked(game, restored).filter(({ head }) => waits(head.room))) {
-        const { reign, room } = one.head
-        // After a crash, 0.4.0 took the match from its peers. It may have ended or gone to sleep since.
-        const wasSupplied = !file.isFinal && hadPeers && before.some((state) => state.reign.epoch > reign.epoch)
+        const { room } = one.head
+        const wasSupplied = yield* Earlier.wasSupplied(disk, file, one.head, before)
         const name = copies.keep(file)
         if (!wasSupplied && (room === mainRoom || !log.newestOf(room))) unloadable.push({ ...one, log: name })
         else yield* Effect.logInfo(`Room "${room}" in ${name} is not continued, because it has been played since.`)
@@ -55,7 +52,7 @@ const bringBack = Effect.fnUntraced(
       const rooms = roomsWith("returns")
       const outranked = roomsWith("outranked")
 
-      for (const end of file.isLegacy && newer.length > 0 ? [] : restored.log.held.ends) {
+      for (const end of Earlier.precedesUpdate(file, newer) ? [] : restored.log.held.ends) {
         if (ends.has(end.room) || log.newestOf(end.room)) continue
         if (restored.log.newestOf(end.room)) log.restore(end)
         else log.adopt(restored.log, end.room)
@@ -67,8 +64,7 @@ const bringBack = Effect.fnUntraced(
       hasReturned ||= rooms.length > 0
       yield* copies.replaced(file, outranked)
       yield* copies.continued(file, restored, false)
-      // It has the undo points of the rooms that 0.4.0 has migrated.
-      if (file.isLegacy && newer.length > 0) copies.keep(file)
+      if (Earlier.precedesUpdate(file, newer)) copies.keep(file)
     }
     const replaced = before.filter(({ room, seed }) => log.newestOf(room)?.seed !== seed).map(({ room }) => room)
     for (const file of files) yield* copies.replaced(file, replaced)
@@ -131,7 +127,7 @@ const returnIn = (game: AnyGame, last: StoredLog | undefined, nowMs: number): Re
 const reservedIn = (game: AnyGame, file: StoredLog, nowMs: number): ReadonlyArray<Reservation> =>
   file.header?.game !== game.name || formatProblem(file.header) !== null || !awaitsMigration(game, file.header.version)
     ? []
-    : new Restoring(game, [file]).log.held.rooms
+    : Earlier.restore(game, [file]).log.held.rooms
       .flatMap((state) => reservationOf(game, originOf(state)!.version, state) ?? [])
       .filter(({ untilMs }) => untilMs > nowMs)
 
@@ -161,9 +157,9 @@ export const recover = Effect.fnUntraced(
       }
     }
     const newest = current.findLast(({ hasCheckpoint }) => hasCheckpoint)
-    yield* Legacy.checkUpdate(disk, game, newest, hasQuorum)
+    yield* Earlier.checkUpdate(disk, game, newest, hasQuorum)
 
-    const restored = new Restoring(game, current)
+    const restored = Earlier.restore(game, current)
     const { log, rules } = restored
     // Only a power cut during the very first start leaves no complete checkpoint, and then there is no marker either.
     const isMarked = all.some(({ name }) => name === wholeName)
@@ -179,12 +175,12 @@ export const recover = Effect.fnUntraced(
       yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
     }
 
-    const undone = back.hasReturned ? unused.filter(Legacy.wasMigrated) : []
+    const undone = back.hasReturned ? unused.filter(Earlier.wasMigrated) : []
     const highest = Math.max(game.version, ...[...current, ...aside, ...undone].map(highestIn))
     const earlier = yield* BlockedFiles.read(disk, all, ownTag, rules.oldest, highest)
     const unloadable = [...removed, ...back.unloadable]
     const blocked = yield* Loading.settle(disk, game, log, { earlier, unloadable, ownTag, hasQuorum })
-    yield* Legacy.addUndoPoints(disk, game, log, ownTag)
+    yield* Earlier.addUndoPoints(disk, game, log, ownTag)
     const nowMs = yield* Clock.currentTimeMillis
     const reserving = [...setAside, ...unused.filter(() => foreignTo(owner, previous, isGuest) === null)]
       .map((file) => ({ name: movedName(file.number, "aside", ownTag), rooms: reservedIn(game, file, nowMs) }))
@@ -193,7 +189,7 @@ export const recover = Effect.fnUntraced(
     const writes = [...copies.writes, ...blocked.writes]
     if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
     const logs = [
-      ...Legacy.orphansIn(all),
+      ...Earlier.orphansIn(all),
       ...aside,
       ...lastRun.filter((file) => !unused.includes(file)),
       ...blocked.lifted

@@ -22,16 +22,6 @@ export const revokeDefaultGrants = `
     LOOP EXECUTE format('REVOKE %s ON %s FROM %s', one.privilege, one.name, one.role); END LOOP;
   END $$`
 
-/** Gives `hostless_files` the default `SELECT` grants, which 0.5.0 revoked when it created the table. */
-export const grantDefaultReads = `
-  DO $$ DECLARE one record; BEGIN
-    FOR one IN SELECT CASE given.grantee WHEN 0 THEN 'PUBLIC' ELSE given.grantee::regrole::text END AS role
-      FROM pg_class AS own, pg_default_acl, aclexplode(defaclacl) AS given
-      WHERE own.oid = 'hostless_files'::regclass AND given.privilege_type = 'SELECT'
-        AND defaclobjtype = 'r' AND defaclrole = own.relowner AND defaclnamespace IN (0, own.relnamespace)
-    LOOP EXECUTE format('GRANT SELECT ON hostless_files TO %s', one.role); END LOOP;
-  END $$`
-
 /** Leaves out grants that look deliberate, and those on which this user depends. */
 export const findDefaultGrants = `${grants}
   AND CASE

@@ -80,7 +80,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "refusing the events of an earlier release",
     "an earlier release's events wait for their rules, and its migration can be undone",
-    ofRunner("Namesakes", "const problem = isLegacy &&", "const problem = false &&")
+    ofRunner("Namesakes", "const problem = isLegacy ?", "const problem = false ?")
   ),
   inStory(
     "storing a backend's change before its answer",

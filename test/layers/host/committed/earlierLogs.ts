@@ -1,6 +1,5 @@
 /** A tab's storage as 0.4.0 leaves it, after Ada has tapped once in version 1. */
 import { Effect } from "effect"
-import { begun } from "../../../../src/core/election/group/Carryover.ts"
 import { rulesOf } from "../../../../src/core/host/RulesId.ts"
 import { initial } from "../../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../../src/core/raft/Entry.ts"
@@ -10,10 +9,11 @@ import * as ReignNotes from "../../../../src/layers/consensus/group/ReignNotes.t
 import * as Command from "../../../../src/layers/consensus/raft/Command.ts"
 import { encodeCommand } from "../../../../src/layers/host/committed/Commands.ts"
 import { RoomsMachine } from "../../../../src/layers/host/committed/RoomsMachine.ts"
-import { encodeCarryover } from "../../../../src/layers/host/committed/Snapshots.ts"
 import * as Store from "../../../../src/layers/tab/Store.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import type { Epoch } from "../../../../src/protocol/Ids.ts"
+import { begun } from "../../../../src/upgrade/committed/Carryover.ts"
+import { encodeCarryover } from "../../../../src/upgrade/committed/Snapshots.ts"
 import { idOf } from "../../node/mesh/cluster.ts"
 import { counting } from "./upgrading.ts"
 
@@ -55,7 +55,7 @@ export const storeOf040 = (kind: "tip" | "no tip" | "failed migration"): Store.S
   const store = Store.inMemory()
   const blank = kind === "failed migration" ? logOf(2, encodeCarryover(begun), true) : []
   Effect.runSync(
-    store.write([...logOf(1, encodeCommand({ node, wishes } as never), kind !== "no tip"), ...blank], true)
+    store.write([...logOf(1, encodeCommand({ format: 2, node, wishes } as never), kind !== "no tip"), ...blank], true)
   )
   return store
 }

@@ -4,10 +4,11 @@ import { RuleRunner } from "../../../../src/core/host/faults/RuleRunner.ts"
 import type { Failure } from "../../../../src/core/host/faults/Trial.ts"
 import { type AnyGame, define } from "../../../../src/games/Game.ts"
 import { decodeOutcomes } from "../../../../src/layers/host/committed/Commands.ts"
-import type { Origin } from "../../../../src/layers/host/committed/EarlierRooms.ts"
+import type { Origin } from "../../../../src/layers/host/committed/EarlierLog.ts"
 import { ProposalQueue } from "../../../../src/layers/host/committed/ProposalQueue.ts"
 import * as Rooms from "../../../../src/layers/host/committed/Rooms.ts"
 import { Vetting } from "../../../../src/layers/host/committed/Vetting.ts"
+import type { Command, CommittedRequest } from "../../../../src/protocol/Committed.ts"
 import type { PeerId, RoomId } from "../../../../src/protocol/Ids.ts"
 import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
 
@@ -67,6 +68,15 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
   class Delaying extends Vetting {
     override get isNeeded(): boolean {
       return (group.isSupported || rooms.log()?.isClosed === true || rooms.log()?.records != null) && super.isNeeded
+    }
+
+    override get mustWait(): boolean {
+      const { hasRules, inForce, isClosed, problem } = rooms.log()!
+      return isClosed ? super.mustWait : (inForce === null && !group.isLeader) || !hasRules || problem !== null
+    }
+
+    override command(wishes: ReadonlyArray<CommittedRequest>): Command {
+      return rooms.log()!.isClosed ? super.command(wishes) : { format: 2, node: self, wishes }
     }
   }
   const queue = new ProposalQueue(self, 4, new Delaying(membership, game, rooms, ruleRunner, () => time.nowMs))

@@ -8,7 +8,7 @@ const mutant = (lacks: string, scenario: Scenario, caughtBy: RegExp, ...edits: M
 
 const core = "core/replication/committed/RecordedRooms.ts"
 const [machine, vetting] = ["layers/host/committed/RoomsMachine.ts", "layers/host/committed/Vetting.ts"]
-const earlier = "layers/host/committed/EarlierRooms.ts"
+const earlier = "upgrade/committed/EarlierRooms.ts"
 const change = "other rules keep a room, and continue it without the requests of the earlier ones"
 const tip = "other rules take an earlier release's rooms only from the tip of the same commands"
 

@@ -2,6 +2,7 @@
 import { strict as assert } from "node:assert"
 import { install, RuleTimeout } from "../../../../src/core/host/faults/TimeLimit.ts"
 import { decodeBody, encodeBody } from "../../../../src/protocol/Frame.ts"
+import { formatOfBody } from "../../../../src/protocol/StoredFormat.ts"
 import { logOf, type Node, nodeOf } from "./machines.ts"
 
 const repeats = (words: ReadonlyArray<string>, word: string): boolean => words.includes(word)
@@ -119,6 +120,20 @@ export const scenarios = {
     log.commit(good.lead(4))
     log.settle()
     agree([good, bad], "x v2")
+  },
+
+  "a new log has no entry or snapshot in an earlier format": () => {
+    const node = nodeOf(1)
+    const log = logOf([node])
+    log.commit(node.say("x"))
+    let follower = nodeOf(2)
+    assert.equal(follower.machine.snapshot().length, 0)
+    for (const entry of log.entries) {
+      follower.machine.apply(entry)
+      assert.deepEqual([entry, follower.machine.snapshot()].map(formatOfBody), [5, 5])
+      follower = restoredFrom(follower, nodeOf(2))
+    }
+    agree([node, follower], "x")
   },
 
   "no move of an earlier format is acknowledged once the switch has begun": () => {

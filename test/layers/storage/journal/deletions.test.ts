@@ -60,7 +60,7 @@ it("keeps the next match of a deleted room's name in a log", () => {
     state: next
   }])
   assert.deepEqual(
-    LogReader.matchesIn(LogReader.open(without(game, LogReader.open(start), ({ seed }) => seed === 1)!)),
+    LogReader.matchesIn(LogReader.open(without(game, LogReader.open(start), ({ seed }) => seed === 1, false)!)),
     [next]
   )
 })

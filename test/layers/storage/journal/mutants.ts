@@ -29,7 +29,7 @@ export const mutants: ReadonlyArray<Mutant<keyof typeof recordRules>> = [
   },
   {
     lacks: "refusing an update after an earlier release has crashed",
-    edits: [edit("layers/storage/journal/Legacy.ts", "file.isFinal && (hasQuorum", "(hasQuorum")],
+    edits: [edit("upgrade/Journal.ts", "isFinal(file) && (hasQuorum", "(hasQuorum")],
     scenario: "other rules refuse the crashed log of an earlier release",
     caughtBy: /^lost:/
   }

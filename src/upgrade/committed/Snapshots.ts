@@ -3,16 +3,16 @@
  * hold. Such a room is stored flattened, so that it spoils no other room and every node still restores the same state.
  */
 import { Either, Option, Schema } from "effect"
-import { flatten, unflatten } from "../../../core/data/codec/Flat.ts"
-import type { Unreadable } from "../../../core/replication/committed/CommittedRooms.ts"
-import { CarryoverRecord, format } from "../../../protocol/Carryover.ts"
-import { CommittedSnapshot } from "../../../protocol/Committed.ts"
-import { roomsMax, RoomSnapshot } from "../../../protocol/Event.ts"
-import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
-import { RoomId } from "../../../protocol/Ids.ts"
-import { bodyReader } from "../../../protocol/Reading.ts"
-import { formats, refusingNewer } from "../../../protocol/StoredFormat.ts"
-import { decoder, guard } from "../../../protocol/Validation.ts"
+import { flatten, unflatten } from "../../core/data/codec/Flat.ts"
+import { CommittedSnapshot } from "../../protocol/Committed.ts"
+import { roomsMax, RoomSnapshot } from "../../protocol/Event.ts"
+import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
+import { RoomId } from "../../protocol/Ids.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
+import { decoder, guard } from "../../protocol/Validation.ts"
+import { CarryoverRecord, format } from "./CarryoverRecords.ts"
+import type { Unreadable } from "./CommittedRooms.ts"
 
 const Stored = Schema.Struct({
   ...CommittedSnapshot.fields,

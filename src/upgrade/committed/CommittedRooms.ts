@@ -2,6 +2,11 @@
  * The rooms of a committed game whose log has a format of 0.4.0 or earlier. Such a log holds only requests, so every node
  * runs the rules, and a rule that throws ends its room. Synchronous.
  */
+import { setBounded } from "../../core/data/BoundedMap.ts"
+import type { OrderedRules } from "../../core/host/sequencer/Requests.ts"
+import { draftsOf, endOf } from "../../core/replication/committed/Drafts.ts"
+import type { Observer } from "../../core/replication/committed/RecordedRooms.ts"
+import * as Room from "../../core/room/Room.ts"
 import type {
   Command,
   CommittedRequest,
@@ -9,15 +14,10 @@ import type {
   CommittedSnapshot,
   EndedRoom,
   Outcome
-} from "../../../protocol/Committed.ts"
-import { roomsMax } from "../../../protocol/Event.ts"
-import type { PeerId, RoomId, TokenHash } from "../../../protocol/Ids.ts"
-import { compare, type ReignRef } from "../../../protocol/Reign.ts"
-import { setBounded } from "../../data/BoundedMap.ts"
-import type { OrderedRules } from "../../host/sequencer/Requests.ts"
-import * as Room from "../../room/Room.ts"
-import type { End } from "../replica/LogApplier.ts"
-import { draftsOf, endOf } from "./Drafts.ts"
+} from "../../protocol/Committed.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { PeerId, RoomId, TokenHash } from "../../protocol/Ids.ts"
+import { compare, type ReignRef } from "../../protocol/Reign.ts"
 
 /** From the first command of this format on, moving a seat needs its token. */
 const provingFormat = 2
@@ -26,15 +26,6 @@ const provingFormat = 2
 export interface Unreadable {
   readonly room: RoomId
   readonly stored: unknown
-}
-
-/** Notified of the changes that a command makes, in order. */
-export interface Observer {
-  readonly applied: (state: Room.RoomState) => void
-  readonly reigned: (reign: ReignRef, cause: CommittedRequestOf<"reigns">["cause"]) => void
-  readonly ended: (end: End) => void
-  /** A node has asked to open a room that exists. */
-  readonly wanted?: (room: RoomId) => void
 }
 
 export class CommittedRooms {

@@ -2,40 +2,26 @@
  * The part of a committed log that has a format of 0.4.0 or earlier. Only the version that has ordered its commands can
  * apply them. Any other keeps them unapplied, and knows the rooms only if it has the tip that 0.4.0 stored for them.
  */
-import * as Carryover from "../../../core/election/group/Carryover.ts"
-import { isSame } from "../../../core/host/RulesId.ts"
-import { CommittedRooms, type Observer } from "../../../core/replication/committed/CommittedRooms.ts"
-import { encodeRoom } from "../../../core/replication/committed/RoomBytes.ts"
-import type { AnyGame } from "../../../games/Game.ts"
-import { contentCheck } from "../../../games/StateProblems.ts"
-import type { Awaiting } from "../../../protocol/Carryover.ts"
-import type { Outcome, Records } from "../../../protocol/Committed.ts"
-import type { RulesId } from "../../../protocol/RulesId.ts"
-import { guard, stateGuard } from "../../../protocol/Validation.ts"
-import { upgradeRoom } from "../../../upgrade/Room.ts"
-import { readCommand } from "./Commands.ts"
+import { isSame } from "../../core/host/RulesId.ts"
+import { encodeRoom } from "../../core/replication/committed/RoomBytes.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { contentCheck } from "../../games/StateProblems.ts"
+import { readCommand } from "../../layers/host/committed/Commands.ts"
+import type { EarlierLog, EarlierObserver, Origin } from "../../layers/host/committed/EarlierLog.ts"
+import type { Outcome, Records } from "../../protocol/Committed.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
+import { guard, stateGuard } from "../../protocol/Validation.ts"
+import { upgradeRoom } from "../Room.ts"
+import * as Carryover from "./Carryover.ts"
+import type { Awaiting } from "./CarryoverRecords.ts"
+import { CommittedRooms } from "./CommittedRooms.ts"
 import { encodeCarryover, encodeSnapshot, readCarryover, readSnapshot } from "./Snapshots.ts"
-
-/** What a node's storage knows about the start of its log. */
-export interface Origin {
-  /** The rules under which the log began. */
-  readonly rules: RulesId
-  /** `state` results from `steps`: the stored snapshot, if there is one, and the commands after it. */
-  readonly tip?: { readonly steps: ReadonlyArray<Uint8Array>; readonly state: Uint8Array } | undefined
-}
-
-export interface EarlierObserver extends Observer {
-  readonly restored: () => void
-  /** An entry cannot be decoded. */
-  readonly skipped: () => void
-}
 
 const isEqual = (a: Uint8Array, b: Uint8Array | undefined): boolean =>
   a.length === b?.length && a.every((byte, at) => byte === b[at])
 
-export class EarlierRooms {
+export class EarlierRooms implements EarlierLog {
   readonly applied: CommittedRooms
-  /** The commands that follow the state in `applied`. */
   unapplied: Array<Uint8Array> = []
   private awaiting: Awaiting | null = null
   /** Whether 0.4.0 has migrated the match while this node was away, to rules that the log does not name. */
@@ -58,8 +44,16 @@ export class EarlierRooms {
   }
 
   /** Whether `applied` has the rooms as of the latest command. */
-  get isKnown(): boolean {
+  private get isKnown(): boolean {
     return this.unapplied.length === 0 && this.awaiting === null && !this.isOutdated
+  }
+
+  get problem(): string | null {
+    return this.isKnown
+      ? null
+      : `The match of ${this.game.name} version ${this.origin.rules.version} cannot be updated yet: it is in the format of `
+        + "an earlier release of hostless, without its last state. Nothing is lost. Start the game that saved it once on "
+        + "all nodes with this release, and then update it."
   }
 
   get inForce(): RulesId | null {
@@ -88,14 +82,13 @@ export class EarlierRooms {
     return awaiting === null ? encodeSnapshot(applied.snapshot(), applied.unreadable) : encodeCarryover(awaiting)
   }
 
-  restore(bytes: Uint8Array, unapplied: ReadonlyArray<Uint8Array> = []): void {
+  restore(bytes: Uint8Array, unapplied: ReadonlyArray<Uint8Array>): void {
     this.unapplied = [...unapplied]
     this.load(bytes)
     if (unapplied.length > 0) this.tip = undefined
     if (!this.leadsToTip(bytes)) this.catchUp()
   }
 
-  /** The rooms in the present format. They must be known. */
   converted(): Records {
     const { inForce } = this
     const { ended = [], moderator, reign, rooms } = this.applied.snapshot()

@@ -1,7 +1,7 @@
 /** The entries and snapshots with which 0.4.0 carried a committed match over to a new version of the game. */
 import { Schema } from "effect"
-import { Count, PeerId } from "./Ids.ts"
-import { membersMax } from "./Reign.ts"
+import { Count, PeerId } from "../../protocol/Ids.ts"
+import { membersMax } from "../../protocol/Reign.ts"
 
 export const format = 4
 

@@ -1,22 +1,37 @@
 /**
- * Reads what releases 0.2.0 to 0.4.0 have left. Their logs have no state records. An update set the old version's log aside,
- * with lists of its rooms beside it:
+ * Reads the journals of earlier releases. The node's first checkpoint converts them: it is written to a new file, and the
+ * old ones are removed only once it is durable.
+ *
+ * The logs of 0.2.0 to 0.4.0 have no state records. An update set the old version's log aside, with lists of its rooms
+ * beside it:
  * - `migrated`: the rooms that need no migration any more.
  * - `dropped`: those of them whose match does not continue.
  * - `waiting`: the rooms that a changed schema of the log's own version has rejected.
  */
 import { Effect } from "effect"
-import { withUndoPoint } from "../../../core/replication/updates/UndoPoints.ts"
-import type { RecordedGame } from "../../../core/room/Recorded.ts"
-import type { RoomState } from "../../../core/room/Room.ts"
-import { EventBatch } from "../../../core/storage/journal/EventBatch.ts"
-import { matchesIn } from "../../../core/storage/journal/LogReader.ts"
-import { misfitOf } from "../../../core/storage/journal/Records.ts"
-import type { WriteAhead } from "../../../core/storage/journal/WriteAhead.ts"
-import { JournalError } from "../../../services/storage/Journal.ts"
-import { upgradeRoom } from "../../../upgrade/Room.ts"
-import { type Disk, type FileInfo, idOf, numbered } from "./Disk.ts"
-import { readLog, type StoredLog } from "./StoredLog.ts"
+import { withUndoPoint } from "../core/replication/updates/UndoPoints.ts"
+import type { RecordedGame } from "../core/room/Recorded.ts"
+import type { RoomState } from "../core/room/Room.ts"
+import { EventBatch } from "../core/storage/journal/EventBatch.ts"
+import { type Log, matchesIn } from "../core/storage/journal/LogReader.ts"
+import { misfitOf } from "../core/storage/journal/Records.ts"
+import type { ForReplay, Restoring } from "../core/storage/journal/Restoring.ts"
+import type { WriteAhead } from "../core/storage/journal/WriteAhead.ts"
+import { type Disk, type FileInfo, idOf, numbered } from "../layers/storage/journal/Disk.ts"
+import { readLog, type StoredLog } from "../layers/storage/journal/StoredLog.ts"
+import type { Head } from "../protocol/Event.ts"
+import { JournalError } from "../services/storage/Journal.ts"
+import { EarlierRestoring, isFinal, isLegacy } from "./journal/EarlierRestoring.ts"
+import { upgradeRoom } from "./Room.ts"
+
+export { isFinal }
+
+/** Restores the rooms in the logs of any release. */
+export const restore = <File extends Log>(
+  game: RecordedGame,
+  files: ReadonlyArray<File>,
+  replay?: ForReplay
+): Restoring<File> => new EarlierRestoring(game, files, replay)
 
 /** The full stop tells a whole line from a torn one. */
 const listOf = (disk: Disk, number: number, kind: "migrated" | "dropped" | "waiting") =>
@@ -36,7 +51,7 @@ export const continued = (disk: Disk, number: number) =>
 /** Tells whether a room still waits in a log that was set aside before the `newer` ones were written. */
 export const waitingIn = Effect.fnUntraced(
   function*(disk: Disk, game: RecordedGame, file: StoredLog, newer: ReadonlyArray<StoredLog>) {
-    if (!file.isLegacy || newer.length === 0) return () => true
+    if (!isLegacy(file) || newer.length === 0) return () => true
     const { version } = file.header!
     const decided = yield* listOf(disk, file.number, "migrated")
     const waiting = yield* listOf(disk, file.number, "waiting")
@@ -53,7 +68,7 @@ export const orphansIn = (all: ReadonlyArray<FileInfo>): ReadonlyArray<FileInfo>
 }
 
 /** Whether the node had peers at its last clean stop under 0.4.0. A tab did not list them here. */
-export const hadPeers = (disk: Disk): Effect.Effect<boolean, JournalError> =>
+const hadPeers = (disk: Disk): Effect.Effect<boolean, JournalError> =>
   Effect.map(disk.read("peers"), (bytes) => bytes.length > "[]".length)
 
 /**
@@ -62,23 +77,34 @@ export const hadPeers = (disk: Disk): Effect.Effect<boolean, JournalError> =>
  */
 export const checkUpdate = Effect.fnUntraced(
   function*(disk: Disk, game: RecordedGame, file: StoredLog | undefined, hasQuorum: boolean) {
-    const misfit = file?.isLegacy ? misfitOf(game, file.header!) : null
+    const misfit = file !== undefined && isLegacy(file) ? misfitOf(game, file.header!) : null
     if (file === undefined || misfit === null) return
-    if (file.isFinal && (hasQuorum || !(yield* hadPeers(disk)))) return
+    if (isFinal(file) && (hasQuorum || !(yield* hadPeers(disk)))) return
     return yield* new JournalError({
       reason: "format",
       detail:
         `${file.name} in ${disk.place} ${misfit}. An earlier release of hostless wrote it, and ${
-          file.isFinal ? "other nodes may have played on" : "did not stop cleanly"
+          isFinal(file) ? "other nodes may have played on" : "did not stop cleanly"
         }. Run the old game once with this release of hostless on every node, and update the game afterwards. `
         + "Nothing has been changed."
     })
   }
 )
 
+/** This version has failed to take the rooms that were set aside, so a new release of hostless must not end a match for them. */
+export const outranksAside = (game: RecordedGame, current: ReadonlyArray<Log>): boolean =>
+  current.some((file) => isLegacy(file) && file.header!.version === game.version)
+
+/** After a crash, 0.4.0 took the match from its peers. It may have ended or gone to sleep since. */
+export const wasSupplied = (disk: Disk, file: Log, { reign }: Pick<Head, "reign">, current: ReadonlyArray<RoomState>) =>
+  isFinal(file) || !current.some((state) => state.reign.epoch > reign.epoch) ? Effect.succeed(false) : hadPeers(disk)
+
+/** Whether 0.4.0 has updated the game since it set this log aside. Its ends are then outdated, but it has the undo points. */
+export const precedesUpdate = (file: Log, newer: ReadonlyArray<Log>): boolean => isLegacy(file) && newer.length > 0
+
 /** An old header does not say which versions are related. So an earlier version sets this log aside, and returns to its own. */
 export const wasMigrated = (file: StoredLog): boolean =>
-  file.isLegacy && matchesIn(file).some(({ migrated }) => migrated !== undefined)
+  isLegacy(file) && matchesIn(file).some(({ migrated }) => migrated !== undefined)
 
 const lacksUndoPoint = ({ migrated, undo }: RoomState): boolean => migrated !== undefined && undo === undefined
 
@@ -98,7 +124,7 @@ export const addUndoPoints = Effect.fnUntraced(
     const olds: Array<RoomState> = []
     for (const info of numbered(yield* disk.list).filter(({ id }) => id === ownerTag)) {
       const file = yield* readLog(disk, info)
-      if (file.isLegacy && file.isFinal) {
+      if (isLegacy(file) && isFinal(file)) {
         olds.push(...matchesIn(file).map((old) => upgradeRoom(old, game, file.header!.version)))
       }
     }

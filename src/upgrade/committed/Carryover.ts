@@ -2,11 +2,11 @@
  * Reads the entries with which 0.4.0 migrated a committed match. Each node reported how far its old log went, and one that
  * could have been elected with that log supplied the state at its end.
  */
-import { joined } from "../../../protocol/Bytes.ts"
-import type { Age, Awaiting, Part, Report } from "../../../protocol/Carryover.ts"
-import type { PeerId } from "../../../protocol/Ids.ts"
-import type { Stored } from "../../raft/Entry.ts"
-import { majority } from "../../raft/Quorum.ts"
+import type { Stored } from "../../core/raft/Entry.ts"
+import { majority } from "../../core/raft/Quorum.ts"
+import { joined } from "../../protocol/Bytes.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { Age, Awaiting, Part, Report } from "./CarryoverRecords.ts"
 
 export const begun: Awaiting = { _tag: "awaiting", reports: [], parts: [] }
 

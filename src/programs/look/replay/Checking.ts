@@ -47,8 +47,10 @@ const endOf = (game: AnyGame, { segments }: Replay.Replay): RoomState =>
   [...Replay.applied(game, segments.slice(segments.findLastIndex(({ from }) => from !== null)))].at(-1)!.state
 
 const migrationFlaw = (game: AnyGame, { state, version }: End, first: RoomState): Verify.Flaw | null => {
+  // A migration derives the room's generator from its place in the log, which moves on while the room waits for a correction.
+  const seq = first.migrated?.seq ?? state.seq
   const next = version === game.version ? state : migratesFrom(game, version)
-    ? migrate(game, version, state)
+    ? migrate(game, version, { ...state, seq })
     : `Version ${game.version} has no migration from version ${version}.`
   if (typeof next !== "string" && hashOf(next) === hashOf(first)) return null
   const detail = typeof next === "string"

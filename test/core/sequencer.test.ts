@@ -6,16 +6,17 @@ import { invariants as inputInvariants } from "../../src/core/host/InputBuffer.t
 import { LiveRoom } from "../../src/core/host/LiveRoom.ts"
 import { Sequencer } from "../../src/core/host/sequencer/Sequencer.ts"
 import * as Actions from "../../src/core/room/Actions.ts"
+import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { invariants } from "../../src/core/room/Invariants.ts"
 import * as Room from "../../src/core/room/Room.ts"
-import { type AnyGame, define, refuse } from "../../src/games/Game.ts"
+import { type AnyGame, type Context, game as gameOf, move } from "../../src/entries/games.ts"
 import { receiptsMax } from "../../src/protocol/Action.ts"
 import { RoomSnapshot } from "../../src/protocol/Event.ts"
 import { mainRoom, type Seq, type TokenHash } from "../../src/protocol/Ids.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { CommittedRooms } from "../../src/upgrade/committed/CommittedRooms.ts"
-import { notebook } from "../layers/host/actions/notebook.ts"
+import { Note, notebook, writing } from "../layers/host/actions/notebook.ts"
 import { logOf, type Node, nodeOf } from "../layers/host/committed/machines.ts"
 import { supervisorOf } from "./faults/supervised.ts"
 import { reignOf } from "./logs.ts"
@@ -49,7 +50,7 @@ const batchOf = (sender: number, number: number, since: number, by: number | str
   number,
   since: since as Seq,
   by,
-  actions: notes.map((note) => ({ note }))
+  actions: notes.map(writing)
 })
 
 it("a committed game holds back an away seat's input, on a runner as in a Raft log", () => {
@@ -78,16 +79,16 @@ it.each([[[1], true], [[2], false], [[2, 1], false]])(
 )
 
 describe("a newcomer to a full room", () => {
-  const seats = { min: 1, max: 1 }
+  const players = { max: 1 }
   const newcomer = { _tag: "take-seat", ...taker, tokenHash: hashOf(3) } as const
   const away = { _tag: "quit-seat", seat: 1, for: "away" }
 
   it.each<[string, AnyGame]>([
-    ["ticking", notebook("tick")],
-    ["idle", define({ State: Schema.Int, initial: () => 0 })],
-    ["committed", notebook("committed")]
+    ["ticking", notebook("tick", { players })],
+    ["idle", gameOf({ players, State: Schema.Struct({}), setup: () => ({}) })],
+    ["committed", notebook("committed", { players })]
   ])("gives an absent player 10 s to reconnect: %s", (_, game) => {
-    const room = hosted({ ...game, seats }, { ...ClusterConfig.defaults, seatKeptMs: 600_000 })
+    const room = hosted(game, { ...ClusterConfig.defaults, seatKeptMs: 600_000 })
     room.request(away)
     for (let nowMs = 0; nowMs < 10_200; nowMs += 1_000 / game.tickRate) {
       if (nowMs < 9_900) assert.strictEqual(room.sequencer.request(room, node, newcomer), "full")
@@ -98,7 +99,7 @@ describe("a newcomer to a full room", () => {
   })
 
   it("waits as long in a Raft log, and a later replay reaches the same seats", () => {
-    const [leader, follower, late] = [1, 2, 3].map((n) => nodeOf(n, undefined, { seats })) as [Node, Node, Node]
+    const [leader, follower, late] = [1, 2, 3].map((n) => nodeOf(n, undefined, { players })) as [Node, Node, Node]
     const { commit, replayedBy } = logOf([leader, follower])
     const take = (n: number) => ({ _tag: "take", room: "a", tokenHash: hashOf(n), profile: taker.profile })
     const seatsAt = ({ state }: Node) => state()!.seats.map(({ tokenHash }) => tokenHash)
@@ -113,7 +114,7 @@ describe("a newcomer to a full room", () => {
   })
 
   it("takes the seat at once when the requests of an earlier release are replayed", () => {
-    const game = { ...notebook("committed"), seats }
+    const game = notebook("committed", { players })
     const room = hosted(game)
     room.request(away)
     const log = new CommittedRooms(game, () => true, { applied: () => {}, reigned: () => {}, ended: () => {} })
@@ -127,7 +128,7 @@ describe("a batch of actions", () => {
     const room = hosted(notebook("tick"))
     for (const number of [1, 1, 3, 2, 3]) room.request(batchOf(1, number, 2))
     room.request(batchOf(1, 4, 2), "another" as never)
-    assert.deepStrictEqual(room.state.game, { 1: [1, 3] })
+    assert.deepStrictEqual(ownState(room.state.game), { 1: [1, 3] })
   })
 
   it("is not applied again after its receipt was dropped", () => {
@@ -138,12 +139,13 @@ describe("a batch of actions", () => {
     room.request(first)
     assert.isNull(Actions.resultOf(room.state, first.sender, first)!.refusals)
     room.request(batchOf(0, 2, room.state.seq))
-    assert.deepNestedInclude(room.state.game, { 1: [1, 2] })
+    assert.deepNestedInclude(ownState(room.state.game), { 1: [1, 2] })
     assert.lengthOf(room.state.receipts!.kept, receiptsMax)
   })
 
   it("leaves a valid, small snapshot however long the reasons are", () => {
-    const room = hosted({ ...notebook("tick"), onAction: () => refuse(`x${"😀".repeat(500)}`) })
+    const write = move(Note, (_notes, _note, ctx: Context) => ctx.refuse(`x${"😀".repeat(500)}`))
+    const room = hosted(notebook("tick", { moves: { write } }))
     for (let sender = 0; sender < 100; sender++) room.request(batchOf(sender, 1, room.state.seq, 1, Array(16).fill(1)))
     assert.isTrue(Schema.is(RoomSnapshot)(room.state))
     assert.strictEqual(room.state.receipts!.kept[0]!.refusals[0]![1], `x${"😀".repeat(79)}`)
@@ -162,11 +164,9 @@ describe("a batch of actions", () => {
   })
 
   it("never enters the log of a game without actions", () => {
-    const { Action: _, onAction: __, onSpectatorAction: ___, ...game } = notebook("tick")
-    const { sequencer, state } = hosted(game)
+    const { sequencer, state } = hosted(notebook("tick", { moves: {} }))
     assert.deepStrictEqual(sequencer.request(new LiveRoom(state), node, batchOf(1, 1, 2) as never), [])
     assert.notProperty(state, "receipts")
-    assert.throws(() => define({ ...game, Action: Schema.Null }), /Action and onAction must be given together/)
   })
 })
 

@@ -1,8 +1,8 @@
 import { Schema } from "effect"
 import { assert, expect, it } from "vitest"
-import { define, Gather, Pong, setDeadline } from "../../src/entries/games.ts"
+import { define, Gather, setDeadline, withoutDraft } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
-import { notebook, scribbling } from "../layers/host/actions/notebook.ts"
+import { notebook, type Notes, scribbling } from "../layers/host/actions/notebook.ts"
 
 const players = ["Ada", "Bo"]
 
@@ -18,7 +18,7 @@ it("applies inputs on the next tick in the order of seats, or at once in a commi
 
 it("applies the actions of players, spectators and bots, and returns refusals", () => {
   const room = testRoom(scribbling("tick"), { players })
-  assert.deepEqual([room.send(1, { note: 7 }), room.send("Cy", { note: 1 })], ["7 is unlucky.", null])
+  assert.deepEqual([room.moves(1).write({ note: 7 }), room.moves("Cy").write({ note: 1 })], ["7 is unlucky.", null])
   room.addBot(2)
   room.tick(3)
   assert.deepEqual(room.view, { Cy: [1], 2: [1, 2, 3] })
@@ -41,21 +41,10 @@ it("throws at the mistakes of a test or of the rules", () => {
   expect(() => room.input(3, { note: 1 })).toThrow("Seat 3 is empty")
   expect(() => room.input(1, { note: 0.5 })).toThrow(/note/)
   expect(() => testRoom(game, { players: [...players, ...players] })).toThrow("All 3 seats are taken")
-  const stepping = (step: typeof game.step) => () => testRoom(define({ ...game, step })).tick()
+  const stepping = (step: (notes: Notes) => Notes) => () =>
+    testRoom(notebook("tick", { step: withoutDraft(step) })).tick()
   expect(stepping((notes) => Object.assign(notes, { a: [] }))).toThrow(/step has changed state\.a in place/)
   expect(stepping(() => ({ a: [0.5] }))).toThrow(/state after step does not match/)
-})
-
-it("treats the players of a finished match as spectators", () => {
-  const { Options, absence } = Pong.match!
-  const game = define({
-    ...notebook("tick"),
-    match: { Options, absence, defaults: Pong.match!.defaults, players: () => ({ min: 1, max: 2 }) },
-    outcome: (notes) => ({ standings: [], winner: null, over: "1" in notes })
-  })
-  const room = testRoom(game, { players })
-  for (const seat of [1, 2]) room.send(seat, { note: seat })
-  assert.deepEqual(room.view, { 1: [1], Bo: [2] })
 })
 
 const dayMs = 86_400_000

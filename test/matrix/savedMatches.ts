@@ -92,7 +92,7 @@ const nextDay = (rules: AnyGame) =>
   inTabs(rules, async ({ open, world }) => {
     const all = [await open("Ada")]
     for (const name of ["Bo", "Cy"]) all.push(await open(name, { link: all[0]!.room.link, browser: new Browser(name) }))
-    await all[1]!.room.send({ note: 1 })
+    await all[1]!.room.moves.write({ note: 1 })
     await world.sleep(1_000)
     for (const { tab } of all) {
       tab.close("crash")

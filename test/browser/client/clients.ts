@@ -8,7 +8,7 @@ import { mainRoom, type SeatToken } from "../../../src/protocol/Ids.ts"
 import type { StoredPosition } from "../../../src/protocol/StoredPosition.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
-import { notebook, type Notes } from "../../layers/host/actions/notebook.ts"
+import { notebook, type Notes, writing } from "../../layers/host/actions/notebook.ts"
 import { promise, type World } from "../../layers/tab/evenings/World.ts"
 import type { Running } from "../../matrix/harness/Running.ts"
 import { story } from "../../matrix/ways.ts"
@@ -38,7 +38,7 @@ const playerOf = async (joining: Promise<Room<typeof game>>, close?: () => void)
   return {
     seat: () => room.seat,
     view: () => room.view,
-    send: (note) => room.send({ note }).then(() => null, ({ reason }: ClientError) => reason),
+    send: (note) => room.moves.write({ note }).then(() => null, ({ reason }: ClientError) => reason),
     heard,
     close: close ?? room.close
   }
@@ -84,7 +84,7 @@ const remote = (running: Running, world: World): Join => {
       seat: () => latest.seat,
       view: () => latest.view,
       send: (note) =>
-        run(Effect.match(held.action!({ note }), { onSuccess: () => null, onFailure: ({ reason }) => reason })),
+        run(Effect.match(held.action!(writing(note)), { onSuccess: () => null, onFailure: ({ reason }) => reason })),
       heard,
       close: () => void world.fork(Scope.close(scope as Scope.CloseableScope, Exit.void))
     } satisfies Player

@@ -9,7 +9,7 @@ import {
   type StorageLike
 } from "../../../src/browser/client/index.ts"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
-import { type AnyGame, define } from "../../../src/games/Game.ts"
+import type { AnyGame } from "../../../src/games/Game.ts"
 import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsServed.ts"
 import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/node/virtual/VirtualNode.ts"
@@ -163,10 +163,10 @@ describe("a connected room", () => {
     const [{ epoch }, { players }] = [room.connection, room]
     const statuses = new Set<string>()
     room.subscribe(() => statuses.add(room.connection.status))
-    await settled(room.send({ note: 1 }))
+    await settled(room.moves.write({ note: 1 }))
     assert.deepEqual(room.view[1], [1])
     assert.strictEqual(room.players, players)
-    const sent = Promise.all([2, 3, 4].map((note) => room.send({ note })))
+    const sent = Promise.all([2, 3, 4].map((note) => room.moves.write({ note })))
     await run(host.kill)
     await settled(sent)
     assert.deepEqual([room.seat, room.view[1]], [1, [1, 2, 3, 4]])
@@ -176,15 +176,18 @@ describe("a connected room", () => {
 
   it("reports refused actions and names the field of a bad input", async () => {
     const room = await (await cluster(game)).open()
-    await expect(settled(room.send({ note: 7 }))).rejects.toMatchObject({ reason: "refused", message: "7 is unlucky." })
-    await expect(settled(room.send({ note: 0.5 }))).rejects.toMatchObject({ reason: "invalid" })
+    await expect(settled(room.moves.write({ note: 7 }))).rejects.toMatchObject({
+      reason: "refused",
+      message: "7 is unlucky."
+    })
+    await expect(settled(room.moves.write({ note: 0.5 }))).rejects.toMatchObject({ reason: "invalid" })
     assert.throws(() => room.setInput({ note: 0.5 }), /note: Expected/)
     assert.throws(() => room.setInput({ note: 5, score: 1 } as never), /score: is unexpected/)
     // Vue and Svelte wrap their state in proxies.
     room.setInput(new Proxy({ note: 5 }, {}))
     await until(() => room.view["inputs"]?.[0] === 5)
     room.close()
-    await expect(room.send({ note: 1 })).rejects.toMatchObject({ reason: "cancelled" })
+    await expect(room.moves.write({ note: 1 })).rejects.toMatchObject({ reason: "cancelled" })
   })
 
   it("resumes a seat after a reload, spectates while the room is full, and changes rooms", async () => {
@@ -198,7 +201,7 @@ describe("a connected room", () => {
     await expect(open()).rejects.toMatchObject({ reason: "full" })
 
     const late = await open({ spectate: "if-full", name: "Bo" })
-    await settled(late.send({ note: 1 }))
+    await settled(late.moves.write({ note: 1 }))
     assert.deepEqual([late.seat, late.view["Bo"]], [null, [1]])
     await settled(second.join({ room: "Table 2" }))
     assert.deepEqual([second.id, second.seat], ["table-2", 1])
@@ -230,15 +233,14 @@ describe("a connected room", () => {
   })
 
   it("shows each seat its own private view, and a spectator none", async () => {
-    const { open } = await cluster(define({
-      ...game,
+    const { open } = await cluster(notebook("tick", {
       View: Schema.Null,
       view: () => null,
       PrivateView: Schema.Array(Schema.Int),
       privateView: (notes, seat) => notes[seat] ?? []
-    } as AnyGame))
+    }))
     const [ada, bo, watcher] = [await open(), await open(), await open({ spectate: true })]
-    await settled(Promise.all([ada.send({ note: 1 }), bo.send({ note: 2 })]))
+    await settled(Promise.all([ada.moves.write({ note: 1 }), bo.moves.write({ note: 2 })]))
     assert.deepEqual([ada.privateView, bo.privateView, watcher.privateView], [[1], [2], null])
   })
 

@@ -4,7 +4,7 @@ import { assert, expect, it } from "vitest"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { RoomId, type SeatToken } from "../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
-import { notebook, type Notes } from "../../layers/host/actions/notebook.ts"
+import { notebook, type Notes, writing } from "../../layers/host/actions/notebook.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import { slow } from "../../setup/slow.ts"
 import { withPools } from "./pools.ts"
@@ -21,7 +21,7 @@ it("an old client is outdated at a new gateway, and a new one passes over an old
     const ada = await join(one, () => [balancer.target], { storage })
     const stored = storage.getItem("hostless:app:notebook:seat")
     ada.onError(() => {})
-    const sent = [1, 2].map((note) => ada.send({ note }).catch(({ reason }) => reason))
+    const sent = [1, 2].map((note) => ada.moves.write({ note }).catch(({ reason }) => reason))
     ada.setInput({ note: 3 })
     balancer.target = next
     old.hangUp()
@@ -42,10 +42,10 @@ it("an old client is outdated at a new gateway, and a new one passes over an old
   }))
 
 /** The migration fails for a room in which seat 1 has written 13. */
-const migrating: AnyGame = {
-  ...two,
+const migrating: AnyGame = notebook("tick", {
+  version: 2,
   migrations: { 1: (notes: Notes) => ({ ...notes, migrated: String(notes[1]) === "13" ? ["unlucky"] : [] }) }
-}
+})
 
 slow(it)(
   "a room that moves settles every action, and its players return to their seats",
@@ -60,7 +60,7 @@ slow(it)(
         room.onError(() => {})
         const [applied, failures] = [[] as Array<number>, new Set<string>()]
         for (let note = 1; room.connection.status !== "outdated"; note++) {
-          await room.send({ note }).then(() => applied.push(note), ({ reason }) => failures.add(reason))
+          await room.moves.write({ note }).then(() => applied.push(note), ({ reason }) => failures.add(reason))
           await world.sleep(room === ada ? 0 : 90)
         }
         assert.includeMembers(["refused", "cancelled"], [...failures])
@@ -75,7 +75,7 @@ slow(it)(
       await old.drain()
       const applied = await Promise.all(writing)
       assert.equal((await lost).reason, "outdated")
-      assert.equal((await promise(Effect.flip(held.action!({ note: 1 })))).reason, "cancelled")
+      assert.equal((await promise(Effect.flip(held.action!(writing(1))))).reason, "cancelled")
       const rollbacks: Array<unknown> = []
       for (const waitMs of [0, 5_000]) {
         await world.sleep(waitMs)
@@ -108,7 +108,7 @@ slow(it)(
       for (const where of [{ room: "den" }, { unlisted: true }]) {
         const storage = new WebStorage()
         const ada = await join(one, () => [old], { ...where, storage })
-        await ada.send({ note: 13 })
+        await ada.moves.write({ note: 13 })
         ada.close()
         rooms.push({ id: ada.id, storage, seat: storage.getItem(`hostless:app:notebook:seat:${ada.id}`)! })
       }

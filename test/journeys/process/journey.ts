@@ -34,7 +34,7 @@ export const beginJourney = async ({ gameFile, host, machines, pages, ready }: D
       await sleep(20)
       const note = sent.push(sent.length + 1)
       for (const { results, room } of players) {
-        room.send({ note }).then(
+        room.moves.write({ note }).then(
           () => results.set(note, "applied"),
           ({ reason }: ClientError) => results.set(note, reason)
         )
@@ -75,7 +75,7 @@ export const beginJourney = async ({ gameFile, host, machines, pages, ready }: D
 
     /** Runners acknowledge a move before they store it. They deliver an effect only afterwards. */
     untilStored: async (): Promise<void> => {
-      await players[0]!.room.send({ note: checkpoint.note })
+      await players[0]!.room.moves.write({ note: checkpoint.note })
       await until("the checkpoint", () => machines.some(({ node }) => node.stderr.includes(checkpoint.line)))
     },
 

@@ -4,7 +4,6 @@ import assert from "node:assert/strict"
 import { locksOf, memberOf } from "../../../src/core/cluster/Registry.ts"
 import type { Store } from "../../../src/core/cluster/Store.ts"
 import { decodeState } from "../../../src/core/room/StateRecords.ts"
-import { type AnyGame, emit } from "../../../src/entries/games.ts"
 import * as ClusterStorageRaft from "../../../src/layers/cluster/ClusterStorageRaft.ts"
 import { groupOf, shardOf } from "../../../src/layers/cluster/Ring.ts"
 import * as RoomCalling from "../../../src/layers/cluster/RoomCalling.ts"
@@ -18,15 +17,16 @@ import type { ListRequest } from "../../../src/services/clients/BackendCalls.ts"
 import { RoomPort } from "../../../src/services/clients/RoomPort.ts"
 import type { RoomsService } from "../../../src/services/clients/Rooms.ts"
 import { RaftStorage, type StoredWrite } from "../../../src/services/consensus/RaftStorage.ts"
+import type { Definition } from "../../setup/definition.ts"
 import { roomOf } from "../host/backend/api/ids.ts"
 import { fleet, settle, until } from "./fleet.ts"
 import { dayMs, lettersOf, sleeping, stay, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
 
 /** A command adds to `missed`. */
-const commands: Partial<AnyGame> = {
+const commands: Definition = {
   Command: Schema.Int,
-  onCommand: (state, points) => ({ ...state, missed: state.missed + points })
+  onCommand: (state, points) => void (state.missed += points)
 }
 const [v1, v2] = [1, 2].map((version) => lettersOf(version, { ...sleeping, ...commands }))
 const [id, north] = [roomOf("match"), RoomId.make("north")]
@@ -177,7 +177,7 @@ export const backendStories = {
   }),
 
   "rooms without a listing are listed and erased, even if damaged": story(function*({ database: { store }, pool }) {
-    const game = lettersOf(1, { ...commands, Effect: Schema.Int, onCommand: (state, points) => emit(state, points) })
+    const game = lettersOf(1, { ...commands, Effect: Schema.Int, onCommand: (_state, points, ctx) => ctx.emit(points) })
     const old = yield* pool(game, 1, { journalSync: "actions" })
     for (const room of ["east", "north"]) yield* old.run(visit(room, ada, { points: 1 }))
     yield* old.run(visit("south", "Cy", { points: 1 }))

@@ -3,13 +3,15 @@ import { Effect, Schema, type Scope } from "effect"
 import assert from "node:assert/strict"
 import type { Store } from "../../../src/core/cluster/Store.ts"
 import { withSource } from "../../../src/core/host/faults/Revision.ts"
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import type { RoomState } from "../../../src/core/room/Room.ts"
 import { decodeState, encodeState } from "../../../src/core/room/StateRecords.ts"
-import { type AnyGame, emit } from "../../../src/entries/games.ts"
+import { type AnyGame, move } from "../../../src/entries/games.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
 import { RoomPlacement } from "../../../src/services/cluster/RoomPlacement.ts"
+import type { Definition } from "../../setup/definition.ts"
 import { until } from "./fleet.ts"
-import { lettersOf, sleeping, stay, viewOf, visit } from "./letters.ts"
+import { lettersOf, Play, playIn, playing, sleeping, stateOf, stay, viewOf, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
 
 const [v1, v2] = [lettersOf(1), lettersOf(2)]
@@ -26,12 +28,12 @@ const adds = (points: number, total: number, room = "north") =>
 const isRefused = (reason: string) =>
   Effect.map(Effect.flip(visit("north", "Ada", { points: 0 })), (error) => assert.equal(error.reason, reason))
 
-const edition = (fingerprint: string, more: Partial<AnyGame>): AnyGame =>
+const edition = (fingerprint: string, more: Definition): AnyGame =>
   withSource(lettersOf(1, more), () => ({ digest: fingerprint, fingerprint }))
 
 const times = (factor: number): AnyGame =>
   edition(`times ${factor}`, {
-    onAction: (state, { points }) => ({ ...state, points1: { 1: state.points1[1] + factor * points } })
+    moves: { play: move(Play, (state, { points }) => void (state.points1[1] += factor * points)) }
   })
 
 /** Removes the fields that release 0.4.0 does not store. */
@@ -44,7 +46,7 @@ const makeLegacy = ({ journals }: Store): void => {
 }
 
 const keptAside = ({ journals }: Store): ReadonlyArray<RoomState["game"]> =>
-  [...journals].flatMap(([key, [{ bytes }]]) => key.includes("Øun-") ? [decodeState(bytes)!.game] : [])
+  [...journals].flatMap(([key, [{ bytes }]]) => key.includes("Øun-") ? [ownState(decodeState(bytes)!.game)] : [])
 
 const story = (
   tell: (given: Parameters<Parameters<typeof withPools>[0]>[0]) => Effect.fn.Return<void, unknown, Scope.Scope>
@@ -52,27 +54,32 @@ const story = (
 
 export const histories = {
   "the next version continues after a crash of all runners": story(function*({ effects, pool }) {
-    const emitting = (game: AnyGame): AnyGame => ({
-      ...game,
-      Effect: Schema.Int,
-      onAction: (state, ...rest) => emit(game.onAction!(state, ...rest), rest[0].points)
-    })
-    const old = yield* pool(emitting(v1), 1, { journalSync: "actions" })
+    const emitting = (version: number): AnyGame =>
+      lettersOf(version, {
+        Effect: Schema.Int,
+        moves: {
+          play: move(Play, (state, played, ctx) => {
+            playIn(version)(state, played, ctx)
+            ctx.emit(played.points)
+          })
+        }
+      })
+    const old = yield* pool(emitting(1), 1, { journalSync: "actions" })
     const { held } = yield* old.run(stay("north", "Ada", 1))
-    yield* held.action!({ points: 2 })
+    yield* held.action!(playing({ points: 2 }))
     yield* old.kill
-    yield* (yield* pool(emitting(v2))).run(adds(4, 7))
+    yield* (yield* pool(emitting(2))).run(adds(4, 7))
     yield* until(Effect.succeed(effects), (all) => new Set(all.map(({ effect }) => effect)).size === 3)
     assert.equal(new Set(effects.map(({ key }) => key)).size, 3)
   }),
 
   "edited rules drop the last second of ticks rather than apply them": story(function*({ pool }) {
-    const old = yield* pool(edition("a", { step: (state) => ({ ...state, missed: state.missed + 1 }) }))
+    const old = yield* pool(edition("a", { step: (state) => void state.missed++ }))
     yield* old.run(stay("north", "Ada", 1))
     yield* Effect.sleep(2_700)
     const { missed } = yield* old.run(viewOf("north"))
     yield* old.kill
-    const next = yield* pool(edition("b", { step: (state) => ({ ...state, sleptMs: state.sleptMs + 1 }) }))
+    const next = yield* pool(edition("b", { step: (state) => void state.sleptMs++ }))
     const view = yield* next.run(viewOf("north"))
     assert.ok(view.missed >= missed - v1.tickRate && view.sleptMs <= 1, JSON.stringify([missed, view]))
   }),
@@ -117,7 +124,7 @@ export const histories = {
 
   "a room that edited rules reject at a takeover keeps its latest move": story(function*({ pool }) {
     const upTo = (most: number) =>
-      edition(`${most}`, { State: v1.State.pipe(Schema.filter(({ points1 }) => !(points1[1] > most))) })
+      edition(`${most}`, { State: stateOf(1).pipe(Schema.filter(({ points1 }) => !(points1[1] > most))) })
     const [lax, strict] = [yield* pool(upTo(99), 1, { journalSync: 9_999 }), yield* pool(upTo(9))]
     for (const room of ["a", "b", "c", "d", "e", "f"]) yield* lax.run(stay(room, "Ada", 0))
     const [[bad], [good]] = [yield* lax.rooms, yield* strict.rooms]

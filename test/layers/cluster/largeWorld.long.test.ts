@@ -1,7 +1,7 @@
 /** Counts how often a room's owner reads all of a large state. */
 import { Context, Effect, Logger, LogLevel, Schema } from "effect"
 import { assert, it } from "vitest"
-import { define } from "../../../src/games/Game.ts"
+import { game as gameOf, withoutDraft } from "../../../src/entries/games.ts"
 import { randomToken } from "../../../src/layers/clients/Tokens.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
@@ -14,35 +14,29 @@ const State = Schema.Struct({
   objects: Schema.Array(Schema.Struct({ id: Schema.Int, x: Schema.Int }))
 })
 
-/** The landmark never changes, so only a pass over the whole state reads it. Copies of the state lose the getter. */
+/**
+ * The landmark never changes, so only a pass over the whole state reads it. Copies of the state lose the getter, so it is
+ * inserted by a rule whose result is not copied.
+ */
 const worldOf = (onRead: () => void) =>
-  define<typeof State.Type, null, number>({
+  gameOf({
     name: "world",
-    version: 1,
-    tickRate: 20,
-    seats: { min: 1, max: 100 },
+    players: { max: 100 },
     State,
-    Input: Schema.Null,
-    initial: () => ({
-      ticks: 0,
-      landmark: {
+    setup: () => ({ ticks: 0, landmark: { x: 0 }, objects: Array.from({ length: 20_000 }, (_, id) => ({ id, x: 0 })) }),
+    step: withoutDraft(({ landmark, objects, ticks }) => ({
+      landmark: ticks > 0 ? landmark : {
         get x() {
           onRead()
           return 0
         }
       },
-      objects: Array.from({ length: 20_000 }, (_, id) => ({ id, x: 0 }))
-    }),
-    join: (state) => state,
-    leave: (state) => state,
-    step: ({ landmark, objects, ticks }) => ({
-      landmark,
       ticks: ticks + 1,
       objects: [
         ...objects.slice(1).map((one) => one.id % 10 === ticks % 10 ? { id: one.id, x: one.x + 1 } : one),
         { id: 20_000 + ticks, x: 0 }
       ]
-    }),
+    })),
     view: ({ ticks }) => ticks
   })
 

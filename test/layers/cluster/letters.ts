@@ -1,52 +1,60 @@
 /** A word game with one move a day, in versions whose states differ. Each player's points are counted by name. */
 // oxlint-disable typescript/no-explicit-any -- each version of the game has another state
 import { Effect, Fiber, Schema, Stream } from "effect"
-import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/entries/games.ts"
+import { type AnyGame, game, move, type PlayerContext } from "../../../src/entries/games.ts"
 import { RoomId, SeatToken } from "../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
+import type { Definition } from "../../setup/definition.ts"
 
 export const dayMs = 24 * 60 * 60 * 1_000
 
-/** Version `n` keeps its points in the field `points<n>`. A move sets the deadline that it names. */
-export const lettersOf = (version: number, more: Partial<AnyGame> = {}): AnyGame => {
+export const Play = Schema.Struct({ points: Schema.Int, afterMs: Schema.optional(Schema.Int) })
+
+/** The move as it is sent. */
+export const playing = (arg: typeof Play.Type) => ({ move: "play", arg }) as const
+
+export const stateOf = (version: number): Schema.Schema<any> =>
+  Schema.Struct({
+    [`points${version}`]: Schema.Record({ key: Schema.String, value: Schema.Int }),
+    missed: Schema.Int,
+    sleptMs: Schema.Int
+  })
+
+/** It sets the timer to the time that it names. */
+export const playIn = (version: number) => (state: any, { afterMs, points }: typeof Play.Type, ctx: PlayerContext) => {
+  if (points < 0) return ctx.refuse("No.")
+  state[`points${version}`][ctx.seat] += points
+  if (afterMs !== undefined) ctx.after(afterMs, "turn")
+}
+
+export const migrationFrom = (version: number) => ({ [`points${version}`]: points, ...rest }: any) => (
+  { ...rest, [`points${version + 1}`]: points }
+)
+
+/** Version `n` keeps its points in the field `points<n>`. */
+export const lettersOf = (version: number, changes: Definition = {}): AnyGame => {
   const field = `points${version}`
-  const game = define<any, any, any, any>({
+  return game({
     name: "letters",
     version,
     tickRate: 5,
-    ordering: "tick",
-    seats: { min: 1, max: 4 },
-    State: Schema.Struct({
-      [field]: Schema.Record({ key: Schema.String, value: Schema.Int }),
-      missed: Schema.Int,
-      sleptMs: Schema.Int
-    }),
-    Input: Schema.Null,
-    Action: Schema.Struct({ points: Schema.Int, afterMs: Schema.optional(Schema.Int) }),
-    initial: () => ({ [field]: {}, missed: 0, sleptMs: 0 }),
-    join: (state, seat) => ({ ...state, [field]: { ...state[field], [seat]: 0 } }),
-    leave: (state) => state,
-    step: (state) => state,
-    onAction: (state, { afterMs, points }, seat) => {
-      if (points < 0) return refuse("No.")
-      const next = { ...state, [field]: { ...state[field], [seat]: state[field][seat] + points } }
-      return afterMs === undefined ? next : setDeadline(next, afterMs)
-    },
+    players: { max: 4 },
+    State: stateOf(version),
+    setup: () => ({ [field]: {}, missed: 0, sleptMs: 0 }),
+    join: (state, { seat }) => void (state[field][seat] = 0),
+    step: () => {},
+    moves: { play: move(Play, playIn(version)) },
     view: (state) => ({ version, points: state[field], missed: state.missed, sleptMs: state.sleptMs }),
-    outcome: () => ({ standings: [], winner: null, over: false }),
-    migrations: version === 1 ? {} : Object.fromEntries(Array.from({ length: version - 1 }, (_, at) => [
-      at + 1,
-      ({ [`points${at + 1}`]: points, ...rest }: any) => ({ ...rest, [`points${at + 2}`]: points })
-    ]))
+    migrations: Object.fromEntries(Array.from({ length: version - 1 }, (_, at) => [at + 1, migrationFrom(at + 1)])),
+    ...changes as {}
   })
-  return { ...game, ...more }
 }
 
-export const sleeping: Partial<AnyGame> = {
+export const sleeping: Definition = {
   lifetime: { roomMs: 60 * dayMs, seatMs: 30 * dayMs },
   Effect: Schema.Int,
-  onDeadline: (state) => emit({ ...state, missed: state.missed + 1 }, state.missed + 1),
-  onWake: (state, sleptMs) => ({ ...state, sleptMs: state.sleptMs + sleptMs })
+  timers: { turn: (state, ctx) => ctx.emit(++state.missed) },
+  onWake: (state, sleptMs) => void (state.sleptMs += sleptMs)
 }
 
 const player = (name: string) => ({
@@ -63,16 +71,16 @@ export const viewOf = (room: string) =>
   )
 
 /** Takes or retakes a seat, makes a move and goes away, keeping the seat. */
-export const visit = (room: string, name: string, move: { points: number; afterMs?: number }) =>
+export const visit = (room: string, name: string, played: typeof Play.Type) =>
   Effect.scoped(Effect.gen(function*() {
     const held = yield* (yield* GameClient).take(RoomId.make(room), player(name))
-    yield* held.action!(move)
+    yield* held.action!(playing(played))
     return { seat: held.seat, ...yield* viewOf(room) }
   }))
 
 /** Like `visit`, but stays. Returns the fiber that ends with the error that ends the seat. */
 export const stay = Effect.fnUntraced(function*(room: string, name: string, points: number) {
   const held = yield* (yield* GameClient).take(RoomId.make(room), player(name))
-  yield* held.action!({ points })
+  yield* held.action!(playing({ points }))
   return { held, ended: Fiber.join(yield* Effect.fork(Effect.flip(Stream.runDrain(held.seats)))) }
 })

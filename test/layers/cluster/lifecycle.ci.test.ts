@@ -9,7 +9,7 @@ import { RoomId } from "../../../src/protocol/Ids.ts"
 import { Capacity } from "../../../src/services/clients/Capacity.ts"
 import { RoomPlacement } from "../../../src/services/cluster/RoomPlacement.ts"
 import { until } from "./fleet.ts"
-import { lettersOf, sleeping, stay, viewOf, visit } from "./letters.ts"
+import { lettersOf, sleeping, stateOf, stay, viewOf, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
 
 const isEmpty = (rooms: ReadonlyArray<unknown>) => rooms.length === 0
@@ -51,10 +51,8 @@ it(
 )
 
 const good = lettersOf(1, sleeping)
-const edited = (fits: (points: number) => boolean): AnyGame => ({
-  ...good,
-  State: good.State.pipe(Schema.filter((state) => fits(state.points1[1] ?? 0)))
-})
+const edited = (fits: (points: number) => boolean): AnyGame =>
+  lettersOf(1, { ...sleeping, State: stateOf(1).pipe(Schema.filter((state) => fits(state.points1[1] ?? 0))) })
 const stricter = edited((points) => points < 7)
 const throwing = edited((points) => points < 7 || assert.fail("a bug in a filter"))
 

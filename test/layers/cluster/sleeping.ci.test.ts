@@ -3,7 +3,7 @@ import { assert, it } from "vitest"
 import { OwnRooms } from "../../../src/services/clients/OwnRooms.ts"
 import { slow } from "../../setup/slow.ts"
 import { until } from "./fleet.ts"
-import { dayMs, lettersOf, sleeping, stay, viewOf, visit } from "./letters.ts"
+import { dayMs, lettersOf, playing, sleeping, stay, viewOf, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
 
 const game = lettersOf(1, sleeping)
@@ -60,7 +60,7 @@ slow(it)(
   withPools(
     Effect.fnUntraced(function*({ effects, pool }) {
       const first = yield* pool(game)
-      yield* (yield* first.run(stay("north", "Ada", 1))).held.action!({ points: 1, afterMs: dayMs })
+      yield* (yield* first.run(stay("north", "Ada", 1))).held.action!(playing({ points: 1, afterMs: dayMs }))
       yield* Effect.sleep(1_000)
       yield* first.kill
       yield* Effect.sleep(dayMs)

@@ -1,13 +1,13 @@
 /** On runners, a room that fails, is invalid or is very large affects no other, and is never taken for absent. */
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
-import { emit } from "../../../src/entries/games.ts"
+import { move } from "../../../src/entries/games.ts"
 import { groupOf, shardOf } from "../../../src/layers/cluster/Ring.ts"
 import { restore } from "../../../src/layers/cluster/runner/RoomJournal.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
 import { EffectHandler } from "../../../src/services/host/EffectHandler.ts"
 import { until } from "./fleet.ts"
-import { lettersOf, stay, visit } from "./letters.ts"
+import { lettersOf, Play, stateOf, stay, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
 
 const game = lettersOf(1)
@@ -24,14 +24,17 @@ it(
     yield* run(stay("north", "Ada", 1))
     yield* Effect.sleep(600)
     const rows = database.store.journal(groupOf(game), RoomId.make("north"))
-    assert.deepEqual([game, { ...game, step: typo }].map((rules) => restore(rules, rows)._tag), ["ready", "blocked"])
+    assert.deepEqual([game, lettersOf(1, { step: typo })].map((rules) => restore(rules, rows)._tag), [
+      "ready",
+      "blocked"
+    ])
   }))
 )
 
 it(
   "a suspended room is listed until a rolling update resumes it",
   withPools(Effect.fnUntraced(function*({ database, pool }) {
-    const old = yield* pool({ ...game, step: (state) => state.points1[1] > 0 ? typo() : state })
+    const old = yield* pool(lettersOf(1, { step: (state) => state.points1[1] > 0 && typo() }))
     yield* old.run(visit("north", "Ada", { points: 3 }))
     yield* until(Effect.sync(() => database.store.listings.size), (size) => size === 1)
     const next = yield* pool(lettersOf(2))
@@ -44,7 +47,10 @@ it(
 it(
   "effects are delivered although their list is damaged",
   withPools(Effect.fnUntraced(function*({ database, effects, machines, pool }) {
-    const emitting = lettersOf(1, { Effect: Schema.Int, onAction: (state) => emit(state, 1) })
+    const emitting = lettersOf(1, {
+      Effect: Schema.Int,
+      moves: { play: move(Play, (_state, _played, ctx) => ctx.emit(1)) }
+    })
     const runner = yield* Effect.provideService(machines.runner(emitting), EffectHandler, {
       onEffect: () => Effect.never
     })
@@ -62,10 +68,8 @@ it(
 it(
   "a room that a standby and a gateway refuse leaves its shard in play",
   withPools(Effect.fnUntraced(function*({ lines, pool }) {
-    const upTo = (most: number) => ({
-      ...game,
-      State: game.State.pipe(Schema.filter(({ points1 }) => !(points1[1] > most)))
-    })
+    const upTo = (most: number) =>
+      lettersOf(1, { State: stateOf(1).pipe(Schema.filter(({ points1 }) => !(points1[1] > most))) })
     const [bad, good] = neighbours(groupOf(upTo(99)))
     const lax = yield* pool(upTo(99))
     yield* lax.run(stay(bad, "Ada", 50))
@@ -82,8 +86,8 @@ it(
   "rooms that exceed a message together survive a takeover",
   withPools(Effect.fnUntraced(function*({ lines, pool }) {
     const large = lettersOf(1, {
-      State: Schema.extend(game.State, Schema.Struct({ map: Schema.String })),
-      initial: () => ({ points1: {}, missed: 0, sleptMs: 0, map: "x".repeat(2_200_000) })
+      State: Schema.extend(stateOf(1), Schema.Struct({ map: Schema.String })),
+      setup: () => ({ points1: {}, missed: 0, sleptMs: 0, map: "x".repeat(2_200_000) })
     })
     const names = neighbours(groupOf(large)).slice(0, 2)
     const { run, runners } = yield* pool(large, 2)

@@ -1,5 +1,6 @@
-import { Context, Effect } from "effect"
+import { Context, Effect, Schema } from "effect"
 import { assert, it } from "vitest"
+import { move, moveForEveryone } from "../../../src/entries/games.ts"
 import { KnownRegistry } from "../../../src/layers/cluster/KnownRegistry.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
@@ -7,15 +8,14 @@ import { Drain } from "../../../src/services/cluster/Drain.ts"
 import { RoomPlacement } from "../../../src/services/cluster/RoomPlacement.ts"
 import { slow } from "../../setup/slow.ts"
 import { until } from "./fleet.ts"
-import { lettersOf, sleeping, stay, viewOf, visit } from "./letters.ts"
+import { lettersOf, migrationFrom, Play, playIn, playing, sleeping, stay, viewOf, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
 
 const [v1, v2, v3] = [1, 2, 3].map((version) => lettersOf(version))
 
 const throwsAt13 = lettersOf(2, {
   migrations: {
-    1: (old) =>
-      old.points1[1] === 13 ? { ...old, points2: "many" } : (v2.migrations![1] as (old: unknown) => unknown)(old)
+    1: (old) => old.points1[1] === 13 ? { ...old, points2: "many" } : migrationFrom(1)(old)
   }
 })
 
@@ -41,7 +41,7 @@ it(
       const failures = lines.filter((line) => line.includes("migration failed"))
       assert.lengthOf(failures, 1)
       assert.include(failures[0], "points2")
-      yield* bo.held.action!({ points: 0 })
+      yield* bo.held.action!(playing({ points: 0 }))
       assert.deepEqual(yield* old.rooms, ["south"])
 
       const corrected = yield* pool(v3)
@@ -125,11 +125,13 @@ for (const actor of ["player", "spectator"]) {
     `a sealed room that nobody takes returns, and a ${actor}'s action that the seal has cancelled stays cancelled`,
     withPools(
       Effect.fnUntraced(function*({ database, machines, pool }) {
-        const onSpectatorAction = (state: { missed: number }) => ({ ...state, missed: state.missed + 1 })
-        const quick = lettersOf(1, { tickRate: 20, onSpectatorAction })
+        const quick = lettersOf(1, {
+          tickRate: 20,
+          moves: { play: move(Play, playIn(1)), cheer: moveForEveryone(Schema.Null, (state) => void state.missed++) }
+        })
         const cheer = Effect.flatMap(
           GameClient,
-          (client) => client.spectatorAction!(RoomId.make("north"), "Bo", { points: 0 })
+          (client) => client.spectatorAction!(RoomId.make("north"), "Bo", { move: "cheer", arg: null })
         )
         const old = yield* pool(quick)
         const [ada, other] = [yield* old.run(stay("north", "Ada", 7)), yield* machines.gateway(quick)]
@@ -142,7 +144,7 @@ for (const actor of ["player", "spectator"]) {
 
         machines.lan.network.stick(old.gateway.peerId, old.runners[0].peerId, 200)
         const failure = yield* Effect.fork(
-          Effect.flip(actor === "player" ? ada.held.action!({ points: 100 }) : old.run(cheer))
+          Effect.flip(actor === "player" ? ada.held.action!(playing({ points: 100 })) : old.run(cheer))
         )
         yield* Effect.sleep(5)
         yield* Effect.fork(next.run(viewOf("north")))

@@ -1,8 +1,7 @@
 /** Stories about players who wait for a quick match. */
 import assert from "node:assert/strict"
 import type { Room } from "../../../src/browser/client/index.ts"
-import type { AnyGame } from "../../../src/entries/games.ts"
-import { market, shop } from "../../layers/host/backend/shop.ts"
+import { market, shopWith } from "../../layers/host/backend/shop.ts"
 import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import type { JoinOptions } from "../harness/Driver.ts"
@@ -10,8 +9,8 @@ import type { Running } from "../harness/Running.ts"
 import { modes, type Way } from "../modes.ts"
 import { story } from "../ways.ts"
 
-export const lobbies: AnyGame = { ...shop, tickRate: 4, match: { ...shop.match, lateJoin: false } }
-const lasting: AnyGame = { ...lobbies, lifetime: { roomMs: 90 * 86_400_000 } }
+export const lobbies = shopWith({ tickRate: 4, lateJoin: false })
+const lasting = shopWith({ tickRate: 4, lateJoin: false, lifetime: { roomMs: 90 * 86_400_000 } })
 export const hooks = { onEffect: () => 0 }
 const accounts = { ...hooks, onAuth: ({ token }: { token: string | null }) => ({ id: token! }) }
 
@@ -23,7 +22,7 @@ interface Stage {
 }
 
 const told = (tell: (stage: Stage) => Promise<void>, game = lobbies, server = hooks) => (way: Way): Promise<void> => {
-  const rules = way.includes("committed") ? { ...market("committed"), seats: { min: 2, max: 2 } } : game
+  const rules = way.includes("committed") ? market("committed", { players: { max: 2 } }) : game
   return story(way, rules, server, async (running, world) => {
     const errors: Array<string> = []
     const search: Stage["search"] = async (player, more) => {
@@ -33,7 +32,7 @@ const told = (tell: (stage: Stage) => Promise<void>, game = lobbies, server = ho
       return room
     }
     const start: Stage["start"] = async (...rooms) => {
-      if (rules.match === undefined) return rooms[0]!.send({ _tag: "team", team: "red" })
+      if (rules.match === undefined) return rooms[0]!.moves.team("red")
       for (const room of rooms) room.setReady()
       await world.until(() => rooms[0]!.match!.stage === "playing", 10_000)
     }
@@ -73,7 +72,7 @@ export const stories = {
     const [ada, bo, cy, di] = [await search("Ada"), await search("Bo"), await search("Cy"), await search("Di")]
     const { id } = cy
     await start(cy, di)
-    if (cy.match !== null) await cy.send({ _tag: "win" })
+    if (cy.match !== null) await cy.moves.win()
     for (const room of [bo, di]) room.leave()
     await world.sleep(6_000)
     assert.equal(cy.id, id, "moved")
@@ -126,7 +125,7 @@ export const stories = {
 
   "lobby: a removed player and the others stay apart": told(async ({ search, world }) => {
     const [ada, bo] = [await search("Ada"), await search("Bo")]
-    await ada.send({ _tag: "kick", seat: 2 })
+    await ada.moves.expel(2)
     await world.sleep(1_000)
     await bo.join({ quickMatch: true })
     const places = () => [ada.id, ada.seat, bo.id, bo.seat]
@@ -134,7 +133,7 @@ export const stories = {
     await world.sleep(5_000)
     assert.deepEqual(places(), before, "moved")
     assert.notEqual(ada.id, bo.id)
-  }, { ...lobbies, onLobbyAction: shop.onAction } as AnyGame),
+  }),
 
   "lobby: a seat that is kept for months holds nobody up": told(async ({ running, search, world }) => {
     const [{ id }, bo, cy] = [await search("Ada"), await search("Bo"), await search("Cy")]

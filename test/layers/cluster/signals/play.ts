@@ -11,7 +11,7 @@ import type { NodeStatus } from "../../../../src/services/node/NodeStatus.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
 import { bot, fleet, game, raftOf, settle, until } from "../fleet.ts"
-import { lettersOf, stay } from "../letters.ts"
+import { lettersOf, playing, stay } from "../letters.ts"
 
 class Finding extends Data.TaggedError("Finding")<{ readonly text: string }> {}
 
@@ -125,13 +125,13 @@ export const scenarios = {
   }),
 
   "a working storage that rejects a room's rows": Effect.fnUntraced(function*() {
-    const { migrations: _, ...letters } = lettersOf(1)
+    const letters = lettersOf(1, { migrations: undefined as never })
     // By default, every move waits for its write anyway.
     const { faults, gateway, runner } = yield* onDatabase(1, letters, Effect.void, 100)
     const { held } = yield* gateway.run(stay("table", "Ada", 1))
     faults.rows = Effect.fail(new ClusterStorageError({ reason: "away", detail: "out of range" }))
     yield* Effect.sleep(1_500)
-    const move = yield* Effect.fork(held.action!({ points: 1 }))
+    const move = yield* Effect.fork(held.action!(playing({ points: 1 })))
     const signals = {
       "a waiting move": Effect.sync(() => move.unsafePoll()?._tag !== "Success"),
       "the runner's readiness": isNotReady(runner)

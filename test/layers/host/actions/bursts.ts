@@ -7,7 +7,7 @@ import { mainRoom } from "../../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../../src/services/clients/GameClient.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { type Cluster, eventually, inCluster } from "../../../matrix/effects.ts"
-import { notebook, refusalOf } from "./notebook.ts"
+import { notebook, refusalOf, writing } from "./notebook.ts"
 import { openTab, playerOf, type Tab } from "./tab.ts"
 
 interface Sender {
@@ -24,7 +24,11 @@ const ofTab = (tab: Tab, author: string): Sender => {
     const isShown = tab.notes[author]?.includes(id) === true
     results.push([id, error?.detail ?? (isShown ? null : "reported before a view showed it")])
   }
-  return { author, results, send: (note) => Effect.sync(() => tab.put({ _tag: "action", id: note, action: { note } })) }
+  return {
+    author,
+    results,
+    send: (note) => Effect.sync(() => tab.put({ _tag: "action", id: note, action: writing(note) }))
+  }
 }
 
 const thinClient = Effect.fnUntraced(function*({ running }: Cluster, game: AnyGame) {
@@ -40,7 +44,7 @@ const thinClient = Effect.fnUntraced(function*({ running }: Cluster, game: AnyGa
   const fork = Runtime.runFork(yield* Effect.runtime())
   const send = (note: number) =>
     Effect.sync(() =>
-      fork(Effect.match(held.action!({ note }), {
+      fork(Effect.match(held.action!(writing(note)), {
         onSuccess: () => record(note, null),
         onFailure: ({ detail }) => record(note, detail)
       }))

@@ -1,47 +1,49 @@
-/** A game that writes down every action, so that a lost, repeated or reordered one shows. */
-import { Schema } from "effect"
-import { define, refuse } from "../../../../src/games/Game.ts"
+/** A game that writes down every move, so that a lost, repeated or reordered one shows. */
+import { game, moveForEveryone, Schema } from "../../../../src/entries/games.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
-const Notes = Schema.Record({ key: Schema.String, value: Schema.Array(Schema.Int) })
+export const Notes = Schema.Record({ key: Schema.String, value: Schema.Array(Schema.Int) })
 export type Notes = typeof Notes.Type
 
-const Note = Schema.Struct({ note: Schema.Int })
+export const Note = Schema.Struct({ note: Schema.Int })
 
 /** The rules refuse every seventh note. */
 export const refusalOf = (note: number): string | null => note % 7 === 0 ? `${note} is unlucky.` : null
 
-const write = (notes: Notes, author: string, note: number) => {
-  const refusal = refusalOf(note)
-  return refusal === null ? { ...notes, [author]: [...notes[author] ?? [], note] } : refuse(refusal)
-}
+/** The move as it is sent. */
+export const writing = (note: number) => ({ move: "write", arg: { note } }) as const
 
 /** Notes are listed by seat or by spectator's name, and inputs under `inputs`. */
-export const notebook = (ordering: "tick" | "committed") =>
-  define({
+export const notebook = (ordering: "tick" | "committed", changes: Definition = {}) =>
+  game({
     name: "notebook",
-    version: 1,
     tickRate: 10,
     ordering,
-    seats: { min: 1, max: 3 },
+    players: { max: 3 },
     State: Notes,
     Input: Note,
-    Action: Note,
-    initial: (): Notes => ({}),
-    join: (notes) => notes,
-    leave: (notes) => notes,
-    step: (notes, inputs) =>
-      inputs.length === 0
-        ? notes
-        : { ...notes, inputs: [...notes["inputs"] ?? [], ...inputs.map(({ input }) => input.note)] },
-    onAction: (notes, { note }, seat) => write(notes, `${seat}`, note),
-    onSpectatorAction: (notes, { note }, name) => write(notes, name, note),
-    view: (notes) => notes,
-    outcome: () => ({ standings: [], winner: null, over: false })
+    setup: () => ({}),
+    step: (notes, inputs) => {
+      for (const { input } of inputs) (notes["inputs"] ??= []).push(input.note)
+    },
+    moves: {
+      write: moveForEveryone(Note, (notes, { note }, ctx) => {
+        const refusal = refusalOf(note)
+        if (refusal !== null) return ctx.refuse(refusal)
+        const author = ctx.seat ?? ctx.name
+        notes[author] ??= []
+        notes[author].push(note)
+      })
+    },
+    ...changes as {}
   })
 
 /** The notebook with a bot that keeps writing. */
-export const scribbling = (ordering: "tick" | "committed") =>
-  define({
-    ...notebook(ordering),
-    bot: { start: 1, think: (_notes, _seat, note: number) => ({ input: null, memory: note + 1, action: { note } }) }
+export const scribbling = (ordering: "tick" | "committed", changes: Definition = {}) =>
+  notebook(ordering, {
+    bot: ({ memory }) => {
+      memory["note"] = (memory["note"] ?? 0) + 1
+      return writing(memory["note"])
+    },
+    ...changes
   })

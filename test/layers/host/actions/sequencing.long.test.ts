@@ -10,7 +10,7 @@ import { GameClient } from "../../../../src/services/clients/GameClient.ts"
 import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { type Cluster, eventually, inCluster } from "../../../matrix/effects.ts"
-import { notebook, type Notes, scribbling } from "./notebook.ts"
+import { notebook, scribbling, writing } from "./notebook.ts"
 import { openTab, playerOf, type Tab } from "./tab.ts"
 
 const numbered = (...inputs: ReadonlyArray<unknown>) =>
@@ -37,8 +37,8 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
   const test = (
     title: string,
     body: (cluster: Cluster) => Effect.Effect<unknown, unknown, Scope.Scope>,
-    changes: Partial<AnyGame> = {}
-  ) => it(title, () => inCluster(way, { ...notebook(ordering), ...changes }, body))
+    game: AnyGame = notebook(ordering)
+  ) => it(title, () => inCluster(way, game, body))
 
   test(
     "a full room refuses a seat, and an away player's seat expires",
@@ -95,17 +95,17 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
     "only the sender learns why an action was refused, and an away player's actions wait",
     Effect.fnUntraced(function*(cluster) {
       const [tab, held] = [yield* openTab(cluster, 1), yield* take(cluster, 2)]
-      assert.include(yield* Effect.flip(held.action!({ note: 7 })), { reason: "refused", detail: "7 is unlucky." })
-      assert.match((yield* Effect.flip(held.action!({ note: 0.5 }))).detail, /note: Expected an integer, actual 0.5/)
+      assert.include(yield* Effect.flip(held.action!(writing(7))), { reason: "refused", detail: "7 is unlucky." })
+      assert.match((yield* Effect.flip(held.action!(writing(0.5)))).detail, /note: Expected an integer, actual 0.5/)
       assert.propertyVal(
-        yield* tab.act({ note: 1, extra: true }),
+        yield* tab.act({ move: "write", arg: { note: 1, extra: true } }),
         "detail",
         "The action does not match the game's Action schema."
       )
-      yield* clientOf(cluster, 1).spectatorAction!(mainRoom, "Sam", { note: 2 })
+      yield* clientOf(cluster, 1).spectatorAction!(mainRoom, "Sam", writing(2))
       yield* held.present(false)
       yield* until("the player is away", () => tab.view!.seats[held.seat]!.away)
-      const waiting = yield* Effect.fork(held.action!({ note: 3 }))
+      const waiting = yield* Effect.fork(held.action!(writing(3)))
       yield* Effect.sleep(1_000)
       assert.deepStrictEqual(tab.notes, { Sam: [2] })
       yield* held.present(true)
@@ -113,7 +113,7 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
       yield* until("the action shows", () => tab.notes[held.seat]?.[0] === 3)
       assert.isFalse(tab.received.some((body) => Buffer.from(body).includes("unlucky")))
       yield* held.leave
-      assert.propertyVal(yield* Effect.flip(held.action!({ note: 4 })), "reason", "cancelled")
+      assert.propertyVal(yield* Effect.flip(held.action!(writing(4))), "reason", "cancelled")
     })
   )
 
@@ -129,15 +129,12 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
       yield* Effect.sleep(200)
       assert.deepStrictEqual(tab.notes, { 2: [1, 2, 3, 4] })
     }),
-    {
-      bot: {
-        start: null,
-        think: (notes: Notes, seat) => {
-          const count = notes[seat]?.length ?? 0
-          return { input: null, memory: null, action: { note: count < 4 ? count + 1 : "five" } }
-        }
+    notebook(ordering, {
+      bot: ({ seat, view }) => {
+        const count = view[seat]?.length ?? 0
+        return { move: "write", arg: { note: count < 4 ? count + 1 : "five" } }
       }
-    }
+    })
   )
 
   test(
@@ -157,18 +154,17 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
     "a match that does not pause continues without a stalled player, whose action then arrives",
     Effect.fnUntraced(function*(cluster) {
       const tabs = [yield* openTab(cluster, 1), yield* openTab(cluster, 2)] as const
-      assert.isNull(yield* tabs[0].act({ note: 1 }))
-      assert.deepStrictEqual(tabs[0].notes, { "Player 1": [1] }, "in the lobby, a player acts as a spectator")
+      assert.propertyVal(yield* tabs[0].act(writing(1)), "detail", "The match has not started yet.")
       for (const act of ["ready", "vote"] as const) {
         for (const tab of tabs) tab.send({ _tag: "act", act, ballot: 1 })
         yield* Effect.sleep(300)
       }
       assert.strictEqual(tabs[0].view!.match!.stage, "countdown")
-      assert.isNull(yield* tabs[0].act({ note: 2 }))
+      assert.isNull(yield* tabs[0].act(writing(2)))
       tabs[1].stall(2_500)
-      const late = yield* Effect.fork(tabs[1].act({ note: 4 }))
+      const late = yield* Effect.fork(tabs[1].act(writing(4)))
       yield* until("the stalled player is away", () => tabs[0].view!.seats[2]!.away)
-      assert.isNull(yield* tabs[0].act({ note: 3 }))
+      assert.isNull(yield* tabs[0].act(writing(3)))
       assert.deepInclude(tabs[0].view!.match, { stage: "playing", awaited: [2] } as never)
       assert.isNull(yield* Fiber.join(late))
       assert.deepStrictEqual(tabs[1].notes, { 1: [2, 3], 2: [4] })
@@ -177,16 +173,11 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
       yield* until("a bot ends the match for the absent player", () => tabs[0].view!.match!.stage === "over")
       assert.deepStrictEqual(tabs[0].notes[2], [4, 99])
     }),
-    {
-      match: {
-        Options: notebook("tick").State as never,
-        defaults: {},
-        players: () => ({ min: 2, max: 2 }),
-        absence: () => "bot",
-        pauseWhenAway: false
-      },
-      bot: { start: null, think: () => ({ input: { note: "invalid" }, memory: null, action: { note: 99 } }) },
-      outcome: (notes: Notes) => ({ standings: [], winner: null, over: notes[2]?.includes(99) === true })
-    }
+    notebook(ordering, {
+      players: { min: 2, max: 2 },
+      pauseWhenAway: false,
+      bot: () => ({ input: { note: "invalid" }, ...writing(99) }),
+      step: (notes, _inputs, ctx) => notes[2]?.includes(99) && ctx.end()
+    })
   )
 })

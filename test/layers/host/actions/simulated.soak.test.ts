@@ -17,7 +17,7 @@ it.each(
     return notes
   }
   for (const seed of freshSeeds(3).map(BigInt)) {
-    const game = { ...scribbling(ordering), view }
+    const game = scribbling(ordering, { view })
     const settings = { ...Simulation.defaults, ...shape, seed, game, durationMs: 12_000, checkRules: true }
     assert.isNull(Simulation.run(settings).violation, `seed ${seed}`)
   }

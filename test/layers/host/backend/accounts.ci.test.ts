@@ -26,13 +26,13 @@ describe.each([["Raft", "tick"], ["Raft", "committed"], ["runners", "tick"]] as 
           const before = device
           device = await guests.join({ token: "ada", entrance })
           assert.deepEqual([await lost, before.seat, device.seat], ["token", null, 2])
-          await device.send({ _tag: "team", team: `${entrance}` })
+          await device.moves.team(`${entrance}`)
         }
         guests.running.kill(guests.entrances[0]!)
-        await device.send({ _tag: "team", team: "after" })
+        await device.moves.team("after")
         assert.deepEqual([device.seat, device.view.teams], [2, { 2: "after" }])
         const removed = new Promise((resolve) => device.onError(({ reason }) => resolve(reason)))
-        await bo.send({ _tag: "kick", seat: 2 })
+        await bo.moves.kick({ seat: 2 })
         assert.equal(await removed, "removed")
         assert.match(await failureOf(guests.join({ token: "ada", entrance: 1 })), /^removed/)
         await world.sleep(100)
@@ -121,7 +121,7 @@ it("renews a token, rides out a failing hook, and ends a session whose token has
     await world.sleep(5_000)
     assert.equal(ada.connection.status, "reconnecting")
     isDown = false
-    await ada.send({ _tag: "team", team: "back" })
+    await ada.moves.team("back")
     assert.deepEqual(ada.view.teams, { 1: "back" })
     assert.match(logs.join("\n"), /onAuth failed.*cannot check \[token\]/)
     assert.notInclude(logs.join("\n"), "ada@")

@@ -22,7 +22,7 @@ it("seats a player without the characters that it does not know, and opens no ro
 
 it("logs what a filter of the Input schema throws, and tells the client only that the input was refused", () => {
   const Input = Schema.Int.pipe(Schema.filter((guess) => guess !== 13 || assert.fail("the answer is sesame")))
-  return withGuests("Raft", { ...market("tick"), Input }, null, async (guests, world, logs) => {
+  return withGuests("Raft", market("tick", { Input }), null, async (guests, world, logs) => {
     const client = guests.raw()
     client.send(join("Ada"))
     await world.sleep(1_000)

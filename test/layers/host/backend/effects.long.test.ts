@@ -4,7 +4,6 @@ import { refuse } from "../../../../src/server/index.ts"
 import { type Guests, withGuests } from "../../../matrix/guests.ts"
 import { market, shop } from "./shop.ts"
 
-const buy = (item: number, times = 1) => ({ _tag: "buy", item, times })
 const waiting = async (guests: Guests) =>
   (await guests.running.status(await guests.running.host("a"))).rooms.find(({ room }) => room === "a")!.effects
 
@@ -22,14 +21,14 @@ describe.each([["Raft", "tick"], ["Raft", "committed"], ["runners", "tick"]] as 
       }
       return withGuests(way, market(ordering), { onEffect }, async (guests, world, logs) => {
         const room = await guests.join({ room: "a" })
-        await Promise.all([room.send(buy(1)), room.send(buy(2))])
+        await Promise.all([room.moves.buy({ item: 1 }), room.moves.buy({ item: 2 })])
         await world.sleep(1_500)
         assert.deepEqual(room.view.log, ["2: Sold out."])
         assert.deepEqual(await waiting(guests), { pending: 1, isFull: false })
         await guests.running.killHost("a")
         isDown = false
         await world.sleep(8_000)
-        await room.send(buy(3))
+        await room.moves.buy({ item: 3 })
         await world.sleep(1_000)
         assert.deepEqual(room.view.log, ["2: Sold out.", "1: 10", "3: 30"])
         const keysOf = (item: number) => calls.filter((one) => one.item === item).map(({ key }) => key)
@@ -50,8 +49,8 @@ describe.each([["Raft", "tick"], ["Raft", "committed"], ["runners", "tick"]] as 
         const room = await guests.join({ room: "a" })
         const errors: Array<string> = []
         room.onError(({ reason }) => errors.push(reason))
-        await room.send(buy(1, 256))
-        const next = room.send(buy(2))
+        await room.moves.buy({ item: 1, times: 256 })
+        const next = room.moves.buy({ item: 2 })
         await world.sleep(1_000)
         assert.deepEqual([room.view.sales, await waiting(guests)], [256, { pending: 256, isFull: true }])
         assert.match(logs.join("\n"), /room paused/)
@@ -59,8 +58,8 @@ describe.each([["Raft", "tick"], ["Raft", "committed"], ["runners", "tick"]] as 
         await next
         await world.until(() => sold.size === 257, 5_000)
         gate = new Promise((resolve) => open = resolve)
-        await room.send(buy(3, 2))
-        await room.send({ _tag: "throw" }).catch(() => {})
+        await room.moves.buy({ item: 3, times: 2 })
+        await room.moves.fail().catch(() => {})
         await world.sleep(1_000)
         assert.deepEqual([errors, sold.size], [["ended"], 257])
         open()
@@ -75,8 +74,8 @@ describe.each([["Raft", "tick"], ["Raft", "committed"], ["runners", "tick"]] as 
       return withGuests(way, market(ordering), { onEffect }, async (guests, world) => {
         const room = await guests.join({ room: "a", entrance: 0 })
         room.onError(() => {})
-        await room.send(buy(1, 2))
-        await room.send({ _tag: "throw" }).catch(() => {})
+        await room.moves.buy({ item: 1, times: 2 })
+        await room.moves.fail().catch(() => {})
         await world.sleep(500)
         const salesAtFirst = [0, 1].map((entrance) =>
           guests.join({ room: "a", entrance, spectate: true }).then(({ view }) => view.sales)
@@ -106,7 +105,7 @@ it.each(["Raft", "runners"] as const)("%s: a match's result names its accounts, 
     await world.until(() => rooms[0]!.match!.stage === "playing", 10_000)
     rooms[1]!.leave()
     await world.sleep(500)
-    await rooms[2]!.send({ _tag: "kick", seat: 1, wins: true })
+    await rooms[2]!.moves.kick({ seat: 1, wins: true })
     rooms[0]!.onError(() => {})
     await world.sleep(3_000)
     const player = (seat: number, name: string, score: number | null) => (
@@ -123,7 +122,7 @@ it("runners deliver a stored effect after they have all restarted, although nobo
   const onEffect = ({ item }: { item: number }) => isDown ? Promise.reject(new Error("down")) : sold.push(item)
   return withGuests("Raft runners", market("tick"), { onEffect }, async (guests, world) => {
     const room = await guests.join({ room: "a" })
-    await room.send(buy(7))
+    await room.moves.buy({ item: 7 })
     room.leave()
     await world.sleep(5_000)
     guests.running.kill("A", "B", "C")

@@ -9,7 +9,6 @@ import { slow } from "../../../setup/slow.ts"
 import { market } from "./shop.ts"
 
 const game = market("tick")
-const buy = (item: number, times = 1) => ({ _tag: "buy", item, times })
 const failuresCounted = (): number =>
   Effect.runSync(Metric.snapshot).filter(({ metricKey }) => metricKey.name === "hostless_hook_errors_total")
     .reduce((sum, { metricState }) => sum + (metricState as unknown as { count: number }).count, 0)
@@ -18,10 +17,10 @@ const besideHangingRooms = (way: Way, ordering: "tick" | "committed") => () => {
   const onEffect = ({ item }: { item: number }) => item === 0 ? new Promise(() => {}) : item
   return withGuests(way, market(ordering), { onEffect }, async (guests, world) => {
     for (let at = 1; at <= 9; at++) {
-      await (await guests.join({ room: `mail-${at}`, address: `10.0.${at}.1` })).send(buy(0, 70))
+      await (await guests.join({ room: `mail-${at}`, address: `10.0.${at}.1` })).moves.buy({ item: 0, times: 70 })
     }
     const room = await guests.join({ room: "wallet" })
-    await room.send(buy(7, 2))
+    await room.moves.buy({ item: 7, times: 2 })
     await world.sleep(1_000)
     assert.deepEqual(room.view.log, ["7: 7", "7: 7"])
   })
@@ -41,7 +40,7 @@ slow(it)("logs a repeated failure at a bounded rate, counts every one, and still
     const [room, before] = [await guests.join(), failuresCounted()]
     const linesWith = (text: string) => logs.filter((line) => line.includes(text)).length
     for (const item of [0, 1, 2]) {
-      await room.send(buy(item, 50))
+      await room.moves.buy({ item, times: 50 })
       await world.sleep(1_000)
     }
     assert.deepEqual([linesWith("mail is down"), linesWith("wallet is down")], [1, 1])
@@ -86,7 +85,7 @@ slow(it)("repeats the effect of a service that dies, interrupts itself or fails 
   const service = Layer.succeed(EffectHandler, { onEffect: (_, { attempt }) => attempts[attempt - 1]! })
   return withGuests("Raft", game, service, async (guests, world) => {
     const room = await guests.join()
-    await room.send(buy(1))
+    await room.moves.buy({ item: 1 })
     await world.sleep(2_500)
     assert.deepEqual(room.view.log, ["1: 4"])
   })

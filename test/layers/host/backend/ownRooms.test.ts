@@ -2,20 +2,24 @@
 import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import { listOwnRooms } from "../../../../src/browser/client/index.ts"
-import { define, setDeadline } from "../../../../src/entries/games.ts"
+import { move } from "../../../../src/entries/games.ts"
 import { type AuthRequest, refuse } from "../../../../src/server/index.ts"
 import { failureOf, withGuests } from "../../../matrix/guests.ts"
 import { slow } from "../../../setup/slow.ts"
-import { notebook } from "../actions/notebook.ts"
+import { Note, notebook } from "../actions/notebook.ts"
 
 const dayMs = 86_400_000
-const game = define({
-  ...notebook("tick"),
+const game = notebook("tick", {
   lifetime: { roomMs: 30 * dayMs },
-  onAction: (notes, { note }) => setDeadline({ ...notes, all: [note] }, dayMs),
+  moves: {
+    write: move(Note, (notes, { note }, ctx) => {
+      notes.all = [note]
+      ctx.after(dayMs, "turn")
+    })
+  },
+  timers: { turn: () => {} },
   Summary: Schema.Struct({ seat: Schema.Int }),
-  summary: (_notes, seat) => ({ seat }),
-  onDeadline: (notes) => notes
+  summary: (_notes, seat) => ({ seat })
 })
 const onAuth = ({ token }: AuthRequest) => token === null ? refuse("Members only.") : { id: token, name: token }
 
@@ -27,7 +31,7 @@ for (const [way, test] of [["Raft", it], ["runners", slow(it)]] as const) {
       const ids: Array<string> = []
       for (const where of [{ unlisted: true }, { room: "den" }, { quickMatch: true }]) {
         const room = await guests.join({ token: "ada", ...where })
-        await room.send({ note: ids.push(room.id) })
+        await room.moves.write({ note: ids.push(room.id) })
         room.close()
       }
       await world.sleep(way === "runners" ? 12_000 : 500)

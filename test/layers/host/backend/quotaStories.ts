@@ -1,7 +1,6 @@
 /** Stories about quotas. All players use one server or gateway, and by default one address. */
 import { Layer } from "effect"
 import { strict as assert } from "node:assert"
-import type { AnyGame } from "../../../../src/entries/games.ts"
 import * as ServerFile from "../../../../src/layers/host/backend/ServerFile.ts"
 import { limitsOf } from "../../../../src/layers/node/LanNode.ts"
 import type { PerAddress } from "../../../../src/services/clients/AddressLimits.ts"
@@ -90,7 +89,7 @@ export const stories = {
     })
 }
 
-const lasting: AnyGame = { ...game, lifetime: { roomMs: 86_400_000 } }
+const lasting = market("tick", { lifetime: { roomMs: 86_400_000 } })
 
 export const sleepingRooms = () =>
   withGuests("runners", lasting, backend({ rooms: 1, seats: 1, sleeping: 2 }), async (guests, world) => {

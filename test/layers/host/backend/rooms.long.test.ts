@@ -112,7 +112,7 @@ it("a player who returns to an unlisted room waits while others at that address 
   }))
 
 it("quick match and codes work in a committed game", () =>
-  withGuests("Raft", { ...market("committed"), seats: { min: 1, max: 2 } }, hooks, async (guests, world) => {
+  withGuests("Raft", market("committed", { players: { max: 2 } }), hooks, async (guests, world) => {
     assert.deepEqual(sizesOf(await Promise.all([1, 2, 3, 4].map(() => guests.join({ quickMatch: true })))), [2, 2])
     const own = await guests.join({ unlisted: true, spectate: true })
     await world.sleep(62_000)
@@ -122,11 +122,11 @@ it("quick match and codes work in a committed game", () =>
 it("players pick teams and options in the lobby, join late, lock the room and send large actions", () =>
   withGuests("Raft", shop, hooks, async (guests, world) => {
     const [ada, bo] = [await guests.join(), await guests.join()]
-    await bo.send({ _tag: "team", team: "red" })
-    assert.equal(await failureOf(bo.send({ _tag: "size", size: 4 })), "refused: Not now.")
-    assert.match(await failureOf(ada.send({ _tag: "size", size: 1 })), /too many players/)
-    assert.match(await failureOf(ada.send({ _tag: "size", size: 9 })), /does not accept these options: size\.$/)
-    await ada.send({ _tag: "size", size: 4 })
+    await bo.moves.pick("red")
+    assert.equal(await failureOf(bo.moves.resize(4)), "refused: Not now.")
+    assert.match(await failureOf(ada.moves.resize(1)), /too many players/)
+    assert.match(await failureOf(ada.moves.resize(9)), /does not accept these options: size\.$/)
+    await ada.moves.resize(4)
     assert.deepEqual(ada.match!.options, { size: 4 })
     for (const room of [ada, bo]) room.setReady()
     await world.until(() => ada.match!.stage === "playing", 10_000)
@@ -134,11 +134,11 @@ it("players pick teams and options in the lobby, join late, lock the room and se
 
     const late = await guests.join()
     assert.deepEqual([late.match!.players, Object.keys(late.view.ids)], [[1, 2, 3], ["1", "2", "3"]])
-    await Promise.all(["a", "b"].map((one) => late.send({ _tag: "team", team: one.repeat(15_300) })))
-    assert.match(await failureOf(late.send({ _tag: "team", team: "c".repeat(15_400) })), /the limit is 15360/)
-    await ada.send({ _tag: "lock", on: true })
+    await Promise.all(["a", "b"].map((one) => late.moves.team(one.repeat(15_300))))
+    assert.match(await failureOf(late.moves.team("c".repeat(15_400))), /the limit is 15360/)
+    await ada.moves.lock(true)
     assert.deepEqual([await failureOf(guests.join()), ada.moderation.isLocked], ["locked: This room is locked.", true])
-    await ada.send({ _tag: "lock", on: false })
+    await ada.moves.lock(false)
     await guests.join()
     assert.match(await failureOf(guests.join()), /^full/)
   }))

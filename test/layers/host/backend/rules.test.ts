@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import * as QuickMatch from "../../../../src/core/room/QuickMatch.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { type AnyGame, define, emit, Pong, refuse, setOptions } from "../../../../src/entries/games.ts"
+import { type AnyGame, type ContextGame, type LobbyContext, Pong, refuse } from "../../../../src/entries/games.ts"
 import type { RoomId } from "../../../../src/protocol/Ids.ts"
 import type { MatchRequest } from "../../../../src/protocol/QuickMatch.ts"
 import { defineServer } from "../../../../src/server/index.ts"
@@ -15,37 +15,37 @@ const opened = (game: AnyGame, more = {}) =>
   Room.apply(game, null, { _tag: "opened", seq: 1, room: "a", seed: 1, ...more } as never, reign) as Room.RoomState
 
 it("the test kit shows effects, answers them, and follows the lobby and removals", () => {
-  const room = testRoom(shop, { players: ["Ada", "Bo"], lobby: [[2, { _tag: "team", team: "red" }]] })
+  const room = testRoom(shop as ContextGame, {
+    players: ["Ada", "Bo"],
+    options: { size: 3 },
+    lobby: [[2, { move: "pick", arg: "red" }]]
+  })
   room.join("Cy", { id: "cy", data: { rank: 2 } })
-  room.send(1, { _tag: "buy", item: 5 })
+  room.moves(1).buy({ item: 5 })
   assert.deepEqual(room.effects, [{ seat: 1, item: 5, sale: 0 }])
   assert.throws(() => room.answer({ ok: true, value: 0.5 }), /Answer schema/)
   room.answer({ ok: true, value: 50 })
-  room.send(1, { _tag: "kick", seat: 2 })
+  room.moves(1).kick({ seat: 2 })
   assert.deepInclude(room.view, { log: ["5: 50"], teams: { 2: "red" }, ids: { 1: "undefined/undefined", 3: "cy/2" } })
   assert.deepEqual([room.seats, room.effects], [[1, 3], []])
 })
 
-it.each([
-  [(state: unknown) => emit(state, { item: "x" }), /does not match the game's Effect schema/],
-  [
-    (state: unknown) => emit(state, ...Array.from({ length: 1_025 }, (_, sale) => ({ seat: 1, item: 1, sale }))),
-    /more effects at once/
-  ],
-  [(state: unknown) => setOptions(state, { size: 2 }), /Only onLobbyAction/],
-  [() => emit(refuse("No.")), /take the next state/]
-])("a wrong command names its cause: %#", (step, cause) => {
-  const game = { ...market("tick"), step }
+it.each<[(ctx: LobbyContext) => void, RegExp]>([
+  [(ctx) => ctx.emit({ item: "x" }), /does not match the game's Effect schema/],
+  [(ctx) => {
+    for (let sale = 0; sale < 1_025; sale++) ctx.emit({ seat: 1, item: 1, sale })
+  }, /more effects at once/],
+  [(ctx) => ctx.setOptions({ size: 2 }), /Only one of the lobby's moves/],
+  [(ctx) => ctx.refuse("No."), /Only a move or a command can refuse, not step/]
+])("a wrong command names its cause: %#", (mistake, cause) => {
+  const game = market("tick", { step: (_state, _inputs, ctx) => mistake(ctx as LobbyContext) })
   const state = opened(game, { salt: "0".repeat(32) })
   assert.throws(() => Room.apply(game, state, Room.numbered({ _tag: "tick", inputs: [] }, state), reign), cause)
 })
 
-it("define and defineServer refuse what cannot work", () => {
-  assert.throws(() => define({ ...shop, actionBytesMax: 20_000 } as AnyGame), /from 1 to 15360/)
-  assert.throws(
-    () => define({ ...market("tick"), onLobbyAction: shop.onLobbyAction } as AnyGame),
-    /requires Action and match/
-  )
+it("game and defineServer refuse what cannot work", () => {
+  assert.throws(() => market("tick", { actionBytesMax: 20_000 }), /from 1 to 15360/)
+  assert.throws(() => market("tick", { lobby: { moves: {} } }), /lobby requires players.min/)
   assert.throws(() => defineServer({ onauth: () => {} } as never), /onauth is not a hook/)
   assert.throws(() => defineServer({}), /no hooks/)
 })

@@ -1,137 +1,93 @@
 /** A game that uses everything a server file and a lobby offer. */
-import { Schema } from "effect"
 import { fatal } from "../../../../src/core/host/faults/Revision.ts"
-import {
-  type AnyGame,
-  define,
-  emit,
-  lockRoom,
-  refuse,
-  removePlayer,
-  setOptions
-} from "../../../../src/entries/games.ts"
+import { type AnyGame, game, move, moveForEveryone, Schema } from "../../../../src/entries/games.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
 const Strings = Schema.Record({ key: Schema.String, value: Schema.String })
-const State = Schema.Struct({
-  ids: Strings,
-  teams: Strings,
-  log: Schema.Array(Schema.String),
-  sales: Schema.Int,
-  winner: Schema.NullOr(Schema.Int)
-})
-const Action = Schema.Union(
-  Schema.TaggedStruct("buy", { item: Schema.Int, times: Schema.optional(Schema.Int) }),
-  Schema.TaggedStruct("team", { team: Schema.String }),
-  Schema.TaggedStruct("size", { size: Schema.Int }),
-  Schema.TaggedStruct("kick", { seat: Schema.Int, wins: Schema.optional(Schema.Boolean) }),
-  Schema.TaggedStruct("lock", { on: Schema.Boolean }),
-  Schema.TaggedStruct("win", {}),
-  Schema.TaggedStruct("throw", {})
-)
 
-export const shop = define({
-  name: "shop",
-  version: 1,
-  tickRate: 10,
-  ordering: "tick",
-  seats: { min: 1, max: 8 },
-  State,
-  Input: Schema.Null,
-  Action,
-  actionBytesMax: 15_360,
-  Effect: Schema.Struct({ seat: Schema.Int, item: Schema.Int, sale: Schema.Int }),
-  Answer: Schema.Int,
-  AccountData: Schema.NullOr(Schema.Struct({ rank: Schema.Int })),
-  match: {
+const mayBuy = (random: () => number) =>
+  random() < 0.3 ? { move: "buy", arg: { item: Math.floor(random() * 1e6) } } as const : null
+
+/** The shop without matches. */
+export const market = (ordering: "tick" | "committed", changes: Definition = {}): AnyGame =>
+  game({
+    name: "shop",
+    tickRate: 10,
+    ordering,
+    State: Schema.Struct({
+      ids: Strings,
+      teams: Strings,
+      log: Schema.Array(Schema.String),
+      sales: Schema.Int,
+      winner: Schema.NullOr(Schema.Int)
+    }),
+    actionBytesMax: 15_360,
+    Effect: Schema.Struct({ seat: Schema.Int, item: Schema.Int, sale: Schema.Int }),
+    Answer: Schema.Int,
+    AccountData: Schema.NullOr(Schema.Struct({ rank: Schema.Int })),
+    setup: ({ lobby }) => ({ ids: {}, teams: lobby ?? {}, log: [], sales: 0, winner: null }),
+    join: ({ ids }, ctx) => {
+      const account = ctx.account(ctx.seat)
+      ids[ctx.seat] = `${account?.id}/${account?.data?.rank}`
+    },
+    leave: ({ ids }, { seat }) => void delete ids[seat],
+    step: () => {},
+    moves: {
+      buy: move(Schema.Struct({ item: Schema.Int, times: Schema.optional(Schema.Int) }), (state, bought, ctx) => {
+        const { item, times = 1 } = bought
+        for (let left = times; left > 0; left--) ctx.emit({ seat: ctx.seat, item, sale: state.sales++ })
+      }),
+      team: move(Schema.String, ({ teams }, team, { seat }) => void (teams[seat] = team)),
+      cheer: moveForEveryone(Schema.String, ({ log }, text) => void log.push(text)),
+      kick: move(Schema.Struct({ seat: Schema.Int, wins: Schema.optional(Schema.Boolean) }), (state, kicked, ctx) => {
+        ctx.remove(kicked.seat)
+        if (kicked.wins !== true) return
+        state.winner = ctx.seat
+        ctx.end()
+      }),
+      lock: move(Schema.Boolean, (_state, isLocked, ctx) => ctx.lock(isLocked)),
+      win: (state, ctx) => {
+        state.winner = ctx.seat
+        ctx.end()
+      },
+      fail: () => {
+        throw fatal("a mistake that ends the room")
+      }
+    },
+    onAnswer: (state, { item }, answer) => {
+      state.log = [...state.log, `${item}: ${answer.ok ? answer.value : answer.reason}`].slice(-8)
+    },
+    scores: ({ winner }) => winner === null ? {} : { [winner]: 1 },
+    bot: ({ random }) => mayBuy(random),
+    ...changes as {}
+  })
+
+/** The lobby's state lists the teams that players have picked. */
+export const shopWith = (changes: Definition): AnyGame =>
+  market("tick", {
     Options: Schema.Struct({ size: Schema.Int.pipe(Schema.between(1, 8)) }),
     defaults: { size: 2 },
     players: ({ size }) => ({ min: Math.min(2, size), max: size }),
-    absence: () => "forfeit",
+    absence: "forfeit",
     pauseWhenAway: false,
-    lateJoin: true
-  },
-  initial: (_seed, _options, _secret, lobby) => ({
-    ids: {},
-    teams: lobby?.teams ?? {},
-    log: [],
-    sales: 0,
-    winner: null
-  }),
-  join: (state, seat, _, account) => ({
-    ...state,
-    ids: { ...state.ids, [seat]: `${account?.id}/${account?.data?.rank}` }
-  }),
-  leave: (state, seat) => ({
-    ...state,
-    ids: Object.fromEntries(Object.entries(state.ids).filter(([one]) => +one !== seat))
-  }),
-  step: (state) => state,
-  onAction: (state, action, seat) => {
-    switch (action._tag) {
-      case "buy": {
-        const sales = Array.from(
-          { length: action.times ?? 1 },
-          (_, at) => ({ seat, item: action.item, sale: state.sales + at })
-        )
-        return emit({ ...state, sales: state.sales + sales.length }, ...sales)
+    lateJoin: true,
+    lobby: {
+      State: Strings,
+      setup: () => ({}),
+      moves: {
+        pick: move(Schema.String, (teams, team, { seat }) => void (teams[seat] = team)),
+        resize: move(Schema.Int, (_teams, size, ctx) => {
+          if (ctx.seat !== ctx.players[0]!.seat) return ctx.refuse("Not now.")
+          ctx.setOptions({ size })
+        }),
+        expel: move(Schema.Int, (_teams, seat, ctx) => ctx.remove(seat))
       }
-      case "team":
-        return { ...state, teams: { ...state.teams, [seat]: action.team } }
-      case "kick":
-        return removePlayer(action.wins ? { ...state, winner: seat } : state, action.seat)
-      case "lock":
-        return lockRoom(state, action.on)
-      case "win":
-        return { ...state, winner: seat }
-      case "throw":
-        throw fatal("a mistake that ends the room")
-      default:
-        return refuse("The match has begun.")
-    }
-  },
-  onLobbyAction: (state, action, seat, { seats }) =>
-    action._tag === "team"
-      ? { ...state, teams: { ...state.teams, [seat]: action.team } }
-      : action._tag === "size" && seat === seats[0]
-      ? setOptions(state, { size: action.size })
-      : refuse("Not now."),
-  onAnswer: (state, { item }, answer) => (
-    { ...state, log: [...state.log, `${item}: ${answer.ok ? answer.value : answer.reason}`].slice(-8) }
-  ),
-  view: (state) => state,
-  outcome: ({ ids, winner }) => ({
-    standings: Object.keys(ids).map((seat) => ({ seat: +seat, score: +seat === winner ? 1 : 0, gamesWon: 0 })),
-    winner,
-    over: winner !== null
-  }),
-  bot: {
-    start: null,
-    think: (view, _seat, memory, random) => ({
-      input: null,
-      memory,
-      action: view.sales > 40
-        ? { _tag: "win" }
-        : random() < 0.3
-        ? { _tag: "buy", item: Math.floor(random() * 1e6) }
-        : undefined
-    })
-  }
-})
+    },
+    bot: ({ random, view }) => view.sales > 40 ? { move: "win" } : mayBuy(random),
+    ...changes
+  })
 
-const { match, onLobbyAction: _, ...rest } = shop
-
-/** The shop without matches. */
-export const market = (ordering: "tick" | "committed"): AnyGame =>
-  define({
-    ...rest,
-    ordering,
-    bot: {
-      start: null,
-      think: (_view: unknown, _seat: number, memory: null, random: () => number) => (
-        { input: null, memory, action: random() < 0.3 ? { _tag: "buy", item: Math.floor(random() * 1e6) } : undefined }
-      )
-    }
-  } as AnyGame)
+export const shop = shopWith({})
 
 /** The shop with a seat for every simulated player. */
-export const mall: AnyGame = { ...shop, match: { ...match, defaults: { size: 8 } } }
+export const mall = shopWith({ defaults: { size: 8 } })

@@ -1,6 +1,5 @@
 /** Stories about providers that fail, and about players whom a server must keep out. */
 import { strict as assert } from "node:assert"
-import type { AnyGame } from "../../../../src/entries/games.ts"
 import { type AuthRequest, refuse } from "../../../../src/server/index.ts"
 import { withGrounds } from "../../../../src/services/backend/Grounds.ts"
 import { failureOf, withGuests } from "../../../matrix/guests.ts"
@@ -8,8 +7,7 @@ import type { Way } from "../../../matrix/modes.ts"
 import { story } from "../../../matrix/ways.ts"
 import { market } from "./shop.ts"
 
-const game: AnyGame = { ...market("tick"), onSpectatorAction: (state) => ({ ...state, sales: state.sales + 1 }) }
-const move = { _tag: "team", team: "red" }
+const game = market("tick")
 const onEffect = () => 0
 const onAuth = ({ token }: AuthRequest) => {
   const [id, atMs] = token!.split("@")
@@ -47,7 +45,7 @@ export const stories = {
       await world.sleep(50_000)
       assert.deepEqual([...statuses].filter((status) => status !== "connected"), [], "interrupted")
       assert.deepEqual([banned.connection.status, never.connection.status], ["closed", "closed"], "admitted")
-      for (const room of rooms) await room.send(move)
+      for (const room of rooms) await room.moves.cheer("Go!")
       assert.match(logs.join("\n"), /sign-in refused.*not valid yet/)
     }),
 
@@ -61,7 +59,7 @@ export const stories = {
       banned.onError(() => {})
       guests.running.kill(guests.entrances[0]!)
       await world.sleep(15_000)
-      for (const room of rooms) await room.send(move)
+      for (const room of rooms) await room.moves.cheer("Go!")
       assert.deepEqual(rooms.map(({ seat }) => seat), [1, 2, 3, 4])
       assert.equal(banned.connection.status, "closed", "admitted")
     }),
@@ -87,13 +85,13 @@ export const stories = {
         const [ada, bo] = [await guests.join({ token: "ada" }), await guests.join({ token: "bo" })]
         assert.equal(bo.view.ids[2], `${"bo".padEnd(255, "x")}/undefined`)
         assert.equal((await guests.list({ token: "bo" })).length, 1)
-        await Promise.all([new Promise(bo.onError), ada.send({ _tag: "kick", seat: 2 })])
+        await Promise.all([new Promise(bo.onError), ada.moves.kick({ seat: 2 })])
         for (const page of [bo, await guests.join({ token: "bo", spectate: true })]) {
-          assert.match(await failureOf(page.send(move)), /^refused: You have been removed/, "admitted")
+          assert.match(await failureOf(page.moves.cheer("Go!")), /^refused: You have been removed/, "admitted")
         }
         const cy = await guests.join({ token: "cy", spectate: true })
-        await cy.send(move)
-        assert.equal(cy.view.sales, 1)
+        await cy.moves.cheer("Go!")
+        assert.deepEqual(cy.view.log, ["Go!"])
       }
     )
 }

@@ -21,7 +21,7 @@ const node = idOf(1)
 const reign = { epoch: 1 as Epoch, host: node }
 const wishes = [
   { _tag: "reigns", reign, cause: "start" },
-  { _tag: "open", room: "main", seed: 1 },
+  { _tag: "open", room: "main", seed: 1, secret: "0".repeat(32) },
   { _tag: "take", room: "main", tokenHash: digest("a".repeat(32)), profile: { name: "Ada", color: "#3f9bdc" } },
   { _tag: "inputs", room: "main", inputs: [[1, 1, "tap"]] }
 ]

@@ -2,7 +2,8 @@
 import { Effect, Schema } from "effect"
 import { RuleRunner } from "../../../../src/core/host/faults/RuleRunner.ts"
 import type { Failure } from "../../../../src/core/host/faults/Trial.ts"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
+import { type AnyGame, game as gameOf, moveForEveryone } from "../../../../src/entries/games.ts"
 import { decodeOutcomes } from "../../../../src/layers/host/committed/Commands.ts"
 import type { Origin } from "../../../../src/layers/host/committed/EarlierLog.ts"
 import { ProposalQueue } from "../../../../src/layers/host/committed/ProposalQueue.ts"
@@ -11,6 +12,7 @@ import { Vetting } from "../../../../src/layers/host/committed/Vetting.ts"
 import type { Command, CommittedRequest } from "../../../../src/protocol/Committed.ts"
 import type { PeerId, RoomId } from "../../../../src/protocol/Ids.ts"
 import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
 type Words = ReadonlyArray<string>
 type Bug = (words: Words, word: string) => unknown
@@ -19,34 +21,27 @@ const idOf = (n: number) => `0000000${n}-0000-4000-8000-000000000000` as PeerId
 const ignore = (): void => {}
 
 /** Collects words. A word for which `bug` holds makes the rules throw. */
-const gameWith = (bug: Bug): AnyGame => {
-  const onAction = (words: Words, word: string): Words => {
-    if (bug(words, word)) throw new Error("no rule for that")
-    return [...words, word === "long" ? "x".repeat(40_000) : word === "invalid" ? 7 as never : word]
-  }
-  return define({
+const gameWith = (bug: Bug, changes: Definition): AnyGame =>
+  gameOf({
     name: "words",
-    version: 1,
-    tickRate: 20,
     ordering: "committed",
-    seats: { min: 1, max: 8 },
     State: Schema.Array(Schema.String),
     Input: Schema.String,
-    Action: Schema.String,
-    initial: (): Words => [],
-    join: (words) => words,
-    leave: (words) => words,
-    step: (words) => words,
-    onAction,
-    onSpectatorAction: onAction,
+    setup: () => [],
+    step: () => {},
+    moves: {
+      say: moveForEveryone(Schema.String, (words, word) => {
+        if (bug(words, word)) throw new Error("no rule for that")
+        words.push(word === "long" ? "x".repeat(40_000) : word === "invalid" ? 7 as never : word)
+      })
+    },
     view: () => null,
-    outcome: () => ({ standings: [], winner: null, over: false })
+    ...changes as {}
   })
-}
 
 /** Node 1 leads at first. */
-export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> = {}, origin?: Origin) => {
-  const [self, game, failures] = [idOf(n), { ...gameWith(bug), ...changes }, [] as Array<Failure>]
+export const nodeOf = (n: number, bug: Bug = ignore, changes: Definition = {}, origin?: Origin) => {
+  const [self, game, failures] = [idOf(n), gameWith(bug, changes), [] as Array<Failure>]
   const group = { isSupported: false, isLeader: n === 1 }
   const time = { nowMs: 0 }
   const rooms = Effect.runSync(Rooms.Rooms.pipe(Effect.provide(Rooms.layer), Effect.provideService(CurrentGame, game)))
@@ -101,7 +96,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
       group.isLeader = true
       return propose({ _tag: "reigns", reign: { epoch, host: self }, cause: "handover", follows: rooms.reign()!.epoch })
     },
-    words: (room = "a") => (state(room)?.game as Words | undefined)?.join(" "),
+    words: (room = "a") => (ownState(state(room)?.game) as Words | undefined)?.join(" "),
     say: (word: string, room = "a") =>
       propose({
         _tag: "actions",
@@ -110,7 +105,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
         by: "Ada",
         number: ++number,
         since: 1,
-        actions: [word]
+        actions: [{ move: "say", arg: word }]
       })
   }
 }

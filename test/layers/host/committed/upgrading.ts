@@ -1,6 +1,8 @@
 /** Versions of a committed game whose states show which inputs they hold and how often they were migrated. */
 import { Schema } from "effect"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
+import { type AnyGame, game } from "../../../../src/entries/games.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
 export interface Count {
   readonly taps: number
@@ -12,7 +14,7 @@ export interface Count {
 /** Each version keeps its count under its own key, so no other version's rules can use its state. */
 export const counting = (
   version: number,
-  { migrations, padBytes = 0 }: { readonly migrations?: AnyGame["migrations"]; readonly padBytes?: number } = {}
+  { migrations, padBytes = 0 }: { readonly migrations?: Definition["migrations"]; readonly padBytes?: number } = {}
 ): AnyGame => {
   const key = `v${version}`
   const step = (from: number) => (old: Record<string, Count>) => {
@@ -20,23 +22,18 @@ export const counting = (
     return { [`v${from + 1}`]: { ...count, steps: [...count.steps, from + 1] } }
   }
   const Count = Schema.Struct({ taps: Schema.Int, steps: Schema.Array(Schema.Int), pad: Schema.String })
-  return define<Record<string, Count>, "tap", number>({
+  return game({
     name: "counting",
     version,
-    tickRate: 20,
     ordering: "committed",
-    seats: { min: 1, max: 8 },
     State: Schema.Struct({ [key]: Count }),
     Input: Schema.Literal("tap"),
     migrations: migrations ??
       Object.fromEntries(Array.from({ length: version - 1 }, (_, at) => [at + 1, step(at + 1)])),
-    initial: () => ({ [key]: { taps: 0, steps: [], pad: "x".repeat(padBytes) } }),
-    join: (state) => state,
-    leave: (state) => state,
-    step: (state, inputs) => ({ [key]: { ...state[key]!, taps: state[key]!.taps + inputs.length } }),
-    view: (state) => state[key]!.taps,
-    outcome: () => ({ standings: [], winner: null, over: false })
+    setup: () => ({ [key]: { taps: 0, steps: [], pad: "x".repeat(padBytes) } }),
+    step: (state, inputs) => void (state[key]!.taps += inputs.length),
+    view: (state) => state[key]!.taps
   })
 }
 
-export const countIn = (game: unknown): Count => Object.values(game as Record<string, Count>)[0]!
+export const countIn = (state: unknown): Count => Object.values(ownState(state) as Record<string, Count>)[0]!

@@ -2,13 +2,12 @@
 import { Effect, Stream } from "effect"
 import { assert, it, vi } from "vitest"
 import type { Room } from "../../../../src/browser/client/index.ts"
-import { fatal } from "../../../../src/core/host/faults/Revision.ts"
 import { type AnyGame, Gather } from "../../../../src/entries/games.ts"
 import * as GameEvents from "../../../../src/layers/clients/GameEvents.ts"
 import { mainRoom, type SeatToken } from "../../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../../src/services/clients/GameClient.ts"
 import { promise } from "../../tab/evenings/World.ts"
-import { Bells, SecretBells } from "./bells.ts"
+import { Bells, bellsWith, PredictedBells } from "./bells.ts"
 import { atTable, textOf } from "./table.ts"
 
 const story = (title: string, game: AnyGame, tell: Parameters<typeof atTable>[1]) => it(title, atTable(game, tell))
@@ -23,23 +22,29 @@ const listen = (room: Room<typeof Bells>) => {
 }
 
 const ring = (room: Room<typeof Bells>, text: string, to?: number) =>
-  room.send({ text, times: 1, ...(to !== undefined && { to }) })
+  room.moves.ring({ text, times: 1, ...(to !== undefined && { to }) })
 
-story("a client catches up after a short absence, and reports a gap after a long one", Bells, async (table, world) => {
-  const [{ room }, away] = [await table.join(0), await table.join(1)]
-  const heard = listen(away.room)
-  const during = async (rings: () => Promise<unknown>) => {
-    away.wire.isDown = true
-    away.wire.cut()
-    await rings()
-    away.wire.isDown = false
-    await world.sleep(6_000)
-  }
-  await during(() => Promise.all([ring(room, "a"), ring(room, "b", away.room.seat!), ring(room, "c")]))
-  assert.deepEqual(heard.splice(0), ["welcome", "a", "b", "c"])
-  await during(() => room.send({ text: "x", times: 1_100 }))
-  assert.deepEqual(heard, ["gap", ...Array(1_024).fill("x")])
-})
+for (const [kind, game] of Object.entries({ secrets: Bells, prediction: PredictedBells })) {
+  story(
+    `with ${kind}, a client catches up after a short absence, and reports a gap after a long one`,
+    game,
+    async (table, world) => {
+      const [{ room }, away] = [await table.join(0), await table.join(1)]
+      const heard = listen(away.room)
+      const during = async (rings: () => Promise<unknown>) => {
+        away.wire.isDown = true
+        away.wire.cut()
+        await rings()
+        away.wire.isDown = false
+        await world.sleep(6_000)
+      }
+      await during(() => Promise.all([ring(room, "a"), ring(room, "b", away.room.seat!), ring(room, "c")]))
+      assert.deepEqual(heard.splice(0), ["welcome", "a", "b", "c"])
+      await during(() => room.moves.ring({ text: "x", times: 1_100 }))
+      assert.deepEqual(heard, ["gap", ...Array(1_024).fill("x")])
+    }
+  )
+}
 
 story(
   "a reloaded page gets no event again, and a very late first listener is told of the gap",
@@ -74,26 +79,21 @@ story("after a rollback, a client gets the events of the play that continues", B
   assert.deepEqual(heard, [["welcome", "before", "undone"], ["welcome", "before", "kept"]])
 })
 
-const onAction: typeof Bells.onAction = (state, action, seat) => {
-  if (action.text === "boom") throw fatal("boom")
-  return Bells.onAction(state, action, seat)
-}
-
-story("a new room of the same name begins with a gap", { ...Bells, onAction }, async (table, world) => {
+story("a new room of the same name begins with a gap", Bells, async (table, world) => {
   const { room } = await table.join(0)
   const heard = listen(room)
   const ended = new Promise((resolve) => room.onError(resolve))
   await ring(room, "old")
-  await Promise.allSettled([ring(room, "boom"), ended])
+  await Promise.allSettled([room.moves.crack(), ended])
   await world.sleep(3_000)
   await room.join()
   await ring(room, "new")
   assert.deepEqual(heard, ["welcome", "old", "gap", "welcome", "new"])
 })
 
-story("with secrets, a seat's event is never on another client's wire", SecretBells, async (table, world) => {
+story("with secrets, a seat's event is never on another client's wire", Bells, async (table, world) => {
   // With another schema than its node's, a client gets MessagePack, in which a text can be found.
-  const game = { ...SecretBells, ahead: undefined } as never
+  const game = bellsWith({ ahead: undefined as never })
   const clients = [await table.join(0, { game }), await table.join(1, { game })]
   clients.push(await table.join(2, { game, spectate: true }))
   await ring(clients[1]!.room, "for the first", clients[0]!.room.seat!)
@@ -104,7 +104,7 @@ story("with secrets, a seat's event is never on another client's wire", SecretBe
   assert.deepEqual([has("for the first"), has("for everyone")], [[true, false, false], [true, true, true]])
 })
 
-story("an Effect program on a node gets its seat's events", SecretBells, async (table, world) => {
+story("an Effect program on a node gets its seat's events", Bells, async (table, world) => {
   const { room } = await table.join(1)
   const client = table.running.service("A", GameClient)
   const player = { token: "1".repeat(32) as SeatToken, profile: { name: "Bot", color: "#e8503a" } }

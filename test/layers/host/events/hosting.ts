@@ -11,7 +11,7 @@ export const seating = (seat: number) => ({
 })
 
 export const ring = (text: string, to?: number, times = 1) => (
-  { _tag: "actions", by: 1, actions: [{ text, times, ...(to !== undefined && { to }) }] }
+  { _tag: "actions", by: 1, actions: [{ move: "ring", arg: { text, times, ...(to !== undefined && { to }) } }] }
 )
 
 export const ticks = (length: number) => Array.from({ length }, () => ({ _tag: "tick", inputs: [] }))

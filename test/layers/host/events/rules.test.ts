@@ -5,12 +5,13 @@ import { BitWriter, readAll } from "../../../../src/core/data/codec/Bits.ts"
 import { diff } from "../../../../src/core/data/Delta.ts"
 import { kept } from "../../../../src/core/room/Announcing.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { announce, type AnyGame, define, emit } from "../../../../src/entries/games.ts"
+import { announce, game } from "../../../../src/entries/games.ts"
 import { migrate } from "../../../../src/games/Migrate.ts"
 import { RoomSnapshot } from "../../../../src/protocol/Event.ts"
 import { decodeBody, encodeBody } from "../../../../src/protocol/Frame.ts"
 import { testRoom } from "../../../../src/tools/testkit/index.ts"
-import { Bells, SecretBells } from "./bells.ts"
+import type { Definition } from "../../../setup/definition.ts"
+import { Bells, bellsWith } from "./bells.ts"
 import { after, opened, ring, ticks } from "./hosting.ts"
 
 const sizeOf = ({ events }: Room.RoomState): number => Object.values(events!.pages).flatMap(Object.keys).length
@@ -18,46 +19,36 @@ const sizeOf = ({ events }: Room.RoomState): number => Object.values(events!.pag
 describe("announce", () => {
   it("gives the testkit each seat's events in order", () => {
     const room = testRoom(Bells, { players: ["Ada", "Bo"] })
-    room.send(1, { text: "a", times: 1, to: 2 })
-    room.send(1, { text: "b", times: 1 })
+    room.moves(1).ring({ text: "a", times: 1, to: 2 })
+    room.moves(1).ring({ text: "b", times: 1 })
     assert.deepEqual(room.events, [{ type: "ring", number: 2, text: "b" }])
     assert.deepEqual(room.eventsFor(2).map((event) => event.type === "ring" ? event.text : "hi"), ["hi", "a", "b"])
     assert.lengthOf(room.eventsFor(1), 2)
   })
 
   it("is typed from the schema", () => {
-    const { Event: _, join: __, onAction, Action, ...plain } = Bells
-    const base = { ...plain, Effect: Schema.Literal("pay"), join: (rings: number) => rings } as unknown as
-      & Pick<
-        typeof Bells,
-        "Input" | "name" | "ordering" | "outcome" | "seats" | "State" | "tickRate" | "version" | "view"
-      >
-      & Record<"initial" | "join" | "leave", () => number>
-    const schemas = { Event: Schema.Literal("hit"), Effect: Schema.Literal("pay") }
-    define({ ...base, ...schemas, step: (rings) => emit(announce(rings, "hit"), "pay") })
+    const base = { State: Schema.Struct({}), setup: () => ({}), Effect: Schema.Literal("pay") }
+    const Event = Schema.Literal("hit")
+    game({ ...base, Event, step: (_state, _inputs, ctx) => ctx.announce("hit") })
     // @ts-expect-error -- not an Event
-    define({ ...base, ...schemas, step: (rings) => emit(announce(rings, "miss"), "pay") })
+    game({ ...base, Event, step: (_state, _inputs, ctx) => ctx.announce("miss") })
     // @ts-expect-error -- the game has no Event
-    define({ ...base, step: (rings) => announce(rings, "hit") })
-    assert.throws(() => define({ ...Bells, Event: {} } as never), /Event must be a schema/)
-    assert.throws(
-      () => define({ ...plain, Action, onAction, predictAction: () => 0, prediction: true } as never),
-      /remove/
-    )
+    game({ ...base, step: (_state, _inputs, ctx) => ctx.announce("hit") })
+    assert.throws(() => bellsWith({ Event: {} as never }), /Event must be a schema/)
+    assert.throws(() => bellsWith({ predictMoves: { ring: () => {} }, prediction: true }), /remove/)
   })
 
   const welcome = { type: "welcome" }
-  it.each<[Partial<Record<keyof AnyGame, unknown>>, RegExp]>([
-    [{ Event: undefined }, /A game that uses announce needs an Event schema/],
-    [{ join: () => announce(0, { type: "boom" }) }, /The event does not match the game's Event schema/],
-    [{ join: () => announce(0, { type: "ring", number: 1, text: "x".repeat(2_000) }) }, /the limit is 1024/],
-    [{ join: () => announce(0, welcome, 1 as never) }, /optionally \{ to: seat \}/],
-    [{ join: () => announce(0, welcome, { to: undefined as never }) }, /optionally \{ to: seat \}/],
-    [{ join: () => announce(undefined, welcome) }, /next state|State|state after/]
-  ])("names mistake %#, on a node and in the testkit", (changed, message) => {
-    const game = { ...Bells, ...changed } as AnyGame
-    assert.throws(() => opened(game), message)
-    assert.throws(() => testRoom(game, { players: ["Ada"] }), message)
+  it.each<[Definition, RegExp]>([
+    [{ Event: undefined as never }, /A game that uses announce needs an Event schema/],
+    [{ join: (_, ctx) => ctx.announce({ type: "boom" }) }, /The event does not match the game's Event schema/],
+    [{ join: (_, ctx) => ctx.announce({ type: "ring", number: 1, text: "x".repeat(2_000) }) }, /the limit is 1024/],
+    [{ join: (_, ctx) => ctx.announce(welcome, 1 as never) }, /must be an object with only to/],
+    [{ join: (_, ctx) => ctx.announce(welcome, { to: undefined as never }) }, /optionally \{ to: seat \}/]
+  ])("names mistake %#, on a node and in the testkit", (changes, message) => {
+    const mistaken = bellsWith(changes)
+    assert.throws(() => opened(mistaken), message)
+    assert.throws(() => testRoom(mistaken, { players: ["Ada"] }), message)
   })
 })
 
@@ -86,16 +77,18 @@ describe("a room's recent events", () => {
   })
 
   it("leave no trace of one seat's events in the shared view of a game with secrets", () => {
-    const [told, other] = [1, 2].map((to) => after(SecretBells, opened(SecretBells), ring("x", to), ring("y")))
-    assert.deepEqual(Room.view(SecretBells, told!), Room.view(SecretBells, other!))
-    assert.notProperty(Room.view(SecretBells, told!), "seatEvents")
+    const [told, other] = [1, 2].map((to) => after(Bells, opened(Bells), ring("x", to), ring("y")))
+    assert.deepEqual(Room.view(Bells, told!), Room.view(Bells, other!))
+    assert.notProperty(Room.view(Bells, told!), "seatEvents")
   })
 
   it("go with their seat, and with a migration", () => {
     const state = after(Bells, opened(Bells), ring("x"), { _tag: "left", seat: 2 }, ring("y", 2))
     assert.hasAllKeys(state.seatEvents, ["1"])
-    const next = { ...Bells, version: 2, migrations: { 1: (rings: number) => rings } }
-    assert.deepInclude(migrate(next, 1, state), { events: { first: 2, last: 1, forgottenUpTo: 4 as never, pages: {} } })
-    assert.notProperty(migrate({ ...next, Event: undefined } as never, 1, state), "events")
+    const next: Definition = { version: 2, migrations: { 1: (old) => old } }
+    assert.deepInclude(migrate(bellsWith(next), 1, state), {
+      events: { first: 2, last: 1, forgottenUpTo: 4 as never, pages: {} }
+    })
+    assert.notProperty(migrate(bellsWith({ ...next, Event: undefined as never }), 1, state), "events")
   })
 })

@@ -8,7 +8,7 @@ const setups: ReadonlyArray<readonly [string, Partial<Simulation.Settings>]> = [
   ["prediction", { game: predicted }],
   ["prediction and a quorum", { game: predicted, quorum: true, transport: "udp" }],
   ["prediction and Raft", { game: predicted, election: "raft" }],
-  ["secrets", { game: chimes({ hasSecrets: true }), transport: "udp" }],
+  ["secrets", { game: chimes(), transport: "udp" }],
   ["extrapolated views", { game: chimes({ ahead: (view) => view }) }],
   ["prediction over the internet", { game: predicted, internet: true, transport: "udp" }]
 ]

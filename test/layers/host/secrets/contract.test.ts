@@ -1,25 +1,25 @@
-import { Effect, Random, Schema } from "effect"
+import { Effect, Random } from "effect"
 import { assert, describe, it } from "vitest"
 import { Playback } from "../../../../src/core/diagnosis/replay/Playback.ts"
 import * as Replay from "../../../../src/core/diagnosis/replay/Replay.ts"
 import { verify } from "../../../../src/core/diagnosis/replay/Verify.ts"
 import { LiveRoom } from "../../../../src/core/host/LiveRoom.ts"
 import { Substitutes } from "../../../../src/core/host/sequencer/Substitutes.ts"
+import { ownState, withOwnState } from "../../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import * as Secrets from "../../../../src/core/room/Secrets.ts"
-import { type AnyGame, define, SecretRandom } from "../../../../src/entries/games.ts"
+import { type AnyGame, SecretRandom } from "../../../../src/entries/games.ts"
 import { contentCheck } from "../../../../src/games/StateProblems.ts"
 import { tokenFor } from "../../../../src/layers/clients/Tokens.ts"
 import { freshSeeds } from "../../../../src/layers/host/ticking/Seeds.ts"
 import type { RoomId, SeatId } from "../../../../src/protocol/Ids.ts"
 import * as BotMatch from "../../../../src/tools/simulation/BotMatch.ts"
-import { showdown, type State } from "./showdown.ts"
+import { testRoom } from "../../../../src/tools/testkit/index.ts"
+import { showdown, type State, viewOf } from "./showdown.ts"
 
 const game: AnyGame = showdown("tick")
-const ofMatches: AnyGame = {
-  ...game,
-  match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 2, max: 2 }), absence: () => "bot" }
-}
+const players = { min: 2, max: 2 }
+const ofMatches: AnyGame = showdown("tick", { players })
 const statesOf = (rules: AnyGame) => Array.from(BotMatch.history(rules, 2, 40), ({ state }) => state)
 const first = 1 as SeatId
 
@@ -41,26 +41,22 @@ describe("SecretRandom", () => {
     for (const count of counts.values()) assert.closeTo(count, 500, 80)
   })
 
-  it("names a missing generator and a bad bound", () => {
-    assert.throws(() => game.initial(1), /third argument/)
+  it("names a bad bound", () => {
     assert.throws(() => SecretRandom.nextInt(SecretRandom.forTest(1), 0), /from 1 to 2\^32/)
   })
 })
 
 describe("a game with secrets", () => {
-  it("is refused without its schemas, or if its view shows the generator", () => {
-    const [{ View: _, ...noView }, { PrivateView: __, ...noSchema }] = [game, game]
-    assert.throws(() => define(noView), /needs a View schema/)
-    assert.throws(() => define(noSchema), /given together/)
-    assert.throws(() => define({ ...game, View: game.State, view: (state) => state }), /secret generator/)
+  it("is refused if its private view has no shared view beside it", () => {
+    assert.throws(() => showdown("tick", { view: undefined as never }), /privateView requires view/)
   })
 
   it("sends no view with a field that its schema lacks", () => {
     const state = statesOf(game).at(-1)!
-    const view = (now: State) => ({ ...game.view(now), hands: now.hands })
+    const view = (now: State) => ({ ...viewOf(now), hands: now.hands })
     const privateView = (now: State) => ({ ...now.hands[1], others: now.hands })
-    assert.throws(() => Room.view({ ...game, view }, state), /View schema: hands\.1: Expected [^{]*$/)
-    assert.match(String(Room.faultOf({ ...game, privateView }, state)?.thrown), /PrivateView schema: others/)
+    assert.throws(() => Room.view(showdown("tick", { view }), state), /View schema: hands\.1: Expected [^{]*$/)
+    assert.match(String(Room.faultOf(showdown("tick", { privateView }), state)?.thrown), /PrivateView schema: others/)
   })
 
   it("takes neither its secret nor its tokens from Effect's 32-bit generator", () => {
@@ -72,17 +68,26 @@ describe("a game with secrets", () => {
   })
 
   it("names an invalid state by field, without its value", () => {
-    const state = game.initial(1, undefined, SecretRandom.forTest(1))
-    assert.match(contentCheck(game)({ ...state, deck: [77] })!, /deck\.0: Expected [^7]*$/)
+    const { game: valid } = statesOf(game)[0]!
+    const invalid = withOwnState(valid, { ...ownState(valid) as State, deck: [77] })
+    assert.match(contentCheck(game)(invalid)!, /deck\.0: Expected [^7]*$/)
   })
 
-  it("gives each match a fresh generator, and a private view only to its players", () => {
-    const states = statesOf(ofMatches)
-    const keys = [0, 1, 2].map((round) => (Room.initialGame(ofMatches, states[0]!, {}, round) as State).random.key)
-    assert.strictEqual(new Set([...keys, states[0]!.secret]).size, 4)
-    for (const state of states) {
+  it("gives each match a fresh generator", () => {
+    const ending = showdown("tick", { players, moves: { reveal: (_state, ctx) => ctx.end() } })
+    const room = testRoom(ending, { players: ["Ada", "Bo"] })
+    const decks = [1, 2, 3].map(() => {
+      const deck = room.state.deck.join()
+      room.moves(1).reveal()
+      room.start()
+      return deck
+    })
+    assert.strictEqual(new Set(decks).size, 3)
+  })
+
+  it("gives a private view only to the players of a match", () => {
+    for (const state of statesOf(ofMatches)) {
       const hasBegun = state.match!.round > 0
-      assert.strictEqual((state.game as State).random.key, keys[state.match!.round])
       assert.strictEqual(Secrets.privateView(ofMatches, state, first) !== null, hasBegun)
       assert.isNull(Secrets.privateView(ofMatches, state, 3 as SeatId))
     }
@@ -91,10 +96,9 @@ describe("a game with secrets", () => {
   it("gives a substitute bot the hand of the seat that it plays", () => {
     const state = statesOf(ofMatches).at(-1)!
     const seen: Array<unknown> = []
-    const think = (...given: Array<unknown>) => ({ input: null, memory: seen.push(given[4]) })
-    new Substitutes({ ...ofMatches, bot: { start: null, think } })
+    new Substitutes(showdown("tick", { players, bot: ({ privateView }) => void seen.push(privateView) }))
       .tick(new LiveRoom({ ...state, match: { ...state.match!, substituted: [first] } }), [])
-    assert.deepStrictEqual(seen, [(state.game as State).hands[1]])
+    assert.deepStrictEqual(seen, [(ownState(state.game) as State).hands[1]])
   })
 
   it("has replays that verify, but that nobody can continue as a player", () => {

@@ -48,8 +48,11 @@ const play = Effect.fnUntraced(function*(cluster: Cluster, pick: 1 | 2) {
   })
 
   const swap = Effect.gen(function*() {
-    assert.isNull(yield* player.act({ swap: handOf(player)!.cards[0] }))
-    assert.strictEqual((yield* player.act({ swap: 0 }))?.detail, `You hold ${handOf(player)!.cards.join(", ")}.`)
+    assert.isNull(yield* player.act({ move: "swap", arg: handOf(player)!.cards[0] }))
+    assert.strictEqual(
+      (yield* player.act({ move: "swap", arg: 0 }))?.detail,
+      `You hold ${handOf(player)!.cards.join(", ")}.`
+    )
   })
   yield* swap
   player.put({ _tag: "reads", codec })
@@ -68,7 +71,7 @@ const play = Effect.fnUntraced(function*(cluster: Cluster, pick: 1 | 2) {
 
   const { cards } = handOf(player)!
   const hidden = observers.map(({ received }) => received.splice(0))
-  yield* player.act("reveal")
+  yield* player.act({ move: "reveal" })
   yield* until("all see the card", () => observers.every(({ view }) => (view!.game as View).table[0] === cards[pick]))
   const revealed = observers.map(({ received }) => received.splice(0))
 

@@ -9,7 +9,7 @@ import type { Archive, JoinOptions } from "../../../matrix/harness/Driver.ts"
 import type { Running } from "../../../matrix/harness/Running.ts"
 import * as Matrix from "../../../matrix/ways.ts"
 import { promise, type World } from "../../tab/evenings/World.ts"
-import { dayMs, post } from "./post.ts"
+import { dayMs, type Post, post } from "./post.ts"
 
 const ways = { bully: "servers", quorum: "quorum", raft: "Raft" } as const
 
@@ -132,11 +132,11 @@ export class Servers {
   /** Joins, makes the move if there is one, and disconnects. Returns the room as the player saw it last. */
   async visit(name: string, room: string, action?: { move: number; withinMs?: number }, through?: number) {
     const client = await this.join(name, { room, ...(through !== undefined && { through }) })
-    if (action !== undefined) await client.send(action)
+    if (action !== undefined) await client.moves.play(action)
     await this.world.sleep(150)
     const { players, seat, view } = client
     client.close()
-    return { ...view as typeof post.State.Type & { stamps?: number }, seat, players }
+    return { ...view as Post & { stamps?: number }, seat, players }
   }
 
   async asleep(...rooms: ReadonlyArray<string>): Promise<void> {

@@ -1,10 +1,11 @@
 /** Servers with enough sleeping rooms for a stored index and for batches. */
+import { ownState, withOwnState } from "../../../../src/core/room/context/OwnState.ts"
 import type { RoomState } from "../../../../src/core/room/Room.ts"
 import * as SleeperFile from "../../../../src/layers/host/sleeping/SleeperFile.ts"
 import { NodeStatus } from "../../../../src/services/node/NodeStatus.ts"
 import { check } from "./check.ts"
 import { damage, fileOf, fill, indexRules } from "./indexRules.ts"
-import { post } from "./post.ts"
+import { type Post, post } from "./post.ts"
 import type { Options, Servers, Story } from "./Servers.ts"
 
 const told = (tell: Story, options: Options = { signsIn: true }) => ({ options, tell })
@@ -15,7 +16,7 @@ const roomsAt = (servers: Servers, rank: number): number =>
 const movesIn = async (servers: Servers, room: string): Promise<unknown> => {
   const client = await servers.join("ann", { room, spectate: true, timeoutMs: 5_000 })
   client.close()
-  return (client.view as typeof post.State.Type).moves
+  return (client.view as Post).moves
 }
 
 /** Server `stale` misses a move, and the file of `harmed` is damaged while its index still lists it. */
@@ -30,7 +31,8 @@ const damagedUnnoticed = (harmed: number, stale: number) =>
       fill(sleeping, 70, wallMs)
       const file = sleeping.files.get(fileOf(sleeping, "room-0"))!
       const state = (SleeperFile.decode(file.writes[0]!) as SleeperFile.SleeperFile).state!
-      const moved = { ...state, seq: state.seq + 1, game: { ...state.game as object, moves: [1] } } as RoomState
+      const game = withOwnState(state.game, { ...ownState(state.game) as Post, moves: [1] })
+      const moved = { ...state, seq: state.seq + 1, game } as RoomState
       if (rank !== stale) file.writes = [SleeperFile.ofState(post, moved, wallMs)!.bytes]
     }
     await servers.start(harmed)

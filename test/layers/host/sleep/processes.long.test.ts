@@ -10,20 +10,16 @@ import { eventually, Lan, now, RealNode, sleep, temporaryDirectory } from "../..
 import { statusOf } from "../backend/project.ts"
 
 const game = (version: number) =>
-  `import { Schema } from "effect"
-import { define, emit, setDeadline } from "hostless/games"
-export default define({
-  name: "post", version: ${version}, tickRate: 10, ordering: "tick", seats: { min: 1, max: 2 },
+  `import { game, move, Schema } from "hostless/games"
+export default game({
+  name: "post", version: ${version}, tickRate: 10, players: { max: 2 },
   lifetime: { roomMs: 30 * 86400000 },
   ${version === 2 ? "migrations: { 1: (old) => ({ ...old, version: 2 }) }," : ""}
   State: Schema.Struct({ version: Schema.Literal(${version}), moves: Schema.Int, fired: Schema.Int }),
-  Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int,
-  initial: () => ({ version: ${version}, moves: 0, fired: 0 }),
-  join: (state) => state, leave: (state) => state, step: (state) => state,
-  onAction: (state, withinMs) => setDeadline({ ...state, moves: state.moves + 1 }, withinMs),
-  onDeadline: (state) => emit({ ...state, fired: state.fired + 1 }, state.moves),
-  view: (state) => state,
-  outcome: () => ({ standings: [], winner: null, over: false })
+  Effect: Schema.Int,
+  setup: () => ({ version: ${version}, moves: 0, fired: 0 }),
+  moves: { play: move(Schema.Int, (state, withinMs, ctx) => { state.moves++; ctx.after(withinMs, "turn") }) },
+  timers: { turn: (state, ctx) => { state.fired++; ctx.emit(state.moves) } }
 })`
 
 const server = `import { appendFileSync } from "node:fs"
@@ -84,7 +80,7 @@ test("a match outlives kill -9 and an update, and its deadline fires once", asyn
   const first = await start(1)
   const [bo, ann] = [await join(first, 1, "bo", "späť"), await join(first, 1, "ann", "späť")]
   const other = await join(first, 1, "ann", "other")
-  await Promise.all([ann.send(15_000), other.send(86_400_000)])
+  await Promise.all([ann.moves.play(15_000), other.moves.play(86_400_000)])
   const dueAt = now() + 15_000
   for (const room of [ann, bo, other]) room.close()
   await asleep(first)

@@ -69,7 +69,7 @@ export const alone = {
   "a code stays valid, and its room is listed for its players": told({ signsIn: true }, async (servers) => {
     await servers.start(1)
     const ann = await servers.join("ann", { unlisted: true })
-    await ann.send({ move: 1, withinMs: dayMs })
+    await ann.moves.play({ move: 1, withinMs: dayMs })
     const { id } = ann
     const listed = async (name: string) =>
       (await servers.run(servers.at(1).get(OwnRooms).of(name))).map((one) => [one.room, one.deadlineAtMs !== null])
@@ -123,7 +123,7 @@ export const alone = {
       ;(await servers.join("ann", { room: "a", create: true, autoJoin: false })).close()
       check("opening", servers.isAwake("a"), true)
       const bo = await servers.join("bo", { room: "b" })
-      await bo.send({ move: 1 })
+      await bo.moves.play({ move: 1 })
       bo.leave()
       await world.sleep(200)
       bo.close()
@@ -419,7 +419,7 @@ export const together = {
     const rooms = Array.from({ length: 8 }, (_, at) => `room-${at}`)
     for (const room of rooms) await servers.visit("ann", room, { move: 1 })
     await servers.asleep(...rooms)
-    await servers.join("bo", { room: "main", through: follower(servers) }).then((bo) => bo.send({ move: 1 }))
+    await servers.join("bo", { room: "main", through: follower(servers) }).then((bo) => bo.moves.play({ move: 1 }))
     servers.at(9).archive.syncMs = 3_000
     await servers.start(9)
     servers.kill(servers.host!.rank)

@@ -50,7 +50,7 @@ export class App {
     if (room === null || room.seat === null) return
     const note = oracle.sent(tab.slot!)
     pending.add(note)
-    void room.send({ note }).then(
+    void room.moves.write({ note }).then(
       () => "confirmed" as const,
       ({ reason }: ClientError) => reason === "unknown" ? reason : "refused" as const
     ).then((state) => {

@@ -1,5 +1,4 @@
 /** An evening among friends: tabs open, close, reload, freeze, get duplicated, lose their storage and return. */
-import { define } from "../../../../src/games/Game.ts"
 import { notebook } from "../../host/actions/notebook.ts"
 import { App } from "./App.ts"
 import { Browser, WebStorage } from "./Browser.ts"
@@ -40,7 +39,7 @@ export class Evening {
 
   constructor(readonly world: World, private readonly internet: Internet, ordering: Plan["ordering"]) {
     this.oracle = new Oracle(world)
-    this.game = define({ ...notebook(ordering), seats: { min: 1, max: 32 } })
+    this.game = notebook(ordering, { players: { max: 32 } })
   }
 
   get apps() {

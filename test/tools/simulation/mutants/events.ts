@@ -57,7 +57,7 @@ export const events: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "keeping a seat's events out of the shared view",
     edits: [edit("core/room/RoomViews.ts", " && !Secrets.hasSecrets(rules)", "")],
-    scenario: { ...lossy, game: "secretChimes" },
+    scenario: lossy,
     caughtBy: /^private: .*events of other seats/
   }
 ]

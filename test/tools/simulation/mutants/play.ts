@@ -17,7 +17,6 @@ const shiftMs = 3.7
 
 const chiming = {
   chimes: () => chimes(),
-  secretChimes: () => chimes({ hasSecrets: true }),
   predictedChimes: () => chimes({ prediction: true })
 }
 

@@ -4,8 +4,8 @@ import { story } from "./ways.ts"
 
 it.each(["servers", "runners", "tabs"] as const)("nodes validate and compare only what has changed (%s)", (way) => {
   const size = 1_500
-  const { counts, game } = worldOf("list", size)
-  return story(way, { ...game, tickRate: 30 }, null, async (running, world, logs) => {
+  const { counts, gameWith, privateView } = worldOf("list", size)
+  return story(way, gameWith({ tickRate: 30 }), null, async (running, world, logs) => {
     const ada = await running.join("Ada", { room: "a" })
     await running.join("Bo", { room: "a" })
     await world.sleep(2_000)
@@ -16,7 +16,7 @@ it.each(["servers", "runners", "tabs"] as const)("nodes validate and compare onl
     await running.killHost("a")
     await world.sleep(4_000)
     assert.isAbove(ada.view.at(-1).id, size + 11 * 30)
-    assert.deepEqual(ada.privateView, game.privateView!({ things: ada.view }, ada.seat as never))
+    assert.deepEqual(ada.privateView, privateView({ things: ada.view }, ada.seat!))
     assert.isEmpty(logs.filter((line) => /diverged|differ/.test(line)))
   }, { limitMs: 60_000 })
 })

@@ -12,13 +12,13 @@ import game from "./game.ts"
 const loadedMs = Date.now()
 const room = await connect({ game })
 room.onView(({ words }) => console.log(words.at(-1), performance.timeOrigin, loadedMs, Date.now()))
-room.send("move")
+room.moves.play("move")
 </script>`
 
 const changes: Readonly<Record<string, (save: number) => string>> = {
   "a rule": () => "",
   "a new field": (save) =>
-    `State: Schema.Struct({ words, f${save}: Schema.Int }), initial: () => ({ words: [], f${save}: 0 })`,
+    `State: Schema.Struct({ words, f${save}: Schema.Int }), setup: () => ({ words: [], f${save}: 0 })`,
   "a restart": (save) => `actionBytesMax: ${1_000 + save}`
 }
 
@@ -41,7 +41,7 @@ test("from saving to playing", async () => {
       const [seen, savedMs] = [shown(`save${++save}-${save}`), Date.now()]
       dev.write(
         "game.ts",
-        rules(`onAction: (s, _, seat) => say(s, "save${save}-" + s.words.length, seat), ${change(save)}`)
+        rules(`moves: playing((s, _, { seat }) => say(s, "save${save}-" + s.words.length, seat)), ${change(save)}`)
       )
       runs.push((await seen).text().split(" ").slice(1).map((atMs) => Math.round(Number(atMs) - savedMs)))
     }

@@ -10,32 +10,27 @@ import { text } from "node:stream/consumers"
 import { expect, onTestFinished, test } from "vitest"
 import { type ClientOptions, WebSocket, WebSocketServer } from "ws"
 import { connect } from "../../../dist/browser/client/index.js"
-import { define } from "../../../dist/entries/games.js"
+import { game as gameOf, move } from "../../../dist/entries/games.js"
 import { attach, type AttachOptions, type LogEntry } from "../../../dist/server/attach/index.js"
 import { connectRooms, refuse } from "../../../dist/server/index.js"
+import type { Definition } from "../../setup/definition.ts"
 import { succeed } from "./commands.ts"
 import { eventually, Lan, temporaryDirectory } from "./nodes.ts"
 
-const game = define({
-  name: "notes",
-  version: 1,
-  tickRate: 10,
-  ordering: "tick",
-  seats: { min: 1, max: 2 },
-  lifetime: { roomMs: 86_400_000 },
-  State: Schema.Array(Schema.String),
-  Input: Schema.Null,
-  Action: Schema.String,
-  Command: Schema.String,
-  initial: () => [],
-  join: (state) => state,
-  leave: (state) => state,
-  step: (state) => state,
-  onAction: (state, note) => [...state, note],
-  onCommand: (state, note) => [...state, note],
-  view: (state) => state,
-  outcome: () => ({ standings: [], winner: null, over: false })
-})
+const notesWith = (changes: Definition) =>
+  gameOf({
+    name: "notes",
+    tickRate: 10,
+    players: { max: 2 },
+    lifetime: { roomMs: 86_400_000 },
+    State: Schema.Array(Schema.String),
+    Command: Schema.String,
+    setup: () => [],
+    moves: { play: move(Schema.String, (notes, note) => void notes.push(note)) },
+    onCommand: (notes, note) => void notes.push(note),
+    ...changes as {}
+  })
+const game = notesWith({})
 
 const key = "0123456789abcdef".repeat(2)
 const [backendToken, operatorToken] = ["the-backend-s-own-token", "the-operator-s-own-token"]
@@ -145,7 +140,7 @@ test("serves players and backends, and keeps their rooms across close", async ()
   await expect(connect(options)).rejects.toThrow("Please sign in.")
   const ada = await connect({ ...options, token: "ada" })
   onTestFinished(() => ada.close())
-  await ada.send("player")
+  await ada.moves.play("player")
   await connectRooms({ url: `${origin}/game`, token: backendToken }).send(id, "http", { key: "1" })
   await Promise.all([rooms.send(id, "in flight", { key: "2" }), close()])
   await expect(rooms.list()).rejects.toMatchObject({ reason: "unavailable" })
@@ -156,7 +151,7 @@ test("serves players and backends, and keeps their rooms across close", async ()
   })
 
   const again = await start({ hooks, linkPort: 23_234 })
-  await ada.send("back")
+  await ada.moves.play("back")
   expect((await again.rooms.read(id)).state).toEqual(["hook", "player", "http", "in flight", "back"])
 })
 
@@ -187,7 +182,7 @@ test.each([
   [{ onAuth: () => {} }, "Put hooks into the option hooks"],
   [{ hooks: { onauth: () => {} } }, "onauth is not a hook"],
   [{ hooks: { onAuth: undefined, onError: () => {} } }, "onAuth is undefined"],
-  [{ game: { ...game, Effect: Schema.String } }, "Add onEffect to the option hooks"],
+  [{ game: notesWith({ Effect: Schema.String }) }, "Add onEffect to the option hooks"],
   [{ backendToken: key }, "The backend token"]
 ])("rejects wrong options, and gives the path back (%#)", async (options, message) => {
   const { ask, start } = await site()
@@ -213,7 +208,7 @@ test("serves every listener of a Fastify instance, and no other server", async (
 
   for (const origin of origins) {
     const room = await connect({ game, url: `${origin}/game/#key=${key}`, name: "Ada", WebSocket })
-    await room.send(origin)
+    await room.moves.play(origin)
     room.close()
     expect(await (await fetch(`${origin}/games`)).text()).toBe("app")
   }

@@ -12,14 +12,12 @@ import { eventually, Lan, RealNode, temporaryDirectory } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 
 const files = {
-  "game.mjs": `import { Schema } from "effect"
-import { define } from "hostless/games"
-export default define({
-  name: "shop", version: 1, tickRate: 1, ordering: "tick", seats: { min: 1, max: 2 }, lifetime: { roomMs: 86_400_000 },
-  State: Schema.Array(Schema.Int), Input: Schema.Null, Command: Schema.Int,
-  initial: () => [], join: (state) => state, leave: (state) => state, step: (state) => state, view: () => null,
-  onCommand: (state, item) => [...state, item],
-  outcome: () => ({ standings: [], over: false, winner: null })
+  "game.mjs": `import { game, Schema } from "hostless/games"
+export default game({
+  name: "shop", tickRate: 1, players: { max: 2 }, lifetime: { roomMs: 86_400_000 },
+  State: Schema.Array(Schema.Int), Command: Schema.Int,
+  setup: () => [], view: () => null,
+  onCommand: (items, item) => void items.push(item)
 })`,
   "server.mjs": "export default { onAuth: ({ token }) => ({ id: token }) }"
 }

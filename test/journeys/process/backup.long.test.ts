@@ -34,7 +34,7 @@ test.skipIf(!hasPostgres)(
 
     const played = [0, 5_000, 9_999]
     const rooms = await Promise.all(played.map((at) => source.join(`bo ${at}`, ids[at]!)))
-    const moveAll = (move: string) => Promise.all(rooms.map((room) => room.send(move as never)))
+    const moveAll = (move: string) => Promise.all(rooms.map((room) => room.moves.play(move)))
     await moveAll("before")
     const file = join(temporaryDirectory(), "rooms.backup")
     let moves = 0
@@ -61,7 +61,7 @@ test.skipIf(!hasPostgres)(
       const bo = await target.join(`bo ${at}`, ids[at]!)
       const kept = bo.view as ReadonlyArray<string>
       assert.deepEqual([bo.seat, kept], [2, all.slice(0, Math.max(1, kept.length))])
-      await bo.send("after" as never)
+      await bo.moves.play("after")
     }
   }
 )
@@ -72,7 +72,7 @@ test.skipIf(!hasPostgres)("an old dump's rooms get a new lifetime (skipped witho
   const { directory, url } = servers.database!
   await servers.start()
   const ada = await servers.join("ada", "table")
-  await ada.send("dumped" as never)
+  await ada.moves.play("dumped")
   ada.close()
   await sleep(2_000)
   await complete(directory, "pg_dump", "--format=custom", "--table=hostless_*", "--file=dump", url)

@@ -11,27 +11,24 @@ import { keptSeats } from "./journey.ts"
 import { agreed, eventually, Lan, RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
 
 const rules = (isCommitted: boolean) =>
-  `import { Schema } from "effect"
-import { define, emit, setDeadline } from "hostless/games"
+  `import { game, move, Schema } from "hostless/games"
 import { draw, late } from "./deck.mjs"
-export default define({
-  name: "bugs", version: 1, tickRate: 10, seats: { min: 1, max: 2 },
+export default game({
+  name: "bugs", tickRate: 10, players: { max: 2 },
   ${
     isCommitted
       ? `ordering: "committed"`
-      : `ordering: "tick", lifetime: { roomMs: 864e5 }, onDeadline: (moves) => emit(late(moves), null)`
+      : `lifetime: { roomMs: 864e5 }, timers: { turn: (moves, ctx) => (late(moves), ctx.emit(null)) }`
   },
-  State: Schema.Array(Schema.String), Input: Schema.Null, Action: Schema.String, Effect: Schema.Null,
-  initial: () => [], join: (moves) => moves, leave: (moves) => moves, step: (moves) => moves, view: (moves) => moves,
-  onAction: (moves, move) => move === "wait" ? setDeadline(moves, 14_000) : [...moves, draw(move)],
-  outcome: () => ({ standings: [], over: false, winner: null })
+  State: Schema.Array(Schema.String), Effect: Schema.Null, setup: () => [], step: () => {},
+  moves: { play: move(Schema.String, (moves, word, ctx) => word === "wait" ? ctx.after(14_000, "turn") : moves.push(draw(word))) }
 })`
 
 const broken = `let words = null
 const dictionary = () => {
   if (words !== null) return words
   words = new Set()
-  for (const endMs = Date.now() + 700; Date.now() < endMs;);
+  for (const endMs = performance.now() + 700; performance.now() < endMs;);
   return words.add("word")
 }
 export const draw = (move) => {
@@ -42,9 +39,9 @@ export const draw = (move) => {
   while (move === "draw");
   return move
 }
-export const late = (moves) => [...movse, "late"]`
+export const late = (moves) => movse.push("late")`
 
-const fixed = `export const draw = (move) => move\nexport const late = (moves) => [...moves, "late"]`
+const fixed = `export const draw = (move) => move\nexport const late = (moves) => moves.push("late")`
 
 const server = `export default {
   onEffect: (_, { room }) => console.error("deadline in " + room),
@@ -119,16 +116,16 @@ export const survivesLoop = async (
 ): Promise<void> => {
   const { deployFix, enter, lines, nodes, ready } = await buggyServers(kind, 3, moreArgs)
   const [ada, bo] = [await enter("a"), await enter("b")]
-  await ada.send("first")
+  await ada.moves.play("first")
   // This rule is slow enough to cost its server the role of host, but no server may cut it short.
-  await ada.send("word")
+  await ada.moves.play("word")
   await ready()
   let result: string | undefined
-  ada.send(move).then(() => result = "applied", ({ reason }) => result = reason)
+  ada.moves.play(move).then(() => result = "applied", ({ reason }) => result = reason)
   const waits: Array<number> = []
   const play = async () => {
     const began = performance.now()
-    await bo.send(`${waits.length}`)
+    await bo.moves.play(`${waits.length}`)
     waits.push(performance.now() - began)
   }
   await until(
@@ -144,6 +141,6 @@ export const survivesLoop = async (
 
   await deployFix()
   await until("the room to resume", () => ada.connection.status === "connected")
-  await ada.send(move)
+  await ada.moves.play(move)
   assert.deepEqual(ada.view, ["first", "word", move])
 }

@@ -16,11 +16,13 @@ describe.skipIf(nats.missing !== null)("through NATS", () => {
 })
 
 test.each(["bully", "runners"] as const)(
-  "a typo in onDeadline suspends three sleeping matches, whose deadlines fire once after the fix: %s",
+  "a typo in a timer suspends three sleeping matches, whose timers fire once after the fix: %s",
   async (kind) => {
     const { deployFix, enter, lines, nodes } = await buggyServers(kind, 1)
     const rooms = ["a", "b", "c"]
-    for (const room of await Promise.all(rooms.map((name) => enter(name)))) await room.send("wait").then(room.close)
+    for (const room of await Promise.all(rooms.map((name) => enter(name)))) {
+      await room.moves.play("wait").then(room.close)
+    }
     const areAsleep = async () => !(await nodes()[0]!.status()).rooms.some(({ room }) => rooms.includes(room))
     await until("their sleep", areAsleep)
     assert.isEmpty(lines(/^onError.*/gm))

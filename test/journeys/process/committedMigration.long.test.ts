@@ -6,20 +6,16 @@ import { versionFiles } from "./versionFiles.ts"
 
 /** The bots print every view, so the output shows what was acknowledged. */
 const source = (version: number): string => `
-import { Schema } from "effect"
-import { define } from "hostless/games"
-export default define({
-  name: "counting", version: ${version}, tickRate: 4, ordering: "committed", seats: { min: 1, max: 8 },
+import { game, Schema } from "hostless/games"
+export default game({
+  name: "counting", version: ${version}, tickRate: 4, ordering: "committed",
   State: Schema.Struct({ v${version}: Schema.Int, migratedAt: Schema.Array(Schema.Int) }),
   Input: Schema.Literal("tap"),
   migrations: ${version === 1 ? "{}" : "{ 1: ({ v1, migratedAt }) => ({ v2: v1, migratedAt: [...migratedAt, v1] }) }"},
-  initial: () => ({ v${version}: 0, migratedAt: [] }),
-  join: (state) => state,
-  leave: (state) => state,
-  step: (state, inputs) => ({ ...state, v${version}: state.v${version} + inputs.length }),
+  setup: () => ({ v${version}: 0, migratedAt: [] }),
+  step: (state, inputs) => void (state.v${version} += inputs.length),
   view: (state) => [state.v${version}, ...state.migratedAt],
-  outcome: () => ({ standings: [], winner: null, over: false }),
-  bot: { start: 0, think: (view) => (console.error("view " + JSON.stringify(view)), { input: "tap", memory: 0 }) }
+  bot: ({ view }) => (console.error("view " + JSON.stringify(view)), { input: "tap" })
 })`
 
 const lastView = ({ stderr }: RealNode): ReadonlyArray<number> =>

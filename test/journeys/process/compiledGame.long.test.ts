@@ -20,18 +20,15 @@ const files = {
   "src/word.txt": "raw",
   "src/parts/stride.ts": "export enum Stride { usual = 1 }",
   "src/game.ts": `import { Schema } from "effect"
-    import { define } from "hostless/games"
+    import { game } from "hostless/games"
     import { Stride } from "@/parts/stride"
     import json from "./word.json"
     import raw from "./word.txt?raw"
     import own from "own"
-    const step = (count: number): number => count + Stride.usual
-    export default define({
+    const step = (state: { count: number }): void => void (state.count += Stride.usual)
+    export default game({
       name: [json, raw, own, DEFINED, import.meta.env.VITE_WORD].join("-"),
-      version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 }, State: Schema.Int, Input: Schema.Null,
-      initial: () => 0, join: (n) => n, leave: (n) => n, step, view: (n) => n,
-      outcome: () => ({ standings: [], winner: null, over: false }),
-      bot: { start: null, think: () => ({ input: null, memory: null }) }
+      version: 1, State: Schema.Struct({ count: Schema.Int }), setup: () => ({ count: 0 }), step, bot: () => null
     })`
 }
 
@@ -112,9 +109,8 @@ test("TypeScript without Vite is refused with the remedy", async () => {
 })
 
 test("a mode without its file, and defaults that do not fit the options, are named", async () => {
-  const match = `match: { Options: Schema.Struct({ goal: Schema.Int }), defaults: { gaol: 1 },
-    players: () => ({ min: 1, max: 2 }), absence: () => "bot" }, version: 1,`
-  const project = projectWith({ ...files, "src/game.ts": files["src/game.ts"].replace("version: 1,", match) }, "vite")
+  const options = `Options: Schema.Struct({ goal: Schema.Int }), defaults: { gaol: 1 },`
+  const project = projectWith({ ...files, "src/game.ts": files["src/game.ts"].replace("version: 1,", options) }, "vite")
   const { stderr } = await run([...simulate, join(project, "src/game.ts")], { HOSTLESS_MODE: "stagign" })
-  assert.match(stderr, /there is no \.env\.stagign[^]*match\.defaults in .* does not match match\.Options/)
+  assert.match(stderr, /there is no \.env\.stagign[^]*defaults is invalid/)
 })

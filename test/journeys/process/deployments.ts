@@ -47,16 +47,15 @@ const project = (): string => {
   const source = readFileSync(new URL("../../layers/host/actions/notebook.ts", import.meta.url), "utf8")
   const imported = `import { notebook } from "./notebook.mjs"`
   return projectWith({
-    "notebook.mjs": transformSync(source.replace(/[./]+src\/games\/Game\.ts/, "hostless/games"), { loader: "ts" }).code,
+    "notebook.mjs":
+      transformSync(source.replace(/[./]+src\/entries\/games\.ts/, "hostless/games"), { loader: "ts" }).code,
     "tick.mjs": `${imported}\nexport default notebook("tick")`,
     "committed.mjs": `${imported}\nexport default notebook("committed")`,
-    "checkpoints.mjs": `import { Schema } from "effect"
-import { define, emit } from "hostless/games"
-import game from "./tick.mjs"
-export default define({
-  ...game,
+    "checkpoints.mjs": `import { move, Schema } from "hostless/games"
+import { Note, notebook, write } from "./notebook.mjs"
+export default notebook("tick", {
   Effect: Schema.Int,
-  onAction: (notes, action, seat) => action.note === ${checkpoint.note} ? emit(notes, 0) : game.onAction(notes, action, seat)
+  moves: { write: move(Note, (notes, arg, ctx) => arg.note === ${checkpoint.note} ? ctx.emit(0) : write(notes, arg, ctx)) }
 })`,
     "server.mjs": `export default { onEffect: () => console.error("${checkpoint.line}") }`
   })

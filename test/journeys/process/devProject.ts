@@ -6,27 +6,36 @@ import { createLogger, createServer, type HotPayload } from "vite"
 import { onTestFinished } from "vitest"
 import WebSocket from "ws"
 import { connect } from "../../../dist/browser/client/index.js"
+import { game, move, Schema } from "../../../dist/entries/games.js"
 import { hostless, type HostlessOptions } from "../../../dist/tools/vite/index.js"
-import { gameWith } from "../../core/faults/supervised.ts"
 import { root } from "./commands.ts"
 import { eventually, temporaryDirectory } from "./nodes.ts"
 
-/** `members` begin on line 12. */
+/** `members` begin on line 12. With `playing`, they can replace the rule of the one move. */
 export const rules = (members = "", topLevel = ""): string =>
   `import { Schema } from "effect"
-import { define, emit, refuse } from "hostless/games"
+import { game, move } from "hostless/games"
 type Word = string
 const words = Schema.Array(Schema.String)
-const say = (state, word: Word, seat) => ({ ...state, words: [...state.words, seat + word] })
+const say = (state, word: Word, seat) => void state.words.push(seat + word)
+const playing = (rule, Arg = Schema.String) => ({ play: move(Arg, rule) })
 const base = {
-  name: "notes", version: 1, tickRate: 10, ordering: "tick", seats: { min: 1, max: 8 }, Input: Schema.Null, Action: Schema.String,
-  State: Schema.Struct({ words }), initial: () => ({ words: [] }), onAction: say, join: (s) => s, leave: (s) => s,
-  step: (s) => s, view: (s) => s, outcome: () => ({ standings: [], winner: null, over: false })
+  name: "notes", tickRate: 10, State: Schema.Struct({ words }), setup: () => ({ words: [] }), step: () => {},
+  moves: playing((s, word, { seat }) => say(s, word, seat))
 }
-export default define({ ...base,
+export default game({ ...base,
 ${members}
 })
 ${topLevel}`
+
+/** Players keep these rules while the server's change. */
+const notes = game({
+  name: "notes",
+  tickRate: 10,
+  State: Schema.Any,
+  setup: () => ({}),
+  moves: { play: move(Schema.String, () => {}) }
+})
 
 export const soon = (what: string, holds: () => unknown): Promise<unknown> =>
   eventually(what, async () => holds() || null, { everyMs: 50, timeoutMs: 60_000 })
@@ -77,7 +86,7 @@ export const devProject = async (files: Record<string, string>, options: Partial
     },
     player: async (first = 0) => {
       const urls = async () => (await nodes()).filter((_, at, all) => at === first || all.length <= first)
-      const room = await connect({ game: gameWith(), url: urls, WebSocket, timeoutMs: 60_000 })
+      const room = await connect({ game: notes, url: urls, WebSocket, timeoutMs: 60_000 })
       onTestFinished(() => room.close())
       return room
     }

@@ -8,7 +8,7 @@ import { eventually } from "./nodes.ts"
 type Project = Awaited<ReturnType<typeof devProject>>
 type Player = Awaited<ReturnType<Project["player"]>>
 
-const field = "State: Schema.Struct({ words, round: Schema.Int }), initial: () => ({ words: [], round: 1 }),"
+const field = "State: Schema.Struct({ words, round: Schema.Int }), setup: () => ({ words: [], round: 1 }),"
 
 const hooks = "export default { onError: () => {} }"
 
@@ -18,7 +18,7 @@ const isAt = (room: Player, node: string) =>
 const waits = (room: Player) => soon("the room to wait", () => room.connection.status === "suspended")
 
 const plays = async (room: Player, word: string, words: ReadonlyArray<string>): Promise<void> => {
-  await room.send(word)
+  await room.moves.play(word)
   await soon("the move", () => room.view.words.at(-1) === room.seat + word)
   expect(room.view.words).toEqual(words)
 }
@@ -34,14 +34,14 @@ const call = async ({ url }: Project, name: string, body: object): Promise<strin
 test("several nodes log once, rerun without effects, and take a later node", async () => {
   const members = (refused: string) =>
     `Effect: Schema.String, view: (s) => (console.log("seen", s.words.join() + "."), s),
-    onAction: (s, word, seat) => (console.log("played", word), word === "${refused}" ? refuse("No.") : emit(say(s, word, seat), word)),`
+    moves: playing((s, word, ctx) => (console.log("played", word), word === "${refused}" && ctx.refuse("No."), say(s, word, ctx.seat), ctx.emit(word))),`
   const dev = await devProject({
     "game.ts": rules(members(""), "console.log('top level')"),
     "server.js": "export default { onEffect: () => void console.log('onEffect ran') }"
   }, { nodes: 2, server: "server.js" })
   const [ada, bo] = [await dev.player(), await dev.player(1)]
-  await ada.send("a")
-  await bo.send("b")
+  await ada.moves.play("a")
+  await bo.moves.play("b")
   await plays(ada, "c", ["1a", "2b", "1c"])
   await soon("the effects and the view", () => dev.lines("onEffect ran").length === 3 && dev.lines("1c.").length)
   await call(dev, "backend/inspect", { id: "main", at: 5 })
@@ -63,11 +63,11 @@ test("several nodes log once, rerun without effects, and take a later node", asy
 test("stuck code keeps the position", async () => {
   const dev = await devProject({ "game.ts": rules() })
   const ada = await dev.player()
-  await ada.send("a")
-  await dev.save(rules("onAction: () => { for (;;) console.log('again') }"))
-  await expect(ada.send("loop")).rejects.toThrow()
+  await ada.moves.play("a")
+  await dev.save(rules("moves: playing(() => { for (;;) console.log('again') })"))
+  await expect(ada.moves.play("loop")).rejects.toThrow()
   await soon("the error", () => dev.errors.length)
-  expect(dev.errors[0]).toMatch(/RuleTimeout[^]*seat 1 sent 'loop'[^]*game.ts:12:/)
+  expect(dev.errors[0]).toMatch(/RuleTimeout[^]*seat 1 sent .*'loop'[^]*game.ts:12:/)
   expect(dev.lines("again")).toHaveLength(500)
   await dev.save(rules())
   await isAt(ada, "node-1")
@@ -81,7 +81,7 @@ test("stuck code keeps the position", async () => {
 })
 
 test("seats, bots and the past survive a crash of the only node and a broken server file", async () => {
-  const bot = "bot: { think: () => ({ input: null, memory: null }), start: null },"
+  const bot = "bot: () => null,"
   const dev = await devProject({ "game.ts": rules(bot), "server.js": hooks }, {
     bots: 1,
     server: "server.js"
@@ -90,7 +90,7 @@ test("seats, bots and the past survive a crash of the only node and a broken ser
   await call(dev, "dev/bot", { id: "main" })
   await soon("the bots", () => ada.players.length === 3)
   const { seat } = ada
-  await ada.send("a")
+  await ada.moves.play("a")
   const rollbacks: Array<unknown> = []
   ada.onRollback((one) => rollbacks.push(one))
   const hasAbsence = async () => /"is(?:Vacant|Away)":true/.test(await call(dev, "backend/inspect", { id: "main" }))
@@ -112,11 +112,11 @@ test("a room waits for a failing step, a failing rerun and a typo in the app", a
   expect(dev.errors[0]).toMatch(/missing is not defined[^]*game.ts:14:/)
   await dev.save(rules())
   const ada = await dev.player()
-  await ada.send("a")
+  await ada.moves.play("a")
   await dev.save(rules("step: (s) => s.no.such"))
   await soon("the error", () => /step failed[^]*game.ts:12:/.test(dev.errors.at(-1)!))
-  await dev.save(rules(`${field}\nonAction: (s) => s.no.such`))
-  await soon("the error", () => /sent 'a'[^]*game.ts:13:/.test(dev.errors.at(-1)!))
+  await dev.save(rules(`${field}\nmoves: playing((s) => s.no.such)`))
+  await soon("the error", () => /sent .*'a'[^]*game.ts:13:/.test(dev.errors.at(-1)!))
   await dev.save(rules(field))
   await plays(ada, "b", ["1a", "1b"])
   await fetch(`${dev.url}main.js`)
@@ -127,10 +127,11 @@ test("a room waits for a failing step, a failing rerun and a typo in the app", a
 })
 
 test("a committed game waits for a typo, and survives a new field and a restart", async () => {
-  const committed = "ordering: 'committed', onAction: (s, word, seat) => (console.log('played'), say(s, word, seat)),"
+  const committed =
+    "ordering: 'committed', moves: playing((s, word, { seat }) => (console.log('played'), say(s, word, seat))),"
   const dev = await devProject({ "game.ts": rules(committed) })
   const ada = await dev.player()
-  await ada.send("a")
+  await ada.moves.play("a")
   await dev.save(rules("(("))
   await waits(ada)
   await dev.save(rules(committed))
@@ -156,7 +157,7 @@ test("a debugger stops in a saved rule for longer than a rule may take", async (
   const send = (method: string, params = {}): void => socket.send(JSON.stringify({ id: 1, method, params }))
   send("Debugger.enable")
   await soon("the debugger", () => heard.includes("debuggerId"))
-  await dev.save(rules("onAction: (s, word, seat) => { debugger; return say(s, word, seat) }"))
+  await dev.save(rules("moves: playing((s, word, { seat }) => { debugger; say(s, word, seat) })"))
   const move = plays(ada, "a", ["1a"])
   await soon("the breakpoint", () => heard.includes("Debugger.paused") && dev.lines("at a breakpoint").length)
   send("Debugger.evaluateOnCallFrame", {
@@ -170,20 +171,20 @@ test("a debugger stops in a saved rule for longer than a rule may take", async (
 })
 
 test("a match continues after a typo whose fix needs a restart, and logs the inspector's moves", async () => {
-  const match = `onAction: (s, word, seat) => (console.log("played", word), say(s, word, seat)),
-    match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 2, max: 2 }), absence: () => "forfeit" },`
+  const logging = `(s, word, { seat }) => (console.log("played", word), say(s, word, seat))`
+  const match = `moves: playing(${logging}), players: { min: 2, max: 2 },`
   const dev = await devProject({ "game.ts": rules(match) })
   const [ada, bo] = [await dev.player(), await dev.player()]
   const isPlaying = () => soon("the match", () => bo.match?.stage === "playing")
   for (const room of [ada, bo]) room.setReady(true)
   await isPlaying()
-  await call(dev, "dev/act", { id: "main", seat: 1, action: "a" })
+  await call(dev, "dev/act", { id: "main", seat: 1, action: { move: "play", arg: "a" } })
   await call(dev, "dev/step", { id: "main", by: -1, unit: "move" })
   await call(dev, "dev/step", { id: "main", by: 1, unit: "move" })
   await call(dev, "dev/play", { id: "main" })
   await dev.save(rules("(("))
   await waits(ada)
-  await dev.save(rules(`${match + field} Action: Schema.NonEmptyString`))
+  await dev.save(rules(`${match + field} moves: playing(${logging}, Schema.NonEmptyString)`))
   await isAt(bo, "node-2")
   await isPlaying()
   await plays(bo, "b", ["1a", "2b"])

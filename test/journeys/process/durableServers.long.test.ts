@@ -20,7 +20,7 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
     await start("ABC").then(allVote)
     const [before, acknowledged] = [await open(), [] as Array<number>]
     const play = async () => {
-      for (let move = 0;; move++) await before.send(move).then(() => acknowledged.push(move))
+      for (let move = 0;; move++) await before.moves.play(move).then(() => acknowledged.push(move))
     }
     const playing = play().catch(() => {})
     await eventually("the effect of the fortieth move", async () => keysOf(39) > 0 || null)
@@ -32,7 +32,7 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
     install(2)
     await start("ABC")
     const after = await open()
-    await after.send(1_000_000)
+    await after.moves.play(1_000_000)
     const moves = after.view as Array<number>
     assert.deepEqual([after.seat, moves.slice(0, acknowledged.length)], [seat, acknowledged])
     await eventually("all effects", async () => moves.every((move) => keysOf(move) > 0) || null)
@@ -43,7 +43,7 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
   test("a migration that loops suspends only its room", async () => {
     const { allVote, enter, install, open, start, stop } = threeServers(kind)
     await start("ABC").then(allVote)
-    await (await open("den")).send(poison)
+    await (await open("den")).moves.play(poison)
     await stop("ABC")
     install(2)
     await start("ABC").then(allVote)

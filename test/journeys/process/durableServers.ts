@@ -15,23 +15,25 @@ export const poison = -13
 
 /** Version 2 has another state and other effects, but the same view. */
 const rules = (ordering: string, version: number) =>
-  `import { Schema } from "effect"
-import { define, emit } from "hostless/games"
+  `import { game, move, Schema } from "hostless/games"
 const [wrap, unwrap] = ${
     version === 1 ? "[(moves) => moves, (moves) => moves]" : "[(moves) => ({ moves }), ({ moves }) => moves]"
   }
 const migrate = (moves) => { while (moves.includes(${poison})); return wrap(moves) }
-export default define({
-  name: "list", version: ${version}, tickRate: 10, seats: { min: 1, max: 2 }, ordering: "${ordering}",
+export default game({
+  name: "list", version: ${version}, tickRate: 10, players: { max: 2 }, ordering: "${ordering}",
   ${
     version === 1
       ? "State: Schema.Array(Schema.Int)"
       : "State: Schema.Struct({ moves: Schema.Array(Schema.Int) }), migrations: { 1: migrate }"
   },
-  Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int,
-  initial: () => wrap([]), join: (state) => state, leave: (state) => state, step: (state) => state, view: unwrap,
-  onAction: (state, move) => emit(wrap([...unwrap(state), move]), ${version === 1 ? "" : "-1, "}move),
-  outcome: () => ({ standings: [], over: false, winner: null })
+  Effect: Schema.Int, setup: () => wrap([]), step: () => {}, view: unwrap,
+  moves: {
+    play: move(Schema.Int, (state, number, ctx) => {
+      unwrap(state).push(number)
+      for (const effect of [${version === 1 ? "" : "-1, "}number]) ctx.emit(effect)
+    })
+  }
 })`
 
 const server = (sink: string) =>
@@ -108,7 +110,7 @@ export const threeServers = (kind: keyof typeof flags) => {
       const [moves, rollbacks]: [Array<number>, Array<unknown>] = [[], []]
       room.onRollback((rollback) => rollbacks.push(rollback))
       return async () => {
-        await room.send(moves.push(moves.length) - 1)
+        await room.moves.play(moves.push(moves.length) - 1)
         assert.deepEqual([room.view, rollbacks], [moves, []])
       }
     }

@@ -7,22 +7,25 @@ import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { projectWith } from "./gameFile.ts"
 import { run } from "./nodes.ts"
 
-const shop = `import { define, refuse, Schema } from "hostless/games"
-export default define({
+const shop = `import { game, move, Schema } from "hostless/games"
+const Item = Schema.Int.pipe(Schema.between(1, 50))
+export default game({
   name: "shop",
   State: Schema.Struct({ bag: Schema.Array(Schema.Int), worn: Schema.NullOr(Schema.Int) }),
-  Action: Schema.Struct({ type: Schema.Literal("buy", "wear", "sell"), item: Schema.Int.pipe(Schema.between(1, 50)) }),
-  initial: () => ({ bag: [], worn: null }),
-  onAction: ({ bag, worn }, { type, item }) => {
-    if (bag.includes(item) === (type === "buy")) return refuse("No.")
-    if (type === "sell" && item === worn && item * 2 === 74) throw new Error("planted")
-    if (type === "wear") return { bag, worn: item }
-    return { bag: type === "buy" ? [...bag, item] : bag.filter((one) => one !== item), worn }
+  setup: () => ({ bag: [], worn: null }),
+  moves: {
+    sell: move(Item, (state, item, ctx) => {
+      if (item === state.worn && item * 2 === 74) throw new Error("planted")
+      if (!state.bag.includes(item)) return ctx.refuse("No.")
+      state.bag = state.bag.filter((one) => one !== item)
+    }),
+    buy: move(Item, ({ bag }, item, ctx) => bag.includes(item) ? ctx.refuse("No.") : bag.push(item)),
+    wear: move(Item, (state, item, ctx) => state.bag.includes(item) ? state.worn = item : ctx.refuse("No."))
   }
 })`
 
 test("simulate finds a throw that needs three moves in a game without a bot, and its file is a regression test", async () => {
-  const project = projectWith({ "game.mjs": shop, "fixed.mjs": shop.replace("throw new Error", "return refuse") })
+  const project = projectWith({ "game.mjs": shop, "fixed.mjs": shop.replace("throw new Error", "return ctx.refuse") })
   const { code, stderr, stdout } = await run([
     "simulate",
     join(project, "game.mjs"),
@@ -35,7 +38,7 @@ test("simulate finds a throw that needs three moves in a game without a bot, and
   assert.match(stdout, /onAction threw Error: planted, at .*game\.mjs:9:/)
   assert.deepEqual(
     [...stdout.match(/(?<=^ {2}\d+\. ).*/gm)!],
-    ["buy", "wear", "sell"].map((type) => `seat 1 sends {"type":"${type}","item":37}`)
+    ["buy", "wear", "sell"].map((name) => `seat 1 sends {"move":"${name}","arg":37}`)
   )
   const recording = readFileSync(/^Saved as (.*)/m.exec(stdout)![1]!, "utf8")
   const [broken, fixed] = await Promise.all(

@@ -27,7 +27,7 @@ const length = text.pipe((line) => line.length)`
 const source = `
 import { Effect, Stream } from "effect"
 import { connect, type GameRoom } from "hostless/client"
-import { type BotContext, type Context, define, game, move, moveForEveryone, type PlayerContext, timer, withoutDraft } from "hostless/games"
+import { type BotContext, type Context, game, move, moveForEveryone, type PlayerContext, timer, withoutDraft } from "hostless/games"
 import { mainRoom } from "hostless/protocol"
 import { useLobby, useMoves, useSecondsLeft, useView } from "hostless/react"
 import { gameClient } from "hostless/services"
@@ -104,7 +104,8 @@ const walk = game({
   State: object({ x: int, phase: literals }),
   Input: object({ dx: int }),
   setup: () => ({ x: 0, phase: "bid" }),
-  step: (state, inputs, ctx) => inputs.forEach(({ input }) => state.x += input.dx + roll(ctx))
+  step: (state, inputs, ctx) => inputs.forEach(({ input }) => state.x += input.dx + roll(ctx)),
+  bot: ({ view }) => ({ input: { dx: -view.x } })
 })
 export const x: number = (await connect({ game: walk })).view.x
 
@@ -115,9 +116,6 @@ const only = game({
   predictMoves: { add: ({ view }, by: number) => view.n += by }
 })
 testRoom(only).moves(1).add("nine")
-
-const old = define({ State: object({ n: int }), Action: int, initial: () => ({ n: 0 }), onAction: (s, by) => ({ n: s.n + by }) })
-testRoom(old).send(1, 8)
 `
 
 /** Each replaces a piece of the source, and must give an error on that line. */
@@ -151,7 +149,11 @@ const mistakes: ReadonlyArray<readonly [from: string, to: string, message: RegEx
   ["{ floor: 2 }", "{ flor: 2 }", /'flor' does not exist/],
   [`{ hat: "top" }`, "{ hat: 1 }", /'number' is not assignable/],
   ["{ floor: 3 }", `{ floor: "3" }`, /'string' is not assignable/],
-  ["send(1, 8)", `send(1, "8")`, /'string' is not assignable/]
+  [`({ x: 0, phase: "bid" })`, `({ phase: "bid" })`, /'x' is missing/],
+  [`({ x: 0, phase: "bid" })`, `({ x: 0, phase: "bdi" })`, /"bdi"/],
+  ["{ dx: -view.x }", `{ dx: "left" }`, /'string' is not assignable/],
+  ["-view.x", "-view.y", /'y' does not exist/],
+  ["walk })).view.x", "walk })).view.y", /'y' does not exist/]
 ]
 
 test.each(Object.entries(libraries))("a typo is a type error with %s", (_, header) => {

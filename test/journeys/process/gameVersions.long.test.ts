@@ -5,20 +5,20 @@ import { eventually, Lan, run, temporaryDirectory } from "./nodes.ts"
 import { versionFiles } from "./versionFiles.ts"
 
 const source = (version: number): string => `
-import { Schema } from "effect"
-import { define } from "hostless/games"
-export default define({
-  name: "counting", version: ${version}, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 },
+import { game, Schema } from "hostless/games"
+export default game({
+  name: "counting", version: ${version},
   State: Schema.Struct({ v${version}: Schema.Int }),
   Input: Schema.Literal("tap${version}"),
   migrations: ${version === 2 ? "{ 1: ({ v1 }) => ({ v2: 10 * v1 }) }" : "{}"},
-  initial: () => ({ v${version}: 0 }),
-  join: (state) => state,
-  leave: (state) => state,
-  step: (state, inputs) => ({ v${version}: state.v${version} + inputs.length }),
+  setup: () => ({ v${version}: 0 }),
+  step: (state, inputs) => void (state.v${version} += inputs.length),
   view: (state) => state.v${version},
-  outcome: () => ({ standings: [], winner: null, over: false }),
-  bot: { start: 0, think: (_view, _seat, n) => (n === 20 && console.error("played"), { input: "tap${version}", memory: n + 1 }) }
+  bot: ({ memory }) => {
+    memory.calls = (memory.calls ?? 0) + 1
+    if (memory.calls === 21) console.error("played")
+    return { input: "tap${version}" }
+  }
 })`
 
 test("verify names the version that each part needs, and passes with both files", async () => {

@@ -3,7 +3,7 @@
  * declarations against the installed package, where a type without a public path is an error.
  */
 import { Effect } from "effect"
-import { define, Gather } from "hostless/games"
+import { game, Gather, move, Schema } from "hostless/games"
 import {
   BotsPlaying,
   ClusterNode,
@@ -71,7 +71,11 @@ export const gateway = ClusterNode.gatewayLayer
 export const runner = ClusterNode.runnerLayer
 export const remote = GameClientRemote.layer
 export const raftLog = RaftLogLinks.layer
-export const own = define(Gather)
+export const own = game({
+  State: Schema.Struct({ sum: Schema.Int }),
+  setup: () => ({ sum: 0 }),
+  moves: { add: move(Schema.Int, (state, number) => state.sum += number) }
+})
 export const run = Simulation.run
 export const defaults = Simulation.defaults
 export const gather = Gather

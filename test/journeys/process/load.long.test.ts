@@ -7,12 +7,12 @@ import { projectWith } from "./gameFile.ts"
 import { Lan, run } from "./nodes.ts"
 
 const files = {
-  "game.mjs": `import { define, refuse, Schema } from "hostless/games"
-    export default define({
-      name: "sums", seats: { min: 1, max: 2 }, State: Schema.Int, Action: Schema.Literal(0, 1, 2),
-      initial: () => 0, onAction: (sum, add) => add === 0 ? refuse("Add something.") : sum + add
+  "game.mjs": `import { game, move, Schema } from "hostless/games"
+    export default game({
+      name: "sums", players: { max: 2 }, State: Schema.Struct({ sum: Schema.Int }), setup: () => ({ sum: 0 }),
+      moves: { add: move(Schema.Literal(0, 1, 2), (state, n, ctx) => n === 0 ? ctx.refuse("Add something.") : state.sum += n) }
     })`,
-  "server.mjs": `import { refuse } from "hostless/games"
+  "server.mjs": `import { refuse } from "hostless/server"
     export default { onAuth: ({ token }) => token ? { id: token } : refuse("Sign in.") }`,
   "tokens.txt": "ada\r\nbo\r\n\r\ncy\r\n"
 }

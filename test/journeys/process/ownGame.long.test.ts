@@ -6,28 +6,26 @@ import { test } from "vitest"
 import { gameFile } from "./gameFile.ts"
 import { eventually, Lan, Run, run, untilAll } from "./nodes.ts"
 
-/** Writes a project whose game counts clicks in a state that is just a number. `changes` replaces some of its members. */
+/** Writes a project whose game counts clicks. `changes` replaces some of its members, and begins on line 8. */
 const gameWith = (changes = ""): string =>
-  gameFile(`import { Schema } from "effect"
-    import { define, refuse } from "hostless/games"
-    export default define({ ${changes && `...{`}
-      name: "clicks", version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 },
-      State: Schema.Int, Input: Schema.Literal("click"),
-      initial: () => 0, join: (n) => n, leave: (n) => n, step: (n, inputs) => n + inputs.length, view: (n) => n,
-      outcome: () => ({ standings: [], winner: null, over: false }),
-      bot: { start: null, think: () => ({ input: "click", memory: null }) }
-      ${changes && `}, ${changes}`}
+  gameFile(`import { game, Schema, withoutDraft } from "hostless/games"
+    let calls = 0
+    const clicks = {
+      name: "clicks", State: Schema.Struct({ n: Schema.Int }), Input: Schema.Literal("click"), setup: () => ({ n: 0 }),
+      step: (state, inputs) => void (state.n += inputs.length), bot: () => ({ input: "click" })
+    }
+    export default game({ ...clicks,
+      ${changes}
     })`)
 
 const simulate = ["simulate", "--seed", "1", "--nodes", "3", "--duration", "8s", "--jobs", "1", "--game"]
 
-test("play runs a game whose state is a number", async () => {
+test("play runs the game with its bots", async () => {
   const nodes = await new Lan().startAll(2, { command: ["play", gameWith(), "--headless", "--bots", "1"] })
   await untilAll("both bots to play", nodes, ({ clock, players }) => players.length === 2 && clock > 40)
 })
 
-const mutating = `State: Schema.Struct({ n: Schema.Int }), initial: () => ({ n: 0 }),
-    step: (state) => { state.n = state.n < 3 ? state.n + 1 : 3.5; return state }`
+const mutating = `step: withoutDraft((state) => { state.n = state.n < 3 ? state.n + 1 : 3.5; return state })`
 
 const play = (file: string, env = {}) =>
   new Run(["play", file, "--headless", "--bots", "1", "--http-port", "0"], { GAME_IP: new Lan().nextAddress(), ...env })
@@ -35,7 +33,7 @@ const play = (file: string, env = {}) =>
 const logs = (node: Run, text: RegExp) => eventually(`${text}`, async () => text.test(node.stderr) || null)
 
 test("play throws at the line that mutates the state", async () => {
-  await logs(play(gameWith(mutating)), /step mutated state\.n in place, at .*game\.mjs:10:/)
+  await logs(play(gameWith(mutating)), /step mutated state\.n in place, at .*game\.mjs:8:/)
 })
 
 test("in production a mutation does not throw, and the host names a value outside the schema", async () => {
@@ -57,25 +55,27 @@ test("play reloads the game when its code changes, but not for other files", asy
 })
 
 test("serve prepares the game and runs it on two servers", async () => {
-  const file = gameWith("prepare: async () => void (globalThis.first = await 0), initial: () => globalThis.first")
+  const file = gameWith(
+    "prepare: async () => void (globalThis.first = await 0), setup: () => ({ n: globalThis.first })"
+  )
   const nodes = await new Lan().startAll(2, { command: ["serve", "--game", file] })
   await untilAll("the servers to link", nodes, ({ game, peers }) => game === "clicks" && peers.length === 1)
 })
 
 test("simulate passes correct rules, even if they print", async () => {
-  const { code, stderr, stdout } = await run([...simulate, gameWith(`join: (n) => (console.log("joined"), n)`)])
+  const { code, stderr, stdout } = await run([...simulate, gameWith(`join: () => console.log("joined")`)])
   assert.equal(code, 0, stdout + stderr)
   assert.match(stdout, /3 nodes playing clicks[^]*No bug was found/)
 })
 
 test("simulate reports rules that are not deterministic, with a command that reproduces it", async () => {
-  const { code, stdout } = await run([...simulate, gameWith("step: () => Math.floor(Math.random() * 1e9)")])
+  const { code, stdout } = await run([...simulate, gameWith("step: (state) => void (state.n = calls++)")])
   assert.equal(code, 1)
-  assert.match(stdout, /step gave two different values of state [^]*To reproduce: .*--game ["'].*my game\.mjs["']/)
+  assert.match(stdout, /step gave two different values of state\.n [^]*To reproduce: .*--game ["'].*my game\.mjs["']/)
 })
 
 test("simulate warns of a move that is never accepted, in a game with a bot too", async () => {
-  const file = gameWith(`Action: Schema.Literal("buy"), onAction: () => refuse("Sold out.")`)
+  const file = gameWith(`moves: { buy: (_state, ctx) => ctx.refuse("Sold out.") }`)
   const { code, stdout } = await run([...simulate, file])
   assert.equal(code, 0)
   assert.match(stdout, /Warning: the move "buy" was never accepted in \d+ tries. The usual reason: Sold out\./)
@@ -83,7 +83,7 @@ test("simulate warns of a move that is never accepted, in a game with a bot too"
 })
 
 test("a generated move that throws fails a game with a bot, unless the search is skipped", async () => {
-  const file = gameWith(`Action: Schema.Null, onAction: () => { throw new Error("illegal") }`)
+  const file = gameWith(`moves: { cheat: () => { throw new Error("illegal") } }`)
   const args = [
     "simulate",
     file,

@@ -65,9 +65,10 @@ test("the program's package runs on its own", async () => {
 
 /** A game whose `join` makes the library throw. */
 const misuse = `
-import { define } from "hostless/games"
-import { Taps } from "./own-game.js"
-export default define({ ...Taps, join: () => define({ ...Taps, version: 0 }) })
+import { game, Schema } from "hostless/games"
+Error.stackTraceLimit = 50
+export const misuse = () => game({})
+export default game({ name: "taps", State: Schema.Struct({}), setup: () => ({}), join: misuse })
 `
 
 /** The frames of a stack trace that are in the installed package, each with the line of code that it points at. */
@@ -151,10 +152,11 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
   })
 
   test("sees real names and readable lines in the stack of an error from the library", () => {
-    const script = `import game from "./misuse.js"; try { game.join() } catch ({ stack }) { console.log(stack) }`
-    expect(framesIn(succeed(project, process.execPath, ["--input-type=module", "--eval", script]))).toMatchObject([
-      { name: "check", code: expect.stringMatching(/^if \(problem !== null\) throw new TypeError/) },
-      { name: "define", code: "check(game);" }
+    const script = `import { misuse } from "./misuse.js"; try { misuse() } catch ({ stack }) { console.log(stack) }`
+    const frames = framesIn(succeed(project, process.execPath, ["--input-type=module", "--eval", script]))
+    expect(frames.slice(0, 2)).toMatchObject([
+      { name: "invalid", code: expect.stringContaining("new TypeError(`Invalid game") },
+      { name: "checkForm", code: expect.stringContaining("throw invalid") }
     ])
   })
 
@@ -180,7 +182,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     node.signal("SIGTERM")
     await node.end()
     const frames = framesIn(node.stderr)
-    assert.deepEqual(frames.slice(0, 2).map(({ name }) => name), ["check", "define"], node.stderr)
+    assert.deepEqual(frames.slice(0, 2).map(({ name }) => name), ["invalid", "checkForm"], node.stderr)
     // The engine that calls the rules is part of the bundled program.
     expect(frames.find(({ name }) => name === "joining"), node.stderr).toMatchObject({
       file: expect.stringContaining("/dist/program/"),

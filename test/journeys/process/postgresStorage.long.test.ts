@@ -18,6 +18,7 @@ import { ClusterStorage, type ClusterStorageError } from "../../../src/services/
 import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { game } from "../../layers/cluster/fleet.ts"
+import { tallyOf } from "../../layers/node/mesh/tally.ts"
 import { complete } from "./commands.ts"
 import { eventually } from "./nodes.ts"
 import { asUser, hasPgBouncer, hasPostgres, pgBouncer, postgres, session } from "./postgres.ts"
@@ -289,7 +290,7 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
       listing: listingAt(atMs)
     })
     await works(timeless.append(group, [listed("timeless", 1)]))
-    const lasting = { ...game, version: 1, lifetime: { roomMs: 60_000 } }
+    const lasting = tallyOf({ tickRate: 10, lifetime: { roomMs: 60_000 } })
     await works(
       (await open(url, [], lasting)).append(group, [listed("suspended", 1), listed("copy", copiesListedFromMs)])
     )
@@ -303,7 +304,7 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
 
   test("keeps rooms and accounts out of the server's log when a statement fails", async () => {
     const { directory, url } = await postgres()
-    const storage = await open(url, [], { ...game, lifetime: { roomMs: 60_000 } })
+    const storage = await open(url, [], tallyOf({ tickRate: 10, lifetime: { roomMs: 60_000 } }))
     const players = [{ seat: SeatId.make(1), name: "Ada Example", id: "account-ada" }]
     const listing = { wakeAtMs: 1, deadlineAtMs: null, stage: null, players }
     const stored = {

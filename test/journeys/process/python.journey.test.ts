@@ -18,9 +18,9 @@ with hostless.connect(sys.argv[1:], name="Ada", room="many", timeout=90) as room
         if first in (100, 200):
             print("paused", first)
             input()
-        results = [room.send(move) for move in range(first, first + 25)]
+        results = [room.move("play", move) for move in range(first, first + 25)]
         for move in range(first + 25, first + 50):
-            room.send(move).result()
+            room.move("play", move).result()
         for result in results:
             result.result()
     state = room.wait()
@@ -43,7 +43,7 @@ assert second.wait()["seat"] == seat
 try:
     first.wait(lambda _: False)
 except hostless.SessionError as error:
-    print(error.reason, first.send(1).exception().status, second.send("one").exception().status)
+    print(error.reason, first.move("play", 1).exception().status, second.move("play", "one").exception().status)
 `
 
 describe.skipIf(python === null)("the Python client", () => {

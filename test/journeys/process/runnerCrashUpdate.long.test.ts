@@ -31,7 +31,7 @@ test.skipIf(!hasPostgres)(
     const acknowledged = names.map((): Array<number> => [])
     const players = rooms.map(async (room, at) => {
       room.onError(() => {})
-      for (let move = emittedFrom; await room.send(move).then(() => true, () => false); move++) {
+      for (let move = emittedFrom; await room.moves.play(move).then(() => true, () => false); move++) {
         acknowledged[at]!.push(move)
         await sleep(50)
       }
@@ -47,7 +47,7 @@ test.skipIf(!hasPostgres)(
     const next = await pool(2, 2, old.runners.map(({ address }) => address))
     for (const [at, name] of names.entries()) {
       const room = await next.enter(name, "Ada")
-      await room.send(2 * emittedFrom)
+      await room.moves.play(2 * emittedFrom)
       const moves = room.view.moves[room.seat!] as ReadonlyArray<number>
       room.close()
       assert.deepEqual(moves.slice(0, acknowledged[at]!.length), acknowledged[at])

@@ -16,17 +16,14 @@ export const [erased, kept] = ["erased-7f3a@example.com", "kept-91c2@example.com
 const token = "a-backend-token-of-sufficient-length"
 
 const gameOf = (hasLifetime: boolean): string =>
-  `import { Schema } from "effect"
-import { define, emit } from "hostless/games"
-export default define({
-  name: "notes", version: 1, tickRate: 2, ordering: "tick", seats: { min: 1, max: 4 },
-  State: Schema.Array(Schema.String), Input: Schema.Null, Action: Schema.String, Command: Schema.String, Effect: Schema.String,
+  `import { game, move, Schema } from "hostless/games"
+export default game({
+  name: "notes", tickRate: 2, players: { max: 4 },
+  State: Schema.Array(Schema.String), Command: Schema.String, Effect: Schema.String,
   ${hasLifetime ? "lifetime: { roomMs: 90 * 86_400_000 }," : ""}
-  initial: () => [], join: (state) => state, leave: (state) => state, step: (state) => state,
-  onAction: (state, note) => emit([...state, note], note),
-  onCommand: (state, note) => [...state, note],
-  view: (state) => state,
-  outcome: () => ({ standings: [], winner: null, over: false })
+  setup: () => [],
+  moves: { play: move(Schema.String, (notes, note, ctx) => (notes.push(note), ctx.emit(note))) },
+  onCommand: (notes, note) => void notes.push(note)
 })`
 
 /** Each effect sends a command, and then stays unhandled. */
@@ -73,7 +70,7 @@ export const project = (hasLifetime: boolean) => {
     await call(node, "remove", { id: left, player: erased })
     const game = (await import(pathToFileURL(join(root, "game.mjs")).href)).default
     const room = await connect({ game, url: node.page, room: playing, token: erased, WebSocket: WebSocket as never })
-    await room.send(erased as never)
+    await room.moves.play(erased)
     await eventually("the hook's command", async () => (await call(node, "read", { id: playing })).state[1] ?? null)
     assert.deepEqual(idsOf(await call(node, "list", { account: erased })), [playing])
     room.close()

@@ -11,26 +11,27 @@ import { eventually, Lan, RealNode } from "./nodes.ts"
 /** Moves from this one on are also effects. */
 export const emittedFrom = 100_000
 
-/** A positive action is a move. A negative one sets the deadline. A room with the move 666 cannot be migrated. */
+/** A positive number is listed as a move. A negative one sets the timer. A room with the move 666 cannot be migrated. */
 const game = (version: number, lifetime: boolean) =>
-  `import { Schema } from "effect"
-import { define, emit, setDeadline } from "hostless/games"
+  `import { game, move, Schema } from "hostless/games"
 const field = "${version === 1 ? "moves" : "history"}"
-export default define({
-  name: "letters", version: ${version}, tickRate: 10, ordering: "tick", seats: { min: 1, max: 4 },
+export default game({
+  name: "letters", version: ${version}, tickRate: 10, players: { max: 4 },
   State: Schema.Struct({ [field]: Schema.Record({ key: Schema.String, value: Schema.Array(Schema.Int) }), missed: Schema.Int }),
-  Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int,
+  Effect: Schema.Int,
   ${lifetime ? "lifetime: { roomMs: 90 * 86_400_000 }," : ""}
-  initial: () => ({ [field]: {}, missed: 0 }),
-  join: (state, seat) => ({ ...state, [field]: { ...state[field], [seat]: [] } }),
-  leave: (state) => state, step: (state) => state,
-  onAction: (state, move, seat) => {
-    const next = { ...state, [field]: { ...state[field], [seat]: [...state[field][seat], move] } }
-    return move < 0 ? setDeadline(state, -move) : move < ${emittedFrom} ? next : emit(next, move)
+  setup: () => ({ [field]: {}, missed: 0 }),
+  join: (state, { seat }) => void (state[field][seat] = []),
+  step: () => {},
+  moves: {
+    play: move(Schema.Int, (state, number, ctx) => {
+      if (number < 0) return ctx.after(-number, "turn")
+      state[field][ctx.seat].push(number)
+      if (number >= ${emittedFrom}) ctx.emit(number)
+    })
   },
-  onDeadline: (state) => emit({ ...state, missed: state.missed + 1 }, state.missed + 1),
+  timers: { turn: (state, ctx) => ctx.emit(++state.missed) },
   view: (state) => ({ moves: state[field], missed: state.missed }),
-  outcome: () => ({ standings: [], winner: null, over: false }),
   ${
     version === 1 ? "" : `migrations: { 1: ({ moves, missed }) => {
     if (Object.values(moves).flat().includes(666)) throw new Error("an unlucky move")

@@ -15,7 +15,7 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
     onTestFailed(() => void console.log(started.map((one) => one.address + one.stderr.slice(-2_500)).join("\n")))
     const old = await pool(1, 3)
     const unlucky = await old.enter("unlucky", "Cy")
-    await unlucky.send(666)
+    await unlucky.moves.play(666)
     const next = await pool(2, 3)
     const deploy = { isOver: false }
 
@@ -25,7 +25,7 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
       room.onError(({ isOutdated, message }) => assert.isTrue(isOutdated, message))
       const [seat, fates] = [room.seat!, new Map<number, string>()]
       for (let move = 1, after = 0; !deploy.isOver || after < 3; move++) {
-        const fate = await room.send(1_000 + move).then(() => "applied", ({ reason }: ClientError) => reason)
+        const fate = await room.moves.play(1_000 + move).then(() => "applied", ({ reason }: ClientError) => reason)
         fates.set(1_000 + move, fate)
         if (move === 1) started()
         if (room.connection.status === "outdated") room = await next.enter(name, token)
@@ -62,7 +62,7 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
 
     const refusal = await next.enter("unlucky", "Cy").then(() => null, (error: ClientError) => error)
     assert.match(refusal!.message, /Room "unlucky" cannot be migrated from version 1 to 2 (?!.*an unlucky move)/)
-    await unlucky.send(7)
+    await unlucky.moves.play(7)
     assert.deepEqual(unlucky.view.moves, { 1: [666, 7] })
     unlucky.close()
   },

@@ -20,15 +20,13 @@ export const withToken = { GAME_BACKEND_TOKEN: token }
 
 /** Version 3 lacks its migrations. */
 const gameOf = (version: number, lifetimeMs: number, migrates = version === 2): string =>
-  `import { Schema } from "effect"
-import { define, emit } from "hostless/games"
-export default define({
-  name: "moves", version: ${version}, tickRate: 5, seats: { min: 1, max: 4 }, lifetime: { roomMs: ${lifetimeMs} },
+  `import { game, move, Schema } from "hostless/games"
+export default game({
+  name: "moves", version: ${version}, tickRate: 5, players: { max: 4 }, lifetime: { roomMs: ${lifetimeMs} },
   ${migrates ? "migrations: { 1: (old) => old }," : ""}
-  State: Schema.Array(Schema.String), Action: Schema.String, Effect: Schema.String,
-  initial: () => [],
-  onAction: (moves, move) => emit([...moves, move], move),
-  view: (moves) => moves
+  State: Schema.Array(Schema.String), Effect: Schema.String,
+  setup: () => [],
+  moves: { play: move(Schema.String, (moves, word, ctx) => (moves.push(word), ctx.emit(word))) }
 })`
 
 const files = {

@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
 import { connect } from "../../../dist/browser/client/index.js"
 import { connectRooms } from "../../../dist/server/index.js"
+import { withOwnState } from "../../../src/core/room/context/OwnState.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { bodyReader } from "../../../src/protocol/Reading.ts"
 import { rarely } from "../../setup/slow.ts"
@@ -26,17 +27,19 @@ const most = (limit: number): number => Math.floor(0.95 * limit)
 /** A string that takes this many bytes as MessagePack with its format byte, from 260 to 65,539. */
 const textOf = (bytes: number): string => "x".repeat(bytes - 4)
 
+/** The argument with which a move takes this many bytes, of which its name and its keys take 15. */
+const argOf = (bytes: number): string => textOf(bytes - 15)
+
 /** A number fills the state with that many characters. The view shows them all. A negative one fills only the view. */
 const rules = (actionBytesMax: number | undefined): string =>
-  `import { Schema } from "effect"
-  import { define } from "hostless/games"
+  `import { game, move, Schema } from "hostless/games"
   const Value = Schema.Union(Schema.String, Schema.Int)
-  const apply = (state, value) => ({ text: typeof value === "string" || value < 0 ? String(value) : "x".repeat(value) })
-  export default define({
-    name: "sizes", version: 1, tickRate: 10, ordering: "tick", seats: { min: 1, max: 4 }, actionBytesMax: ${actionBytesMax},
-    State: Schema.Struct({ text: Schema.String }), Input: Schema.Null, Action: Value, Command: Value,
-    initial: () => ({ text: "" }), join: (s) => s, leave: (s) => s, step: (s) => s, onAction: apply, onCommand: apply,
-    view: (s) => s.text[0] === "-" ? { text: "y".repeat(-s.text) } : s, outcome: () => ({ standings: [], winner: null, over: false })
+  const apply = (state, value) => void (state.text = typeof value === "string" || value < 0 ? String(value) : "x".repeat(value))
+  export default game({
+    name: "sizes", tickRate: 10, players: { max: 4 }, actionBytesMax: ${actionBytesMax},
+    State: Schema.Struct({ text: Schema.String }), Command: Value,
+    setup: () => ({ text: "" }), moves: { play: move(Value, apply) }, onCommand: apply,
+    view: (s) => s.text[0] === "-" ? { text: "y".repeat(-s.text) } : s
   })`
 
 const token = "the-backend-s-own-token"
@@ -65,30 +68,30 @@ const stories = (storage: ReadonlyArray<string>) => (): void => {
     return { enter, id, lengthIn, rooms, server }
   }
 
-  test.each([limits.action, limits.raisedAction])("takes actions of up to %i bytes", async (limit) => {
+  test.each([limits.action, limits.raisedAction])("takes moves of up to %i bytes", async (limit) => {
     const { enter, id, lengthIn } = await start(limit === limits.action ? undefined : limit)
     const { player, sees } = await enter(id)
     for (const bytes of [most(limit), limit]) {
-      await player.send(textOf(bytes))
-      await sees(textOf(bytes).length)
+      await player.moves.play(argOf(bytes))
+      await sees(argOf(bytes).length)
     }
-    await expect(player.send(textOf(limit + 1))).rejects.toThrow(String(limit))
-    expect(await lengthIn(id)).toBe(textOf(limit).length)
-    await player.send("on")
+    await expect(player.moves.play(argOf(limit + 1))).rejects.toThrow(String(limit))
+    expect(await lengthIn(id)).toBe(argOf(limit).length)
+    await player.moves.play("on")
     await sees(2)
   })
 
   test("sends a view up to its limit, and reports a larger one with its size", async () => {
     const { enter, id, server } = await start()
     const { player, sees } = await enter(id)
-    await player.send(-most(limits.view))
+    await player.moves.play(-most(limits.view))
     await sees(most(limits.view))
     await (await enter(id)).sees(most(limits.view))
-    await player.send("small")
-    await player.send(-limits.view - 1)
+    await player.moves.play("small")
+    await player.moves.play(-limits.view - 1)
     expect([player.connection.fault?.kind, player.view]).toEqual(["view", { text: "small" }])
     await eventually("the report", async () => /view takes 8388\d{3} bytes/.test(server.stderr) || null)
-    await player.send("on")
+    await player.moves.play("on")
     await sees(2)
     expect(player.connection.fault).toBeUndefined()
   })
@@ -102,19 +105,19 @@ const stories = (storage: ReadonlyArray<string>) => (): void => {
     await expect(rooms.send(id, textOf(limits.command + 1), { key: "over" }))
       .rejects.toMatchObject({ reason: "invalid", message: expect.stringContaining(String(limits.command)) })
 
-    await player.send(most(limits.state))
+    await player.moves.play(most(limits.state))
     await sees(most(limits.state))
     await (await enter(id)).sees(most(limits.state))
-    await expect(player.send(limits.state + 1)).rejects.toThrow()
+    await expect(player.moves.play(limits.state + 1)).rejects.toThrow()
     await expect(rooms.send(id, limits.state + 1, { key: "grow" })).rejects.toThrow(/limit/)
     expect(await lengthIn(id)).toBe(most(limits.state))
-    await player.send("on")
+    await player.moves.play("on")
     await sees(2)
 
     const exported = JSON.parse(await rooms.export(id))
     const room = Object(bodyReader(Schema.Unknown)(Buffer.from(exported.snapshot, "base64")))
     const snapshotWith = (length: number) =>
-      Buffer.from(encodeBody({ ...room, game: { text: "x".repeat(length) } }, "msgpack"))
+      Buffer.from(encodeBody({ ...room, game: withOwnState(room.game, { text: "x".repeat(length) }) }, "msgpack"))
     const overhead = snapshotWith(100_000).length - 100_000
     const fileOf = (bytes: number): string => {
       const snapshot = snapshotWith(bytes - overhead)
@@ -133,7 +136,7 @@ const stories = (storage: ReadonlyArray<string>) => (): void => {
     await expect(rooms.import(padded(limits.request + 1), { id: refused }))
       .rejects.toMatchObject({ reason: "invalid", message: expect.stringContaining("16 MiB") })
     await expect(rooms.read(refused)).rejects.toMatchObject({ reason: "not-found" })
-    await player.send("still")
+    await player.moves.play("still")
     await sees(5)
   })
 }

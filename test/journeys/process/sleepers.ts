@@ -1,7 +1,8 @@
 /** Sleeping rooms on real runners and PostgreSQL. Most are copies of one that was played through the public client. */
 import pg from "pg"
 import { locksOf } from "../../../src/core/cluster/Registry.ts"
-import type { RoomState } from "../../../src/core/room/Room.ts"
+import { after } from "../../../src/core/room/Recorded.ts"
+import { numbered, type RoomState } from "../../../src/core/room/Room.ts"
 import { groupOf, shardOf } from "../../../src/layers/cluster/Ring.ts"
 import { snapshotRow } from "../../../src/layers/cluster/runner/RoomJournal.ts"
 import { statementsOf } from "../../../src/layers/storage/postgres/PostgresStatements.ts"
@@ -28,8 +29,8 @@ export const withOneRoom = async (url: string, size: number) => {
   const own = await project(url, true)
   const pool = await own.pool(1, size)
   const room = await pool.enter("first", "Ada")
-  await room.send(5)
-  await room.send(-30 * dayMs)
+  await room.moves.play(5)
+  await room.moves.play(-30 * dayMs)
   room.close()
   await asleep(pool.runners)
   const [game, cluster, sql] = [own.games[0], `letters/${own.cluster}`, await session(url)]
@@ -37,6 +38,12 @@ export const withOneRoom = async (url: string, size: number) => {
     `SELECT bytes FROM hostless_journal WHERE cluster = '${cluster}' AND room = 'first' AND is_snapshot`
   )
   const first = decodeBody(bytes as Uint8Array) as RoomState
+
+  const dueAt = (atMs: number): RoomState => {
+    const { elapsedMs, originMs } = first.time!
+    const arg = -Math.max(1, Math.round(atMs - originMs! - elapsedMs))
+    return after(game, first, numbered({ _tag: "actions", by: 1, actions: [{ move: "play", arg }] } as never, first))
+  }
 
   const copy = async (count: number, dueAtMs: (at: number) => number) => {
     const [{ registry }] = await sql(`SELECT registry FROM hostless_registry WHERE cluster = '${cluster}'`)
@@ -46,16 +53,15 @@ export const withOneRoom = async (url: string, size: number) => {
         group,
         Array.from({ length: 1_000 }, (_, at) => {
           const room = RoomId.make(`room-${from + at}`)
-          const time = { ...first.time!, deadlineMs: dueAtMs(from + at) - first.time!.originMs! }
+          const timed = dueAt(dueAtMs(from + at))
           const seats = [{ ...first.seats[0]!, account: { id: at === 0 ? "Ada" : `player-${from + at}`, data: null } }]
           const outbox = { ...first.outbox!, salt: (from + at).toString(16).padStart(32, "0") }
           const shard = shardOf(group, room)
           return snapshotRow(game, shard, locksOf(registry as never, group)[shard]!.epoch, {
-            ...first,
+            ...timed,
             room,
             seats,
-            outbox,
-            time
+            outbox
           })
         })
       )

@@ -14,7 +14,7 @@ const ledgerOf = (servers: Setup) => {
     /** Resolves to whether the move was acknowledged. */
     move: (room: Room, padding = ""): Promise<boolean> => {
       const move = `move ${++count} ${padding}`.trim()
-      return room.send(move as never).then(() => acknowledged.push(move) > 0, () => false)
+      return room.moves.play(move).then(() => acknowledged.push(move) > 0, () => false)
     },
     audit: async (version = 1): Promise<Room> => {
       const room = await servers.join("ada", "table", version)
@@ -82,7 +82,7 @@ describe.each(setupNames)("%s (skipped without PostgreSQL or the right to mount)
       ada.close()
       await servers.stop()
       await servers.start(version)
-      if (version === 1) await (await servers.join("bo", "den")).send("meanwhile" as never)
+      if (version === 1) await (await servers.join("bo", "den")).moves.play("meanwhile")
       else await move(ada = await servers.join("ada", "table", version))
     }
     assert.deepEqual((await servers.join("bo", "den", 2)).view, ["meanwhile"])

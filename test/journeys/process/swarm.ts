@@ -5,7 +5,7 @@ import { onTestFinished } from "vitest"
 import { WebSocket } from "ws"
 import type swarm from "../../../program/templates/swarm/game.ts"
 import type { PrivateView } from "../../../program/templates/swarm/schemas.ts"
-import { connect, type Room } from "../../../src/browser/client/index.ts"
+import { type ClientError, connect, type Room } from "../../../src/browser/client/index.ts"
 import * as Random from "../../../src/core/data/Random.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { copyTemplate } from "../browser/templatePages.ts"
@@ -52,7 +52,8 @@ const playerIn = (room: Room<Swarm>, { bot }: Swarm, faults: Array<string>) => {
     if (input !== null) room.setInput(input)
     if (action === undefined || isActing) return
     isActing = true
-    room.send(action).catch(({ message, reason }) => reason === "refused" || report(message))
+    const { arg, move } = action as { readonly move: string; readonly arg?: unknown }
+    Object(room.moves)[move](arg).catch(({ message, reason }: ClientError) => reason === "refused" || report(message))
       .finally(() => isActing = false)
   }, tickMs)
   onTestFinished(() => {

@@ -13,24 +13,18 @@ import { agreed, allVote, eventually, Lan, type RealNode, temporaryDirectory, un
 const rulesOf = (version: number, migration: string) => {
   const [field, step] = version === 1 ? ["counts", 1] : ["points", 1_000]
   return `
-import { Schema } from "effect"
-import { define } from "hostless/games"
+import { game, Schema } from "hostless/games"
 const State = Schema.Struct({ ${field}: Schema.Record({ key: Schema.String, value: Schema.Int }) })
 const thousands = (counts) => Object.fromEntries(Object.entries(counts).map(([seat, count]) => [seat, count * 1000]))
-export default define({
-  name: "counting", version: ${version}, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 },
+export default game({
+  name: "counting", version: ${version},
   ${migration && `migrations: { 1: ({ counts }) => (${migration}) },`}
-  State, Input: Schema.Null, Action: Schema.Int,
-  initial: () => ({ ${field}: {} }),
-  join: (state, seat) => ({ ${field}: { ...state.${field}, [seat]: 0 } }),
-  leave: (state) => state,
-  step: (state) => state,
-  onAction: ({ ${field} }, _move, seat) => ({ ${field}: { ...${field}, [seat]: ${field}[seat] + ${step} } }),
-  view: (state) => state,
-  outcome: (state) => ({
-    standings: Object.entries(state.${field}).map(([seat, score]) => ({ seat: Number(seat), score, gamesWon: 0 })),
-    winner: null, over: false
-  })
+  State,
+  setup: () => ({ ${field}: {} }),
+  join: (state, { seat }) => void (state.${field}[seat] = 0),
+  step: () => {},
+  moves: { count: (state, { seat }) => void (state.${field}[seat] += ${step}) },
+  scores: (state) => state.${field}
 })`
 }
 
@@ -67,7 +61,7 @@ const play = async (file: string, nodes: ReadonlyArray<RealNode>, home: Map<stri
   const game: AnyGame = (await import(file)).default
   const storage = { getItem: (key: string) => home.get(key) ?? null, setItem: home.set.bind(home) }
   const room = await connect({ game, name: "Ada", url: nodes.at(-1)!.page, storage, WebSocket: WebSocket as never })
-  for (let move = 0; move < 5; move++) await room.send(move)
+  for (let move = 0; move < 5; move++) await room.moves.count()
   room.close()
   const [status] = await untilAll("Ada to be away", nodes, (status) => playerOf(status)?.away === true)
   return playerOf(status!)!

@@ -2,32 +2,32 @@
 import { Effect, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, it } from "vitest"
-import { type AnyGame, define } from "../../../src/games/Game.ts"
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
+import { type AnyGame, game as gameOf, withoutDraft } from "../../../src/entries/games.ts"
 import { encodeCommand } from "../../../src/layers/host/committed/Commands.ts"
 import * as Rooms from "../../../src/layers/host/committed/Rooms.ts"
 import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import { reignOf } from "../../core/logs.ts"
+import type { Definition } from "../../setup/definition.ts"
 import { nested } from "./values.ts"
 
 /** Counts the votes for any word. Two words make the rules go wrong. */
-const votes: AnyGame = define({
-  name: "votes",
-  version: 1,
-  tickRate: 20,
-  ordering: "committed",
-  seats: { min: 1, max: 8 },
-  State: Schema.Record({ key: Schema.String, value: Schema.Int }),
-  Input: Schema.String,
-  initial: (): Readonly<Record<string, number>> => ({}),
-  join: (state) => state,
-  leave: (state) => state,
-  step: (state, [first]) =>
-    first === undefined
-      ? state
-      : { ...state, [first.input]: first.input === "deep" ? nested(80) as never : first.input === "half" ? 0.5 : 1 },
-  view: () => null,
-  outcome: () => ({ standings: [], winner: null, over: false })
-})
+const votesWith = (changes: Definition): AnyGame =>
+  gameOf({
+    name: "votes",
+    ordering: "committed",
+    State: Schema.Record({ key: Schema.String, value: Schema.Int }),
+    Input: Schema.String,
+    setup: () => ({}),
+    step: withoutDraft((state, [first]) =>
+      first === undefined
+        ? state
+        : { ...state, [first.input]: first.input === "deep" ? nested(80) as never : first.input === "half" ? 0.5 : 1 }
+    ),
+    view: () => null,
+    ...changes as {}
+  })
+const votes = votesWith({})
 
 const start = (game: AnyGame) => {
   const rooms = Effect.runSync(Rooms.Rooms.pipe(Effect.provide(Rooms.layer), Effect.provideService(CurrentGame, game)))
@@ -49,7 +49,9 @@ const played = (word: string) => {
 it.each(["__proto__", "deep", "half"])("after a vote for %s, every room is restored as it was", (word) => {
   const [first, second] = [played(word), start(votes)]
   second.machine.restore(first.machine.snapshot())
-  assert.deepEqual([...second.rooms.present().values()].map(({ game }) => Object.keys(game as object)), [[word], [
+  assert.deepEqual([...second.rooms.present().values()].map(({ game }) => Object.keys(ownState(game) as object)), [[
+    word
+  ], [
     "yes"
   ]])
   deepStrictEqual(second.rooms.present(), first.rooms.present())
@@ -57,6 +59,9 @@ it.each(["__proto__", "deep", "half"])("after a vote for %s, every room is resto
 
 it("a snapshot in which no room fits the game is refused", () =>
   assert.throws(
-    () => start({ ...votes, State: Schema.String }).machine.restore(played("no").machine.snapshot()),
+    () =>
+      start(votesWith({ State: Schema.Array(Schema.String), setup: () => [] })).machine.restore(
+        played("no").machine.snapshot()
+      ),
     /does not contain valid rooms of votes/
   ))

@@ -11,7 +11,7 @@ import * as Match from "../../../src/core/room/Match.ts"
 import type { RoomState } from "../../../src/core/room/Room.ts"
 import { Restoring } from "../../../src/core/storage/journal/Restoring.ts"
 import { continues } from "../../../src/core/storage/journal/Segment.ts"
-import { type AnyGame, define } from "../../../src/games/Game.ts"
+import { type AnyGame, game as gameOf, moveForEveryone } from "../../../src/entries/games.ts"
 import { idOf, numbered } from "../../../src/layers/storage/journal/Disk.ts"
 import type { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemory.ts"
 import * as Reading from "../../../src/layers/storage/journal/Reading.ts"
@@ -32,24 +32,24 @@ import { anything, around, text } from "./values.ts"
 
 /** A game that keeps whatever it is given. */
 export const echo = (ordering: "tick" | "committed"): AnyGame => {
-  const keep = (kept: ReadonlyArray<unknown>, ...values: Array<unknown>) => [...kept, ...values].slice(-12)
-  return define({
+  const keep = (kept: Array<unknown>, ...values: Array<unknown>): void => {
+    kept.push(...values)
+    kept.splice(0, kept.length - 12)
+  }
+  return gameOf({
     name: "echo",
-    version: 1,
-    tickRate: 20,
     ordering,
-    seats: { min: 1, max: 8 },
     State: Schema.Array(Schema.Unknown),
     Input: Schema.Unknown,
-    Action: Schema.Unknown,
-    initial: (): ReadonlyArray<unknown> => [],
-    join: (kept, _, profile) => keep(kept, profile, { [profile.name]: 0 }),
-    leave: (kept) => kept,
-    step: (kept, inputs) => inputs.length === 0 ? kept : keep(kept, ...inputs.map(({ input }) => input)),
-    onAction: (kept, action) => keep(kept, action),
-    onSpectatorAction: (kept, action, name) => keep(kept, { [name]: action }),
-    view: (kept) => kept,
-    outcome: () => ({ standings: [], winner: null, over: false })
+    setup: () => [],
+    join: (kept, { name, player, seat }) => keep(kept, player(seat), { [name]: 0 }),
+    step: (kept, inputs) => keep(kept, ...inputs.map(({ input }) => input)),
+    moves: {
+      keep: moveForEveryone(
+        Schema.Unknown,
+        (kept, value, { name, seat }) => keep(kept, seat === null ? { [name]: value } : value)
+      )
+    }
   })
 }
 

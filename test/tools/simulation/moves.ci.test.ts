@@ -3,7 +3,7 @@ import { assert, it } from "vitest"
 import { source } from "../../../src/core/data/Random.ts"
 import { Cursor } from "../../../src/core/host/recording/Cursor.ts"
 import { recordedFailure } from "../../../src/core/host/recording/Failures.ts"
-import { type AnyGame, define, emit, games, refuse, Schema, setDeadline } from "../../../src/entries/games.ts"
+import { type AnyGame, game as gameFrom, games, move, Schema } from "../../../src/entries/games.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import type { Recording } from "../../../src/protocol/Recording.ts"
 import { readRecording, writeRecording } from "../../../src/protocol/RecordingFile.ts"
@@ -14,13 +14,15 @@ import { search } from "../../../src/tools/simulation/moves/Search.ts"
 import { shrink } from "../../../src/tools/simulation/moves/Shrinking.ts"
 import { Values } from "../../../src/tools/simulation/moves/Values.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
+import type { Definition } from "../../setup/definition.ts"
 import { soaked } from "../../setup/soak.ts"
 
 const planted = (): never => {
   throw new Error("planted")
 }
 
-const gameOf = (members: Partial<AnyGame>): AnyGame => define({ State: Schema.Any, initial: () => 0, ...members })
+const gameOf = (members: Definition): AnyGame =>
+  gameFrom({ State: Schema.Any, setup: () => ({ count: 0 }), ...members as {} })
 
 const found = (game: AnyGame, seed: number, movesMax = 200_000) => {
   const referee = new Referee(game, 1e12)
@@ -32,63 +34,86 @@ const seeds = soaked([1], [1, 2, 3, 4, 5])
 const code = [71, 5, 38]
 const Digit = Schema.Int.pipe(Schema.between(0, 99))
 /** A wrong number starts the combination again. */
-const dial = (right: number, digit: number): number => digit !== code[right] ? 0 : right === 2 ? planted() : right + 1
-const match = {
-  Options: Schema.Struct({}),
-  defaults: {},
-  players: () => ({ min: 2, max: 4 }),
-  absence: () => "forfeit" as const
+const dial = (state: { count: number }, digit: number): void => {
+  state.count = digit !== code[state.count] ? 0 : state.count === 2 ? planted() : state.count + 1
 }
-const byInputs: Partial<AnyGame> = {
+const byInputs: Definition = {
   Input: Digit,
-  step: (right, inputs) => inputs.map(({ input }) => input).reduce(dial, right)
+  step: (state, inputs) => {
+    for (const { input } of inputs) dial(state, input)
+  }
 }
 
-const bugs: Record<string, readonly [rule: string, moves: number, game: Partial<AnyGame>]> = {
-  "one combination in a million": ["onAction", 3, { Action: Digit, onAction: dial }],
+const bugs: Record<string, readonly [rule: string, moves: number, game: Definition]> = {
+  "one combination in a million": ["onAction", 3, { moves: { dial: move(Digit, dial) } }],
   "three inputs": ["step", 3, byInputs],
   "three inputs of a committed game": ["step", 3, { ...byInputs, ordering: "committed" }],
   "turns in a match": ["onAction", 3, {
-    match,
-    Action: Digit,
-    initial: () => ({ turn: 1, right: 0 }),
-    onAction: ({ right, turn }, digit, seat) =>
-      seat === turn ? { turn: 3 - turn, right: dial(right, digit) } : refuse("Wait.")
+    players: { min: 2, max: 4 },
+    setup: () => ({ turn: 1, count: 0 }),
+    moves: {
+      dial: move(Digit, (state, digit, ctx) => {
+        if (ctx.seat !== state.turn) return ctx.refuse("Wait.")
+        state.turn = 3 - state.turn
+        dial(state, digit)
+      })
+    }
   }],
   "the last three of many moves": ["onAction", 3, {
-    Action: Schema.Int.pipe(Schema.between(0, 11)),
-    initial: () => [],
-    onAction: (all, move) => [...all.slice(-2), move].join() === "7,3,9" ? planted() : [...all, move]
+    setup: () => [],
+    moves: {
+      add: move(Schema.Int.pipe(Schema.between(0, 11)), (all, number) => {
+        all.push(number)
+        if (all.slice(-3).join() === "7,3,9") planted()
+      })
+    }
   }],
   "ids that only the player's hand shows": ["privateView", 3, {
-    Action: Schema.Struct({ card: Schema.String }),
-    initial: (seed) => [1, 2, 3].map((n) => `card-${seed}-${n}`),
-    onAction: (hand, { card }) => hand.includes(card) ? hand.filter((one: string) => one !== card) : refuse("No."),
+    setup: ({ random }) => [1, 2, 3].map((n) => `card-${random.die(1_000_000)}-${n}`),
+    moves: {
+      play: move(Schema.Struct({ card: Schema.String }), (hand, { card }, ctx) => {
+        if (!hand.includes(card)) return ctx.refuse("No.")
+        hand.splice(hand.indexOf(card), 1)
+      })
+    },
     View: Schema.Null,
     view: () => null,
     PrivateView: Schema.Array(Schema.String),
     privateView: (hand) => hand.length === 0 ? planted() : hand
   }],
   "constants in the rules": ["onAction", 1, {
-    Action: Schema.Struct({ item: Schema.String, price: Schema.Number }),
-    onAction: (state, { item, price }) => item === "sword" && price === 4711 ? planted() : state
+    moves: {
+      buy: move(Schema.Struct({ item: Schema.String, price: Schema.Number }), (_state, { item, price }) => {
+        if (item === "sword" && price === 4711) planted()
+      })
+    }
   }],
-  "a bidder who leaves before the deadline": ["onDeadline", 3, {
-    Action: Schema.Literal("bid"),
-    onAction: (_, __, seat) => setDeadline(seat, 86_400_000),
-    leave: (bidder, seat) => bidder === seat ? -1 : bidder,
-    onDeadline: (bidder) => bidder === -1 ? planted() : 0
+  "a bidder who leaves before the timer": ["onDeadline", 3, {
+    setup: () => ({ bidder: 0 }),
+    moves: {
+      bid: (state, ctx) => {
+        state.bidder = ctx.seat
+        ctx.after(86_400_000, "sell")
+      }
+    },
+    leave: (state, { seat }) => {
+      if (state.bidder === seat) state.bidder = -1
+    },
+    timers: { sell: (state) => void (state.bidder = state.bidder === -1 ? planted() : 0) }
   }],
   "an effect that fails": ["onAnswer", 2, {
-    Action: Schema.Null,
     Effect: Schema.Null,
-    onAction: (state) => emit(state, null),
-    onAnswer: (state, _, { ok }) => ok ? state : planted()
+    moves: { ask: (_state, ctx) => ctx.emit(null) },
+    onAnswer: (_state, _effect, { ok }) => ok || planted()
   }],
   "an input that is held for long": ["step", 1, {
     Input: Schema.Literal(-1, 0, 1),
-    initial: () => ({ x: 0, speed: 0 }),
-    step: ({ speed, x }, inputs) => x > 100 ? planted() : { x: x + speed, speed: inputs.at(-1)?.input ?? speed }
+    setup: () => ({ x: 0, speed: 0 }),
+    step: (state, inputs) => {
+      if (state.x > 100) planted()
+      state.x += state.speed
+      state.speed = inputs.at(-1)?.input ?? state.speed
+    }
   }]
 }
 
@@ -98,7 +123,7 @@ for (const [what, [rule, moves, members]] of Object.entries(bugs)) {
     const finding = found(game, seed) ?? assert.fail(`seed ${seed} found nothing`)
     assert.equal(finding.rule, rule)
     assert.isAtMost(
-      finding.moves.slice(1).filter((move) => !isIdle(move)).length,
+      finding.moves.slice(1).filter((one) => !isIdle(one)).length,
       moves,
       JSON.stringify(finding.moves)
     )
@@ -110,13 +135,16 @@ for (const [what, [rule, moves, members]] of Object.entries(bugs)) {
 }
 
 it("finds a state that does not match its schema", () => {
-  const game = gameOf({ State: Schema.NonNegativeInt, Action: Schema.Int, onAction: (coins, price) => coins - price })
+  const game = gameOf({
+    State: Schema.Struct({ count: Schema.NonNegativeInt }),
+    moves: { pay: move(Schema.Int, (state, price) => void (state.count -= price)) }
+  })
   assert.include(`${found(game, 1)?.thrown}`, "does not match the State schema")
 })
 
 it("reports no moves that fail only once", () => {
   let calls = 0
-  assert.isNull(found(gameOf({ step: (state) => ++calls === 5 ? planted() : state }), 1))
+  assert.isNull(found(gameOf({ step: () => ++calls === 5 && planted() }), 1))
 })
 
 it("finds nothing in the built-in games", () => {
@@ -139,17 +167,22 @@ it("draws valid values from every kind of schema", () => {
     Schema.Struct({ at: Schema.optional(Schema.Tuple(Schema.Int, Schema.Enums({ a: 1 }))) })
   ]
   for (const Input of schemas) {
-    const [values, random] = [new Values(gameOf({ Input })), source(1)]
+    const [values, random] = [new Values(gameOf({ Input, step: () => {} })), source(1)]
     const drawn = Array.from({ length: 20 }, () => values.input(random)).filter((value) => value !== undefined)
     assert.isTrue(drawn.length > 10 && drawn.every((value) => Schema.is(Input)(value)), `${Input}`)
   }
-  assert.deepEqual(strictSchemasOf(gameOf({ Input: Schema.String.pipe(Schema.filter(() => false)) })), ["Input"])
+  assert.deepEqual(strictSchemasOf(gameOf({ Input: Schema.String.pipe(Schema.filter(() => false)), step: () => {} })), [
+    "Input"
+  ])
 })
 
 for (const ordering of ["tick", "committed"] as const) {
   it(`simulates a cluster that plays a ${ordering} game without a bot`, () => {
     const sums = new Set<number>()
-    const game = gameOf({ ordering, Action: Digit, onAction: (sum, digit) => sums.add(sum) && sum + digit })
+    const game = gameOf({
+      ordering,
+      moves: { add: move(Digit, (state, digit) => void sums.add(state.count += digit)) }
+    })
     assert.isNull(Simulation.run({ ...Simulation.defaults, seed: 1n, nodes: 3, durationMs: 6_000, game }).violation)
     assert.isAbove(sums.size, 3)
   })

@@ -2,12 +2,13 @@
 import { assert, it } from "vitest"
 import { Cursor } from "../../../src/core/host/recording/Cursor.ts"
 import { recordedFailure } from "../../../src/core/host/recording/Failures.ts"
-import { type AnyGame, define, game, move, refuse, Schema, setDeadline } from "../../../src/entries/games.ts"
+import { type AnyGame, game, move, Schema } from "../../../src/entries/games.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { findDeadEnd } from "../../../src/tools/simulation/moves/DeadEnds.ts"
 import { Referee } from "../../../src/tools/simulation/moves/Referee.ts"
 import { search } from "../../../src/tools/simulation/moves/Search.ts"
 import * as Simulation from "../../../src/tools/simulation/Simulation.ts"
+import type { Definition } from "../../setup/definition.ts"
 import { template } from "../../setup/templates.ts"
 
 const surveyed = (rules: AnyGame) => {
@@ -32,15 +33,20 @@ const turns = (changes: object = {}): AnyGame =>
     ...changes
   })
 
-const counter = (members: Partial<AnyGame>): AnyGame =>
-  define({ State: Schema.Any, Action: Schema.Literal("add"), initial: () => ({ count: 0, players: 0 }), ...members })
+type Add = NonNullable<Definition["moves"]>[string]
+
+const counter = (add: Add, members: Definition = {}): AnyGame =>
+  game({ State: Schema.Any, setup: () => ({ count: 0 }), moves: { add }, ...members as {} })
 
 it("counts each kind of move, with the reason for its refusal", () => {
   const { cheat, pass } = surveyed(turns()).counts
   assert.deepInclude(cheat, { accepted: 0, reason: "Never." })
   assert.isAbove(pass!.accepted, 0)
   assert.isAbove(pass!.tried, pass!.accepted)
-  assert.deepInclude(surveyed(counter({ onAction: () => refuse("No.") })).counts["add"], { accepted: 0, reason: "No." })
+  assert.deepInclude(surveyed(counter((_state, ctx) => ctx.refuse("No."))).counts["add"], {
+    accepted: 0,
+    reason: "No."
+  })
 })
 
 it.each([
@@ -54,31 +60,27 @@ it.each([
 })
 
 it("finds a game that stops without being over", () => {
-  const onAction: AnyGame["onAction"] = (state) =>
-    state.count < 3 ? { ...state, count: state.count + 1 } : refuse("Full.")
-  assert.lengthOf(surveyed(counter({ onAction })).deadEnd!, 4)
-  const outcome: AnyGame["outcome"] = ({ count }) => ({ standings: [], winner: null, over: count === 3 })
-  assert.isNull(surveyed(counter({ onAction, outcome })).deadEnd)
+  const add: Add = (state, ctx) => state.count < 3 ? void state.count++ : ctx.refuse("Full.")
+  assert.lengthOf(surveyed(counter(add)).deadEnd!, 4)
+  assert.isNull(surveyed(counter((state, ctx) => ++state.count === 3 && ctx.end())).deadEnd)
 })
 
-it.each<[string, Partial<AnyGame>]>([
-  ["a second player", {
-    join: (state) => ({ ...state, players: state.players + 1 }),
-    leave: (state) => ({ ...state, players: state.players - 1 }),
-    onAction: (state) => state.players < 2 ? refuse("Wait.") : { ...state, count: state.count + 1 }
-  }],
-  ["another player's turn", {
-    onAction: (state, _, seat) => state.count === seat ? refuse("Wait.") : { ...state, count: seat }
-  }],
-  ["a deadline", {
-    onAction: (state) => state.count > 0 ? refuse("Wait.") : setDeadline({ ...state, count: 1 }, 3_600_000),
-    onDeadline: (state) => ({ ...state, count: 0 })
-  }],
-  ["a cooldown", {
-    onAction: (state) => state.count > 0 ? refuse("Wait.") : { ...state, count: 100 },
-    step: (state) => state.count > 0 ? { ...state, count: state.count - 1 } : state
-  }]
-])("a game that waits for %s is not stuck", (_, members) => assert.isNull(surveyed(counter(members)).deadEnd))
+it.each<[string, Add, Definition]>([
+  ["a second player", (state, ctx) => ctx.players.length < 2 ? ctx.refuse("Wait.") : void state.count++, {}],
+  ["another player's turn", (state, ctx) => {
+    if (state.count === ctx.seat) return ctx.refuse("Wait.")
+    state.count = ctx.seat
+  }, {}],
+  ["a timer", (state, ctx) => {
+    if (state.count > 0) return ctx.refuse("Wait.")
+    state.count = 1
+    ctx.after(3_600_000, "reset")
+  }, { timers: { reset: (state) => void (state.count = 0) } }],
+  ["a cooldown", (state, ctx) => {
+    if (state.count > 0) return ctx.refuse("Wait.")
+    state.count = 100
+  }, { step: (state) => void (state.count = Math.max(0, state.count - 1)) }]
+])("a game that waits for %s is not stuck", (_, add, members) => assert.isNull(surveyed(counter(add, members)).deadEnd))
 
 it("a broken invariant fails the search, and its recording fails until the cause is fixed", () => {
   const invariant = ({ turn }: { turn: number }, seats: ReadonlyArray<number>) =>
@@ -97,10 +99,7 @@ it("a broken invariant fails the search, and its recording fails until the cause
 })
 
 it("a broken invariant fails the run of a cluster", () => {
-  const rules = counter({
-    onAction: (state) => ({ ...state, count: state.count + 1 }),
-    invariant: ({ count }) => count < 2
-  })
+  const rules = counter((state) => void state.count++, { invariant: ({ count }) => count < 2 })
   const { violation } = Simulation.run({
     ...Simulation.defaults,
     seed: 1n,

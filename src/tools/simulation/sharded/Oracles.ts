@@ -2,6 +2,7 @@
 import { Equal, Utils } from "effect"
 import { locksOf } from "../../../core/cluster/Registry.ts"
 import { hash } from "../../../core/data/StateHash.ts"
+import { ownState } from "../../../core/room/context/OwnState.ts"
 import { invariants as roomInvariants } from "../../../core/room/Invariants.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { contains, type RoomState } from "../../../core/room/Room.ts"
@@ -138,7 +139,7 @@ interface Life {
   delivered: number
 }
 
-const gameOf = ({ game }: RoomState): Versioned => game as Versioned
+const gameOf = ({ game }: RoomState): Versioned => ownState(game) as Versioned
 
 /** The oracle of upgrades and deadlines. It follows each room through all versions, by the states that runners release. */
 export class Lives {

@@ -3,33 +3,41 @@
  * cluster.
  */
 import { Schema } from "effect"
-import { emit } from "../../../core/room/Commands.ts"
-import { type AnyGame, define } from "../../../games/Game.ts"
+import type { SeatInput } from "../../../core/room/Rules.ts"
+import type { BotContext } from "../../../games/form/Form.ts"
+import { game } from "../../../games/form/Game.ts"
+import type { AnyGame } from "../../../games/Game.ts"
 
-export const sumsOf = (ordering: "tick" | "committed") =>
-  define<number, number, number>({
-    name: "sums",
-    version: 1,
-    tickRate: 5,
+export interface Sum {
+  sum: number
+}
+
+/** Rooms begin with different sums, so that one cannot be taken for another of its name. */
+export const firstSumMax = 2 ** 30
+
+/** What the game has in common with its versions. */
+export const summing = {
+  name: "sums",
+  tickRate: 5,
+  Input: Schema.Int,
+  bot: ({ random }: BotContext): { readonly input: number } | null =>
+    random() < 0.3 ? { input: Math.floor(random() * 100) } : null
+}
+
+export const mixed = (sum: number, inputs: ReadonlyArray<SeatInput<number>>): number =>
+  inputs.reduce((all, { input }) => Math.imul(all, 31) + input | 0, sum + 1 | 0)
+
+/** With effects, every third input is also an effect. */
+export const sumsOf = (ordering: "tick" | "committed", hasEffects: boolean): AnyGame =>
+  game({
+    ...summing,
     ordering,
-    seats: { min: 1, max: 8 },
-    State: Schema.Int,
-    Input: Schema.Int,
-    initial: (seed) => seed | 0,
-    join: (sum) => sum,
-    leave: (sum) => sum,
-    step: (sum, inputs) => inputs.reduce((mixed, { input }) => Math.imul(mixed, 31) + input | 0, sum + 1 | 0),
-    view: (sum) => sum,
-    outcome: () => ({ standings: [], winner: null, over: false }),
-    bot: {
-      start: null,
-      think: (_view, _seat, memory, random) => ({ input: random() < 0.3 ? Math.floor(random() * 100) : null, memory })
-    }
+    State: Schema.Struct({ sum: Schema.Int }),
+    ...hasEffects && { Effect: Schema.Int },
+    setup: ({ random }) => ({ sum: random.die(firstSumMax) }),
+    step: (state, inputs, ctx) => {
+      for (const { input } of inputs) if (hasEffects && input % 3 === 0) ctx.emit(state.sum)
+      state.sum = mixed(state.sum, inputs)
+    },
+    view: ({ sum }) => sum
   })
-
-/** The same game, in which every third input is also an effect. */
-export const withEffects = (game: ReturnType<typeof sumsOf>): AnyGame => ({
-  ...game,
-  Effect: Schema.Int,
-  step: (sum, inputs) => emit(game.step(sum, inputs), ...inputs.filter(({ input }) => input % 3 === 0).map(() => sum))
-})

@@ -1,14 +1,17 @@
 /** The versions of a game for runs with deploys. Each has a state that no other version's rules can read. */
 import { Schema } from "effect"
-import { emit, setDeadline } from "../../../core/room/Commands.ts"
+import type { Context } from "../../../games/form/Context.ts"
+import { game } from "../../../games/form/Game.ts"
 import type { AnyGame } from "../../../games/Game.ts"
+import type { Draft } from "../../../games/twin/Twin.ts"
+import { firstSumMax, mixed, summing } from "./Sums.ts"
 
 export interface Versioned {
   readonly version: number
   readonly sum: number
   /** The sum that the last migration found. */
   readonly carried: number
-  /** How many deadlines have been set, and how many have fired. Each answer to a deadline's effect sets the next. */
+  /** How many timers have been set, and how many have fired. Each answer to a timer's effect sets the next. */
   readonly armed: number
   readonly fired: number
 }
@@ -16,17 +19,24 @@ export interface Versioned {
 /** Long enough for a room to fall asleep in between. */
 export const turnMs = 12_000
 
-const timed: Partial<AnyGame> = {
-  lifetime: { roomMs: 3_600_000, seatMs: 20_000 },
-  Effect: Schema.Int,
-  join: (state: Versioned) => state.armed > 0 ? state : setDeadline({ ...state, armed: 1 }, turnMs),
-  onDeadline: (state: Versioned) => emit({ ...state, fired: state.fired + 1 }, state.fired + 1),
-  onAnswer: (state: Versioned) => setDeadline({ ...state, armed: state.armed + 1 }, turnMs)
+const arm = (state: Draft<Versioned>, ctx: Context): void => {
+  state.armed++
+  ctx.after(turnMs, "turn")
 }
 
-/** Wraps a game whose state is a number. `misread` is called if its rules get the state of another version. */
+const timed = {
+  lifetime: { roomMs: 3_600_000, seatMs: 20_000 },
+  Effect: Schema.Int,
+  join: (state: Draft<Versioned>, ctx: Context): void => {
+    if (state.armed === 0) arm(state, ctx)
+  },
+  timers: { turn: (state: Draft<Versioned>, ctx: Context): void => ctx.emit(++state.fired) },
+  onAnswer: (state: Draft<Versioned>, _effect: number, _answer: unknown, ctx: Context): void => arm(state, ctx)
+}
+
+/** A version of the sums. `misread` is called if its rules get the state of another version. */
 export const versionOf = (
-  base: AnyGame,
+  ordering: "tick" | "committed",
   version: number,
   sleeps: boolean,
   misread: (what: string) => void
@@ -40,15 +50,18 @@ export const versionOf = (
     (old: Versioned): Versioned => ({ ...old, version: at + 2, carried: sumOf(old, at + 1) })
   ])
   const { Int } = Schema
-  return {
-    ...base,
+  return game({
+    ...summing,
+    ordering,
     version,
-    seats: { min: 1, max: 64 },
+    players: { max: 64 },
     State: Schema.Struct({ version: Schema.Literal(version), sum: Int, carried: Int, armed: Int, fired: Int }),
     migrations: Object.fromEntries(migrations),
-    initial: (seed): Versioned => ({ version, sum: base.initial(seed), carried: 0, armed: 0, fired: 0 }),
-    step: (state: Versioned, inputs) => ({ ...state, sum: base.step(sumOf(state), inputs) }),
-    view: (state: Versioned) => sumOf(state),
-    ...(sleeps && timed)
-  }
+    setup: ({ random }) => ({ version, sum: random.die(firstSumMax), carried: 0, armed: 0, fired: 0 }),
+    step: (state, inputs) => {
+      state.sum = mixed(sumOf(state), inputs)
+    },
+    view: (state) => sumOf(state),
+    ...sleeps && timed
+  })
 }

@@ -1,5 +1,6 @@
 /** Builds a simulated runner cluster: its network, storage, machines, players and safety oracles. */
 import { Context, Effect, FiberRef, Layer, Random, Schedule } from "effect"
+import { ownState } from "../../../core/room/context/OwnState.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as BotsPlaying from "../../../layers/clients/BotsPlaying.ts"
 import * as ClusterStorageRaft from "../../../layers/cluster/ClusterStorageRaft.ts"
@@ -22,7 +23,7 @@ import * as VirtualTime from "../time/VirtualTime.ts"
 import type * as Faults from "./Faults.ts"
 import { Machine, type Program } from "./Machine.ts"
 import { Deliveries, Leaders, Lives, Owners, Registries } from "./Oracles.ts"
-import { sumsOf, withEffects } from "./Sums.ts"
+import { type Sum, sumsOf } from "./Sums.ts"
 import { versionOf } from "./Versions.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"
 import { founderCount } from "./Voters.ts"
@@ -78,14 +79,11 @@ export interface Setup {
 /** The versions of the run's game, its backend, and the oracles that watch them. */
 const gamesOf = (setup: Setup, chance: Chance, time: VirtualClock, fail: (what: string) => void) => {
   const { journalSync, ordering } = setup
-  const base = sumsOf(ordering)
   const sleeps = setup.versions === "sleeping"
   const gameOf = (version: number): AnyGame =>
     setup.versions !== undefined
-      ? versionOf(base, version, sleeps, (what) => fail(`old rules: ${what}`))
-      : setup.hasEffects === true
-      ? withEffects(base)
-      : base
+      ? versionOf(ordering, version, sleeps, (what) => fail(`old rules: ${what}`))
+      : sumsOf(ordering, setup.hasEffects === true)
   const pools: Array<{ readonly game: AnyGame; readonly owners: Owners }> = Array.from(
     { length: setup.versions === undefined ? 1 : versionsMax },
     (_, at) => {
@@ -144,7 +142,7 @@ const programsOf = (
       ...identityOf(machine),
       journalSync,
       released: (state, ageMs) => {
-        owners.released({ ...state, game: game.view(state.game) }, ageMs, time.elapsedMs)
+        owners.released({ ...state, game: (ownState(state.game) as Sum).sum }, ageMs, time.elapsedMs)
         if (setup.versions !== undefined) lives.released(state, ageMs, time.elapsedMs)
         deliveries.shown(state)
       }

@@ -1,5 +1,5 @@
 /** A game that writes down every move, so that a lost, repeated or reordered one shows. */
-import { game, moveForEveryone, Schema } from "../../../../src/entries/games.ts"
+import { type Draft, game, moveForEveryone, type PlayerContext, Schema } from "../../../../src/entries/games.ts"
 import type { Definition } from "../../../setup/definition.ts"
 
 export const Notes = Schema.Record({ key: Schema.String, value: Schema.Array(Schema.Int) })
@@ -9,6 +9,16 @@ export const Note = Schema.Struct({ note: Schema.Int })
 
 /** The rules refuse every seventh note. */
 export const refusalOf = (note: number): string | null => note % 7 === 0 ? `${note} is unlucky.` : null
+
+type Author = Pick<PlayerContext, "name" | "refuse"> & { readonly seat: number | null }
+
+export const write = (notes: Draft<Notes>, { note }: typeof Note.Type, ctx: Author): void => {
+  const refusal = refusalOf(note)
+  if (refusal !== null) return ctx.refuse(refusal)
+  const author = ctx.seat ?? ctx.name
+  notes[author] ??= []
+  notes[author].push(note)
+}
 
 /** The move as it is sent. */
 export const writing = (note: number) => ({ move: "write", arg: { note } }) as const
@@ -26,15 +36,7 @@ export const notebook = (ordering: "tick" | "committed", changes: Definition = {
     step: (notes, inputs) => {
       for (const { input } of inputs) (notes["inputs"] ??= []).push(input.note)
     },
-    moves: {
-      write: moveForEveryone(Note, (notes, { note }, ctx) => {
-        const refusal = refusalOf(note)
-        if (refusal !== null) return ctx.refuse(refusal)
-        const author = ctx.seat ?? ctx.name
-        notes[author] ??= []
-        notes[author].push(note)
-      })
-    },
+    moves: { write: moveForEveryone(Note, write) },
     ...changes as {}
   })
 

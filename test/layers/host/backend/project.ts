@@ -7,21 +7,18 @@ import type { Status } from "../../../../src/protocol/Status.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
 import { eventually, Lan, RealNode, temporaryDirectory } from "../../../journeys/process/nodes.ts"
 
-const game = `import { Schema } from "effect"
-import { define } from "hostless/games"
-export default define({
-  name: "duel", version: 1, tickRate: 5, ordering: "tick", seats: { min: 2, max: 2 },
+const game = `import { game, move, Schema } from "hostless/games"
+export default game({
+  name: "duel", tickRate: 5, players: { min: 2, max: 2 },
   State: Schema.Struct({ bids: Schema.Record({ key: Schema.String, value: Schema.Int }) }),
-  Input: Schema.Null, Action: Schema.Int,
-  match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 2, max: 2 }), absence: () => "forfeit", pauseWhenAway: false },
-  initial: () => ({ bids: {} }), join: (state) => state, leave: (state) => state, step: (state) => state,
-  onAction: ({ bids }, bid, seat) => ({ bids: { ...bids, [seat]: bid } }),
-  view: (state) => state,
-  outcome: ({ bids }) => {
-    const standings = Object.entries(bids).map(([seat, score]) => ({ seat: +seat, score, gamesWon: 0 }))
-    const over = standings.length === 2
-    return { standings, over, winner: over ? standings[+(standings[1].score > standings[0].score)].seat : null }
-  }
+  setup: () => ({ bids: {} }),
+  moves: {
+    bid: move(Schema.Int, ({ bids }, bid, ctx) => {
+      bids[ctx.seat] = bid
+      if (Object.keys(bids).length === 2) ctx.end()
+    })
+  },
+  scores: ({ bids }) => bids
 })`
 
 /** With FAILING, two calls in ten fail. One fails after the write, so that only the key prevents a second row. */

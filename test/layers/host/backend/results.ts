@@ -36,7 +36,7 @@ export const play = async (shape: "servers" | "runners", rounds: number, hasFaul
   }
   const finish = async (pair: ReadonlyArray<Room>, at: number, round: number) => {
     const winner = (at + round) % 2
-    await Promise.all(pair.map((room, side) => room.send(side === winner ? 100 + round : at)))
+    await Promise.all(pair.map((room, side) => room.moves.bid(side === winner ? 100 + round : at)))
     await Promise.all(pair.map((room) => until(room, () => room.match!.stage === "over")))
     expected.push(`r${at} ${round} p${at}x${winner} ${100 + round} 2`)
   }

@@ -9,15 +9,13 @@ import { preloaded } from "../../../journeys/process/broken.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
 import { eventually, Lan, RealNode, temporaryDirectory } from "../../../journeys/process/nodes.ts"
 
-const game = `import { Schema } from "effect"
-import { define, emit } from "hostless/games"
-export default define({
-  name: "background", version: 1, tickRate: 5, ordering: "tick", seats: { min: 1, max: 1 },
-  State: Schema.Int, Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int, Answer: Schema.Int,
-  match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 1, max: 1 }), absence: () => "forfeit", pauseWhenAway: false },
-  initial: () => 0, join: (state) => state, leave: (state) => state, step: (state) => state, view: (state) => state,
-  onAction: (state, action) => emit(state, action), onAnswer: (_state, _effect, { value }) => value,
-  outcome: (state) => ({ standings: [], over: state > 0, winner: null })
+const game = `import { game, move, Schema } from "hostless/games"
+export default game({
+  name: "background", tickRate: 5, players: { min: 1, max: 1 },
+  State: Schema.Struct({}), Effect: Schema.Int, Answer: Schema.Int,
+  setup: () => ({}),
+  moves: { ask: move(Schema.Int, (_state, number, ctx) => ctx.emit(number)) },
+  onAnswer: (_state, _effect, { value }, ctx) => value > 0 && ctx.end()
 })`
 
 const server = `import { createReadStream } from "node:fs"
@@ -73,7 +71,7 @@ test.each(["serve", "play", "runner"])(
     onTestFinished(() => room.close())
     room.setReady()
     await eventually("the match", async () => room.match?.stage === "playing" || null, { timeoutMs: 60_000 })
-    await room.send(7)
+    await room.moves.ask(7)
     for (const [from, node] of Object.entries({ top: host, onAuth: door, onEffect: host, onMatchEnd: host })) {
       for (const kind of ["rejection", "timer", "microtask", "emitter"]) await says(node, `${from} ${kind}`)
     }

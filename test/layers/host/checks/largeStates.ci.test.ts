@@ -6,6 +6,8 @@ import { changeGuard, exactChangeGuard } from "../../../../src/core/data/checks/
 import { growthOf } from "../../../../src/core/data/checks/Growth.ts"
 import { Checksum } from "../../../../src/core/data/Checksum.ts"
 import { hash, isEqual } from "../../../../src/core/data/StateHash.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
+import { withoutDraft } from "../../../../src/entries/games.ts"
 import { FrozenCopies } from "../../../../src/games/FrozenCopies.ts"
 import { freeze } from "../../../../src/games/Mutations.ts"
 import { sizeOf } from "../../../../src/games/StateProblems.ts"
@@ -13,13 +15,14 @@ import { exactGuard } from "../../../../src/protocol/Validation.ts"
 import { checked } from "../../../../src/tools/simulation/oracles/Rules.ts"
 import { testRoom } from "../../../../src/tools/testkit/index.ts"
 import { fc } from "../../../setup/chance.ts"
+import { after, opened, ticks } from "../events/hosting.ts"
 import { findingOf, rules, watched } from "./rules.ts"
 import { thing, worldOf } from "./world.ts"
 
 it.each(Object.entries(rules))("%s", (_, scenario) => scenario())
 
 describe.each(["list", "record"] as const)("with two new objects of a %s in each tick", (kind) => {
-  const { counts, game } = worldOf(kind)
+  const { counts, game, step } = worldOf(kind)
   const checksOf = (tick: () => unknown): number => {
     tick()
     counts.checks = 0
@@ -34,8 +37,8 @@ describe.each(["list", "record"] as const)("with two new objects of a %s in each
 
   it("the simulator validates each once", () => {
     const oracle = checked(game, assert.fail)
-    let state = oracle.game.initial(1)
-    assert.equal(checksOf(() => state = oracle.game.step(state, [])), 2)
+    let state = opened(oracle.game)
+    assert.equal(checksOf(() => state = after(oracle.game, state, ...ticks(1))), 2)
     oracle.finish()
   })
 
@@ -46,9 +49,9 @@ describe.each(["list", "record"] as const)("with two new objects of a %s in each
 
   it("a checksum does not read the others", () => {
     const checksum = new Checksum()
-    let state = game.initial(1)
+    let state = ownState(opened(game).game) as any
     Object.defineProperty(Object.values(state.things)[300], "x", { get: () => counts.checks++ })
-    assert.equal(checksOf(() => checksum.of(state = game.step(state, []))), 0)
+    assert.equal(checksOf(() => checksum.of(state = step(state))), 0)
   })
 })
 
@@ -69,15 +72,14 @@ describe("the simulator, in a large game,", () => {
   ])("reports %s", (expected, ...given) => assert.match(findingOf(...given), expected))
 
   it("does not take a summary for a state", () => {
-    const { game } = checked({ ...worldOf().game, Summary: Schema.Int, summary: () => 1 }, assert.fail)
-    assert.equal(game.summary!(game.initial(1), 1 as never), 1)
+    const { game } = checked(worldOf().gameWith({ Summary: Schema.Int, summary: () => 1 }), assert.fail)
+    assert.equal(testRoom(game, { players: ["Ada"] }).summary(1), 1)
   })
 })
 
 it("the test kit tells a rule's mutation from a test's, which it validates", () => {
-  const { game } = worldOf()
-  const leave = (state: any) => Reflect.set(state.things[3], "x", -1) && state
-  const room = testRoom({ ...game, leave }, { players: ["Ada"] })
+  const leave = withoutDraft((state: any) => Reflect.set(state.things[3], "x", -1) && state)
+  const room = testRoom(worldOf().gameWith({ leave }), { players: ["Ada"] })
   room.state.things[3].x = 7
   room.tick()
   assert.throws(() => room.leave(1), /leave has changed state.things.3.x in place/)

@@ -6,13 +6,16 @@ import { RoomFeed } from "../../../../src/core/client/session/RoomFeed.ts"
 import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
 import { ViewSender } from "../../../../src/core/client/session/ViewSender.ts"
 import { Failed } from "../../../../src/core/host/faults/TimeLimit.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { digestOf, matchesDigest } from "../../../../src/core/room/Digests.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import { viewAround } from "../../../../src/core/room/RoomViews.ts"
-import type { AnyGame } from "../../../../src/entries/games.ts"
+import { privateView as privateViewOf } from "../../../../src/core/room/Secrets.ts"
+import { type AnyGame, withoutDraft } from "../../../../src/entries/games.ts"
 import type { SeatId } from "../../../../src/protocol/Ids.ts"
 import { checked } from "../../../../src/tools/simulation/oracles/Rules.ts"
 import { Host } from "../../../core/faults/supervised.ts"
+import { after, opened, ticks } from "../events/hosting.ts"
 import { worldOf } from "./world.ts"
 
 const first = 1 as SeatId
@@ -28,8 +31,7 @@ export const watched = (game: AnyGame, seats = 1) => {
 const leakThrough = (part: "shared" | "private") => () => {
   for (const isLate of [true, false]) {
     for (const readsBits of [false, true]) {
-      const { game: world } = worldOf()
-      const game = { ...world, ...part === "shared" ? { privateView: () => [] } : { view: () => [] } }
+      const game = worldOf().gameWith(part === "shared" ? { privateView: () => [] } : { view: () => [] })
       const { host, views } = watched(game)
       const feed = new RoomFeed(viewCodec(game), 10, { encoded: 0 })
       const sender = Object.assign(new ViewSender(false), { readsBits })
@@ -41,7 +43,7 @@ const leakThrough = (part: "shared" | "private") => () => {
         return Buffer.from(sender.take(feed, 1, first) ?? []).toString()
       }
       assert.ok(send() && send())
-      Object.assign((host.state.game as any).things[202], { card: "the ace" })
+      Object.assign((ownState(host.state.game) as any).things[202], { card: "the ace" })
       if (isLate) sender.reset()
       assert.ok(!(send() + send() + send()).includes("the ace"), "leak: a client was sent the secret")
       if (isLate) assert.match(String(host.failures[0]?.thrown), /card/, "unreported: no failure names the field")
@@ -51,10 +53,17 @@ const leakThrough = (part: "shared" | "private") => () => {
 
 /** What the simulator's oracle says of a large game, one of whose rules also does this at tick 5. */
 export const findingOf = (rule: "step" | "privateView", mistake: (state: any) => unknown, kind?: "record"): string => {
-  const [{ game: world }, findings] = [worldOf(kind), [] as Array<string>]
-  const faulty = (state: any, more: never) => world[rule]!(state.tick === 5 && mistake(state) || state, more)
-  const { finish, game } = checked({ ...world, [rule]: faulty }, (detail) => findings.push(detail))
-  for (let state = game.initial(1); state.tick < 9; state = game.step(state, [])) game.privateView!(state, first)
+  const world = worldOf(kind)
+  const findings: Array<string> = []
+  const faulty = (state: any, seat: any): any => world[rule](state.tick === 5 && mistake(state) || state, seat)
+  const mistaken = world.gameWith(rule === "step" ? { step: withoutDraft(faulty) } : { privateView: faulty })
+  const { finish, game } = checked(mistaken, (detail) => findings.push(detail))
+  let state = opened(game)
+  for (const tick of ticks(9)) {
+    if (findings.length > 0) break
+    privateViewOf(game, state, first)
+    state = after(game, state, tick)
+  }
   finish()
   return findings[0] ?? ""
 }
@@ -66,11 +75,12 @@ const finds = (expected: RegExp, ...given: Parameters<typeof findingOf>) => () =
 const digests = (change: (game: any) => void = () => {}) => {
   const { host } = watched(worldOf("list", 2_000).game)
   return Array.from({ length: 5 }, () => {
-    change(host.tick().state.game)
+    change(ownState(host.tick().state.game))
     const digest = digestOf(host.state)
     assert.ok(matchesDigest(structuredClone(host.state), digest), "desync: an equal state does not match")
     const other: any = structuredClone(host.state)
-    other.game.things[700].x++
+    const { things } = ownState(other.game) as any
+    things[700].x++
     assert.ok(!matchesDigest(other, digest), "missed: a different state matches")
     return digest === Room.hash(host.state)
   })
@@ -81,7 +91,7 @@ export const rules = {
   "a mutated object does not leak through a private view": leakThrough("private"),
   "an object that has passed one schema is checked against another": () => {
     const PrivateView = Schema.Array(Schema.Struct({ id: Schema.Int }).pipe(Schema.filter(() => true)))
-    const { host, views } = watched({ ...worldOf().game, PrivateView, privateView: ({ things }) => things })
+    const { host, views } = watched(worldOf().gameWith({ PrivateView, privateView: ({ things }) => things }))
     for (let tick = 0; tick < 3; tick++) {
       views.shared(host.tick().state)
       assert.ok(views.own(host.state, first) === null, "leak: the view has a field that its schema lacks")
@@ -89,9 +99,9 @@ export const rules = {
   },
   "an object is checked again when it returns to a view": () => {
     const privateView = ({ things, tick }: any) => things.slice(tick % 2)
-    const { host, views } = watched({ ...worldOf().game, privateView })
+    const { host, views } = watched(worldOf().gameWith({ privateView }))
     for (let tick = 0; tick < 3; tick++) assert.ok(views.own(host.tick().state, first))
-    Object.assign((host.state.game as any).things[0], { card: "the ace" })
+    Object.assign((ownState(host.state.game) as any).things[0], { card: "the ace" })
     assert.ok(views.own(host.tick().state, first) === null, "leak: the view has the secret")
   },
   "nodes compare large states by their checksums": () => assert.deepEqual(digests(), [true, true, false, false, false]),

@@ -63,7 +63,7 @@ const plays = async (servers: Servers, room: string, first: number, untilMs: num
     check(`moves in ${room}`, acknowledged.filter((one) => !moves.includes(one)), [])
     check(`seat in ${room}`, moves.length === 0 || client.seat === 1, true)
     if (fired.length === moves.length) {
-      const sent = client.send({ move, withinMs: Math.round(chance.between(5_000, 25_000)) })
+      const sent = client.moves.play({ move, withinMs: Math.round(chance.between(5_000, 25_000)) })
       await sent.then(() => acknowledged.push(move), () => {})
     }
     client.close()

@@ -16,20 +16,20 @@ import { projectWith } from "../../../../journeys/process/gameFile.ts"
 import { eventually, Lan, run } from "../../../../journeys/process/nodes.ts"
 import { uuidOf } from "./ids.ts"
 
-const game = `import { Schema } from "effect"
-import { define, emit, refuse } from "hostless/games"
-export default define({
-  name: "coins", version: 1, tickRate: 5, ordering: "tick", seats: { min: 1, max: 2 }, lifetime: { roomMs: 86400000 },
-  State: Schema.Struct({ coins: Schema.Int, accounts: Schema.Array(Schema.String) }), Input: Schema.Null,
-  Action: Schema.Null, Command: Schema.Struct({ coins: Schema.Int }), Effect: Schema.String,
-  initial: () => ({ coins: 0, accounts: [] }), leave: (state) => state, step: (state) => state,
-  join: (state, seat, profile, account) => ({ ...state, accounts: [...state.accounts, account?.id ?? ""] }),
-  onAction: (state) => emit(state, state.accounts[1]),
-  onCommand: (state, { coins }) => {
+const game = `import { game, Schema } from "hostless/games"
+export default game({
+  name: "coins", tickRate: 5, players: { max: 2 }, lifetime: { roomMs: 86400000 },
+  State: Schema.Struct({ coins: Schema.Int, accounts: Schema.Array(Schema.String) }),
+  Command: Schema.Struct({ coins: Schema.Int }), Effect: Schema.String,
+  setup: () => ({ coins: 0, accounts: [] }),
+  join: (state, ctx) => void state.accounts.push(ctx.account(ctx.seat)?.id ?? ""),
+  moves: { mail: (state, ctx) => ctx.emit(state.accounts[1]) },
+  onCommand: (state, { coins }, ctx) => {
     if (coins === 13) throw new Error("unlucky for " + state.accounts[0])
-    return coins < 0 ? refuse("No debts.") : { ...state, coins: state.coins + coins }
+    if (coins < 0) return ctx.refuse("No debts.")
+    state.coins += coins
   },
-  view: ({ coins }) => coins, outcome: () => ({ standings: [], winner: null, over: false })
+  view: ({ coins }) => coins
 })`
 
 const id = "0b9f6c1e-5d3a-4f7b-9c2d-8e1a7b6c5d4e"
@@ -152,7 +152,7 @@ export const checkCalls = async ({ file, node, rooms }: Studio) => {
     token: "account-ada",
     WebSocket: WebSocket as never
   })
-  await ada.send(null).finally(() => ada.close())
+  await ada.moves.mail().finally(() => ada.close())
   await eventually("the hook's answer", async () => (await rooms.read(id)).effects.length === 0 || null)
   assert.equal((await rooms.read(id, { player: "account-bo" })).view, 105)
   await rooms.end(id, { winner: "account-bo" })

@@ -23,7 +23,7 @@ import * as VirtualTime from "../time/VirtualTime.ts"
 import type * as Faults from "./Faults.ts"
 import { Machine, type Program } from "./Machine.ts"
 import { Deliveries, Leaders, Lives, Owners, Registries } from "./Oracles.ts"
-import { type Sum, sumsOf } from "./Sums.ts"
+import { type Sum, summing, sumsOf } from "./Sums.ts"
 import { versionOf } from "./Versions.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"
 import { founderCount } from "./Voters.ts"
@@ -93,7 +93,7 @@ const gamesOf = (setup: Setup, chance: Chance, time: VirtualClock, fail: (what: 
   )
   const lives = new Lives(
     (version, state, ticks = Infinity) =>
-      pools[version - 1]!.owners.mayHaveLost(state, ordering === "tick" && ticks <= base.tickRate),
+      pools[version - 1]!.owners.mayHaveLost(state, ordering === "tick" && ticks <= summing.tickRate),
     fail
   )
   const deliveries = new Deliveries(() => time.elapsedMs, fail)
@@ -104,7 +104,9 @@ const gamesOf = (setup: Setup, chance: Chance, time: VirtualClock, fail: (what: 
       if (sleeps) lives.attempted(attempt.key, content as number)
     }
   }
-  const handler = setup.hasEffects === true || sleeps ? handlerOf(base, chance.stream("backend"), backend) : null
+  const handler = setup.hasEffects === true || sleeps
+    ? handlerOf(pools[0]!.game, chance.stream("backend"), backend)
+    : null
   return { deliveries, handler, lives, pools }
 }
 
@@ -137,7 +139,7 @@ const programsOf = (
     )
   const registries = new Registries(fail)
   const leaders = new Leaders(fail)
-  const runner: Program = (machine, { game, owners } = pools[machine.version - 1]!) =>
+  const runner: Program = (machine, { owners } = pools[machine.version - 1]!) =>
     Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
       ...identityOf(machine),
       journalSync,

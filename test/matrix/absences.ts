@@ -9,7 +9,7 @@ import { promise, type World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { isGateway, type JoinOptions, type Release } from "./harness/Driver.ts"
 import type { Running } from "./harness/Running.ts"
-import { type Rules, rulesFor, type State } from "./ledger/game.ts"
+import { type Rules, rulesFor, type View } from "./ledger/game.ts"
 import { modes, type Way, ways } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -41,7 +41,7 @@ class Table {
   }
 
   move(move: string): Promise<void> {
-    return this.room.send({ move })
+    return this.room.moves.play!({ move })
   }
 
   kill(): void {
@@ -55,10 +55,10 @@ class Table {
     const room = await this.open(options)
     let count = 0
     room.onRollback(() => count++)
-    if (notices === 0) assert.deepEqual((room.view as State).moves, moves, "stale: the first view lacks a move")
+    if (notices === 0) assert.deepEqual((room.view as View).moves, moves, "stale: the first view lacks a move")
     await this.running.settle()
     await this.world.sleep(1_500)
-    assert.deepEqual((room.view as State).moves, moves)
+    assert.deepEqual((room.view as View).moves, moves)
     assert.equal(count, notices, `notices: ${count} instead of ${notices}`)
     this.kill()
   }
@@ -203,7 +203,7 @@ const table = {
       await t.running.start(...nodes)
       await t.running.settle()
       await t.world.sleep(4_000)
-      assert.deepEqual((bo.view as State).moves, [], "stale: an open page still shows the lost room")
+      assert.deepEqual((bo.view as View).moves, [], "stale: an open page still shows the lost room")
       await t.returns([], 1)
     }
   },

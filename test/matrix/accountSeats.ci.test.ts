@@ -16,6 +16,6 @@ it("an account keeps its seat if the event that returned it never reaches a majo
     world.after(2_000, () => running.heal())
     const laptop = await joining
     await running.settle()
-    await laptop.send({ move: "back" })
+    await laptop.moves.play!({ move: "back" })
     assert.equal(laptop.seat, seat)
   }))

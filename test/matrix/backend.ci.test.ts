@@ -63,7 +63,7 @@ it("LAN: one node without a disk has the same calls", () =>
 it("committed: rooms are listed and read, and changes are refused", () =>
   run("committed", {
     tell: async ({ create, items, listed, rooms, running, send, world }) => {
-      await (await running.join(ada)).send(1)
+      await (await running.join(ada)).moves.add!(1)
       await world.sleep(200)
       check("read", [await listed({ account: ada }), await items("table")], [["table"], [1]])
       const calls = [create(), send(2, "table"), rooms().delete("table"), rooms().erase(ada, { force: true })]

@@ -78,7 +78,7 @@ export const deletions = {
       await send(1, roomOf("expired"))
       await asleep(roomOf("asleep"))
       await (await running.join(ada, { room: "main" })).leave()
-      await (await running.join(ada, {})).send(2)
+      await (await running.join(ada, {})).moves.add!(2)
       running.close(ada)
       hasFile(steps, ".expired")
       running.kill("A")
@@ -109,7 +109,7 @@ export const deletions = {
       await running.join(bo)
       check("erased", (await rooms().erase(ada)).rooms, [{ id: "table", status: "ended", needsForce: [] }])
       await untilGone(steps)
-      await (await running.roomOf(bo)).send(1)
+      await (await running.roomOf(bo)).moves.add!(1)
     }
   },
 

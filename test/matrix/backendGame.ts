@@ -1,10 +1,11 @@
 /** The game and the steps that the stories about a backend share. */
 import { Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
-import { type AnyGame, define, emit, refuse } from "../../src/entries/games.ts"
+import { type AnyGame, type Context, type Draft, game, move } from "../../src/entries/games.ts"
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { roomOf } from "../layers/host/backend/api/ids.ts"
+import type { Rules } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { type Options, type Stage, story } from "./ways.ts"
 
@@ -17,48 +18,42 @@ export const State = Schema.Struct({
   items: Schema.Array(Schema.Int),
   isBroken: Schema.Boolean
 })
-export type State = typeof State.Type
+export type State = Draft<typeof State.Type>
 
 /** Items from this one on are also effects. */
 export const emittedFrom = 10_000
 
-const add = (state: State, item: number) => {
-  const next = { ...state, items: [...state.items, item] }
-  return item < 0 ? refuse("Too low.") : item < emittedFrom ? next : emit(next, item)
+const add = (state: State, item: number, ctx: Context): void => {
+  if (item < 0) return ctx.refuse("Too low.")
+  state.items.push(item)
+  if (item >= emittedFrom) ctx.emit(item)
 }
 
 export const canSleep = (way: Way): boolean => modes[way].ordering === undefined && modes[way].storage !== "none"
 
-export const shopFor = (way: Way, changes: object = {}): AnyGame =>
-  define(
-    {
-      name: "shop",
-      version: 1,
-      tickRate: 5,
-      ordering: modes[way].ordering ?? "tick",
-      seats: { min: 1, max: 4 },
-      ...canSleep(way) && { lifetime: { roomMs: 30 * dayMs } },
-      State,
-      Input: Schema.Null,
-      Action: Schema.Int,
-      Effect: Schema.Int,
-      Command: Schema.Union(Schema.Int, Schema.Literal("break")),
-      Summary: Schema.Int,
-      initial: (): State => ({ accounts: [], items: [], isBroken: false }),
-      join: (state: State, _seat, _profile, account) => ({ ...state, accounts: [...state.accounts, account!.id] }),
-      leave: (state) => state,
-      step: (state: State) => {
-        if (state.isBroken) throw new Error("broken")
-        return state
-      },
-      onAction: add,
-      onCommand: (state: State, command) => command === "break" ? { ...state, isBroken: true } : add(state, command),
-      summary: ({ items }: State) => items.length,
-      view: ({ items }: State) => items,
-      outcome: () => ({ standings: [], winner: null, over: false }),
-      ...changes
-    } satisfies AnyGame as never
-  )
+export const shopFor = (way: Way, changes: Rules = {}): AnyGame => {
+  const definition: Rules = {
+    name: "shop",
+    tickRate: 5,
+    ordering: modes[way].ordering ?? "tick",
+    players: { max: 4 },
+    ...canSleep(way) && { lifetime: { roomMs: 30 * dayMs } },
+    State,
+    Effect: Schema.Int,
+    Command: Schema.Union(Schema.Int, Schema.Literal("break")),
+    Summary: Schema.Int,
+    setup: (): State => ({ accounts: [], items: [], isBroken: false }),
+    join: (state: State, ctx) => state.accounts.push(ctx.account(ctx.seat)!.id),
+    step: (state: State) => {
+      if (state.isBroken) throw new Error("broken")
+    },
+    moves: { add: move(Schema.Int, add) },
+    onCommand: (state: State, command, ctx) => command === "break" ? state.isBroken = true : add(state, command, ctx),
+    summary: ({ items }: State) => items.length,
+    view: ({ items }: State) => items
+  }
+  return game({ ...definition, ...changes } as never)
+}
 
 export const check = (what: string, actual: unknown, expected: unknown): void =>
   deepStrictEqual(actual, expected, `${what}: got ${JSON.stringify(actual)}`)
@@ -103,7 +98,7 @@ export interface Steps extends ReturnType<typeof stepsOf>, Omit<Stage, "ledger">
 
 export interface Entry extends Pick<Options, "nodes"> {
   readonly needs?: (way: Way) => boolean
-  readonly rules?: object
+  readonly rules?: Rules
   readonly tell: (steps: Steps) => Promise<void>
 }
 

@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { assert, it, vi } from "vitest"
 import { StateCheck } from "../../src/core/host/faults/StateCheck.ts"
 import { deploy, failures } from "./bugs.ts"
-import { type Action, rulesFor, type State } from "./ledger/game.ts"
+import { movesOnly, movesWith, rulesFor, State } from "./ledger/game.ts"
 import { type Mode, modes } from "./modes.ts"
 import { audited, type Stage, story } from "./ways.ts"
 
@@ -18,16 +18,15 @@ const isClosed = async (running: Running, through: string): Promise<void> => {
 }
 
 const strict = (mode: Mode) =>
-  rulesFor(mode, { State: rulesFor(mode).State.pipe(Schema.filter(({ moves }) => !moves.includes("Bo-2"))) })
+  rulesFor(mode, { State: State.pipe(Schema.filter(({ moves }) => !moves.includes("Bo-2"))) })
 
 const throwing = (mode: Mode) =>
-  rulesFor(mode, { step: (state: State) => state.moves.includes("Bo-2") ? failures.throws() : state })
+  rulesFor(mode, { step: (state: State) => state.moves.includes("Bo-2") && failures.throws() })
 
 const throwingOnce = (mode: Mode) => {
   let calls = 0
   return rulesFor(mode, {
-    step: (state: State) =>
-      state.moves.includes("Bo-2") && calls++ === 0 ? failures.throws() : rulesFor(mode).step(state, [])
+    step: (state: State) => state.moves.includes("Bo-2") && calls++ === 0 && failures.throws()
   })
 }
 
@@ -87,29 +86,28 @@ it.each(
     ["quorum", "does not match State"]
   ] as const
 )("%s: all nodes are replaced beside a room that %s", (way, poison) => {
-  const onAction = (state: State, { move }: Action) => ({
-    ...state,
-    moves: [...state.moves, move],
-    ...move === "poison" && poisons[poison]()
+  const moves = movesWith((state, { move }) => {
+    state.moves.push(move)
+    if (move === "poison") Object.assign(state, poisons[poison]())
   })
-  const game = rulesFor(modes[way], { onAction, view: ({ moves }: State) => moves })
+  const game = rulesFor(modes[way], { moves, ...movesOnly })
   return story(way, game, null, async (running, world, logs) => {
     const [ada, bo] = [await running.join("Ada"), await running.join("Bo", { room: "spoilt" })]
     // Release 0.4.0 did not check its states, so its rooms may hold such a one.
     const check = vi.spyOn(StateCheck.prototype, "check").mockImplementation(() => {})
-    await bo.send({ move: "poison" }).finally(() => check.mockRestore())
+    await bo.moves.play!({ move: "poison" }).finally(() => check.mockRestore())
     running.close("Bo")
     for (const [added, removed] of [["D", "C"], ["E", "B"], ["F", "A"]] as const) {
       await running.start(added)
       await running.settle()
-      await ada.send({ move: added })
+      await ada.moves.play!({ move: added })
       await running.stop(removed)
       await running.settle()
     }
     // A is the fourth voter until it has been gone for 10 s.
     if (modes[way].hasMajority) await world.sleep(11_000)
     await running.killHost()
-    await ada.send({ move: "failover" })
+    await ada.moves.play!({ move: "failover" })
     if (way !== "LAN") {
       await world.sleep(200)
       running.kill(...running.nodes)
@@ -117,7 +115,7 @@ it.each(
     }
     await running.settle()
     await isClosed(running, running.nodes[0]!)
-    await ada.send({ move: "last" })
+    await ada.moves.play!({ move: "last" })
     await world.sleep(500)
     assert.deepEqual(ada.view, ["D", "E", "F", "failover", "last"])
     assert.isFalse(await running.isAwake("spoilt"))

@@ -1,6 +1,7 @@
 /** A bug in the rules costs one move, or suspends one room until a fix is deployed. */
 import { assert, describe, it } from "vitest"
-import { buggy, day, deploy, empty, failures, found, statusIs, until } from "./bugs.ts"
+import { buggy, day, deploy, empty, failures, found, statusIs, unlistedNotes, until } from "./bugs.ts"
+import { firstState, movesWith, playIn } from "./ledger/game.ts"
 import { entriesOf } from "./ledger/History.ts"
 import { modes, type Way, ways } from "./modes.ts"
 import { audited, type Stage } from "./ways.ts"
@@ -8,6 +9,9 @@ import { audited, type Stage } from "./ways.ts"
 const lifetime = { roomMs: 90 * day }
 const onServers = ways.filter((way) => modes[way].engine !== "tabs")
 const withSleep = onServers.filter((way) => modes[way].storage !== "none" && modes[way].ordering === undefined)
+
+/** The name under which a failure of the rule that this note arms is reported. */
+const ruleOf = (note: string): string => note === "deadline" ? "onDeadline" : note
 
 /** Kills the room's host, and brings it back. */
 const failOver = async ({ running }: Stage, room: string): Promise<void> => {
@@ -33,10 +37,10 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         await running.join("Cy", { spectate: true })
         await running.settle()
         // The last three share a batch.
-        const moves = [{}, {}, { note: "fail" }, {}].map((action) => ledger.move("Ada", action))
+        const moves = [{}, {}, { note: "fail" }, {}].map((details) => ledger.move("Ada", details))
         assert.deepEqual(await Promise.all(moves), [null, null, "refused", null])
         assert.equal(await ledger.move("Cy", { note: "fail" }), "refused")
-        assert.notInclude(await ada.send({ move: "x", note: "fail" }).catch(String), "ace")
+        assert.notInclude(await ada.moves.play!({ move: "x", note: "fail" }).catch(String), "ace")
         await ledger.during(() => failOver(stage, "table"))
 
         assert.isNull(await ledger.move("Ada", { note: "join" }))
@@ -52,7 +56,10 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
             "table onSpectatorAction refused",
             "table join refused"
           ])
-          assert.deepInclude(reported[0]!.event, { by: 1, actions: [{ note: "fail", move: "Ada-3" }] })
+          assert.deepInclude(reported[0]!.event, {
+            by: 1,
+            actions: [{ move: "play", arg: { note: "fail", move: "Ada-3" }, parsed: true }]
+          })
         }
         // Corrected rules must not apply a refused move when they replay the log.
         if (mode.storage === "none") return
@@ -67,9 +74,10 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
       audited(way, async (stage) => {
         const { ledger, mode, running, world } = stage
         const changes = mode.ordering === undefined ? { lifetime } : {}
-        const game = buggy(mode, fail, changes)
-        const reported = await found(stage, game)
-        const rules = ["step", "away", "back", "leave", "onAnswer", "onDeadline"].filter((rule) => rule in game)
+        const reported = await found(stage, buggy(mode, fail, changes))
+        const rules = ["step", "away", "back", "leave"]
+        if (mode.engine !== "tabs") rules.push("onAnswer")
+        if (mode.ordering === undefined) rules.push("deadline")
         await running.join("Bo")
         for (const rule of rules) await running.join(rule, { room: rule.toLowerCase() })
         await running.join("Cy", { room: "away" })
@@ -77,7 +85,7 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         await ledger.play()
 
         for (const rule of rules) {
-          await ledger.move(rule, { note: rule, ...rule === "onDeadline" && { deadlineMs: 500 } })
+          await ledger.move(rule, { note: rule, ...rule === "deadline" && { deadlineMs: 500 } })
           if (rule === "leave") await (await running.roomOf(rule)).watch().then(() => world.sleep(500))
           if (["away", "back", "leave"].includes(rule)) {
             running.close(rule)
@@ -95,14 +103,14 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         }
         if (mode.engine !== "tabs") {
           const suspended = reported.filter(({ result }) => result === "suspended")
-          assert.sameMembers([...new Set(suspended.map(({ rule }) => rule))], rules)
+          assert.sameMembers([...new Set(suspended.map(({ rule }) => rule))], rules.map(ruleOf))
         }
         assert.isEmpty(entriesOf(ledger.history, "error"))
 
         await deploy(stage, buggy(mode, null, { ...changes, version: mode.storage === "none" ? 1 : 2 }))
         for (const rule of rules) await statusIs(stage, rule, "connected")
-        if (rules.includes("onDeadline")) {
-          await until(stage, "it fires", () => ledger.view("onDeadline").deadlines.length)
+        if (rules.includes("deadline")) {
+          await until(stage, "it fires", () => ledger.view("deadline").deadlines.length)
         }
       }, empty))
 
@@ -112,7 +120,7 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         audited(way, async (stage) => {
           const { ledger, mode, running, world } = stage
           const reported = await found(stage, buggy(mode, fail, { lifetime }))
-          const players = { Ada: "onDeadline", Bo: "onDeadline", Cy: "onDeadline", Di: "onWake" }
+          const players = { Ada: "deadline", Bo: "deadline", Cy: "deadline", Di: "onWake" }
           const rooms = Object.keys(players).map((player) => player.toLowerCase())
           const areAsleep = async () => !(await Promise.all(rooms.map((room) => running.isAwake(room)))).includes(true)
           for (const [player, note] of Object.entries(players)) {
@@ -125,7 +133,7 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
           await until(stage, "they fail", () => reported.length >= 4)
           await until(stage, "they sleep again", areAsleep)
           await world.sleep(3_000)
-          assert.sameMembers(reported.map(({ rule }) => rule), Object.values(players))
+          assert.sameMembers(reported.map(({ rule }) => rule), Object.values(players).map(ruleOf))
           assert.isTrue(await areAsleep())
 
           await deploy(stage, buggy(mode, null, { lifetime, version: fail === failures.throws ? 2 : 1 }))
@@ -139,13 +147,17 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
     )
 
     it.each(among(chosen, ["servers", "committed", "runners", "tabs"]))(
-      "opens no room if it is initial: %s",
+      "opens no room if it is setup: %s",
       (way) =>
         audited(way, async (stage) => {
           const { mode, running } = stage
-          const game = buggy(mode, null)
           let isBroken = false
-          await found(stage, { ...game, initial: (seed) => isBroken ? fail(game.initial(seed)) : game.initial(seed) })
+          const setup = () => {
+            const state = firstState()
+            if (isBroken) fail(state)
+            return state
+          }
+          await found(stage, buggy(mode, null, { setup }))
           const ada = await running.join("Ada")
           isBroken = true
           assert.equal(await ada.join({ room: "new" }).catch(({ reason }) => reason), "refused")
@@ -160,16 +172,13 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
     audited(way, async (stage) => {
       const { ledger, mode, running, world } = stage
       // The ledger would miss the two moves in the view that stands still, and would not know their effects.
-      const game = buggy(mode, failures.throws)
-      const onAction = (state: object, action: { note?: string }) =>
-        action.note === undefined ? game.onAction!(state, action, 1 as never) : { ...state, armedBy: action.note }
-      await found(stage, { ...game, onAction })
+      await found(stage, buggy(mode, failures.throws, unlistedNotes(mode)))
       const ada = await running.join("Ada")
       await ledger.play()
-      await ada.send({ move: "", note: "view" })
+      await ada.moves.play!({ move: "", note: "view" })
       await world.sleep(3_000)
       assert.include(ada.connection.fault, { kind: "view" })
-      await ada.send({ move: "", note: "none" })
+      await ada.moves.play!({ move: "", note: "none" })
       assert.isUndefined(ada.connection.fault)
     }, empty))
 
@@ -178,13 +187,10 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
     (way) =>
       audited(way, async (stage) => {
         const { mode, running } = stage
-        const game = buggy(mode, failures.throws)
-        const onAction = (state: object, action: { note?: string }) =>
-          action.note === undefined ? game.onAction!(state, action, 1 as never) : { ...state, armedBy: action.note }
-        await found(stage, { ...game, onAction })
+        await found(stage, buggy(mode, failures.throws, unlistedNotes(mode)))
         const ada = await running.join("Ada")
         assert.equal(await ada.restart().catch(({ reason }) => reason), "invalid")
-        await ada.send({ move: "", note: "leave" })
+        await ada.moves.play!({ move: "", note: "leave" })
         const bo = await running.join("Bo")
         await bo.watch()
         for (const player of ["Ada", "Bo"]) await statusIs(stage, player, "suspended")
@@ -226,17 +232,14 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
     (way) =>
       audited(way, async (stage) => {
         const { ledger, logs, mode, running } = stage
-        const game = buggy(mode, null)
         const seen = new Set<string>()
         // The host is the first to apply a move.
-        const onAction = (state: object, action: { move: string; note?: string }) => {
-          if (action.note !== undefined && seen.has(action.move)) {
-            throw new RangeError("Maximum call stack size exceeded")
-          }
-          seen.add(action.move)
-          return game.onAction!(state, action, 1 as never)
-        }
-        await found(stage, { ...game, onAction })
+        const moves = movesWith((state, move, ctx) => {
+          if (move.note !== undefined && seen.has(move.move)) throw new RangeError("Maximum call stack size exceeded")
+          seen.add(move.move)
+          playIn(mode)(state, move, ctx)
+        })
+        await found(stage, buggy(mode, null, { moves }))
         for (const player of ["Ada", "Bo"]) await running.join(player)
         assert.isNull(await ledger.move("Ada", { note: "deep" }))
         await ledger.play()
@@ -250,19 +253,14 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
     (way) =>
       audited(way, async (stage) => {
         const { ledger, mode, running, world } = stage
-        const withView = (fail: typeof failures.throws | null) => {
-          const game = buggy(mode, fail)
-          const onAction = (state: object, action: { note?: string }) =>
-            action.note === undefined ? game.onAction!(state, action, 1 as never) : { ...state, armedBy: action.note }
-          return { ...game, onAction }
-        }
+        const withView = (fail: typeof failures.throws | null) => buggy(mode, fail, unlistedNotes(mode))
         running.release = { ...running.release, game: withView(failures.throws) }
         await running.start("A", ...mode.engine === "runners" ? ["gateway 1"] : [])
         await running.settle()
         const quick = { room: undefined, quickMatch: true }
         const [ada, bo] = [await running.join("Ada"), await running.join("Bo", quick)]
         await ledger.play()
-        for (const room of [ada, bo]) await room.send({ move: "", note: "view" })
+        for (const room of [ada, bo]) await room.moves.play!({ move: "", note: "view" })
         running.close("Bo")
         await world.sleep(2_000)
         assert.notEqual((await running.join("Cy", quick)).id, bo.id)

@@ -4,5 +4,5 @@ import { ways } from "./modes.ts"
 const others = ways.filter((way) => !inCi.includes(way))
 
 failureStories("throws", others)
-failureStories("returns an invalid state", ways)
+failureStories("makes the state invalid", ways)
 otherStories(others)

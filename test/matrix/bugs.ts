@@ -1,8 +1,17 @@
 /** The ledger's game with a bug in every rule. A move whose `note` names a rule arms that rule's bug in its room. */
-import { commandsOf, stateOf } from "../../src/core/room/Commands.ts"
-import { type AnyGame, emit } from "../../src/entries/games.ts"
+import type { AnyGame, Context } from "../../src/entries/games.ts"
 import type { RuleFailure } from "../../src/server/index.ts"
-import { type Action, type Rules, rulesFor, type State } from "./ledger/game.ts"
+import {
+  deadlineIn,
+  movesWith,
+  playIn,
+  type PlayRule,
+  type Rules,
+  rulesFor,
+  type State,
+  timersWith,
+  viewOf
+} from "./ledger/game.ts"
 import type { Mode } from "./modes.ts"
 import type { Stage } from "./ways.ts"
 
@@ -12,31 +21,41 @@ export const failures = {
   "throws": (): never => {
     throw new Error("Ada holds the ace")
   },
-  "returns an invalid state": (state: State): unknown => ({ ...state, moves: [...state.moves, 7] })
+  "makes the state invalid": (state: State): void => void state.moves.push(7 as never)
 }
 
-/** Without `fail`, these are the corrected rules. */
-export const buggy = (mode: Mode, fail: ((state: State) => unknown) | null, changes: Rules = {}): AnyGame => {
-  const base = rulesFor(mode, changes)
-  const armed = (name: string, rule = (state: State, ..._: Array<unknown>): unknown => state) => ({
-    [name]: (state: State, ...rest: Array<unknown>) =>
-      fail && state.armedBy === name ? fail(state) : rule(state, ...rest)
+type Failure = (state: State) => void
+
+export const buggyPlay = (mode: Mode, fail: Failure | null): PlayRule => (state, move, ctx) => {
+  playIn(mode)(state, move, ctx)
+  if (move.note === "fail" && fail) fail(state)
+  else if (move.note !== undefined) state.armedBy = move.note
+}
+
+/** With these moves, a note only arms its bug. It is not listed, and has no effect. */
+export const unlistedNotes = (mode: Mode): Rules => ({
+  moves: movesWith((state, move, ctx) => {
+    if (move.note === undefined) playIn(mode)(state, move, ctx)
+    else state.armedBy = move.note
   })
-  const onAction = (state: State, action: Action) => {
-    const result = base.onAction!(state, action, 1 as never)
-    if (action.note === "fail" && fail) return base.Effect ? emit(fail(state), action.move) : fail(state)
-    if (action.note === undefined) return result
-    const next = { ...stateOf(result) as State, armedBy: action.note }
-    return commandsOf(result).length === 0 ? next : { [Symbol.for("hostless/Commands")]: [next, commandsOf(result)] }
+})
+
+/** Without `fail`, these are the corrected rules. */
+export const buggy = (mode: Mode, fail: Failure | null, changes: Rules = {}): AnyGame => {
+  const armed = (note: string) => (state: State): void => {
+    if (fail && state.armedBy === note) fail(state)
+  }
+  const deadline = (state: State, ctx: Context): void => {
+    armed("deadline")(state)
+    deadlineIn(mode)(state, ctx)
   }
   return rulesFor(mode, {
-    ...changes,
-    onAction,
-    onSpectatorAction: onAction,
-    ...Object.assign({}, ...["join", "leave", "away", "back", "step"].map((name) => armed(name))),
-    ...base.Effect && armed("onAnswer"),
-    ...base.lifetime && { ...armed("onDeadline", base.onDeadline), ...armed("onWake") },
-    view: (state: State) => fail && state.armedBy === "view" ? failures.throws() : state
+    moves: movesWith(buggyPlay(mode, fail)),
+    ...Object.fromEntries(["join", "leave", "away", "back", "step"].map((name) => [name, armed(name)])),
+    ...mode.engine !== "tabs" && { onAnswer: armed("onAnswer") },
+    ...changes.lifetime && { timers: timersWith(deadline), onWake: armed("onWake") },
+    view: (state: State) => fail && state.armedBy === "view" ? failures.throws() : viewOf(state),
+    ...changes
   })
 }
 

@@ -1,5 +1,6 @@
 /** A published game moves from `define` to `game` while people play it. */
 import { assert, describe, it } from "vitest"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom, Room } from "../../src/browser/client/index.ts"
 import { newCards, oldCards } from "../games/form/cardsUpdate.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
@@ -13,6 +14,9 @@ const until = async (world: World, holds: () => boolean): Promise<void> => {
   while (!holds()) await world.sleep(50)
 }
 
+/** The old rules have no named moves. */
+const sendOld = (room: Room, action: object): Promise<void> => (room as ConnectedRoom).sendMove(action)
+
 const begin = async (running: Running, world: World): Promise<Array<Room>> => {
   const rooms: Array<Room> = []
   for (const name of names) rooms.push(await running.join(name))
@@ -22,7 +26,7 @@ const begin = async (running: Running, world: World): Promise<Array<Room>> => {
     room.setReady(true)
   }
   await until(world, () => rooms.every(({ match }) => match?.stage === "playing"))
-  await rooms[0]!.send({ _tag: "chat", text: "Good luck" })
+  await sendOld(rooms[0]!, { _tag: "chat", text: "Good luck" })
   return rooms
 }
 
@@ -32,7 +36,7 @@ const playHand = async (rooms: Array<Room>, world: World): Promise<void> => {
     const room = rooms.find(({ seat, view }) => view.turn === seat)!
     const [card] = room.privateView.hand
     const suit = rooms.find((other) => other !== room)!.privateView.hand[0].slice(-1)
-    await room.send({ _tag: "claim", card, suit }).catch(() => room.send({ _tag: "play", card }))
+    await sendOld(room, { _tag: "claim", card, suit }).catch(() => sendOld(room, { _tag: "play", card }))
     await world.sleep(200)
   }
 }

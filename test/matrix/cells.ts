@@ -76,7 +76,7 @@ export const cells = {
       const [ada, bo] = await both(running)
       await startMatch(world, ada, bo)
       await running.killHost()
-      await bo.send("win")
+      await bo.moves.win!()
       await until(world, () => ada.match!.stage === "over")
       assert.equal(viewOf(ada).winner, bo.seat)
       await startMatch(world, ada, bo)
@@ -86,7 +86,7 @@ export const cells = {
   actions: (way, base) =>
     story(way, gameWith(base), null, async (running, world) => {
       const [ada, bo] = await both(running)
-      const send = (notes: ReadonlyArray<number>) => notes.map((note) => reasonOf(ada.send({ note })))
+      const send = (notes: ReadonlyArray<number>) => notes.map((note) => reasonOf(ada.moves.note!(note)))
       const before = send([1, 2, 3])
       await running.killHost()
       assert.deepEqual(await Promise.all([...before, ...send([-1, 4])]), [null, null, null, "refused", null])
@@ -100,7 +100,7 @@ export const cells = {
       assert.equal(new Set([...hands[0], ...hands[1]]).size, 10)
       assert.isNull(hands[2])
       await running.killHost()
-      await Promise.all(rooms.slice(0, 2).map((room) => room.send({ note: 1 })))
+      await Promise.all(rooms.slice(0, 2).map((room) => room.moves.note!(1)))
       assert.deepEqual(rooms.map(({ privateView }) => privateView), hands)
     }),
 
@@ -121,7 +121,7 @@ export const cells = {
     const onEffect: ServerHooks["onEffect"] = ({ coins }, { key }) => keys.push(key) > 1 ? coins : new Promise(() => {})
     return story(way, gameWith([...base, "effects"]), { onEffect }, async (running, world) => {
       const [ada] = await both(running)
-      await ada.send({ buy: 5 })
+      await ada.moves.buy!(5)
       await until(world, () => keys.length === 1)
       await running.killHost()
       await until(world, () => ownOf(ada).coins > 0)
@@ -139,11 +139,11 @@ export const cells = {
         await draw(world, 2_000, ada, bo)
         assert.isAbove(ada.frame().prediction!.depthTicks, 0)
         assert.equal(ownOf(ada, bo.frame().view).speed, speed)
-        const sent = ada.send({ note: speed })
+        const sent = ada.moves.note!(speed)
         assert.deepEqual([(ada.frame().view as View).notes.at(-1), viewOf(ada).notes.length], [speed, speed - 1])
         await sent
         if (speed === 1) await running.killHost()
-        await ada.send({ note: -1 }).catch(() => {})
+        await ada.moves.note!(-1).catch(() => {})
       }
       ada.setInput(0)
       await draw(world, 1_000, ada, bo)
@@ -159,13 +159,13 @@ export const cells = {
       const sent = []
       // The notes go to Ada, to Bo and to everybody in turn, and some are on their way when the host dies.
       for (const note of notes) {
-        sent.push(rooms[0]!.send({ note, to: rooms[note % 3]!.seat ?? undefined }))
+        sent.push(rooms[0]!.moves.whisper!({ note, to: rooms[note % 3]!.seat ?? undefined }))
         if (note === 12) await running.killHost()
         await world.sleep(note % 4 * 30)
       }
       await Promise.all(sent)
       const late = [listen(rooms[0]!), listen(await running.join("Di", { spectate: true }))]
-      await rooms[0]!.send("win")
+      await rooms[0]!.moves.win!()
       await world.sleep(2_000)
       const dueTo = (at: number) => notes.filter((note) => [at, 2].includes(note % 3)).map((note) => `note ${note}`)
       assert.deepEqual([heard, late], [rooms.map((_, at) => [...dueTo(at), "won"]), [["won"], ["won"]]])
@@ -176,11 +176,11 @@ export const cells = {
       const before = await both(running)
       const seats = before.map(({ seat }) => seat)
       for (const room of before) room.onError(() => {})
-      await before[0].send({ note: 1 })
+      await before[0].moves.note!(1)
       await world.sleep(3_000)
-      await running.update(gameWith(base, 2))
+      await running.update(gameWith(base, { version: 2 }))
       const [ada, bo] = await both(running)
-      await bo.send({ note: 2 })
+      await bo.moves.note!(2)
       assert.deepEqual([[ada.seat, bo.seat], viewOf(bo).notes, viewOf(bo).migrations], [seats, [1, 2], 1])
     }),
 
@@ -188,19 +188,19 @@ export const cells = {
     story(way, gameWith([...base, "sleeping"]), null, async (running, world) => {
       const before = await both(running)
       const seats = before.map(({ seat }) => seat)
-      await before[0].send({ afterMs: 20_000 })
+      await before[0].moves.arm!(20_000)
       await sleep(way, running, world, 40_000)
       const [ada, bo] = await both(running)
-      await bo.send({ note: 1 })
+      await bo.moves.note!(1)
       assert.deepEqual([[ada.seat, bo.seat], viewOf(bo).deadlines], [seats, 1])
     }),
 
   replays: (way, base) =>
     story(way, gameWith(base), null, async (running, world) => {
       const [ada] = await both(running)
-      await ada.send({ note: 1 })
+      await ada.moves.note!(1)
       await running.killHost()
-      await ada.send({ note: 2 })
+      await ada.moves.note!(2)
       const viewer = await watchReplay(running, world)
       assert.isEmpty(viewOf(viewer).notes)
       await until(world, () => `${viewOf(viewer).notes}` === "1,2")

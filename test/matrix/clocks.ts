@@ -1,8 +1,7 @@
 /** Stories in which a wrong clock expires a room. */
 import { deepStrictEqual } from "node:assert"
-import { emit } from "../../src/entries/games.ts"
 import type { Play } from "../mutation/Mutant.ts"
-import { type Rules, rulesFor, type State } from "./ledger/game.ts"
+import { type Rules, rulesFor, type State, type View } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { audited, type Stage, story } from "./ways.ts"
 
@@ -58,22 +57,21 @@ const played = (tell: (stage: Stage & Steps) => Promise<void>, rules = lasting, 
     check("seat", (await running.join("Bo")).seat, 2)
   }, { rules, players: [], limitMs: 200_000 })
 
-const typo = (state: State): State => {
+const typo = (state: State): void => {
   if (state.moves.length > 2) throw new Error("a typo")
-  return state
 }
 
 /** Ada has made the move "first" before the story, and her room has expired. Leaving emits an effect. */
 const visited = (tell: (steps: Steps, visit: (move?: string) => Promise<unknown>) => Promise<void>) => (way: Way) => {
   const keys: Array<string> = []
-  const game = rulesFor(modes[way], { ...lasting, leave: (state) => emit(state, "left") })
+  const game = rulesFor(modes[way], { ...lasting, leave: (_, ctx) => ctx.emit("left") })
   return story(way, game, { onEffect: (_, { key }) => void keys.push(key) }, async (running, world, logs) => {
     const steps = stepsOf({ running, world, logs })
     const visit = async (move?: string) => {
       const room = await running.join("Ada")
-      if (move !== undefined) await room.send({ move })
+      if (move !== undefined) await room.moves.play!({ move })
       await world.sleep(500)
-      const { moves } = room.view as State
+      const { moves } = room.view as View
       await steps.asleep()
       return moves
     }

@@ -1,14 +1,15 @@
-/** Games from `game()`, behind the public client. */
+/** Timers, lobbies, options and the rest of the rules' context, behind the public client. */
 import assert from "node:assert/strict"
-import { describe, it } from "vitest"
+import { describe, it, onTestFinished, vi } from "vitest"
 import { z } from "zod"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
+import { Draws } from "../../src/core/data/SecretRandom.ts"
 import { define, game, move, Schema, setDeadline } from "../../src/entries/games.ts"
 import { Dice, payMs, turnMs } from "../games/form/dice.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { failureOf } from "./guests.ts"
 import type { Running } from "./harness/Running.ts"
-import * as Audited from "./stories.ts"
 import { devStory } from "./timeline/devServer.ts"
 import { story } from "./ways.ts"
 
@@ -28,12 +29,6 @@ const started = async (running: Running, world: World, options = {}): Promise<[P
 
 const near = (actual: number | null, expected: number, marginMs = 200): void =>
   assert(actual !== null && Math.abs(actual - expected) <= marginMs, `timer: ${actual} ms are left, not ${expected}`)
-
-// The long suite has every story in every mode.
-describe.each(Audited.titles.filter((title) => /killed and|version|sleeping/.test(title)))("%s", (title) => {
-  const ways = Audited.waysOf(title).filter((way) => [...engines, "committed"].includes(way))
-  it.each(ways)("%s", (way) => Audited.run({ way, title }, { hasContext: true }))
-})
 
 describe.each(engines)("%s", (way) => {
   it("timers count down in an idle room, for a newcomer too, and survive a failover", () =>
@@ -121,7 +116,7 @@ describe.each(engines)("%s", (way) => {
       }
     })
     return story(way, before, null, async (running, world) => {
-      await (await running.join("Ada")).send(null)
+      await (await running.join("Ada") as ConnectedRoom).sendMove(null)
       const dueMs = world.nowMs + 60_000
       await running.settle()
       await running.update(after)
@@ -218,16 +213,10 @@ it("a committed game draws Math.random from its log, and fails a move that reads
 })
 
 it.each(["servers", "runners"] as const)("no client receives the private parts of the context: %s", (way) => {
-  const generators = new Set<string>()
-  const Watched = {
-    ...Dice,
-    view: (envelope) => {
-      generators.add(envelope.random.key)
-      return Dice.view(envelope)
-    }
-  }
+  const draws = vi.spyOn(Draws.prototype, "below")
+  onTestFinished(() => draws.mockRestore())
   const hooks = { onAuth: ({ token }) => ({ id: `account-of-${token}`, data: { purse: "private-purse" } }) }
-  return story(way, Watched, hooks, async (running, world) => {
+  return story(way, Dice, hooks, async (running, world) => {
     const received: Array<Buffer> = []
     const tap = (endpoint) => ({
       ...endpoint,
@@ -254,6 +243,7 @@ it.each(["servers", "runners"] as const)("no client receives the private parts o
       bytes.map((byte, at) => byte >> by | (bytes[at + 1] ?? 0) << 8 - by)
     ]).flat()
     const has = (text: string | Buffer) => shifted.some((one) => Buffer.from(one).includes(text))
+    const generators = new Set(draws.mock.contexts.map((one) => (one as Draws).next.key))
     assert(has("public-chat") && generators.size > 0)
     const keys = [...generators].flatMap((key) => [key, Buffer.from(key, "hex")])
     const secrets = [

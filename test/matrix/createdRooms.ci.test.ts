@@ -1,9 +1,10 @@
 /** What players and strangers see of a room that the backend has created. */
 import { Schema } from "effect"
 import { assert, it } from "vitest"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { ClientError } from "../../src/browser/client/index.ts"
-import { type AnyGame, closeRoom } from "../../src/entries/games.ts"
-import { gameWith } from "./game.ts"
+import type { PlayerContext } from "../../src/entries/games.ts"
+import { definitionWith, gameWith, type State } from "./game.ts"
 import { story } from "./ways.ts"
 
 const id = "0b9f6c1e-7a52-4d38-9c44-5e1f2a3b4c5d"
@@ -11,14 +12,14 @@ const seats = [{ account: "ada" }, { account: "bo" }]
 const hooks = { onAuth: ({ token }: { readonly token: string | null }) => ({ id: token! }) }
 const reasonOf = (call: Promise<unknown>) => call.then(() => null, ({ reason }: ClientError) => reason)
 
-const plain = gameWith(["sleeping"])
-const game: AnyGame = {
-  ...plain,
-  Command: Schema.Literal("gift"),
-  onCommand: (state) => state,
-  onAction: (state, action, seat) =>
-    action === "win" ? closeRoom({ ...state, winner: seat }) : plain.onAction!(state, action, seat)
+const moves = {
+  ...definitionWith([]).moves,
+  win: (state: State, ctx: PlayerContext) => {
+    state.winner = ctx.seat
+    ctx.close()
+  }
 }
+const game = gameWith(["sleeping"], { moves, Command: Schema.Literal("gift"), onCommand: () => {} })
 
 for (const way of ["servers", "runners"] as const) {
   it(`a created room admits only its accounts, until it is over: ${way}`, () =>
@@ -28,18 +29,18 @@ for (const way of ["servers", "runners"] as const) {
       await running.backend().create({ id, seats })
       assert.deepEqual(await attempts("cy"), ["locked", "locked"])
       const [bo, ada] = [await enter("bo"), await enter("ada")]
-      assert.deepEqual([ada.seat, bo.seat, await reasonOf(ada.send("gift"))], [1, 2, "invalid"])
+      assert.deepEqual([ada.seat, bo.seat, await reasonOf((ada as ConnectedRoom).sendMove("gift"))], [1, 2, "invalid"])
       assert.deepEqual(await attempts("cy"), ["locked", "locked"])
 
       const errors: Array<string> = []
       bo.onError(({ reason }) => errors.push(reason))
       await running.backend().remove(id, "bo")
-      await ada.send({ note: 1 })
+      await ada.moves.note!(1)
       await world.sleep(500)
       assert.deepEqual([errors, bo.view.notes, await attempts("bo")], [["removed"], [], ["removed", "removed"]])
 
       await running.backend().end(id)
-      assert.deepEqual([await reasonOf(ada.send({ note: 2 })), ada.match?.stage], ["refused", "over"])
+      assert.deepEqual([await reasonOf(ada.moves.note!(2)), ada.match?.stage], ["refused", "over"])
     }, { limitMs: 40_000 }))
 
   it(`a move closes its room, which no player can open again: ${way}`, () =>
@@ -48,20 +49,20 @@ for (const way of ["servers", "runners"] as const) {
       const ada = await running.visit("ada", { room: id, token: "ada" })
       const errors: Array<string> = []
       ada.onError(({ reason }) => errors.push(reason))
-      assert.isNull(await reasonOf(ada.send("win")))
+      assert.isNull(await reasonOf(ada.moves.win!()))
       await world.sleep(3_000)
       assert.deepEqual([errors, ada.view.winner, await reasonOf(ada.join())], [["closed"], 1, "no-room"])
     }, { limitMs: 40_000 }))
 }
 
 for (const way of ["Raft", "runners", "committed"] as const) {
-  const rules = { ...gameWith(way === "committed" ? [way] : []), onAction: game.onAction! }
+  const rules = gameWith(way === "committed" ? [way] : [], { moves })
   it(`everybody sees the move that closes an ordinary room: ${way}`, () =>
     story(way, rules, null, async (running, world) => {
       const rooms = [await running.visit("Ada"), await running.visit("Bo"), await running.visit("Cy")]
       const ends: Array<string> = []
       for (const room of rooms) room.onError(({ reason }) => ends.push(`${reason} ${room.view.winner}`))
-      assert.isNull(await reasonOf(rooms[0]!.send("win")))
+      assert.isNull(await reasonOf(rooms[0]!.moves.win!()))
       await world.sleep(2_000)
       assert.deepEqual(ends, ["closed 1", "closed 1", "closed 1"])
     }, { limitMs: 40_000 }))

@@ -7,16 +7,18 @@ import type { AnyGame } from "../../src/games/Game.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import type { Running } from "./harness/Running.ts"
-import { type Rules, rulesFor, type State } from "./ledger/game.ts"
+import { type Rules, rulesFor, State, type View } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
+
+const Strict = State.pipe(Schema.filter(({ moves }) => !moves.includes("old")))
 
 const hooks = { onEffect: () => {} }
 
 export const gameOf = (way: Way, fingerprint: string, rules?: Rules) =>
   withSource(rulesFor(modes[way], rules), () => ({ digest: fingerprint, fingerprint }))
 
-export const movesIn = (room: Room) => (room.view as State).moves
+export const movesIn = (room: Room) => (room.view as View).moves
 
 const untilOutdated = async (world: World, room: Room, withinMs: number) => {
   await world.until(() => room.connection.status === "outdated", withinMs)
@@ -41,7 +43,7 @@ const stories = {
     const early = await running.join("Bo", { game: one, through: "C" })
     await world.sleep(3_000)
     const late = await running.join("Cy", { game: one, through: "C", quickMatch: true, room: undefined })
-    for (const room of [ada, early, late]) await room.send({ move: "old" })
+    for (const room of [ada, early, late]) await room.moves.play!({ move: "old" })
     let calls = 0
     const joining = running.join("Di", { through: "C", timeoutMs: 2_000, onUpdating: () => calls++ })
     await world.sleep(3_000)
@@ -57,7 +59,7 @@ const stories = {
       const restarting = running.redeploy({ game: gameOf(way, "edited") }, [node])
       for (let count = 0; count < 30; count++, await world.sleep(100)) {
         moves.push(`${node}${count}`)
-        sent.push(ada.send({ move: moves.at(-1) }))
+        sent.push(ada.moves.play!({ move: moves.at(-1)! }))
       }
       await Promise.all([restarting, ...sent])
     }
@@ -72,7 +74,7 @@ const stories = {
   },
 
   "a room that cannot be migrated refuses its players, and still exists": async ({ running, way }) => {
-    await (await running.join("Ada")).send({ move: "old" })
+    await (await running.join("Ada")).moves.play!({ move: "old" })
     const migrations = { 1: (old: State) => old.moves.length > 0 ? { secret: 1 } : old }
     await running.update(gameOf(way, "faulty", { version: 2, migrations }))
     for (const options of [{}, { spectate: true }, { create: false }]) {
@@ -85,7 +87,7 @@ const stories = {
   "with onUpdating, pages wait for a corrected migration": async ({ running, two, way, world }) => {
     const [ada, bo] = [await running.join("Ada"), await running.join("Bo")]
     const seats = [ada.seat, bo.seat, null]
-    await ada.send({ move: "old" })
+    await ada.moves.play!({ move: "old" })
     const migrations = { 1: (old: State) => old.moves.length > 0 ? { secret: 1 } : old }
     await running.update(gameOf(way, "faulty", { version: 2, migrations }))
     const [told, impatience] = [[] as Array<string>, new AbortController()]
@@ -99,17 +101,16 @@ const stories = {
     assert.deepEqual(await cancelled, ["cancelled", "The connection attempt was cancelled."])
     await running.redeploy({ game: two })
     const rooms = await waiting
-    await rooms[0].send({ move: "new" })
+    await rooms[0].moves.play!({ move: "new" })
     assert.deepEqual([rooms.map(({ seat }) => seat), movesIn(rooms[0])], [seats, ["old", "new"]])
   },
 
   "an open page whose room no longer fits is suspended, and its actions fail": async ({ running, way, world }) => {
     const ada = await running.join("Ada")
-    await ada.send({ move: "old" })
-    const State = running.release.game.State.pipe(Schema.filter(({ moves }: State) => !moves.includes("old")))
-    await running.redeploy({ game: gameOf(way, "strict", { State }) })
+    await ada.moves.play!({ move: "old" })
+    await running.redeploy({ game: gameOf(way, "strict", { State: Strict }) })
     await world.sleep(3_000)
-    assert.deepEqual([ada.connection.status, await ada.send({ move: "new" }).catch(({ reason }) => reason)], [
+    assert.deepEqual([ada.connection.status, await ada.moves.play!({ move: "new" }).catch(({ reason }) => reason)], [
       "suspended",
       "cancelled"
     ])
@@ -118,9 +119,8 @@ const stories = {
   "an open page gets its seat back once the rules are corrected": async ({ one, running, way, world }) => {
     const ada = await running.join("Ada")
     const { seat } = ada
-    await ada.send({ move: "old" })
-    const State = one.State.pipe(Schema.filter(({ moves }: State) => !moves.includes("old")))
-    await running.redeploy({ game: gameOf(way, "strict", { State }) })
+    await ada.moves.play!({ move: "old" })
+    await running.redeploy({ game: gameOf(way, "strict", { State: Strict }) })
     await world.until(() => ada.connection.status === "suspended", 5_000)
     await running.redeploy({ game: one }, running.nodes.filter((node) => node !== ada.connection.node))
     await running.redeploy({}, [ada.connection.node!])
@@ -130,10 +130,10 @@ const stories = {
 
   "a page of an undone version reloads, and learns of the rollback": async ({ running, two, world }) => {
     const { nodes, release } = running
-    await (await running.join("Ada")).send({ move: "old" })
+    await (await running.join("Ada")).moves.play!({ move: "old" })
     await running.update(two)
     const ada = await running.join("Ada")
-    await ada.send({ move: "new" })
+    await ada.moves.play!({ move: "new" })
     running.release = { ...release, undoVersion: 2 }
     await running.restart(...nodes)
     await untilOutdated(world, ada, 15_000)

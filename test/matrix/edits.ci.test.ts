@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { assert, it } from "vitest"
-import { type AnyGame, define } from "../../src/entries/games.ts"
+import { type AnyGame, game, withoutDraft } from "../../src/entries/games.ts"
 import { rollOf, world as collections } from "../core/codec/worlds.ts"
 import { testSeed } from "../setup/chance.ts"
 import { story } from "./ways.ts"
@@ -18,28 +18,23 @@ const seenBy = ({ contents, step }, seat: number) => ({
 })
 
 const members = {
-  shared: { View: State },
-  untyped: {},
-  predicted: { View: State, prediction: true },
+  shared: {},
+  untyped: { view: (state: unknown) => state },
+  predicted: { prediction: true },
   private: { View: Schema.Null, view: () => null, PrivateView: State, privateView: seenBy }
 }
 
-const gameOf = (kind: keyof typeof members): AnyGame =>
-  define({
+/** The edits depend on which objects two steps share, so `step` returns each state as it was made. */
+const gameOf = (kind: keyof typeof members, changes: object = {}): AnyGame =>
+  game({
     name: "edits",
-    version: 1,
     tickRate: 10,
-    ordering: "tick",
-    seats: { min: 1, max: 4 },
+    players: { max: 4 },
     State,
-    Input: Schema.Null,
-    initial: () => ({ step: 0, contents: contentsAt(0) }),
-    join: (state) => state,
-    leave: (state) => state,
-    step: ({ step }) => ({ step: step + 1, contents: contentsAt(step + 1) }),
-    view: (state) => state,
-    outcome: () => ({ standings: [], winner: null, over: false }),
-    ...members[kind]
+    setup: () => ({ step: 0, contents: contentsAt(0) }),
+    step: withoutDraft(({ step }: { step: number }) => ({ step: step + 1, contents: contentsAt(step + 1) })),
+    ...members[kind],
+    ...changes
   } as never)
 
 it.each(
@@ -56,7 +51,7 @@ it.each(
       // With another schema, a client of servers gets MessagePack patches.
       const other = way === "tabs" || kind === "predicted"
         ? {}
-        : { game: { ...gameOf(kind), View: Schema.Unknown } as AnyGame }
+        : { game: gameOf(kind, { ...members.untyped, ...members[kind], View: Schema.Unknown }) }
       const rooms = [await running.join("Ada"), await running.join("Bo"), await running.join("Cy", other)]
       const steps = rooms.map(() => new Set<number>())
       const watch = async (ms: number) => {

@@ -1,8 +1,8 @@
 /** Erasing one account harms nobody else, and leaves nothing behind. */
-import { describe, it } from "vitest"
-import { type AnyGame, game, move, Schema } from "../../src/entries/games.ts"
+import { assert, describe, it } from "vitest"
+import { type AnyGame, type ContextGame, game, move, Schema } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
-import { ada, bo, canSleep, check, dayMs, id, reasonOf, run, shopFor, type State, type Steps } from "./backendGame.ts"
+import { ada, bo, canSleep, check, dayMs, id, reasonOf, run, type State, type Steps } from "./backendGame.ts"
 import { contains } from "./backendTraces.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
@@ -14,9 +14,9 @@ const filesWith = ({ running }: Pick<Steps, "running">, text: string): ReadonlyA
     )
   )
 
-const onErase = (state: State, account: { readonly id: string }): State => (
-  { ...state, accounts: state.accounts.filter((other) => other !== account.id) }
-)
+const onErase = (state: State, account: { readonly id: string }): void => {
+  state.accounts = state.accounts.filter((other) => other !== account.id)
+}
 
 const chatFor = (way: Way): AnyGame =>
   game({
@@ -39,7 +39,7 @@ describe.each(ways)("%s:", (way) => {
       tell: async ({ items, rooms, running }) => {
         for (const _ of [1, 2, 3]) await (await running.join(ada, { room: "own" })).leave()
         const builder = await running.join(bo, { room: "world" })
-        await builder.send(1)
+        await builder.moves.add!(1)
         await builder.leave()
         await (await running.join(ada, { room: "world" })).leave()
         const found = (await rooms().erase(ada, { dryRun: true })).rooms
@@ -60,7 +60,7 @@ describe.each(ways)("%s:", (way) => {
         const other = await running.join(bo, { room: id })
         const { rooms: erased } = await rooms().erase(ada)
         check("erased", erased.map(({ isKept, needsForce }) => [isKept, needsForce]), [[true, []]])
-        await other.send(2)
+        await other.moves.add!(2)
         await world.sleep(10_000)
         check("files", filesWith(steps, ada), [])
         check("a repeat", (await rooms().erase(ada)).rooms, [])
@@ -71,7 +71,7 @@ describe.each(ways)("%s:", (way) => {
 
   it("a failing onErase deletes nothing", () =>
     run(way, {
-      rules: { onErase: () => undefined },
+      rules: { onErase: () => assert.fail("planted") },
       tell: async ({ create, rooms }) => {
         await create()
         check("answer", await reasonOf(rooms().erase(ada, { force: true })), "failed")
@@ -81,18 +81,18 @@ describe.each(ways)("%s:", (way) => {
 })
 
 it.each(ways)(
-  "%s: a game() forgets the words of a player who has left",
+  "%s: a chat forgets the words of a player who has left",
   (way) =>
     story(way, chatFor(way), { onAuth: ({ token }) => ({ id: token! }) }, async (running, world) => {
       const first = await running.join(ada)
       const second = await running.join(bo)
-      await first.send({ move: "say", arg: "I live at 1 Sample Street" })
-      await second.send({ move: "say", arg: "Hello" })
+      await first.moves.say!("I live at 1 Sample Street")
+      await second.moves.say!("Hello")
       await first.leave()
       await world.sleep(12_000)
       const rooms = running.backend(running.nodes[0]!)
       await rooms.erase(ada)
-      await second.send({ move: "say", arg: "Still here" })
+      await second.moves.say!("Still here")
       check("state", (await rooms.read("table")).state, {
         lines: [{ by: bo, text: "Hello" }, { by: bo, text: "Still here" }]
       })
@@ -121,16 +121,11 @@ it("servers: one that was down forgets the account when the call is repeated", (
     }
   }))
 
-it("testRoom erases an account in both forms", () => {
-  const chat = testRoom(chatFor("servers"))
-  const shop = testRoom(shopFor("servers", { onErase }))
-  for (const account of [ada, bo]) {
-    chat.send(chat.join("Player", { id: account }), { move: "say", arg: "Hello" })
-    shop.join("Player", { id: account })
-  }
-  for (const room of [chat, shop]) room.erase(ada)
+it("testRoom erases an account", () => {
+  const chat = testRoom(chatFor("servers") as ContextGame)
+  for (const account of [ada, bo]) chat.moves(chat.join("Player", { id: account })).say!("Hello")
+  chat.erase(ada)
   check("chat", [chat.seats, chat.state], [[2], { lines: [{ by: bo, text: "Hello" }] }])
-  check("shop", [shop.seats, shop.state.accounts], [[2], [bo]])
 })
 
 it("runners: a committed game forgets a seated player, whose match goes on", () =>
@@ -140,7 +135,7 @@ it("runners: a committed game forgets a seated player, whose match goes on", () 
       await running.join(ada)
       const other = await running.join(bo)
       await rooms().erase(ada)
-      await other.send(1)
+      await other.moves.add!(1)
       const { players, state } = await rooms().read("table")
       check("kept", [players.map(({ account }) => account), (state as State).accounts, await items("table")], [[bo], [
         bo

@@ -1,19 +1,17 @@
 import assert from "node:assert/strict"
 import { it } from "vitest"
-import { define, Schema } from "../../src/entries/games.ts"
+import { game, Schema } from "../../src/entries/games.ts"
 import { story } from "./ways.ts"
 
-it.each([false, true])("the log names a failure's recording, and quotes no input (secrets: %s)", (hasSecrets) => {
-  const game = define({
-    State: Schema.Int,
-    View: Schema.Int,
+it.each([false, true])("the log names a failure's recording, and quotes no input (prediction: %s)", (prediction) => {
+  const failing = game({
+    prediction,
+    State: Schema.Struct({}),
     Input: Schema.String,
-    ...hasSecrets && { hasSecrets },
-    initial: () => 0,
-    view: (count) => count,
-    step: (count, inputs) => inputs.length > 0 ? assert.fail("planted") : count
+    setup: () => ({}),
+    step: (_, inputs) => inputs.length > 0 && assert.fail("planted")
   })
-  return story("LAN", game, null, async (running, world, logs) => {
+  return story("LAN", failing, null, async (running, world, logs) => {
     const ada = await running.join("Ada")
     ada.setInput("sideways")
     await world.sleep(1_000)

@@ -1,13 +1,13 @@
 /** A version without a migration sets the matches aside. They return once the migration is added. */
 import { assert, it } from "vitest"
-import { rulesFor } from "./ledger/game.ts"
+import { movesOnly, rulesFor } from "./ledger/game.ts"
 import { modes } from "./modes.ts"
 import { story } from "./ways.ts"
 
 it.each(["all at once", "one by one"])("the servers get the forgotten migration %s", (how) => {
-  const gameOf = (changes: object) => rulesFor(modes.Raft, { view: ({ moves }) => moves, ...changes })
+  const gameOf = (changes: object) => rulesFor(modes.Raft, { ...movesOnly, ...changes })
   return story("Raft", gameOf({}), null, async (running, world) => {
-    await (await running.join("Ada")).send({ move: "before" })
+    await (await running.join("Ada")).moves.play!({ move: "before" })
     const { nodes } = running
     const restart = async (changes: object, ...names: ReadonlyArray<string>) => {
       running.kill(...names)
@@ -21,7 +21,7 @@ it.each(["all at once", "one by one"])("the servers get the forgotten migration 
       await restart({ version: 2 }, ...names)
     }
     const ada = await running.join("Ada")
-    await ada.send({ move: "after" })
+    await ada.moves.play!({ move: "after" })
     await world.sleep(500)
     assert.deepEqual(ada.view, ["before", "after"])
   })

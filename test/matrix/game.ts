@@ -1,6 +1,7 @@
 /** One small game, to which any of the features can be added. */
 import { Schema } from "effect"
-import { announce, type AnyGame, define, emit, refuse, SecretRandom, setDeadline } from "../../src/entries/games.ts"
+import { type AnyGame, type Context, type Draft, game, move, type PlayerContext } from "../../src/entries/games.ts"
+import type { Rules } from "./ledger/game.ts"
 
 export type Feature =
   | "matches"
@@ -20,88 +21,89 @@ const View = Schema.Struct({
   winner: Schema.NullOr(Schema.Int)
 })
 export type View = typeof View.Type
-type State = View & { readonly deck: ReadonlyArray<number> }
-
-const Action = Schema.Union(
-  Schema.Struct({ note: Schema.Int, to: Schema.optional(Schema.Int) }),
-  Schema.Struct({ buy: Schema.Int }),
-  Schema.Struct({ afterMs: Schema.Int }),
-  Schema.Literal("win")
-)
-
-const withPlayer = (state: State, seat: number, change: Partial<typeof Player.Type>): State => ({
-  ...state,
-  players: { ...state.players, [seat]: { ...state.players[seat]!, ...change } }
-})
+const State = Schema.Struct({ ...View.fields, deck: Schema.Array(Schema.Int) })
+export type State = Draft<typeof State.Type>
 
 const cards = Array.from({ length: 52 }, (_, card) => card)
 
-export const gameWith = (features: ReadonlyArray<Feature>, version = 1): AnyGame => {
+export const seat = (state: State, ctx: PlayerContext): void => {
+  state.players[ctx.seat] = { account: ctx.account(ctx.seat)?.id ?? "", x: 0, speed: 0, coins: 0 }
+}
+
+/** The definition, for a story that adds to its moves or calls one of its rules. */
+export const definitionWith = (features: ReadonlyArray<Feature>): Rules => {
   const has = (feature: Feature) => features.includes(feature)
-  const tell = (state: State, event: string, to?: number) =>
-    !has("events") ? state : to === undefined ? announce(state, event) : announce(state, event, { to })
-  const rules: AnyGame = {
+  const announce = (ctx: Context, event: string, to?: number): void => {
+    if (has("events")) ctx.announce(event, to === undefined ? undefined : { to })
+  }
+  const addNote = (state: State, { note, to }: { note: number; to?: number | undefined }, ctx: Context): void => {
+    if (note < 0) return ctx.refuse("Too low.")
+    state.notes.push(note)
+    announce(ctx, `note ${note}`, to)
+  }
+  return {
     name: "crossing",
-    version,
-    ...version > 1 && { migrations: { 1: (old: State) => ({ ...old, migrations: old.migrations + 1 }) } },
     tickRate: 10,
     ordering: has("committed") ? "committed" : "tick",
-    seats: { min: 1, max: 4 },
-    State: Schema.Struct({ ...View.fields, deck: Schema.Array(Schema.Int) }),
+    players: has("matches") ? { min: 2, max: 2 } : { max: 4 },
+    State,
     Input: Schema.Int,
-    Action,
-    View,
-    initial: (_seed, _options, secret): State => ({
+    setup: (ctx): State => ({
       players: {},
       notes: [],
       deadlines: 0,
       migrations: 0,
       winner: null,
-      deck: has("private views") ? SecretRandom.shuffle(secret!, cards)[0] : []
+      deck: has("private views") ? ctx.random.shuffle(cards) : []
     }),
-    join: (state, seat, _profile, account) =>
-      withPlayer(state, seat, { account: account?.id ?? "", x: 0, speed: 0, coins: 0 }),
-    leave: (state) => state,
-    step: (before: State, inputs) => {
-      const state = inputs.reduce((now, { input, seat }) => withPlayer(now, seat, { speed: input }), before)
-      return Object.entries(state.players).reduce(
-        (now, [seat, { speed, x }]) => speed === 0 ? now : withPlayer(now, Number(seat), { x: x + speed }),
-        state
-      )
+    join: seat,
+    step: (state: State, inputs) => {
+      for (const { input, seat } of inputs) state.players[seat]!.speed = input
+      for (const player of Object.values(state.players)) player.x += player.speed
     },
-    onAction: (state: State, action: typeof Action.Type, seat) => {
-      if (action === "win") return tell({ ...state, winner: seat }, "won")
-      if ("buy" in action) return emit(state, { seat, coins: action.buy })
-      if ("afterMs" in action) return setDeadline(state, action.afterMs)
-      return action.note < 0
-        ? refuse("Too low.")
-        : tell({ ...state, notes: [...state.notes, action.note] }, `note ${action.note}`, action.to)
-    },
-    view: ({ deck: _, ...view }: State): View => view,
-    outcome: ({ winner }: State) => ({ standings: [], winner, over: winner !== null }),
-    ...has("matches") && {
-      match: {
-        Options: Schema.Struct({}),
-        defaults: {},
-        players: () => ({ min: 2, max: 2 }),
-        absence: () => "forfeit",
-        pauseWhenAway: !has("sleeping")
+    moves: {
+      note: move(Schema.Int, (state: State, note, ctx: Context) => addNote(state, { note }, ctx)),
+      whisper: move(Schema.Struct({ note: Schema.Int, to: Schema.optional(Schema.Int) }), addNote),
+      buy: move(Schema.Int, (_: State, coins, ctx: PlayerContext) => ctx.emit({ seat: ctx.seat, coins })),
+      arm: move(Schema.Int, (_: State, afterMs, ctx: Context) => ctx.after(afterMs, "deadline")),
+      win: (state: State, ctx) => {
+        state.winner = ctx.seat
+        announce(ctx, "won")
+        ctx.end({ winner: ctx.seat })
       }
     },
+    View,
+    view: ({ deck: _, ...view }: State): View => view,
     ...has("private views") &&
-      { PrivateView: Schema.Array(Schema.Int), privateView: ({ deck }, seat) => deck.slice(5 * seat, 5 * seat + 5) },
+      {
+        PrivateView: Schema.Array(Schema.Int),
+        privateView: ({ deck }: State, seat: number) => deck.slice(5 * seat, 5 * seat + 5)
+      },
     ...has("effects") && {
       Effect: Schema.Struct({ seat: Schema.Int, coins: Schema.Int }),
       Answer: Schema.Int,
-      onAnswer: (state: State, { seat }, answer) =>
-        answer.ok ? tell(withPlayer(state, seat, { coins: state.players[seat]!.coins + answer.value }), "paid") : state
+      onAnswer: (state: State, { seat }, answer, ctx) => {
+        if (!answer.ok) return
+        state.players[seat]!.coins += answer.value
+        announce(ctx, "paid")
+      }
     },
     ...has("prediction") && { prediction: true },
     ...has("events") && { Event: Schema.String },
     ...has("sleeping") && {
       lifetime: { roomMs: 30 * 24 * 3_600_000 },
-      onDeadline: (state: State) => tell({ ...state, deadlines: state.deadlines + 1 }, "deadline")
+      timers: {
+        deadline: (state: State, ctx: Context) => {
+          state.deadlines++
+          announce(ctx, "deadline")
+        }
+      }
     }
   }
-  return define(rules as never)
+}
+
+/** The game with these features, and some members replaced. Version 2 has a migration. */
+export const gameWith = (features: ReadonlyArray<Feature>, changes: Rules = {}): AnyGame => {
+  const migrations = { 1: (old: State): State => ({ ...old, migrations: old.migrations + 1 }) }
+  return game({ ...definitionWith(features), ...changes.version === 2 && { migrations }, ...changes } as never)
 }

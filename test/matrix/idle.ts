@@ -3,39 +3,35 @@ import { Effect, Schema } from "effect"
 import assert from "node:assert/strict"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { Room } from "../../src/browser/client/index.ts"
-import { type AnyGame, define, setDeadline } from "../../src/entries/games.ts"
+import { type AnyGame, type Context, game, move } from "../../src/entries/games.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import type { Running } from "./harness/Running.ts"
+import type { Rules } from "./ledger/game.ts"
 import { modes, type Way, ways } from "./modes.ts"
 import { story } from "./ways.ts"
 
 const tickRate = 10
 
-type Notes = ReadonlyArray<string>
+type Notes = Array<string>
 
-/** A number sets a deadline. */
-const gameWith = (rules: Partial<AnyGame> = {}): AnyGame =>
-  define({
+const gameWith = (rules: Rules = {}): AnyGame =>
+  game({
     name: "notes",
     tickRate,
     State: Schema.Array(Schema.String),
-    Action: Schema.Union(Schema.String, Schema.Int),
-    initial: (): Notes => [],
-    leave: (notes: Notes) => [...notes, "left"],
-    onAction: (notes: Notes, action: string | number) =>
-      typeof action === "number" ? setDeadline(notes, action) : [...notes, action],
+    setup: (): Notes => [],
+    leave: (notes: Notes) => notes.push("left"),
+    moves: {
+      note: move(Schema.String, (notes: Notes, note) => notes.push(note)),
+      arm: move(Schema.Int, (_: Notes, afterMs, ctx: Context) => ctx.after(afterMs, "deadline"))
+    },
     ...rules
   } as never)
 
-const onDeadline = (notes: Notes): Notes => [...notes, "deadline"]
-const match = {
-  Options: Schema.Struct({}),
-  defaults: {},
-  players: () => ({ min: 2, max: 2 }),
-  absence: () => "bot"
-} as const
+const timers = { deadline: (notes: Notes) => notes.push("deadline") }
+const players = { min: 2, max: 2 }
 
 const clientOf = (room: Room) => (room as ConnectedRoom).client
 const positionOf = (room: Room) => clientOf(room).play.shown!.view
@@ -52,7 +48,7 @@ interface Stage {
 }
 
 interface Listed {
-  readonly rules?: Partial<AnyGame>
+  readonly rules?: Rules
   /** The modes in which CI runs it, and whether it also applies to all others. */
   readonly usual: ReadonlyArray<Way>
   readonly isGeneral?: true
@@ -90,7 +86,7 @@ const isAway = (room: Room, other: Room): boolean => positionOf(room).seats[othe
 
 const table = {
   "a waiting player pings every few seconds, and is missed within four": {
-    rules: { match: { ...match, absence: () => "forfeit", pauseWhenAway: false } },
+    rules: { players },
     usual: ["LAN", "runners"],
     tell: async (stage) => {
       const { ada, bo, quiet, until, world } = stage
@@ -103,7 +99,7 @@ const table = {
   },
 
   "a match that pauses misses a player at once, although the lobby was quiet": {
-    rules: { match: { ...match, absence: () => "forfeit" } },
+    rules: { players, pauseWhenAway: true },
     usual: ["LAN", "runners"],
     tell: async ({ ada, bo, until, world }) => {
       await world.sleep(1_000)
@@ -131,21 +127,21 @@ const table = {
       const { cable } = connection
       const socket: unknown = Reflect.get(connection, "socket")
       connection.cable = (...message) => void (Reflect.get(connection, "socket") !== socket && cable(...message))
-      const sent = bo.send("late")
+      const sent = bo.moves.note!("late")
       await until("timeout", 4_050, () => statuses.has("reconnecting"))
       await sent
     }
   },
 
   "an idle room gets no events, and its clock and its deadline keep time": {
-    rules: { onDeadline, onWake: (notes: Notes) => [...notes, "woken"] },
+    rules: { timers, onWake: (notes: Notes) => notes.push("woken") },
     usual: ["quorum", "runners", "tabs"],
     isGeneral: true,
     tell: async ({ ada, bo, quiet, until, world }) => {
-      await ada.send("first")
+      await ada.moves.note!("first")
       const [{ clock }, sinceMs] = [positionOf(ada), world.nowMs]
       await quiet(2_000)
-      await ada.send(3_000)
+      await ada.moves.arm!(3_000)
       const setAtMs = world.nowMs
       near("clock", (positionOf(ada).clock - clock) * 1_000 / tickRate - (setAtMs - sinceMs), -150, 150)
       await quiet(2_000)
@@ -155,14 +151,14 @@ const table = {
   },
 
   "a deadline and an absence run on through a failover": {
-    rules: { onDeadline },
+    rules: { timers },
     usual: ["servers"],
     isGeneral: true,
     tell: async ({ ada, running, until, world }) => {
       const failovers: Array<number> = []
       ada.onHostChange(({ failoverMs }) => failovers.push(failoverMs ?? 0))
       ada.onRollback(() => failovers.push(Infinity))
-      await ada.send(12_000)
+      await ada.moves.arm!(12_000)
       const [sinceMs, keptMs] = [world.nowMs, clientOf(ada).session.node!.seatKeptMs!]
       running.close("Bo")
       await world.sleep(8_000)
@@ -178,14 +174,11 @@ const table = {
 
   "a match counts down, stays in play with a hidden tab, and gets a bot for a player who has gone": {
     rules: {
-      match,
-      bot: {
-        start: 0,
-        think: (_view, _seat, ticks: number) => ({
-          input: null,
-          memory: ticks + 1,
-          ...ticks === 10 && { action: "bot" }
-        })
+      players,
+      pauseWhenAway: true,
+      bot: ({ memory }) => {
+        memory.ticks = (memory.ticks ?? 0) + 1
+        return memory.ticks === 11 ? { move: "note", arg: "bot" } : null
       }
     },
     usual: ["tabs"],
@@ -214,7 +207,7 @@ const table = {
       const lossy: typeof broadcast = (to, lane, message) =>
         lane === "replication" ? Effect.void : broadcast(to, lane, message)
       Object.assign(links, { broadcast: lossy })
-      const sent = ada.send("last")
+      const sent = ada.moves.note!("last")
       await world.sleep(150)
       assert.deepEqual(bo.view, [])
       Object.assign(links, { broadcast })
@@ -225,7 +218,7 @@ const table = {
   },
 
   "a backend's command reaches an idle room": {
-    rules: { Command: Schema.String, onCommand: (notes: Notes, command: string) => [...notes, command] },
+    rules: { Command: Schema.String, onCommand: (notes: Notes, command: string) => notes.push(command) },
     usual: ["runners", "servers"],
     tell: async ({ ada, quiet, running }) => {
       await running.backend().send("table", "gift", { key: "one" })
@@ -237,7 +230,7 @@ const table = {
   "a follower that restarts shows the room": {
     usual: ["quorum"],
     tell: async ({ ada, running, until }) => {
-      await ada.send("first")
+      await ada.moves.note!("first")
       const [host, ...used] = [await running.host(), ...running.players]
       for (const player of used) await running.join(player, { through: host })
       const through = running.nodes.find((node) => node !== host)!
@@ -254,7 +247,7 @@ const table = {
     usual: ["servers"],
     tell: async ({ ada, running, until, world }) => {
       await world.sleep(12_000)
-      await ada.send("stored")
+      await ada.moves.note!("stored")
       await world.sleep(500)
       running.kill(...running.nodes)
       running.close(...running.players)
@@ -271,7 +264,7 @@ export interface Scenario {
   readonly title: keyof typeof table
 }
 
-export const tickingWays = ways.filter((way) => modes[way].ordering !== "committed")
+const tickingWays = ways.filter((way) => modes[way].ordering !== "committed")
 
 export const scenarios = (suite: "usual" | "long"): ReadonlyArray<Scenario> =>
   Object.entries<Listed>(table).flatMap(([title, { isGeneral, usual }]) =>

@@ -7,7 +7,7 @@ import { hash } from "../../src/core/data/StateHash.ts"
 import { withSource } from "../../src/core/host/faults/Revision.ts"
 import { type AnyGame, prepare } from "../../src/entries/games.ts"
 import { Substitutes } from "../../src/tools/simulation/Substitutes.ts"
-import { Dust, type Dusty, stirred } from "../layers/clients/prediction/dust.ts"
+import { Dust, dustWith, type Dusty, step, stir } from "../layers/clients/prediction/dust.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Running } from "./harness/Running.ts"
 import type { Way } from "./modes.ts"
@@ -58,19 +58,19 @@ export const throughFaults = (way: Way): Promise<void> =>
   story(way, Dust, null, async (running, world) => {
     const rooms = await gather(running, "Ada", "Bo", "Spectator")
     const [ada, bo] = rooms as [Room, Room]
-    const [bytes] = await Promise.all([play(world, rooms, 2), ada.send("yes"), running.join("Cy")])
+    const [bytes] = await Promise.all([play(world, rooms, 2), ada.moves.say!("yes"), running.join("Cy")])
     assert.isBelow(Math.max(...bytes), 2_500)
     await running.killHost()
-    await bo.send("yes")
+    await bo.moves.say!("yes")
     await running.settle()
     assert.deepEqual(rooms.map(resyncsOf), [0, 0, 0])
 
-    clientOf(bo).useRules({ ...Dust, step: () => assert.fail("only here") } as AnyGame)
+    clientOf(bo).useRules(dustWith({ step: () => assert.fail("only here") }))
     const warnings = await warningsOf(async () => {
       const [ofAda, ofBo, ofSpectator] = await play(world, rooms, 2)
       assert.isBelow(Math.max(ofAda!, ofSpectator!), 2_500)
       assert.isAbove(ofBo!, 20_000)
-      await bo.send("yes")
+      await bo.moves.say!("yes")
     })
     assert.deepEqual([rooms.map(resyncsOf), (bo.view as Dusty).moves, warnings.length], [[0, 3, 0], 3, 1])
     assert.match(warnings[0]!, /only here.*now receives differences/)
@@ -78,8 +78,16 @@ export const throughFaults = (way: Way): Promise<void> =>
 
 export const throughDeploy = (): Promise<void> => {
   const signed = (game: AnyGame, fingerprint: string) => withSource(game, () => ({ digest: fingerprint, fingerprint }))
-  const edited = signed({ ...Dust, step: (state, inputs) => stirred(Dust.step(state, inputs), 1) }, "edited")
-  return story("servers", signed({ ...Dust }, "first"), null, async (running, world) => {
+  const edited = signed(
+    dustWith({
+      step: (state, inputs) => {
+        step(state, inputs)
+        stir(state, 1)
+      }
+    }),
+    "edited"
+  )
+  return story("servers", signed(dustWith(), "first"), null, async (running, world) => {
     const rooms = await gather(running, "Ada")
     const warnings = await warningsOf(async () => {
       await running.redeploy({ game: edited })

@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { announce, type AnyGame, define, Pong, Raftian, refuse } from "../../src/entries/games.ts"
-import type { ServerHooks } from "../../src/server/index.ts"
+import { type AnyGame, game, move, Pong, Raftian } from "../../src/entries/games.ts"
+import { refuse, type ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Running } from "./harness/Running.ts"
 import { JsonClient, secret } from "./jsonClient.ts"
@@ -10,49 +10,49 @@ import { story } from "./ways.ts"
 
 const State = Schema.Struct({ moves: Schema.Array(Schema.Int), held: Schema.Int, pad: Schema.String, tick: Schema.Int })
 
-type Values = typeof State.Type
-
-const rules = {
+const Game: AnyGame = game({
   name: "json",
   tickRate: 10,
-  seats: { min: 1, max: 3 },
+  players: { max: 3 },
   State,
   Input: Schema.Struct({ held: Schema.Int }),
-  Action: Schema.Struct({ move: Schema.Int, padBytes: Schema.optional(Schema.Int) }),
   Event: Schema.String,
-  PrivateView: Schema.Struct({ mine: Schema.Int }),
+  setup: () => ({ moves: [], held: 0, pad: "", tick: 0 }),
+  step: (state, inputs) => {
+    state.tick++
+    state.held = inputs.at(-1)?.input.held ?? state.held
+  },
+  moves: {
+    add: move(
+      Schema.Struct({ number: Schema.Int, padBytes: Schema.optional(Schema.Int) }),
+      (state, { number, padBytes }, ctx) => {
+        if (number < 0) return ctx.refuse("No negative moves.")
+        state.moves.push(number)
+        if (padBytes !== undefined) state.pad = "x".repeat(padBytes)
+        ctx.announce(`all ${number}`)
+        ctx.announce(`own ${number}`, { to: ctx.seat })
+      }
+    )
+  },
   View: State,
-  initial: () => ({ moves: [], held: 0, pad: "", tick: 0 }),
-  step: (state: Values, inputs: ReadonlyArray<{ input: { held: number } }>) => ({
-    ...state,
-    tick: state.tick + 1,
-    held: inputs.at(-1)?.input.held ?? state.held
-  }),
-  onAction: (state: Values, { move, padBytes }: { move: number; padBytes?: number }, seat: number) =>
-    move < 0 ? refuse("No negative moves.") : announce(
-      announce(
-        { ...state, moves: [...state.moves, move], ...padBytes && { pad: "x".repeat(padBytes) } },
-        `all ${move}`
-      ),
-      `own ${move}`,
-      { to: seat }
-    ),
-  view: (state: Values) => state,
-  privateView: (_state: Values, seat: number) => ({ mine: seat * 7 })
-}
-const Game: AnyGame = define(rules as never)
+  view: (state) => state,
+  PrivateView: Schema.Struct({ mine: Schema.Int }),
+  privateView: (_, seat) => ({ mine: seat * 7 })
+})
+
+const add = (number: unknown, padBytes?: number) => ({ move: "add", arg: { number, padBytes } })
 
 type Open = (join: object | null, first?: string, version?: string) => JsonClient
 
 const withClients = (
   way: Way,
   tell: (open: Open, running: Running, world: World) => Promise<void>,
-  game = Game,
+  rules = Game,
   hooks: ServerHooks | null = null
 ) =>
   story(
     way,
-    game,
+    rules,
     hooks,
     (running, world) => tell((...rest) => new JsonClient(running, world, ...rest), running, world),
     {
@@ -73,7 +73,7 @@ describe.each(["servers", "runners"] as const)("%s", (way) => {
           world.after(30, () => running.kill(node))
           world.after(3_000, () => void running.start(node))
         }
-        assert.deepEqual(await ada.act({ move }), [{ status: "applied" }])
+        assert.deepEqual(await ada.act(add(move)), [{ status: "applied" }])
         assert.equal(ada.state.view.moves.at(-1), move, "the result has come before its state")
         if (move === 20 || move === 40) await world.sleep(4_000).then(() => running.settle())
       }
@@ -92,7 +92,7 @@ describe.each(["servers", "runners"] as const)("%s", (way) => {
       const older = await open(join, one).joined()
       const newer = await open(join, other).joined()
       assert.equal((await older.until(() => older.end, 5_000)).reason, "token")
-      assert.deepEqual(await newer.act({ move: 1 }), [{ status: "applied" }])
+      assert.deepEqual(await newer.act(add(1)), [{ status: "applied" }])
       assert.lengthOf(newer.state.players, 1)
     }))
 
@@ -106,7 +106,7 @@ describe.each(["servers", "runners"] as const)("%s", (way) => {
         const [cy, di] = [open({ quickMatch: true, token: "cy" }), open({ quickMatch: true, token: "di" })]
         await cy.until(() => cy.state?.players.length === 2 && di.state?.room === cy.state.room)
         ada.drop()
-        assert.deepEqual(await ada.act({ move: 1 }), [{ status: "applied" }])
+        assert.deepEqual(await ada.act(add(1)), [{ status: "applied" }])
         const laptop = await open({ room: ada.state.room, token: "ada" }).joined()
         assert.equal(laptop.state.seat, ada.state.seat)
         assert.equal((await ada.until(() => ada.end)).reason, "token")
@@ -159,14 +159,14 @@ it("names the field of an invalid message, and disconnects a client that sends m
       [join, "type"],
       [{ type: "input" }, "input"],
       [{ type: "input", input: { held: "up" } }, "input.held"],
-      [{ type: "actions", number: 0, since: 0, actions: [{ move: 1 }] }, "number"],
+      [{ type: "actions", number: 0, since: 0, actions: [add(1)] }, "number"],
       [{ type: "actions", number: 1, since: 0, actions: [] }, "actions"]
     ]
     for (const [message, field] of after) assert.equal(await fieldOf(message), field, JSON.stringify(message))
-    const results = await client.act({ move: -1 }, { move: "one" }, { move: "x".repeat(1_100) }, { move: 2 })
+    const results = await client.act(add(-1), add("one"), add("x".repeat(1_100)), add(2))
     assert.deepEqual(results.map(({ status }) => status), ["refused", "refused", "refused", "applied"])
     assert.equal(results[0]!.message, "No negative moves.")
-    assert.include(results[1]!.message, "move")
+    assert.include(results[1]!.message, "number")
     assert.include(results[2]!.message, "1024")
     client.send({ type: "input", input: { held: 5 } })
     await client.until(() => client.state.view.held === 5)
@@ -188,7 +188,7 @@ it("ends a session that cannot succeed, and frees the seat of a player who leave
     assert.equal(await reasonOf(open({})), "full")
     const watcher = await open({ spectate: true }).joined()
     assert.deepInclude(watcher.state, { seat: null, privateView: null })
-    assert.equal((await watcher.act({ move: 1 }))[0]!.status, "refused")
+    assert.equal((await watcher.act(add(1)))[0]!.status, "refused")
     players[0]!.send({ type: "leave" })
     assert.equal(await reasonOf(players[0]!), "left")
     await watcher.until(() => watcher.state.players.length === 2, 2_000)
@@ -226,17 +226,17 @@ it("gives a narrow link fewer states, but fresh ones and every event", () =>
   withClients("servers", async (open, _running, world) => {
     const [ada, bo] = [await open({}).joined(), await open({}).joined()]
     bo.bytesPerMs = 25
-    await ada.act({ move: 0, padBytes: 5_000 })
+    await ada.act(add(0, 5_000))
     const ages = []
     for (let move = 1; move < 80; move++) {
-      await ada.act({ move })
+      await ada.act(add(move))
       await world.sleep(100)
       ages.push(ada.state.tick - bo.state.tick)
     }
     assert.isAtMost(Math.max(...ages), 10, `${ages}`)
     // One state takes 12 s.
-    await ada.act({ move: 80, padBytes: 300_000 })
-    await ada.act({ move: 81, padBytes: 1 })
+    await ada.act(add(80, 300_000))
+    await ada.act(add(81, 1))
     await bo.until(() => bo.events.length === 82)
     assert.deepEqual(bo.events, Array.from({ length: 82 }, (_, move) => `all ${move}`))
     assert.equal(bo.connections, 1)
@@ -248,7 +248,7 @@ it("tells a player who returns to a server that lacks its latest play", () =>
     await open({ room: "table" }, "B").joined()
     running.cut("A")
     await world.sleep(3_000)
-    await ada.act({ move: 1 })
+    await ada.act(add(1))
     running.kill("A")
     await ada.until(() => ada.of("rollback").length > 0)
     assert.isEmpty(ada.state.view.moves)

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { it } from "vitest"
-import { define } from "../../src/entries/games.ts"
+import { game, move } from "../../src/entries/games.ts"
 import { pageOfReplays } from "../../src/layers/http/page/PageReplays.ts"
 import type { Recording } from "../../src/protocol/Journal.ts"
 import { roomOf } from "../layers/host/backend/api/ids.ts"
@@ -12,12 +12,11 @@ import { story } from "./ways.ts"
 
 const numbers = (count: number): ReadonlyArray<number> => Array.from({ length: count }, (_, at) => at)
 
-const count = define({
+const count = game({
   name: "count",
-  State: Schema.Int,
-  Action: Schema.Null,
-  initial: () => 0,
-  onAction: (n) => n + 1
+  State: Schema.Struct({ count: Schema.Int }),
+  setup: () => ({ count: 0 }),
+  moves: { add: (state) => state.count++ }
 })
 
 it.each(["servers", "runners"] as const)(
@@ -60,9 +59,9 @@ it("a gateway says when its list of open rooms is cut", () =>
 it("the failures have pages, and name every room that has met an error", () =>
   run("LAN", {
     nodes: ["A"],
-    rules: { onAction: () => assert.fail("planted") },
+    rules: { moves: { add: move(Schema.Int, () => assert.fail("planted")) } },
     tell: async ({ create, rooms, running, world }) => {
-      for (const room of ["one", "two"]) await assert.rejects((await running.join(room, { room })).send(1))
+      for (const room of ["one", "two"]) await assert.rejects((await running.join(room, { room })).moves.add!(1))
       const [{ alsoIn, id } = assert.fail()] = (await rooms().recordings()).recordings
       assert.deepEqual([id, alsoIn], ["one", ["two"]])
 

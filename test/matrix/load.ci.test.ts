@@ -3,45 +3,50 @@ import { Schema } from "effect"
 import { assert, it } from "vitest"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { Endpoint } from "../../src/browser/client/Transport.ts"
-import { type AnyGame, define, refuse } from "../../src/entries/games.ts"
+import { type AnyGame, type BotContext, type Context, game, move } from "../../src/entries/games.ts"
 import { type Plan, run } from "../../src/programs/measure/load/LoadTest.ts"
 import { describe, isSound, type Report } from "../../src/programs/measure/load/Report.ts"
-import type { ServerHooks } from "../../src/server/index.ts"
+import { refuse, type ServerHooks } from "../../src/server/index.ts"
 import { Thread } from "../layers/tab/evenings/World.ts"
+import type { Rules } from "./ledger/game.ts"
 import { story } from "./ways.ts"
 
 const delayMs = 300
 
-const gameWith = (changes: Partial<AnyGame> = {}): AnyGame =>
-  define({
+/** With a lobby, a match ends at a sum of 4. */
+const gameWith = (changes: Rules = {}): AnyGame =>
+  game({
     name: "sums",
-    version: 1,
     tickRate: 10,
-    ordering: "tick",
-    seats: { min: 1, max: 2 },
-    State: Schema.Int,
+    players: { max: 2 },
+    State: Schema.Struct({ sum: Schema.Int }),
     Input: Schema.Int,
-    Action: Schema.Boolean,
-    initial: () => 0,
-    join: (sum) => sum,
-    leave: (sum) => sum,
-    step: (sum) => sum,
-    onAction: (sum, isFair) => isFair ? sum + 1 : refuse("Unfair."),
-    view: (sum) => sum,
-    outcome: () => ({ standings: [], winner: null, over: false }),
-    bot: { start: 0, think: (_view, _seat, turn) => ({ input: turn, action: turn % 2 === 0, memory: turn + 1 }) },
+    setup: () => ({ sum: 0 }),
+    step: () => {},
+    moves: {
+      add: move(Schema.Boolean, (state: { sum: number }, isFair, ctx: Context) => {
+        if (!isFair) return ctx.refuse("Unfair.")
+        state.sum++
+        if (state.sum >= 4 && changes.players !== undefined) ctx.end()
+      })
+    },
+    bot: ({ memory }: BotContext) => {
+      const turn = memory.turn ?? 0
+      memory.turn = turn + 1
+      return { input: turn, move: "add", arg: turn % 2 === 0 }
+    },
     ...changes
-  } as AnyGame)
+  } as never)
 
 /** Everything that players send is delayed. */
 const reportOf = async (
-  game: AnyGame,
+  rules: AnyGame,
   changes: Partial<Plan> = {},
   hooks: ServerHooks | null = null,
   killMs?: number
 ) => {
   let report!: Report
-  await story(game.ordering === "tick" ? "LAN" : "committed runners", game, hooks, async (running, world) => {
+  await story(rules.ordering === "tick" ? "LAN" : "committed runners", rules, hooks, async (running, world) => {
     const near = (await running.join("Ada") as ConnectedRoom).client.connection.endpoint!
     const { clock } = new Thread(world)
     const endpoint: Endpoint = {
@@ -52,9 +57,18 @@ const reportOf = async (
       }
     }
     if (killMs !== undefined) world.after(killMs, () => void running.kill("A"))
-    const plan = { game, bot: game.bot!, endpoint, players: 4, roomSize: 2, seconds: 4, rate: 10, options: undefined }
+    const plan = {
+      game: rules,
+      bot: rules.bot!,
+      endpoint,
+      players: 4,
+      roomSize: 2,
+      seconds: 4,
+      rate: 10,
+      options: undefined
+    }
     report = await run({ ...plan, tokens: [], ...changes }, clock)
-  }, { nodes: game.ordering === "tick" ? ["A"] : ["A", "gateway 1"], limitMs: 90_000 })
+  }, { nodes: rules.ordering === "tick" ? ["A"] : ["A", "gateway 1"], limitMs: 90_000 })
   return report
 }
 
@@ -70,15 +84,9 @@ for (const ordering of ["tick", "committed"] as const) {
 }
 
 it("plays one match after another", async () => {
-  const match = {
-    Options: Schema.Struct({}),
-    defaults: {},
-    players: () => ({ min: 2, max: 2 }),
-    absence: () => "bot" as const
-  }
-  const game = gameWith({ match, outcome: (sum) => ({ standings: [], winner: null, over: sum >= 4 }) })
+  const duel = gameWith({ players: { min: 2, max: 2 } })
   let ended = 0
-  const report = await reportOf(game, { players: 2, seconds: 20 }, { onMatchEnd: () => void ended++ })
+  const report = await reportOf(duel, { players: 2, seconds: 20 }, { onMatchEnd: () => void ended++ })
   assert.ok(
     isSound(report) && ended > 1 && report.latencyMs.input.max! < 1_000,
     `${ended} matches. ${describe(report)}`
@@ -95,6 +103,6 @@ it("fails if the server dies, or if the bot throws", async () => {
   const report = await reportOf(gameWith(), { seconds: 6 }, null, 5_000)
   assert.ok(!isSound(report) && report.moves.unanswered > 0)
   assert.match(describe(report), /disconnected, 4 times/)
-  const bot = { start: 0, think: () => assert.fail("No idea.") }
+  const bot = () => assert.fail("No idea.")
   assert.match(describe(await reportOf(gameWith({ bot }), { seconds: 1 })), /FAILED \(bot.*No idea/)
 })

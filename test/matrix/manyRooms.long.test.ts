@@ -1,20 +1,19 @@
 /** More than 1,024 awake rooms, which is as many as one message lists. */
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import { define } from "../../src/entries/games.ts"
+import { game } from "../../src/entries/games.ts"
 import { story } from "./ways.ts"
 
 const idOf = (number: number): string => `0b9f6c1e-7a52-4d38-9c44-${`${number}`.padStart(12, "0")}`
 
 it("a runner exceeds 1,024 rooms, and another one takes them all over", () => {
-  const game = define({
+  const count = game({
     name: "count",
-    State: Schema.Int,
-    Action: Schema.Null,
-    initial: () => 0,
-    onAction: (n) => n + 1
+    State: Schema.Struct({ count: Schema.Int }),
+    setup: () => ({ count: 0 }),
+    moves: { add: (state) => state.count++ }
   })
-  return story("runners", game, { onAuth: ({ token }) => ({ id: token! }) }, async (running, world) => {
+  return story("runners", count, { onAuth: ({ token }) => ({ id: token! }) }, async (running, world) => {
     running.release = { ...running.release, roomsMax: 2_000 }
     await running.start("A", "gateway 1")
     await running.settle()

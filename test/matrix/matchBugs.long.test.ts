@@ -1,25 +1,36 @@
 /** Bugs in the rules that only a game of matches has, and in `onWake`, while nodes are killed and added. */
 import { assert, describe, it } from "vitest"
-import type { AnyGame } from "../../src/entries/games.ts"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
+import { type Context, move, Schema } from "../../src/entries/games.ts"
 import { failures } from "./bugs.ts"
-import { gameWith, type View } from "./game.ts"
+import { definitionWith, gameWith, type State, type View } from "./game.ts"
 import { story } from "./ways.ts"
 
-const base = gameWith(["matches", "sleeping"])
-const rooms = ["healthy", "outcome", "initial", "wake"]
+type Notes = Pick<State, "notes">
 
-describe.each(Object.entries({ "throws": failures.throws, "returns an invalid state": () => ({ notes: "none" }) }))(
+const rooms = ["healthy", "scores", "setup", "wake"]
+
+const spoil = (holder: Notes): void => void Object.assign(holder, { notes: "none" })
+
+describe.each(Object.entries({ "throws": failures.throws, "makes the state invalid": spoil }))(
   "a rule that %s",
-  (_, fail) => {
-    // A room's first note is its index, which selects its bug.
-    const game: AnyGame = {
-      ...base,
-      match: { ...base.match!, players: () => ({ min: 1, max: 2 }) },
-      initial: (seed, _options, _secret, lobby) => lobby?.notes[0] === 2 ? fail() : lobby ?? base.initial(seed),
-      onLobbyAction: (state, action, seat) => action.note === 9 ? fail() : base.onAction!(state, action, seat),
-      outcome: (state) => state.notes[0] === 1 ? failures.throws() : base.outcome(state),
-      onWake: (state) => state.notes[0] === 3 ? fail() : state
-    }
+  (_, fail: typeof spoil) => {
+    // The first note in a room's lobby is its index, which selects its bug.
+    const game = gameWith(["matches", "sleeping"], {
+      players: { min: 1, max: 2 },
+      lobby: {
+        State: Schema.Struct({ notes: Schema.Array(Schema.Int) }),
+        setup: () => ({ notes: [] }),
+        moves: { choose: move(Schema.Int, (lobby: Notes, note) => note === 9 ? fail(lobby) : lobby.notes.push(note)) }
+      },
+      setup: (ctx: Context) => {
+        const state: State = { ...definitionWith([]).setup!(ctx), notes: [...ctx.lobby.notes] }
+        if (state.notes[0] === 2) fail(state)
+        return state
+      },
+      scores: (state: State) => state.notes[0] === 1 ? failures.throws() : {},
+      onWake: (state: State) => state.notes[0] === 3 && fail(state)
+    })
 
     it.each(["servers", "Raft", "runners"] as const)(
       "affects only its own room: %s",
@@ -27,8 +38,8 @@ describe.each(Object.entries({ "throws": failures.throws, "returns an invalid st
         story(way, game, null, async (running, world) => {
           const players = await Promise.all(rooms.map((room) => running.join(room, { room })))
           for (const [note, player] of players.entries()) {
-            await player.send({ note })
-            assert.equal(await player.send({ note: 9 }).catch(({ reason }) => reason), "refused")
+            await player.moves.choose!(note)
+            assert.equal(await player.moves.choose!(9).catch(({ reason }) => reason), "refused")
             player.setReady()
           }
           await world.sleep(5_000)
@@ -37,10 +48,15 @@ describe.each(Object.entries({ "throws": failures.throws, "returns an invalid st
           await world.sleep(3_000)
           await running.start(...all).then(() => running.settle())
           await running.start("D").then(() => running.settle())
-          await running.killHost("initial")
+          await running.killHost("setup")
           await world.sleep(8_000)
-          await players[0]!.send({ note: 5 })
-          assert.deepEqual(players.map(({ view }) => (view as View).notes), [[0, 5], [1], [2], [3]])
+          await players[0]!.moves.note!(5)
+          // A room whose match could not begin has no view.
+          assert.deepEqual(players.map(({ view }) => (view as View | null)?.notes), [[0, 5], undefined, undefined, [3]])
+          assert.deepEqual(
+            players.map((player) => (player as ConnectedRoom).lobby),
+            rooms.map((_, note) => ({ notes: [note] }))
+          )
           assert.deepEqual(players.map(({ connection }) => connection.status), [
             "connected",
             "suspended",

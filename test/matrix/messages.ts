@@ -2,13 +2,10 @@
 import { join } from "node:path"
 import { assert } from "vitest"
 import { game, Schema } from "../../src/entries/games.ts"
-import { type Feature, gameWith } from "./game.ts"
 
 type Message = () => string | Promise<string>
 
-/** The page quotes `game`. `define` must refuse the same feature, in its own words. */
-const thrownBy = (feature: Feature, ofDefine: string, members: object): Message => () => {
-  assert.throws(() => gameWith(["committed", feature]), ofDefine)
+const thrownBy = (members: object): Message => () => {
   try {
     game({ ordering: "committed", State: Schema.Struct({}), setup: () => ({}), ...members })
     return "no error"
@@ -17,21 +14,18 @@ const thrownBy = (feature: Feature, ofDefine: string, members: object): Message 
   }
 }
 
-export const ofDefine: Record<string, Message> = {
-  "matches, committed": thrownBy("matches", "matches need a clock", { players: { min: 2 } }),
-  "prediction, committed": thrownBy("prediction", "prediction runs ahead of a clock", { prediction: true }),
-  "sleeping, committed": thrownBy("sleeping", "lifetime, onDeadline and onWake need ordering", {
-    lifetime: { roomMs: 60_000 }
-  })
+export const ofGame: Record<string, Message> = {
+  "matches, committed": thrownBy({ players: { min: 2 } }),
+  "prediction, committed": thrownBy({ prediction: true }),
+  "sleeping, committed": thrownBy({ lifetime: { roomMs: 60_000 } })
 }
 
 export const sourceWith = (members: string) =>
   `import { Schema } from "effect"
-import { define } from "hostless/games"
-export default define({
-  name: "plain", version: 1, tickRate: 10, ordering: "tick", seats: { min: 1, max: 4 }, State: Schema.Int, Input: Schema.Null,
-  initial: () => 0, join: (n) => n, leave: (n) => n, step: (n) => n + 1, view: (n) => n,
-  outcome: () => ({ standings: [], winner: null, over: false }), ${members}
+import { game } from "hostless/games"
+export default game({
+  name: "plain", tickRate: 10, players: { max: 4 }, State: Schema.Struct({ n: Schema.Int }),
+  setup: () => ({ n: 0 }), step: (state) => state.n++, view: ({ n }) => n, ${members}
 })`
 
 /** The quick tests only need the names below, so they do not load the helpers for processes. */
@@ -48,7 +42,7 @@ const ofBuild = (members: string, exitCode: number): Message => async () => {
 }
 
 export const ofCommands: Record<string, Message> = {
-  "private views, tabs": ofBuild("View: Schema.Int, PrivateView: Schema.Int, privateView: (n) => n", 0),
+  "private views, tabs": ofBuild("View: Schema.Int, PrivateView: Schema.Int, privateView: ({ n }) => n", 0),
   "accounts, tabs": ofBuild("AccountData: Schema.Null", 0),
   "effects, tabs": ofBuild("Effect: Schema.Null", 1),
   "sleeping, tabs": ofBuild("lifetime: { roomMs: 60_000 }", 0),

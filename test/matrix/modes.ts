@@ -12,8 +12,6 @@ export interface Mode {
   readonly ordering?: "committed"
   /** Whether the ledger's game has a `lifetime`. */
   readonly hasLifetime?: boolean
-  /** Whether the ledger's game comes from `game()`. */
-  readonly hasContext?: boolean
 }
 
 const table = {

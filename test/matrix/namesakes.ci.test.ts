@@ -22,6 +22,6 @@ it.each(["LAN", "servers"] as const)(
       running.heal()
       await world.sleep(15_000)
       assert.deepEqual(errors, ["ended"])
-      await (await running.join("Bo", { room: "den", through: host })).send({ move: "again" })
+      await (await running.join("Bo", { room: "den", through: host })).moves.play!({ move: "again" })
     })
 )

@@ -1,11 +1,11 @@
 /** A player on a weak link joins, sees the present, and slows nobody else. */
 import { assert, describe, it } from "vitest"
 import type { Download, Room } from "../../src/browser/client/index.ts"
-import { announce, type AnyGame, define, Schema } from "../../src/entries/games.ts"
+import { game, move, Schema } from "../../src/entries/games.ts"
 import { viewBytesMax } from "../../src/protocol/Limits.ts"
 import { bytesOf, Freshness, type Heavy, heavy } from "../layers/tab/light/heavy.ts"
 import type { Running } from "./harness/Running.ts"
-import { State } from "./ledger/game.ts"
+import { firstState, State, View } from "./ledger/game.ts"
 import { audited, story } from "./ways.ts"
 
 const viewOf = (room: Room) => room.view as Heavy
@@ -22,12 +22,12 @@ describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
   it("a view of 300 KB arrives over 400 kbit/s within twice its transfer time, and shows its progress", () =>
     story(way, heavy(), null, async (running, world) => {
       const ada = await withReplicas(running)
-      await ada.send({ note: 1, blob: 300_000 })
+      await ada.moves.note!({ note: 1, blob: 300_000 })
       running.narrow("phone", 400)
       const progress: Array<Download> = []
       const beganAtMs = world.nowMs
       const phone = await running.join("phone", { timeoutMs: 3_000, onProgress: (one) => progress.push(one) })
-      await phone.send({ note: 2 })
+      await phone.moves.note!({ note: 2 })
       assert.isBelow(world.nowMs - beganAtMs, 12_000)
       assert.deepEqual(viewOf(phone).blob, viewOf(ada).blob)
       assert.isAbove(progress.length, 20)
@@ -46,13 +46,13 @@ describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
       phone.onEvent((event) => events.push(event), { onGap: () => events.push("gap") })
       const freshness = new Freshness(world)
       const [ofAda, ofPhone] = [freshness.watch(ada), freshness.watch(phone)]
-      await ada.send({ note: 0, noise: 2_500 })
+      await ada.moves.note!({ note: 0, noise: 2_500 })
       await world.sleep(2_000)
       assert.isFalse(ofPhone().wasWeak)
       running.narrow("phone", 100)
       await world.sleep(4_000)
       ofPhone()
-      for (let note = 1; note <= 8; note++) await Promise.all([phone.send({ note }), world.sleep(1_000)])
+      for (let note = 1; note <= 8; note++) await Promise.all([phone.moves.note!({ note }), world.sleep(1_000)])
       const { ageMs, gapMs, statuses, wasWeak } = ofPhone()
       assert.isBelow(Math.max(ageMs, gapMs), 1_000)
       assert.deepEqual([statuses, wasWeak], [["connected"], true])
@@ -68,7 +68,8 @@ describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
 const padding = bytesOf(1, 150_000)
 const rules = {
   State: Schema.Struct({ ...State.fields, padding: Schema.Uint8ArrayFromSelf }),
-  initial: () => ({ moves: [], deadlines: [], armedBy: "", version: 1, padding })
+  View: Schema.Struct({ ...View.fields, padding: Schema.Uint8ArrayFromSelf }),
+  setup: () => ({ ...firstState(), padding })
 }
 
 it.each(["servers", "tabs"] as const)(
@@ -88,7 +89,7 @@ it.each(["servers", "tabs"] as const)(
 it("a client that is downloading a view again after a failover learns of the new host", () =>
   story("servers", heavy(), null, async (running, world) => {
     const phone = await running.join("phone", { through: await running.host("main") })
-    await phone.send({ note: 1, blob: 300_000 })
+    await phone.moves.note!({ note: 1, blob: 300_000 })
     running.narrow("phone", 400)
     await running.killHost()
     await world.sleep(4_000)
@@ -114,24 +115,26 @@ it.each(["host", "replica", "light client"] as const)(
     }, { rules, players: [] })
 )
 
-const Text = Schema.Struct({ bytes: Schema.Int, own: Schema.Int, moves: Schema.Int })
-type Text = typeof Text.Type
+const Sizes = Schema.partial(Schema.Struct({ bytes: Schema.Int, own: Schema.Int, events: Schema.Int }))
 
-/** An action sets the sizes of the two views, and announces as many events as it says. */
-const sized: AnyGame = define({
+/** A move sets the sizes of the two views, and announces as many events as it says. */
+const sized = game({
   name: "sized",
-  State: Text,
-  Action: Schema.partial(Schema.Struct({ bytes: Schema.Int, own: Schema.Int, events: Schema.Int })),
+  State: Schema.Struct({ bytes: Schema.Int, own: Schema.Int, moves: Schema.Int }),
   Event: Schema.Int,
+  setup: () => ({ bytes: 0, own: 0, moves: 0 }),
+  moves: {
+    resize: move(Sizes, (state, { events = 0, ...sizes }, ctx) => {
+      for (let at = 0; at < events; at++) ctx.announce(state.moves * 1_000 + at)
+      Object.assign(state, sizes)
+      state.moves++
+    })
+  },
   View: Schema.Struct({ moves: Schema.Int, text: Schema.String }),
+  view: ({ bytes, moves }) => ({ moves, text: "xyz"[bytes % 3]!.repeat(bytes) }),
   PrivateView: Schema.String,
-  initial: () => ({ bytes: 0, own: 0, moves: 0 }),
-  onAction: (state: Text, { events = 0, ...sizes }: Partial<Text> & { events?: number }) =>
-    Array.from({ length: events }, (_, at) => state.moves * 1_000 + at)
-      .reduce<unknown>((next, event) => announce(next, event), { ...state, ...sizes, moves: state.moves + 1 }),
-  view: ({ bytes, moves }: Text) => ({ moves, text: "xyz"[bytes % 3]!.repeat(bytes) }),
-  privateView: ({ own }: Text) => "x".repeat(own)
-} as never)
+  privateView: ({ own }) => "x".repeat(own)
+})
 
 it("a client gets more events than a room keeps, while one view is holding up its link", () =>
   story("LAN", sized, null, async (running, world) => {
@@ -139,8 +142,8 @@ it("a client gets more events than a room keeps, while one view is holding up it
     const events: Array<unknown> = []
     phone.onEvent((event) => events.push(event), { onGap: () => events.push("gap") })
     running.narrow("phone", 400)
-    await ada.send({ bytes: 300_000 })
-    for (let move = 0; move < 50; move++) await ada.send({ events: 50 })
+    await ada.moves.resize!({ bytes: 300_000 })
+    for (let move = 0; move < 50; move++) await ada.moves.resize!({ events: 50 })
     assert.isEmpty(events)
     await world.until(() => events.at(-1) === 50_049, 30_000)
     assert.deepEqual(events, Array.from({ length: 2_500 }, (_, at) => 1_000 * Math.floor(1 + at / 50) + at % 50))
@@ -152,17 +155,17 @@ it.each(["LAN", "runners"] as const)(
     story(way, sized, null, async (running, world, logs) => {
       const ada = await running.join("Ada")
       const shown = () => ada.view as { moves: number; text: string }
-      await ada.send({ bytes: 5 })
-      await ada.send({ bytes: viewBytesMax + 1 })
+      await ada.moves.resize!({ bytes: 5 })
+      await ada.moves.resize!({ bytes: viewBytesMax + 1 })
       assert.deepEqual([ada.connection.fault?.kind, shown().moves], ["view", 1])
       assert.match(logs.join("\n"), /The result of view takes 8388\d{3} bytes/)
-      await ada.send({ bytes: 7 })
+      await ada.moves.resize!({ bytes: 7 })
       assert.deepEqual([ada.connection.fault, shown().moves, shown().text.length], [undefined, 3, 7])
       await world.sleep(61_000)
-      await ada.send({ own: viewBytesMax + 1 })
+      await ada.moves.resize!({ own: viewBytesMax + 1 })
       assert.isNull(ada.privateView)
       assert.match(logs.join("\n"), /The result of privateView takes 8388\d{3} bytes/)
-      await ada.send({ own: 2 })
+      await ada.moves.resize!({ own: 2 })
       assert.equal(ada.privateView, "xx")
     }, { nodes: way === "LAN" ? ["A"] : ["A", "gateway 1"] })
 )

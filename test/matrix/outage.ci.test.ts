@@ -2,33 +2,25 @@
 import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
-import { define } from "../../src/entries/games.ts"
+import { game } from "../../src/entries/games.ts"
 import { ClientSession } from "../../src/layers/clients/sessions/ClientSession.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
 import { story } from "./ways.ts"
 
 const count = 140
 
-const game = define({
+const crowd = game({
   name: "crowd",
-  seats: { min: 1, max: count },
-  match: {
-    Options: Schema.Struct({}),
-    defaults: {},
-    players: () => ({ min: 2, max: count }),
-    absence: () => "forfeit",
-    pauseWhenAway: false
-  },
-  State: Schema.Int,
-  Action: Schema.Null,
-  initial: () => 0,
-  onAction: (n) => n + 1
+  players: { min: 2, max: count },
+  State: Schema.Struct({ moves: Schema.Int }),
+  setup: () => ({ moves: 0 }),
+  moves: { add: (state) => state.moves++ }
 })
 
 it(
   "each silent player is prompted once, and their absences are logged a few at a time",
   () =>
-    story("LAN", game, null, async (running, world) => {
+    story("LAN", crowd, null, async (running, world) => {
       const clients = []
       for (let number = 0; number < count; number++) {
         clients.push((await running.join(`Player ${number}`, { through: "A" }) as ConnectedRoom).client)

@@ -1,7 +1,7 @@
 /** Ties each cell of docs/features.md to the story or the message that shows it. Other files run the rest. */
 import { assert, it } from "vitest"
 import { cells } from "./cells.ts"
-import { ofCommands, ofDefine } from "./messages.ts"
+import { ofCommands, ofGame } from "./messages.ts"
 import { assertQuoted, nameOf, quotes, table } from "./page.ts"
 
 it("the table has a row for each story, and a column for each way", () => {
@@ -13,8 +13,8 @@ it("the table has a row for each story, and a column for each way", () => {
 
 it("every cell but a plain yes has a message, which the page quotes", () => {
   const limited = table.filter(({ answer }) => answer !== "yes").map(nameOf)
-  assert.sameMembers(limited, Object.keys({ ...ofDefine, ...ofCommands }))
+  assert.sameMembers(limited, Object.keys({ ...ofGame, ...ofCommands }))
   assert.sameMembers(limited, [...quotes.keys()])
 })
 
-it.each(Object.entries(ofDefine))("define refuses %s", async (cell, message) => assertQuoted(cell, await message()))
+it.each(Object.entries(ofGame))("game refuses %s", async (cell, message) => assertQuoted(cell, await message()))

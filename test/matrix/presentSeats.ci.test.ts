@@ -2,26 +2,25 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
-import { type AnyGame, define } from "../../src/entries/games.ts"
+import { type AnyGame, game, move } from "../../src/entries/games.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
 const Notes = Schema.Array(Schema.String)
-type Notes = typeof Notes.Type
+type Notes = Array<string>
 
 const kinds = {
-  "without secrets": {},
-  "with secrets": { View: Notes, view: (notes: Notes) => notes, PrivateView: Schema.Int, privateView: () => 7 }
+  "without private views": {},
+  "with private views": { View: Notes, view: (notes: Notes) => notes, PrivateView: Schema.Int, privateView: () => 7 }
 }
 
 const notesFor = (way: Way, rules: object): AnyGame =>
-  define({
+  game({
     name: "notes",
     ...modes[way].ordering === "committed" ? { ordering: "committed" } : { tickRate: 2 },
     State: Notes,
-    Action: Schema.String,
-    initial: (): Notes => [],
-    onAction: (notes: Notes, note: string) => [...notes, note],
+    setup: (): Notes => [],
+    moves: { note: move(Schema.String, (notes: Notes, note) => notes.push(note)) },
     ...rules
   } as never)
 
@@ -33,11 +32,11 @@ describe.each(["servers", "Raft", "committed", "runners"] as const)("%s", (way) 
         const through = running.nodes.at(-1)!
         const [bo, first] = [await running.join("Bo", { through }), await running.join("Ada", { through })]
         const { seat } = first
-        await first.send("first")
+        await first.moves.note!("first")
         await world.sleep(1_000)
         const second: Room | void = await Promise.race([running.visit("Ada", { through }), world.sleep(1_000)])
         assert.equal(second?.seat, seat)
-        await second!.send("second")
+        await second!.moves.note!("second")
         await world.sleep(500)
         assert.deepEqual(bo.view, ["first", "second"])
       })
@@ -52,12 +51,12 @@ describe.each(["tabs", "committed tabs"] as const)("%s", (way) => {
         const rooms = { Ada: await running.join("Ada"), Bo: await running.join("Bo") }
         const [cy, first] = [await running.join("Cy"), rooms[player as keyof typeof rooms]]
         const { seat } = first
-        await first.send("first")
+        await first.moves.note!("first")
         await world.sleep(5_000)
         running.kill(player)
         const second: Room | void = await Promise.race([running.join(player), world.sleep(5_000)])
         assert.equal(second?.seat, seat)
-        await second!.send("second")
+        await second!.moves.note!("second")
         await world.sleep(1_000)
         assert.deepEqual(cy.view, ["first", "second"])
       }, { nodes: [] })

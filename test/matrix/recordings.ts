@@ -6,7 +6,7 @@ import type { Recording } from "../../src/protocol/Recording.ts"
 import { readRecording } from "../../src/protocol/RecordingFile.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { buggy, day, deploy, empty, failures, found, statusIs, until } from "./bugs.ts"
-import { type Action, rulesFor } from "./ledger/game.ts"
+import { type Move, movesWith, rulesFor } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { audited, type Stage, story } from "./ways.ts"
 
@@ -24,7 +24,7 @@ const callsOf = ({ mode, running }: Stage) =>
 
 const movesIn = (file: string): ReadonlyArray<string> =>
   (readRecording(file) as Recording).events.flatMap((event) =>
-    event._tag === "actions" ? event.actions.flatMap((action) => (action as Action).move ?? []) : []
+    event._tag === "actions" ? event.actions.flatMap((action) => (action as { arg?: Move }).arg?.move ?? []) : []
   )
 
 const reasonOf = (call: Promise<unknown>) => call.then(() => null, ({ reason }) => reason)
@@ -53,7 +53,7 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
       if (mode.engine !== "tabs") assert.equal(await reasonOf(getRecording(await running.roomOf("Ada"))), "refused")
 
       const bo = await running.roomOf("Bo")
-      for (const move of ["x", "y"]) assert.equal(await reasonOf(bo.send({ move, note: "fail" })), "refused")
+      for (const move of ["x", "y"]) assert.equal(await reasonOf(bo.moves.play!({ move, note: "fail" })), "refused")
       const host = await running.killHost()
       await running.settle()
       const [refusal, ...others] = await list()
@@ -101,8 +101,8 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
   const deleting = chosen.filter((way) => modes[way].engine !== "tabs" && way !== "committed")
   it.each(deleting)("delete and erase cover recordings: %s", (way) => {
     const game = rulesFor(modes[way], {
-      onAction: (_, { move }: Action) => assert.fail(move),
-      join: (state, _, { name }) => name === "Cy" ? assert.fail(name) : state
+      moves: movesWith((_, { move }) => assert.fail(move)),
+      join: (_, { name }) => name === "Cy" && assert.fail(name)
     })
     return story(way, game, { onEffect: () => {}, onAuth: ({ token }) => ({ id: token! }) }, async (running) => {
       const rooms = running.backend()
@@ -110,7 +110,7 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
       for (const name of ["ada", "bo", "di"]) {
         const room = await running.join(name, { room: name, token: name })
         room.onError(() => {})
-        await reasonOf(room.send({ move: name }))
+        await reasonOf(room.moves.play!({ move: name }))
       }
       await reasonOf(running.join("Cy", { room: "di", token: "cy" }))
       await rooms.erase("cy", { dryRun: true })

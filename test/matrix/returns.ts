@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs"
 import type { ClientError, Room } from "../../src/browser/client/index.ts"
 import type { AnyGame } from "../../src/entries/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
-import { gameWith } from "./game.ts"
+import { gameWith, type State } from "./game.ts"
 import type { JoinOptions } from "./harness/Driver.ts"
 import type { Running } from "./harness/Running.ts"
 import { modes, type Way } from "./modes.ts"
@@ -39,15 +39,13 @@ const stages: Readonly<Record<string, Stage>> = {
 }
 
 /** Each `pool` of quick match has its own rooms. */
-const duelOf = (hasLifetime: boolean): AnyGame => {
-  const game = gameWith(["matches", "private views", ...hasLifetime ? ["sleeping" as const] : []])
-  return {
-    ...game,
+const duelOf = (hasLifetime: boolean): AnyGame =>
+  gameWith(["matches", "private views", ...hasLifetime ? ["sleeping" as const] : []], {
     tickRate: 4,
-    match: { ...game.match!, Options: Schema.Struct({ pool: Schema.Int }), defaults: { pool: 0 } },
-    leave: (state, seat) => ({ ...state, winner: 3 - seat })
-  }
-}
+    Options: Schema.Struct({ pool: Schema.Int }),
+    defaults: { pool: 0 },
+    leave: (state: State, ctx) => state.winner = 3 - ctx.seat
+  })
 
 /** Brings Ada to the stage, and returns the steps of her absence. */
 const prepare = async (running: Running, world: World, { finds, match }: Stage, manner: string, pool: number) => {
@@ -56,7 +54,7 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
   const first = await running.join(page, asked)
   const bo = finds ? null : await running.join(opponent, asked)
   if (match !== undefined) await begin(world, first, bo!)
-  if (match === "over") await first.send("win")
+  if (match === "over") await first.moves.win!()
   const { id, privateView, seat } = first
   const again = finds === "unlisted" ? { room: id } : asked
   let [ada, error]: [Room, string | null] = [first, null]
@@ -68,7 +66,7 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
     if (error !== null) return error === "no-room" ? "No room" : error
     const isSame = ada.id === id && ada.seat === seat
     const isSent = pending !== undefined && manner === "cut" && isSame
-    assert.deepEqual([await pending === "ok", ada.view.notes], [isSent, isSent ? [1] : []])
+    assert.deepEqual([await pending === "ok", ada.view?.notes ?? []], [isSent, isSent ? [1] : []])
     if (ada.seat === null) return "No seat"
     if (manner === "other device" && first.seat !== null) {
       if (first.id === ada.id) return "Both devices play"
@@ -80,9 +78,9 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
       return other.id !== ada.id ? "Waits apart" : isSame ? "Same seat" : "Searches again"
     }
     if (match === undefined || match === "over") return isSame ? "Same seat" : "New seat"
-    if (!isSame) return ada.view.winner === bo!.seat ? "Has forfeited" : "New seat"
+    if (!isSame) return ada.view?.winner === bo!.seat ? "Has forfeited" : "New seat"
     assert.deepEqual(ada.privateView, privateView)
-    await ada.send({ note: 2 })
+    await ada.moves.note!(2)
     return "Plays on"
   }
   return {
@@ -92,7 +90,7 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
       // A message in a stalled connection would still arrive, so the page sends once it has given that up.
       world.after(4_500, () => {
         if (match !== "pending") return
-        pending = outcomeOf(first.send({ note: 1 }))
+        pending = outcomeOf(first.moves.note!(1))
         if (manner === "closed tab") running.close(page)
       })
     },

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import type { HostOptions, Room } from "../../src/browser/client/index.ts"
 import { savedIn } from "../../src/browser/client/saved/listSavedMatches.ts"
 import { MatchIndex } from "../../src/browser/client/saved/MatchIndex.ts"
-import { type AnyGame, define } from "../../src/entries/games.ts"
+import type { AnyGame } from "../../src/entries/games.ts"
 import { scribbling } from "../layers/host/actions/notebook.ts"
 import { Browser, WebStorage } from "../layers/tab/evenings/Browser.ts"
 import { internetIn, Tab } from "../layers/tab/evenings/Tab.ts"
@@ -16,9 +16,7 @@ import { accounts } from "./seats.ts"
 import { story } from "./ways.ts"
 
 const dayMs = 86_400_000
-const game = define(
-  { ...gameWith(["private views", "sleeping"]), lifetime: { roomMs: 90 * dayMs } } as never
-) as AnyGame
+const game = gameWith(["private views", "sleeping"], { lifetime: { roomMs: 90 * dayMs } })
 
 const listOf = async (world: World, browser: Browser, aheadMs = browser.aheadMs, url?: string) => {
   const { clock } = Object.assign(new Thread(world), { aheadMs: () => aheadMs })
@@ -92,7 +90,7 @@ const nextDay = (rules: AnyGame) =>
   inTabs(rules, async ({ open, world }) => {
     const all = [await open("Ada")]
     for (const name of ["Bo", "Cy"]) all.push(await open(name, { link: all[0]!.room.link, browser: new Browser(name) }))
-    await all[1]!.room.moves.write({ note: 1 })
+    await all[1]!.room.moves.note!(1)
     await world.sleep(1_000)
     for (const { tab } of all) {
       tab.close("crash")

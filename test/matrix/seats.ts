@@ -1,12 +1,13 @@
 /** Stories about seats whose players change devices, sign in, send a code or pause a match. */
 import { strict as assert } from "node:assert"
 import type { ClientError, Room } from "../../src/browser/client/index.ts"
-import { type AnyGame, removePlayer } from "../../src/entries/games.ts"
+import { type AnyGame, type Context, move, Schema } from "../../src/entries/games.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { WebStorage } from "../layers/tab/evenings/Browser.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
-import { gameWith, type View } from "./game.ts"
+import { definitionWith, gameWith, seat, type State } from "./game.ts"
+import type { Rules } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -30,26 +31,24 @@ export const begin = async (world: World, ...rooms: ReadonlyArray<Room>): Promis
   check("stage", rooms[0]!.match?.stage, "playing")
 }
 
-/** A note `to` a seat removes its player. */
-const gameFor = (way: Way): AnyGame => {
-  const game = gameWith(modes[way].ordering ? ["committed", "private views"] : ["private views"])
-  return {
-    ...game,
-    onAction: (state, action, seat) => action.to ? removePlayer(state, action.to) : game.onAction!(state, action, seat),
-    onSignIn: (state, seat, profile, account) => {
-      if (account.id === "faulty") throw new Error("a typo")
-      return game.join(state, seat, profile, account)
-    }
-  }
-}
+const gameFor = (way: Way, changes: Rules = {}): AnyGame =>
+  gameWith(modes[way].ordering ? ["committed", "private views"] : ["private views"], {
+    moves: {
+      ...definitionWith([]).moves,
+      remove: move(Schema.Int, (_: State, other, ctx: Context) => ctx.remove(other))
+    },
+    onSignIn: (state: State, ctx) => {
+      if (ctx.account(ctx.seat)!.id === "faulty") throw new Error("a typo")
+      seat(state, ctx)
+    },
+    ...changes
+  })
 
 const lifetime = { roomMs: 3_600_000 }
-const duel = gameWith(["matches"])
-const timed: AnyGame = {
-  ...duel,
-  match: { ...duel.match!, pauseAllowanceMs: 12_000 },
-  onDeadline: (state: View) => ({ ...state, deadlines: state.deadlines + 1 })
-}
+const timed = gameWith(["matches"], {
+  pauseAllowanceMs: 12_000,
+  timers: { deadline: (state: State) => state.deadlines++ }
+})
 
 export const stories = {
   "a phone that wakes leaves the seat to the laptop": (way: Way) =>
@@ -59,17 +58,17 @@ export const stories = {
       // The phone's connection survives the shorter cut.
       for (const awayMs of [200, 6_000]) {
         running.cut("phone")
-        const stale = outcomeOf(phone.send({ note: 0 }))
+        const stale = outcomeOf(phone.moves.note!(0))
         const laptop = await running.join("laptop", { token: "ada" })
         errorsOf(laptop)
         await world.sleep(awayMs)
         running.heal()
         check("stale move", await stale, "unknown")
-        await laptop.send({ note: 1 })
+        await laptop.moves.note!(1)
         check("phone", [phone.seat, phone.privateView, phone.connection.isSuperseded], [null, null, true])
-        await assert.rejects(phone.send({ note: 0 }), /another device/)
+        await assert.rejects(phone.moves.note!(0), /another device/)
         await phone.playHere!()
-        await phone.send({ note: 2 })
+        await phone.moves.note!(2)
         await world.sleep(1_000)
         check("superseded", [phone, laptop].map(({ connection }) => connection.isSuperseded), [undefined, true])
       }
@@ -89,7 +88,7 @@ export const stories = {
       await world.sleep(5_000)
       check("seats", [first.seat, second.seat, errors], [null, 1, ["token"]])
       await first.playHere!()
-      await first.send({ note: 1 })
+      await first.moves.note!(1)
     }),
 
   "a guest signs in and keeps the seat": (way: Way) =>
@@ -100,7 +99,7 @@ export const stories = {
       check("stranger", (await signIn("eve", "Eve")).seat, 2)
       check("failing rule", await outcomeOf(signIn("faulty")), "refused")
       const ada = await signIn("ada")
-      await ada.send({ note: 1 })
+      await ada.moves.note!(1)
       await world.sleep(2_500)
       check("seat", [ada.seat, ada.privateView, ada.view.players[1].account], [1, hand, "ada"])
       check("guest", [errors, ada.players.map(({ name }) => name)], [["token"], ["ada", "eve"]])
@@ -111,7 +110,7 @@ export const stories = {
     }),
 
   "a retry as another account takes no second seat": (way: Way) =>
-    story(way, { ...gameFor(way), lifetime }, accounts, async (running, world) => {
+    story(way, gameFor(way, { lifetime }), accounts, async (running, world) => {
       let prefix = "guest:"
       const guest = await running.join("Ada", { token: () => `${prefix}ada` })
       const bo = await running.join("Bo", { token: () => `${prefix}bo`, keepSeat: true })
@@ -127,7 +126,7 @@ export const stories = {
     }),
 
   "a leave outlasts a disconnect": (way: Way) =>
-    story(way, { ...gameFor(way), lifetime, seats: { min: 1, max: 8 } }, accounts, async (running, world) => {
+    story(way, gameFor(way, { lifetime, players: { max: 8 } }), accounts, async (running, world) => {
       const pages = ["early", "late", "moved", "gone", "again"]
       const rooms: Array<Room> = []
       for (const page of pages) rooms.push(await running.join(page))
@@ -163,7 +162,7 @@ export const stories = {
       const enter = (page: string, token: string) => running.join(page, { token, keepSeat: true })
       const remove = async (room: Room) => {
         errorsOf(room)
-        await owner.send({ note: 0, to: room.seat })
+        await owner.moves.remove!(room.seat)
         await world.sleep(1_000)
       }
       await remove(await enter("Ada", "guest:1"))
@@ -176,8 +175,8 @@ export const stories = {
     }),
 
   "the rules get back only after away": (way: Way) => {
-    const noting = (note: number) => (state: View) => ({ ...state, notes: [...state.notes, note] })
-    return story(way, { ...gameFor(way), away: noting(1), back: noting(2) }, accounts, async (running, world) => {
+    const noting = (note: number) => (state: State) => state.notes.push(note)
+    return story(way, gameFor(way, { away: noting(1), back: noting(2) }), accounts, async (running, world) => {
       for (const page of ["phone", "tablet"]) {
         errorsOf(await running.join(page, { token: "ada", through: running.nodes.at(-1)! }))
       }
@@ -186,7 +185,7 @@ export const stories = {
       check("calls", laptop.view.notes, [])
       running.kill(...all)
       await running.start(...all)
-      await laptop.send({ note: 3 })
+      await laptop.moves.note!(3)
       assert.match(laptop.view.notes.join(""), /^(?:12)*3$/, `calls: ${laptop.view.notes}`)
     })
   },
@@ -195,10 +194,10 @@ export const stories = {
     story(way, timed, null, async (running, world) => {
       const ada = await running.join("Ada")
       await begin(world, ada, await running.join("Bo"))
-      await ada.send({ afterMs: 5_000 })
+      await ada.moves.arm!(5_000)
       running.close("Bo")
       await world.sleep(2_000)
-      const move = ada.send({ afterMs: 4_000 })
+      const move = ada.moves.arm!(4_000)
       await running.killHost()
       await world.sleep(4_000)
       await running.join("Bo")
@@ -207,16 +206,16 @@ export const stories = {
       running.close("Bo")
       await world.sleep(13_000)
       check("allowance", [ada.match!.stage, ada.match!.awaited, ada.view.deadlines], ["playing", [2], 1])
-      await ada.send({ note: 1 })
+      await ada.moves.note!(1)
     }),
 
   "players stay present between slow ticks": (way: Way) =>
-    story(way, { ...duel, tickRate: 1 }, null, async (running, world) => {
+    story(way, gameWith(["matches"], { tickRate: 1 }), null, async (running, world) => {
       await begin(world, await running.join("Ada"), await running.join("Bo"))
     }),
 
   "a code and its creator's seat last ten minutes": (way: Way) =>
-    story(way, { ...gameFor(way), tickRate: 2, seats: { min: 1, max: 2 } }, null, async (running, world) => {
+    story(way, gameFor(way, { tickRate: 2, players: { max: 2 } }), null, async (running, world) => {
       const { id } = await running.join("Ada", { room: undefined, unlisted: true })
       const shown = await running.join("TV", { room: undefined, unlisted: true, spectate: true })
       running.close("Ada", "TV")

@@ -4,13 +4,12 @@ import assert from "node:assert/strict"
 import * as Changes from "../../src/core/election/group/Changes.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import { WriteAhead } from "../../src/core/storage/journal/WriteAhead.ts"
-import { emit } from "../../src/entries/games.ts"
 import { scan } from "../../src/layers/host/sleeping/Scanning.ts"
 import * as SleeperFile from "../../src/layers/host/sleeping/SleeperFile.ts"
 import { peerIdOf } from "../../src/layers/node/virtual/VirtualNode.ts"
 import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import { type Epoch, mainRoom } from "../../src/protocol/Ids.ts"
-import { type Rules, rulesFor } from "./ledger/game.ts"
+import { movesWith, type Rules, rulesFor, timersWith } from "./ledger/game.ts"
 import { modes } from "./modes.ts"
 
 const gameWith = (changes: Rules = {}) => rulesFor(modes.Raft, { lifetime: { roomMs: 86_400_000 }, ...changes })
@@ -40,10 +39,17 @@ export const rules = {
   },
 
   "only events with consequences wait for a sync": (): void => {
-    const move: Room.Draft = { _tag: "actions", by: "Sam", actions: [{ move: "a", deadlineMs: 400 }] }
-    const quiet: Rules = { onDeadline: (state) => state }
+    const move: Room.Draft = { _tag: "actions", by: "Sam", actions: [{ move: "play", arg: { move: "a" } }] }
+    const quiet: Rules = {
+      moves: movesWith((_state, _move, ctx) => ctx.after(400, "deadline")),
+      timers: timersWith(() => {})
+    }
     assert.deepEqual(syncsOf([tick, null, tick]), [false, true, false], "unsynced: a snapshot")
-    assert.deepEqual(syncsOf([tick], { step: (state) => emit(state, "a") }), [true], "unsynced: a tick's effect")
+    assert.deepEqual(
+      syncsOf([tick], { step: (_state, _inputs, ctx) => ctx.emit("a") }),
+      [true],
+      "unsynced: a tick's effect"
+    )
     assert.deepEqual(syncsOf([move, tick, tick, tick], quiet), [true, false, true, false], "unsynced: a deadline")
     assert.deepEqual(syncsOf([reigned(2), reigned(4)]), [false, true], "unsynced: a skipped epoch")
   },

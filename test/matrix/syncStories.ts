@@ -3,7 +3,7 @@ import { Effect, Layer } from "effect"
 import assert from "node:assert/strict"
 import type { Room } from "../../src/browser/client/index.ts"
 import { Store } from "../../src/core/cluster/Store.ts"
-import { emit } from "../../src/entries/games.ts"
+import type { Context } from "../../src/entries/games.ts"
 import { PageStore } from "../../src/layers/clients/sessions/PageStore.ts"
 import { groupOf, shardOf } from "../../src/layers/cluster/Ring.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
@@ -12,7 +12,7 @@ import { SimulatedDisk } from "../../src/tools/simulation/SimulatedDisk.ts"
 import { Substitutes } from "../../src/tools/simulation/Substitutes.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { roomName } from "./harness/Running.ts"
-import type { State } from "./ledger/game.ts"
+import type { State, View } from "./ledger/game.ts"
 import { entriesOf } from "./ledger/History.ts"
 import type { Way } from "./modes.ts"
 import { rules } from "./syncRules.ts"
@@ -90,11 +90,11 @@ const troubledDisks = (fault: "fill" | "hang"): Listed => ({
   }
 })
 
-const countingTicks = { step: (state: State) => ({ ...state, version: state.version + 1 }) }
+const countingTicks = { step: (state: State) => state.version++ }
 
 /** While Ada's move waits for a second, the other room gets most of its ticks. */
 const playsOnBeside = async (stage: Stage, other: Room, mend: () => void): Promise<void> => {
-  const clock = () => (other.view as State).version
+  const clock = () => (other.view as View).version
   const from = clock()
   await waitsUntil(stage, 1_000, () => {
     const ticks = clock() - from
@@ -144,11 +144,11 @@ const table = {
     ways: ["servers", "Raft", "runners"],
     rules: {
       tickRate: 60,
-      step: (state: State) => {
+      step: (state: State, _: unknown, ctx: Context) => {
+        if (state.moves.length !== 1 || state.deadlines.length >= 30) return
         const name = `tick ${state.deadlines.length}`
-        return state.moves.length === 1 && state.deadlines.length < 30
-          ? emit({ ...state, deadlines: [...state.deadlines, name] }, name)
-          : state
+        state.deadlines.push(name)
+        ctx.emit(name)
       }
     },
     tell: async (stage) => {

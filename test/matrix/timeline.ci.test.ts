@@ -5,7 +5,17 @@ import { describe, it } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
 import { template } from "../setup/templates.ts"
 import { devStory, Inspector } from "./timeline/devServer.ts"
-import { committedNotes, counting, noted, notes, shows, stories } from "./timeline/stories.ts"
+import {
+  committedNotes,
+  counting,
+  notes,
+  notesWith,
+  noting,
+  sent,
+  shows,
+  type State,
+  stories
+} from "./timeline/stories.ts"
 import { story } from "./ways.ts"
 
 const cards = await template("cards")
@@ -17,7 +27,7 @@ describe("a dev server", () => {
   it("shows a suspended room without filling the log", () =>
     devStory(notes, null, async ({ inspect, running, world }, edit, logs) => {
       await running.join("Ada")
-      await edit({ ...notes, step: () => assert.fail("planted") })
+      await edit(notesWith({ step: () => assert.fail("planted") }))
       await world.sleep(1_000)
       const { failure, status } = await inspect()
       assert.deepEqual([status, failure?.rule], ["suspended", "step"])
@@ -25,22 +35,23 @@ describe("a dev server", () => {
     }))
 
   it("sees a fix in an earlier rule than the one that fails", async () => {
-    const onAction: typeof notes.onAction = (state, action, seat) =>
-      action === "b" && state.log.includes("trap") ? assert.fail("planted") : noted(state, `${seat}${action}`)
-    const broken: typeof notes = { ...notes, onAction, leave: (state) => noted(state, "trap") }
+    const trapped = noting((state, text, { seat }) =>
+      text === "b" && state.log.includes("trap") ? assert.fail("planted") : state.log.push(`${seat}${text}`)
+    )
+    const broken = notesWith({ ...trapped, leave: (state: State) => state.log.push("trap") })
     let file = ""
     await devStory(broken, null, async ({ running }) => {
       const ada = await running.join("Ada")
       await (await running.join("Bo")).leave()
-      await ada.send("a")
-      await assert.rejects(ada.send("b"))
+      await ada.moves.note!("a")
+      await assert.rejects(ada.moves.note!("b"))
       const { key } = (await running.backend().recordings()).recordings[0]!
       file = await running.backend().recording("table", { key })
     })
     await devStory(broken, null, async ({ control, inspect }, edit) => {
       await control("load", { file })
       assert.match((await inspect()).failure!.local!.message, /planted/)
-      await edit({ ...broken, leave: (state) => state })
+      await edit(notesWith({ ...trapped, leave: undefined }))
       assert.equal((await inspect()).failure!.local, null)
       await control("step")
       assert.deepEqual((await inspect()).position.view, { log: ["1a", "1b"], seats: [1, 2] })
@@ -51,12 +62,12 @@ describe("a dev server", () => {
     let file = ""
     await devStory(notes, null, async ({ running }) => {
       const ada = await running.join("Ada")
-      for (const action of "ab") await ada.send(action)
-      await assert.rejects(ada.send("bug"))
+      for (const action of "ab") await ada.moves.note!(action)
+      await assert.rejects(ada.moves.note!("bug"))
       const { key } = (await running.backend().recordings()).recordings[0]!
       file = await running.backend().recording("table", { key })
     })
-    await devStory({ ...notes, Action: Schema.Literal("b") }, null, async ({ control, inspect }) => {
+    await devStory(notesWith(noting(undefined, Schema.Literal("b"))), null, async ({ control, inspect }) => {
       assert.match((await control("load", { file })).notice!, /refuses 2 of the file's actions/)
       assert.match((await inspect()).failure!.event!.refusals.join(), /Action schema/)
     })
@@ -76,13 +87,13 @@ describe("a dev server", () => {
       const seen = []
       for (let move = 0; move < 7; move++) {
         seen.push(hands())
-        await onTurn().send({ move: "draw" })
+        await onTurn().moves.draw!()
         await world.sleep(200)
       }
       await control("step", { by: -5, unit: "move" })
       assert.deepEqual(hands(), seen[2])
       await control("play")
-      await onTurn().send({ move: "claim", arg: { card: onTurn().privateView!.hand[0]!, suit: "♠" } })
+      await onTurn().moves.claim!({ card: onTurn().privateView!.hand[0]!, suit: "♠" })
       await world.sleep(200)
       for (const { view } of rooms) assert.deepEqual([view.top, view.log.length], ["8♠", 3])
       assert.notEqual((await control("measure")).players.length, 0)
@@ -140,9 +151,9 @@ describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (
       const { control, inspect } = new Inspector(running, world)
       const [first, bo, cy] = [await running.join("Ada"), await running.join("Bo"), await running.join("Cy")]
       first.leave()
-      await bo.send("a")
-      await cy.send("$")
-      await assert.rejects(bo.send("bug"))
+      await bo.moves.note!("a")
+      await cy.moves.note!("$")
+      await assert.rejects(bo.moves.note!("bug"))
       await world.sleep(1_500)
       const { events, position, readOnly } = await inspect()
       assert.deepEqual([position.view, position.effects.length], [bo.view, 1])
@@ -153,7 +164,7 @@ describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (
       await assert.rejects(control("pause"), /unsupported: A live room/)
       await assert.rejects(inspect({ id: "nowhere" }), /not-found/)
       const { key } = (await running.backend().recordings()).recordings[0]!
-      assert.deepEqual((await inspect({ recording: key })).failure?.event?.detail, ["bug"])
+      assert.deepEqual((await inspect({ recording: key })).failure?.event?.detail, [sent("bug")])
       file = await running.backend().recording("table", { key })
     }, { limitMs: 60_000 })
 
@@ -162,13 +173,13 @@ describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (
       assert.equal((await control("load", { file })).notice, undefined)
       const ed = await running.join("Ed")
       assert.deepEqual([di, ed].map(({ privateView, seat }) => [seat, privateView]), [[2, "2"], [3, "3"]])
-      assert.match((await inspect()).failure!.local!.stack, /onAction/)
+      assert.match((await inspect()).failure!.local!.stack, /at .*note\b/)
       await assert.rejects(control("step"), /planted/)
-      await edit({ ...notes, onAction: (state, action, seat) => noted(state, `${seat}${action}`) })
+      await edit(notesWith(noting((state, text, { seat }) => state.log.push(`${seat}${text}`))))
       assert.equal((await inspect()).failure!.local, null)
       await control("step")
       await control("play")
-      await di.send("b")
+      await di.moves.note!("b")
       di.setInput("i")
       await world.sleep(500)
       shows([di, ed], "2a 3$ 2bug unpaid 2b 2i")

@@ -4,14 +4,15 @@ import { it } from "vitest"
 import { source } from "../../src/core/data/Random.ts"
 import { unpinned } from "../../src/core/diagnosis/timeline/Travel.ts"
 import { Cursor } from "../../src/core/host/recording/Cursor.ts"
+import { ownState } from "../../src/core/room/context/OwnState.ts"
 import type { Recording } from "../../src/protocol/Recording.ts"
 import { readRecording } from "../../src/protocol/RecordingFile.ts"
 import { freshSeeds } from "../setup/soak.ts"
 import { devStory } from "./timeline/devServer.ts"
-import { committedNotes, counting, notes } from "./timeline/stories.ts"
+import { counting, notesWith, sent } from "./timeline/stories.ts"
 
 for (const seed of freshSeeds(12)) {
-  const game = { ...seed % 3 === 0 ? committedNotes : notes, seats: { min: 1, max: 32 } }
+  const game = notesWith({ ordering: seed % 3 === 0 ? "committed" : "tick", players: { max: 32 } })
   it(`seed ${seed}: all pages show the position that the timeline leads to`, () =>
     devStory(game, counting(), async ({ control, inspect, running, world }) => {
       const random = source(seed)
@@ -21,9 +22,9 @@ for (const seed of freshSeeds(12)) {
       const files = [await control("save")]
       const steps = {
         move: async () =>
-          (await anyPage()).send(pick(["a", "$", "no"])).catch(({ reason }) => assert.equal(reason, "refused")),
+          (await anyPage()).moves.note!(pick(["a", "$", "no"])).catch(({ reason }) => assert.equal(reason, "refused")),
         input: async () => (await anyPage()).setInput("i"),
-        act: async () => control("act", { seat: (await anyPage()).seat!, action: "$" }),
+        act: async () => control("act", { seat: (await anyPage()).seat!, action: sent("$") }),
         join: () => running.join(pick(["Ada", "Bo", "Cy", "Di"])),
         leave: async () => {
           if (running.players.length === 1) return
@@ -52,13 +53,13 @@ for (const seed of freshSeeds(12)) {
       }
       await control("play")
       const pages = await Promise.all(running.players.map((player) => running.roomOf(player)))
-      for (const page of pages) await page.send("z")
+      for (const page of pages) await page.moves.note!("z")
       await control("pause")
       const { position: { seats, state } } = await inspect()
       for (const { privateView, seat, view } of pages) assert.deepEqual([view, privateView], [state, `${seat}`])
       assert.deepEqual((state as { seats: unknown }).seats, seats.map(({ seat }) => seat))
       const [recording] = unpinned(readRecording((await control("save")).file) as Recording)
       assert.equal(recording.from, null, "the timeline has lost its start")
-      assert.deepEqual(new Cursor(game, recording).at(Infinity).state!.game, state)
+      assert.deepEqual(ownState(new Cursor(game, recording).at(Infinity).state!.game), state)
     }, seed))
 }

@@ -1,8 +1,8 @@
 /** The nodes of a committed game agree, although its rules fail on only some of them. */
 import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../src/entries/games.ts"
-import { buggy, empty, failures, found, statusIs } from "./bugs.ts"
-import type { Action, State } from "./ledger/game.ts"
+import { buggy, buggyPlay, empty, failures, found, statusIs } from "./bugs.ts"
+import { movesWith } from "./ledger/game.ts"
 import { audited, type Stage } from "./ways.ts"
 
 const servers = { Ada: "A", Bo: "B", Cy: "C" }
@@ -61,13 +61,14 @@ describe.each(["committed", "committed tabs"] as const)("%s", (way) => {
 
   it("moves that fail because another came first stay refused under corrected rules", () =>
     audited(way, async (stage) => {
-      const game = buggy(stage.mode, null)
-      const onAction = (state: State, action: Action) =>
-        action.note === state.armedBy ? failures.throws() : game.onAction!(state, action, 1 as never)
-      await seated(stage, { ...game, onAction })
+      const play = buggyPlay(stage.mode, null)
+      const once = movesWith((state, move, ctx) =>
+        move.note === state.armedBy ? failures.throws() : play(state, move, ctx)
+      )
+      await seated(stage, buggy(stage.mode, null, { moves: once }))
       const moves = Object.keys(servers).map((player) => stage.ledger.move(player, { note: "once" }))
       assert.sameMembers(await Promise.all(moves), [null, "refused", "refused"])
-      await replayWith(stage, game)
+      await replayWith(stage, buggy(stage.mode, null))
     }, empty))
 })
 

@@ -25,8 +25,6 @@ export interface Options {
   readonly players?: ReadonlyArray<string>
   /** Changes to the ledger's game. */
   readonly rules?: Rules
-  /** Plays the ledger's game in the form of `game()`, with secret dice and timers. */
-  readonly hasContext?: boolean
   readonly release?: Partial<Release>
   /** The virtual time after which the story fails. The default is ten minutes. */
   readonly limitMs?: number
@@ -105,11 +103,7 @@ export const story = (
 /** Runs a story with the ledger's game, and fails with `<violation>: <detail>` unless every move is accounted for. */
 export const audited = (way: Way, tell: Story, options: Options = {}): Promise<void> =>
   inWorld(options, async (world, logs) => {
-    const mode = {
-      ...modes[way],
-      hasLifetime: options.rules?.lifetime !== undefined,
-      hasContext: options.hasContext === true
-    }
+    const mode = { ...modes[way], hasLifetime: options.rules?.lifetime !== undefined }
     const recorder = new Recorder(world)
     const release = { game: rulesFor(mode, options.rules), hooks: recorder.hooks, ...options.release }
     const running = await launch(world, mode, release, options.nodes, recorder)

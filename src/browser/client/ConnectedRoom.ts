@@ -184,7 +184,7 @@ export class ConnectedRoom implements Room {
     this.avoidance = new NodeAvoidance(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
     this.moves = movesOf(game?.context, (action) =>
-      this.send(action).catch((error: ClientError) => {
+      this.sendMove(action).catch((error: ClientError) => {
         throw error.reason === "invalid"
           ? new ClientError("invalid", moveProblem(game?.context, action, error.message))
           : error
@@ -297,7 +297,10 @@ export class ConnectedRoom implements Room {
 
   readonly setInput = (input: unknown): void => this.client.setInput(input)
 
-  readonly send = async (action: unknown): Promise<void> => {
+  readonly send = (action: unknown): Promise<void> => this.sendMove(action)
+
+  /** Sends a move as the wire has it, which is `{ move, arg }`. */
+  readonly sendMove = async (action: unknown): Promise<void> => {
     this.checkOpen()
     const { client, opening: { tab }, setup: { game } } = this
     if (game !== undefined && game.Action === undefined) {

@@ -1,10 +1,10 @@
-/** What a room has in addition if its game comes from `game()`: named moves, and the public part of the rules' context. */
+/** What a room has in addition if its game comes from `game()`: the public part of the rules' context. */
 import type { ReceivedView } from "../../core/client/session/Views.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
-import type { ContextGame, MatchEnd, MoveCalls } from "../../games/form/Form.ts"
+import type { ContextGame, MatchEnd } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
-import type { ActionOf, Room, RoomState } from "./Room.ts"
+import type { Room, RoomState } from "./Room.ts"
 
 export interface ContextState<G extends ContextGame> {
   /** The state of the game's `lobby`, or null if it has none. */
@@ -16,11 +16,6 @@ export interface ContextState<G extends ContextGame> {
 }
 
 export interface ContextRoom<G extends ContextGame> extends ContextState<G> {
-  /**
-   * Each function makes a move, which is applied exactly once and in order. It resolves when `view` shows its effect, and rejects
-   * with a `ClientError`, whose reason is `refused` if the rules refused it.
-   */
-  readonly moves: MoveCalls<ActionOf<G>, Promise<void>>
   /**
    * The milliseconds until this timer is due, or null if it is not running. It counts down between views.
    * @throws ClientError unless the game's `shownTimers` has the name.

@@ -2,6 +2,7 @@
 import type { PredictionMeasures } from "../../core/client/prediction/Predictor.ts"
 import type { Download } from "../../core/client/session/PieceReader.ts"
 import type { Points } from "../../core/client/smoothing/Smoothing.ts"
+import type { MoveCalls } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
@@ -274,6 +275,12 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
    * @throws ClientError that names the field, if the input does not match the game's `Input`.
    */
   setInput(input: InputOf<G>): void
+  /**
+   * Each function makes a move, which is applied exactly once and in order. It resolves when `view` shows its effect, and rejects
+   * with a `ClientError`, whose reason is `refused` if the rules refused it. With the game's `predictMoves`, the views show the
+   * move at once, and no longer do if it is rejected. With `prediction`, frames do the same by the move's own rule.
+   */
+  readonly moves: MoveCalls<ActionOf<G>, Promise<void>>
   /**
    * Sends an action, which is applied exactly once and in order. Resolves when `view` shows its effect. Rejects with a
    * `ClientError`, whose reason is `refused` if the rules refused it. With the game's `predictAction`, the views show the

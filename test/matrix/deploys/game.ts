@@ -1,8 +1,8 @@
 /** Editions of the ledger's game. Each signs the moves that it applies, so no two of them reach the same state. */
 import { Schema } from "effect"
 import { withSource } from "../../../src/core/host/faults/Revision.ts"
-import type { AnyGame } from "../../../src/entries/games.ts"
-import { type Action, type Rules, rulesFor, State } from "../ledger/game.ts"
+import type { AnyGame, Draft } from "../../../src/entries/games.ts"
+import { firstState, movesWith, playIn, type Rules, rulesFor, State, View } from "../ledger/game.ts"
 import type { Mode } from "../modes.ts"
 
 export interface Edition {
@@ -17,29 +17,33 @@ export interface Edition {
 
 export const firstEdition: Edition = { name: "1a", version: 1 }
 
-const Signed = Schema.Struct({ ...State.fields, appliedBy: Schema.Array(Schema.String), isFragile: Schema.Boolean })
-type Signed = typeof Signed.Type
+const signatures = { appliedBy: Schema.Array(Schema.String), isFragile: Schema.Boolean }
+const Signed = Schema.Struct({ ...State.fields, ...signatures })
+type Signed = Draft<typeof Signed.Type>
 
 export const lasting: Rules = { lifetime: { roomMs: 86_400_000 } }
 
 export const gameOf = (mode: Mode, { isFaulty, name, undoVersion, version }: Edition): AnyGame => {
-  const changes = { ...mode.hasLifetime && lasting, version, tickRate: 2 }
-  const plain = rulesFor(mode, changes)
-  const onAction: AnyGame["onAction"] = (state: Signed, action: Action, ...rest) => {
-    const isFragile = state.isFragile || action.note === "fragile"
-    return plain.onAction!({ ...state, appliedBy: [...state.appliedBy, name], isFragile }, action, ...rest)
-  }
+  const moves = movesWith<Signed>((state, move, ctx) => {
+    state.appliedBy.push(name)
+    state.isFragile ||= move.note === "fragile"
+    playIn(mode)(state, move, ctx)
+  })
   const migrate = (old: Signed): Signed => {
     if (isFaulty && old.isFragile) throw new Error("a faulty migration")
     return { ...old, version: old.version + 1 }
   }
   const game = rulesFor(mode, {
-    ...changes,
+    ...mode.hasLifetime && lasting,
+    version,
+    tickRate: 2,
     ...mode.engine === "tabs" && undoVersion && { undoVersion },
     State: Signed,
-    initial: (...given) => ({ ...plain.initial(...given), appliedBy: [], isFragile: false }),
-    onAction,
-    ...plain.migrations && { migrations: Object.fromEntries(Object.keys(plain.migrations).map((at) => [at, migrate])) }
+    View: Schema.Struct({ ...View.fields, ...signatures }),
+    setup: () => ({ ...firstState(version), appliedBy: [], isFragile: false }),
+    moves,
+    ...version > 1 &&
+      { migrations: Object.fromEntries(Array.from({ length: version - 1 }, (_, at) => [at + 1, migrate])) }
   })
   return withSource(game, () => ({ digest: name, fingerprint: name }))
 }

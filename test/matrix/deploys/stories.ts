@@ -8,7 +8,7 @@ import { emptyRoomMs } from "../../../src/protocol/Limits.ts"
 import { Election } from "../../../src/services/Election.ts"
 import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Running } from "../harness/Running.ts"
-import { type Rules, rulesFor, type State } from "../ledger/game.ts"
+import { type Rules, rulesFor, type State, type View } from "../ledger/game.ts"
 import { modes, type Way } from "../modes.ts"
 import { story } from "../ways.ts"
 import { lasting } from "./game.ts"
@@ -35,7 +35,7 @@ const told = (way: Way, first: Rules, tell: (stage: Stage) => Promise<void>): To
   }, { nodes, seed, limitMs: 240_000 })
 }
 
-const stateOf = (room: Room): State => room.view as State
+const stateOf = (room: Room): View => room.view as View
 
 const within = <A>(world: World, ms: number, what: string, result: Promise<A>): Promise<A> =>
   Promise.race([result, world.sleep(ms).then(() => assert.fail(`stuck: ${what}`))])
@@ -49,7 +49,7 @@ const lastRunner = (how: "stop" | "kill"): Told =>
     // The moves then fall between two periodic writes.
     await world.sleep(1_030)
     const moves = ["a", "b", "c", "d"]
-    for (const move of moves) await ada.send({ move })
+    for (const move of moves) await ada.moves.play!({ move })
     running.kill(owner)
     running.close("Ada")
     await running.start(...hosts)
@@ -59,7 +59,7 @@ const lastRunner = (how: "stop" | "kill"): Told =>
 export const stories = {
   "a follower that doubts its host still gets a suspended room": told("servers", {}, async (stage) => {
     const { install, running, world } = stage
-    await (await running.join("Ada")).send({ move: "old" })
+    await (await running.join("Ada")).moves.play!({ move: "old" })
     const host = await running.host()
     const follower = hosts.find((node) => node !== host)!
     running.close("Ada")
@@ -82,7 +82,7 @@ export const stories = {
     const { install, running, world } = stage
     // Each runner looks for due rooms once a second, so the canary is the first to see one of these.
     for (const [at, room] of rooms.entries()) {
-      await (await running.join(room, { room })).send({ move: "arm", deadlineMs: 14_000 })
+      await (await running.join(room, { room })).moves.play!({ move: "arm", deadlineMs: 14_000 })
       if (at < rooms.length - 1) await world.sleep(200)
     }
     running.close(...rooms)
@@ -113,7 +113,7 @@ export const stories = {
     ada.onRollback(() => notices++)
     running.cut(host)
     await world.sleep(2_000)
-    await ada.send({ move: "alone" })
+    await ada.moves.play!({ move: "alone" })
     // The other nodes know nothing of that move, so only the page can notice its loss.
     running.kill(host)
     while (stateOf(ada).moves.length > 0) await world.sleep(10)
@@ -138,12 +138,12 @@ export const stories = {
 
   "an undo completes although a runner restarts with the undone version": told("runners", {}, async (stage) => {
     const { install, running, world } = stage
-    for (const room of rooms) await (await running.join(room, { room })).send({ move: "old" })
+    for (const room of rooms) await (await running.join(room, { room })).moves.play!({ move: "old" })
     running.close(...rooms)
     await running.stop(...running.nodes)
     install({ version: 2 })
     await running.start("B", "gateway")
-    for (const room of rooms) await (await running.join(room)).send({ move: "bad" })
+    for (const room of rooms) await (await running.join(room)).moves.play!({ move: "bad" })
     running.close(...rooms)
     install({}, 2)
     await running.restart("A", "gateway")
@@ -174,10 +174,10 @@ export const stories = {
     await world.sleep(emptyRoomMs + 15_000)
     const di = await running.join("Di", { room: "den", through: host })
     di.onError(({ message }) => world.log(`story: ${message}`))
-    await di.send({ move: "before" })
+    await di.moves.play!({ move: "before" })
     running.heal()
     await running.settle()
-    const sent = di.send({ move: "after" }).catch(({ message }) => assert.fail(`lost: Di's room: ${message}`))
+    const sent = di.moves.play!({ move: "after" }).catch(({ message }) => assert.fail(`lost: Di's room: ${message}`))
     await within(world, 10_000, "Di cannot move", sent)
     assert.deepEqual(stateOf(di).moves, ["before", "after"], "lost: Di's room was replaced")
   }),

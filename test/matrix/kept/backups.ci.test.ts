@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import type { Room } from "../../../src/browser/client/index.ts"
 import type { Running } from "../harness/Running.ts"
-import type { Rules, State } from "../ledger/game.ts"
+import type { Rules, View } from "../ledger/game.ts"
 import type { Way } from "../modes.ts"
 import { story } from "../ways.ts"
 import { asServers, gameOf, movesIn, play } from "./stage.ts"
@@ -64,14 +64,14 @@ it.each<[Way, Way, Rules]>([
 
   await story(from, gameOf(from, { ...rules, version: 1 }), { onEffect }, async (running, world) => {
     const [ada, bo] = [await join(running, "Ada"), await join(running, "Bo")]
-    await bo.send({ move: "kept" })
+    await bo.moves.play!({ move: "kept" })
     await world.sleep(500)
     isDown = true
-    await ada.send({ move: "waiting", ...hasTime && { deadlineMs: 30_000 } })
+    await ada.moves.play!({ move: "waiting", ...hasTime && { deadlineMs: 30_000 } })
     await world.sleep(500)
     running.close("Ada")
     rooms = await backUp(running)
-    await bo.send({ move: "lost" })
+    await bo.moves.play!({ move: "lost" })
     await world.sleep(500)
     running.close("Bo")
     assert.equal(await check(running, rooms), "conflict")
@@ -94,14 +94,14 @@ it.each<[Way, Way, Rules]>([
 
     const [ada, bo] = [await join(running, "Ada"), await join(running, "Bo")]
     const notices = [noticesOf(ada), noticesOf(bo)]
-    await ada.send({ move: "next" })
-    await bo.send({ move: "again" })
+    await ada.moves.play!({ move: "next" })
+    await bo.moves.play!({ move: "again" })
     await world.sleep(2_000)
     assert.deepEqual([movesIn(ada), movesIn(bo)], [["waiting", "next"], ["kept", "again"]])
     assert.deepEqual([ada.seat, bo.seat, ...notices.map(({ length }) => length)], [1, 1, 0, 1])
-    assert.deepEqual((ada.view as State).deadlines, [])
+    assert.deepEqual((ada.view as View).deadlines, [])
     await world.sleep(hasTime ? 120_000 : 0)
-    assert.lengthOf((ada.view as State).deadlines, Number(hasTime))
+    assert.lengthOf((ada.view as View).deadlines, Number(hasTime))
   }, { release: asServers, seed: 2 })
   // Each effect has one key, and each key one effect.
   const distinct = (of: (pair: [string, string]) => string) => new Set(keys.map(of)).size
@@ -119,18 +119,18 @@ it.each(["Raft", "runners"] as const)(
         await Promise.race([move, world.sleep(ms).then(() => "waiting")]) === "waiting"
 
       await stop(1, "begin")
-      const first = ada.send({ move: "after a failed backup" })
+      const first = ada.moves.play!({ move: "after a failed backup" })
       assert.isTrue(await waits(first, 3_000))
       await stop(1, "cancel")
       await first
 
       await stop(2, "begin")
-      await ada.send({ move: "after a killed backup" })
+      await ada.moves.play!({ move: "after a killed backup" })
       assert.isFalse(await stop(2, "keep"))
 
       await stop(3, "begin")
       assert.isTrue(await stop(3, "finish"))
-      const never = ada.send({ move: "too late" }).catch(() => "failed")
+      const never = ada.moves.play!({ move: "too late" }).catch(() => "failed")
       await running.stop(await running.host())
       assert.isTrue(await waits(never, 150_000))
     }, { release: asServers })

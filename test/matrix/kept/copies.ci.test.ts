@@ -26,7 +26,7 @@ it.each([["has gone", true], ["stays", true], ["has gone", false]] as const)(
       let notices = 0
       let ada = await running.join("Ada")
       ada.onRollback(() => notices++)
-      for (const move of ["lost 1", "lost 2", "lost 3"]) await ada.send({ move })
+      for (const move of ["lost 1", "lost 2", "lost 3"]) await ada.moves.play!({ move })
       await world.sleep(3_000)
       if (whereabouts === "has gone") running.close("Ada")
       await running.stop("A")

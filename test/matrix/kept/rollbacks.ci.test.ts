@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import type { Withdrawal } from "../../../src/server/index.ts"
 import type { Running } from "../harness/Running.ts"
-import type { State } from "../ledger/game.ts"
+import type { View } from "../ledger/game.ts"
 import { story } from "../ways.ts"
 import { asServers, gameOf, movesIn, play, refusal, replaceAll } from "./stage.ts"
 
@@ -21,7 +21,7 @@ it.each([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]]
       const { seat } = await play(running, "Ada", "table", "old")
       await running.update(two)
       const ada = await running.join("Ada", { room: "table" })
-      await ada.send({ move: "new", ...sleeps && { deadlineMs: 30_000 } })
+      await ada.moves.play!({ move: "new", ...sleeps && { deadlineMs: 30_000 } })
       running.close("Ada")
       await world.sleep(sleeps ? 8_000 : 100)
 
@@ -36,7 +36,7 @@ it.each([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]]
       await running.settle()
       await world.sleep(3_000)
       const back = await running.join("Ada", { room: "table" })
-      assert.deepEqual([back.seat, movesIn(back), (back.view as State).deadlines], [seat, ["old", "new"], []])
+      assert.deepEqual([back.seat, movesIn(back), (back.view as View).deadlines], [seat, ["old", "new"], []])
       assert.isEmpty(await closedRooms(running))
     }, options)
   }
@@ -121,7 +121,7 @@ it("between tabs, an earlier build keeps the match for the later one", () => {
   const [one, two] = [gameOf("tabs"), gameOf("tabs", { version: 2 })]
   return story("tabs", two, null, async (running, world) => {
     const ada = await running.join("Ada")
-    await ada.send({ move: "new" })
+    await ada.moves.play!({ move: "new" })
     await world.sleep(1_500)
     running.release = { ...running.release, game: one }
     assert.equal(await running.join("Ada").then(() => "admitted", ({ reason }) => reason), "migration")

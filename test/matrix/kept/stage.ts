@@ -5,7 +5,7 @@ import { Deployment } from "../../../src/services/host/RuleErrors.ts"
 import * as DiskHealth from "../../../src/services/storage/DiskHealth.ts"
 import type { Release } from "../harness/Driver.ts"
 import type { Running } from "../harness/Running.ts"
-import { type Rules, rulesFor, type State } from "../ledger/game.ts"
+import { type Rules, rulesFor, type View } from "../ledger/game.ts"
 import { modes, type Way } from "../modes.ts"
 
 export const asServers = {
@@ -14,12 +14,12 @@ export const asServers = {
 
 export const gameOf = (way: Way, rules: Rules = {}) => rulesFor(modes[way], { tickRate: 2, ...rules })
 
-export const movesIn = (room: Room): ReadonlyArray<string> => (room.view as State).moves
+export const movesIn = (room: Room): ReadonlyArray<string> => (room.view as View).moves
 
 /** Joins, makes the moves and closes the page. Returns what the player has seen. */
 export const play = async (running: Running, name: string, room: string, ...moves: ReadonlyArray<string>) => {
   const page = await running.join(name, { room })
-  for (const move of moves) await page.send({ move })
+  for (const move of moves) await page.moves.play!({ move })
   const seen = { seat: page.seat, moves: movesIn(page) }
   running.close(name)
   return seen

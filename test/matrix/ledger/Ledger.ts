@@ -3,7 +3,7 @@ import type { World } from "../../layers/tab/evenings/World.ts"
 import { patienceMs, type Running } from "../harness/Running.ts"
 import type { Mode } from "../modes.ts"
 import { ofRules } from "./changes.ts"
-import type { Action, State } from "./game.ts"
+import type { Move, View } from "./game.ts"
 import { entriesOf, type Entry, type History, type Intent } from "./History.ts"
 import type { Recorder } from "./Recorder.ts"
 import { verdict } from "./verdict.ts"
@@ -26,8 +26,8 @@ export class Ledger {
     return [...this.recorder.pages.keys()]
   }
 
-  view(player: string): State {
-    return this.recorder.pages.get(player)!.room.view as State
+  view(player: string): View {
+    return this.recorder.pages.get(player)!.room.view as View
   }
 
   note(intent: Intent): void {
@@ -36,8 +36,8 @@ export class Ledger {
   }
 
   /** Sends one move. Resolves to null once it is acknowledged, or else to the reason why it failed. */
-  move(player: string, action: Omit<Action, "move"> = {}): Promise<string | null> {
-    return this.recorder.send(player, action)
+  move(player: string, details: Omit<Move, "move"> = {}): Promise<string | null> {
+    return this.recorder.send(player, details)
   }
 
   /** Each player makes a move, which must be acknowledged. An outdated page is reloaded first, as an app would. */

@@ -3,7 +3,7 @@ import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
 import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Observer } from "../harness/Running.ts"
-import type { Action, State } from "./game.ts"
+import type { Move, View } from "./game.ts"
 import type { Entry, Observation, Operation } from "./History.ts"
 
 interface Page {
@@ -54,7 +54,7 @@ export class Recorder implements Observer {
     this.pages.delete(player)
   }
 
-  send(player: string, action: Omit<Action, "move">): Promise<string | null> {
+  send(player: string, details: Omit<Move, "move">): Promise<string | null> {
     const page = this.pages.get(player)
     if (page === undefined) throw new Error(`story: ${player} has no page that shows a room`)
     const [move, room] = [`${player}-${++this.moves}`, page.room.id]
@@ -68,13 +68,13 @@ export class Recorder implements Observer {
         resolve(reason)
       }
       page.pending.add(finish)
-      page.room.send({ ...action, move }).then(() => finish(null), ({ reason }: ClientError) => finish(reason))
+      page.room.moves.play!({ ...details, move }).then(() => finish(null), ({ reason }: ClientError) => finish(reason))
     })
   }
 
   private compare(player: string, page: Page): void {
     const { room: { id: room, view }, version } = page
-    const { appliedBy, moves, version: migratedTo } = view as State
+    const { appliedBy, moves, version: migratedTo } = view as View
     if (appliedBy !== undefined && migratedTo !== page.migratedTo) {
       this.record({ type: "shown", player, room, version, migratedTo: page.migratedTo = migratedTo })
     }

@@ -1,5 +1,13 @@
 /** A world whose objects stay in their lanes, so that a drawn position between two lanes is a glide. */
-import { define, Schema, Spatial } from "../../../src/entries/games.ts"
+import {
+  type Draft,
+  game,
+  type PlayerContext,
+  Schema,
+  type SeatInput,
+  Spatial,
+  withoutDraft
+} from "../../../src/entries/games.ts"
 
 export const sight = 100
 export const speed = 4
@@ -19,67 +27,70 @@ export const thingsAt = (tick: number): ReadonlyArray<typeof Thing.Type> => [
 
 const walk = (player: Player, dx = player.dx): Player => ({ ...player, dx, x: player.x + speed * dx })
 
-export const lanes = define({
+const Sight = Schema.Struct({
+  players: Schema.Record({ key: Schema.String, value: Player }),
+  things: Schema.Array(Thing)
+})
+type Sight = typeof Sight.Type
+
+const State = Schema.Struct({ tick: Schema.Int, ...Sight.fields })
+type State = typeof State.Type
+
+type Inputs = ReadonlyArray<SeatInput<number>>
+
+const nextOf = ({ players, tick }: State, inputs: Inputs): State => {
+  const held = new Map(inputs.map(({ input, seat }) => [`${seat}`, input]))
+  const moved = Object.entries(players).map(([seat, player]) => [seat, walk(player, held.get(seat))] as const)
+  return { tick: tick + 1, players: Object.fromEntries(moved), things: thingsAt(tick + 1) }
+}
+
+const definition = {
   name: "lanes",
-  seats: { min: 1, max: 1_000 },
-  State: Schema.Struct({
-    tick: Schema.Int,
-    players: Schema.Record({ key: Schema.String, value: Player }),
-    things: Schema.Array(Thing)
-  }),
+  players: { max: 256 },
+  State,
   Input: Schema.Literal(-1, 0, 1),
-  Action: Schema.Literal("respawn"),
-  initial: () => ({ tick: 0, players: {}, things: thingsAt(0) }),
-  join: (state, seat) => ({ ...state, players: { ...state.players, [seat]: { x: 0, y: 10 * seat, dx: 0, life: 0 } } }),
-  onAction: (state, _, seat) => {
-    const me = state.players[seat]!
-    return { ...state, players: { ...state.players, [seat]: { ...me, y: -me.y, life: me.life + 1 } } }
+  setup: (): State => ({ tick: 0, players: {}, things: thingsAt(0) }),
+  join: (state: Draft<State>, { seat }: PlayerContext) => state.players[seat] = { x: 0, y: 10 * seat, dx: 0, life: 0 },
+  moves: {
+    respawn: (state: Draft<State>, { seat }: PlayerContext) => {
+      const me = state.players[seat]!
+      me.y = -me.y
+      me.life++
+    }
   },
-  step: ({ players, tick }, inputs) => {
-    const held = new Map(inputs.map(({ input, seat }) => [`${seat}`, input]))
-    const moved = Object.entries(players).map(([seat, player]) => [seat, walk(player, held.get(seat))] as const)
-    return { tick: tick + 1, players: Object.fromEntries(moved), things: thingsAt(tick + 1) }
-  },
+  step: (state: Draft<State>, inputs: Inputs) => void Object.assign(state, nextOf(state, inputs)),
   View: Schema.Int,
-  view: ({ tick }) => tick,
-  PrivateView: Schema.Struct({
-    players: Schema.Record({ key: Schema.String, value: Player }),
-    things: Schema.Array(Thing)
-  }),
-  privateView: ({ players, things }, seat) => ({
+  view: ({ tick }: State) => tick,
+  PrivateView: Sight,
+  privateView: ({ players, things }: State, seat: number): Sight => ({
     players: Spatial.near(players, players[seat]!, sight),
     things: Spatial.near(things, players[seat]!, sight)
   }),
-  predictPrivate: (seen, seat, inputs) => ({
+  predictPrivate: (seen: Sight, seat: number, inputs: ReadonlyArray<number>): Sight => ({
     ...seen,
     players: { ...seen.players, [seat]: walk(seen.players[seat]!, inputs.at(-1)) }
   })
-})
+}
 
-export const trackPrivate = ({ players, things }: ReturnType<typeof lanes.privateView>) =>
+export const lanes = game(definition)
+
+export const trackPrivate = ({ players, things }: Sight) =>
   Object.fromEntries([
     ...things.map(({ id, x, y }) => [id, [x, y]] as const),
     ...Object.entries(players).map(([seat, { life, x, y }]) => [`${seat}:${life}`, [x, y]] as const)
   ])
 
-export const lanesMatch = (players: number): typeof lanes => ({
-  ...lanes,
-  match: {
-    Options: Schema.Struct({}),
-    defaults: {},
-    players: () => ({ min: players, max: players }),
-    absence: () => "forfeit"
-  }
-})
+export const lanesMatch = (players: number): typeof lanes =>
+  game({ ...definition, players: { min: players, max: players } }) as typeof lanes
 
 /** Its `step` searches a list of its own, and only then moves the things to their places. */
-export const movingInPlace: typeof lanes = {
-  ...lanes,
-  step: (state, inputs) => {
-    const next = lanes.step(state, inputs)
+export const movingInPlace: typeof lanes = game({
+  ...definition,
+  step: withoutDraft((state: State, inputs: Inputs) => {
+    const next = nextOf(state, inputs)
     const things = next.things.map((thing) => ({ ...thing, x: -thing.x + 300 }))
     Spatial.near(things, { x: 0, y: 0 }, 1)
     things.forEach((thing, at) => thing.x = next.things[at]!.x)
     return { ...next, things }
-  }
-}
+  })
+})

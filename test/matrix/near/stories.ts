@@ -80,7 +80,7 @@ export const stories = {
 
   "nothing glides after a respawn or a change of seat": watched(async (ada, bo, _, world) => {
     for (const page of [ada, bo, ada]) {
-      await page.send("respawn")
+      await page.moves.respawn()
       checkFrame(page)
       await world.sleep(130)
     }

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import assert from "node:assert/strict"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import type { Play } from "../../mutation/Mutant.ts"
-import type { State } from "../ledger/game.ts"
+import type { View } from "../ledger/game.ts"
 import { entriesOf } from "../ledger/History.ts"
 import type { Way } from "../modes.ts"
 import { audited, type Options, type Stage, type Story } from "../ways.ts"
@@ -83,13 +83,14 @@ const faultsOf = (stage: Stage) => {
     await until("they link", () => Effect.runSync(running.service(node, PeerLinks).peers).length > 0, 1)
     await world.sleep(chance.between(0, 5))
     const name = `visitor ${state.visits}`
-    const isAcknowledged = chance.happens(0.7) && await visitor.send({ move: name }).then(() => true, () => false)
+    const isAcknowledged = chance.happens(0.7) &&
+      await visitor.moves.play!({ move: name }).then(() => true, () => false)
     await until("a merger or a conflict", async () => {
       const { conflicts, election } = await status(node)
       return conflicts !== undefined || election.voters.length > 1
     })
     await world.sleep(500)
-    if (isAcknowledged && !(visitor.view as State).moves.includes(name)) throw new Error(`lost: ${name}`)
+    if (isAcknowledged && !(visitor.view as View).moves.includes(name)) throw new Error(`lost: ${name}`)
     visitor.close()
     if ((await status(node)).conflicts !== undefined) wipe(node)
     await repair()

@@ -3,7 +3,7 @@ import { Stream } from "effect"
 import assert from "node:assert/strict"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
 import { promise } from "../../layers/tab/evenings/World.ts"
-import { rulesFor, type State } from "../ledger/game.ts"
+import { rulesFor, type View } from "../ledger/game.ts"
 import { entriesOf } from "../ledger/History.ts"
 import type { Options, Stage, Story } from "../ways.ts"
 import { expectVisitors, operatorOf } from "./operator.ts"
@@ -181,16 +181,16 @@ export const stories: Record<string, Options & { tell: Story }> = {
       const [{ ledger, logs, running, world }, { status, until }] = [stage, operatorOf(stage)]
       await wipedFirst(stage)
       const visitor = await running.visit("Visitor", { through: "C" })
-      await visitor.send({ move: "visitor 1" })
+      await visitor.moves.play!({ move: "visitor 1" })
       await running.start("A", "B")
       await running.join("Ada", { through: "A" })
       for (const round of [2, 3]) {
         await until("a conflict", async () => (await status("A")).conflicts && (await status("C")).conflicts)
         await ledger.play()
-        await visitor.send({ move: `visitor ${round}` })
+        await visitor.moves.play!({ move: `visitor ${round}` })
         if (round === 2) await running.restart("B")
       }
-      assert.deepEqual((visitor.view as State).moves, ["visitor 1", "visitor 2", "visitor 3"])
+      assert.deepEqual((visitor.view as View).moves, ["visitor 1", "visitor 2", "visitor 3"])
       assert.deepEqual((await status("A")).conflicts, [{
         cluster: (await status("C")).voters!.cluster,
         servers: ["C"]
@@ -225,7 +225,7 @@ export const stories: Record<string, Options & { tell: Story }> = {
         return room
       }
       const rooms = [await visit("Away"), await visit("Open")]
-      for (const room of rooms) await room.send({ move: "visitor" })
+      for (const room of rooms) await room.moves.play!({ move: "visitor" })
       rooms[0]!.close()
       running.wipe("C")
       await running.start("A", "B", "C")

@@ -2,54 +2,65 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import type { Room } from "../../../src/browser/client/index.ts"
-import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/entries/games.ts"
+import { type AnyGame, type Draft, game, move, type PlayerContext } from "../../../src/entries/games.ts"
 import type { Play } from "../../mutation/Mutant.ts"
+import type { Rules } from "../ledger/game.ts"
 import { devStory } from "./devServer.ts"
 
 const State = Schema.Struct({ log: Schema.Array(Schema.String), seats: Schema.Array(Schema.Int) })
-type State = typeof State.Type
+export type State = Draft<typeof State.Type>
 
-export const noted = (state: State, line: string): State => ({ ...state, log: [...state.log, line] })
+type NoteRule = (state: State, text: string, ctx: PlayerContext) => void
 
-export const notes: AnyGame = define({
-  name: "notes",
-  version: 1,
-  tickRate: 10,
-  ordering: "tick",
-  seats: { min: 1, max: 3 },
-  State,
-  View: State,
-  PrivateView: Schema.String,
-  Input: Schema.String,
-  Action: Schema.String,
-  Effect: Schema.String,
-  Answer: Schema.Int,
-  initial: () => ({ log: [], seats: [] }),
-  join: (state, seat) => ({ ...state, seats: [...state.seats, seat] }),
-  leave: (state, seat) => ({ ...state, seats: state.seats.filter((one) => one !== seat) }),
-  step: (state, inputs) => inputs.reduce((now, { input, seat }) => noted(now, `${seat}${input}`), state),
-  onAction: (state, action, seat) => {
-    if (action === "no") return refuse("Not that.")
-    if (action === "bug") throw new Error("planted")
-    const next = noted(state, `${seat}${action}`)
-    return action === "$" ? emit(next, "pay") : action === "@" ? setDeadline(next, 3_600_000) : next
-  },
-  onAnswer: (state, _, answer) => noted(state, answer.ok ? `paid${answer.value}` : "unpaid"),
-  onDeadline: (state) => noted(state, "due"),
-  view: ({ log, seats }) => ({ log, seats }),
-  privateView: ({ seats }, seat) => seats.find((one) => one === seat)!.toFixed(),
-  outcome: () => ({ standings: [], over: false, winner: null })
+const note: NoteRule = (state, text, ctx) => {
+  if (text === "no") return ctx.refuse("Not that.")
+  if (text === "bug") throw new Error("planted")
+  state.log.push(`${ctx.seat}${text}`)
+  if (text === "$") ctx.emit("pay")
+  if (text === "@") ctx.after(3_600_000, "due")
+}
+
+/** The game's `moves`, with this rule for `note`. */
+export const noting = (rule = note, Text: Schema.Schema.AnyNoContext = Schema.String): Rules => ({
+  moves: { note: move(Text, rule) }
 })
 
-const { onDeadline: _, ...untimed } = notes
-export const committedNotes: AnyGame = { ...untimed, ordering: "committed" }
+/** A move as the inspector takes and shows it. */
+export const sent = (arg: unknown) => ({ move: "note", arg })
 
-const withField = (name: string, onAction = notes.onAction!): AnyGame => ({
-  ...notes,
-  State: Schema.Struct({ ...State.fields, [name]: Schema.Int }),
-  initial: () => ({ log: [], seats: [], [name]: 1 }),
-  onAction
-})
+export const notesWith = (changes: Rules = {}): AnyGame => {
+  const definition: Rules = {
+    name: "notes",
+    tickRate: 10,
+    players: { max: 3 },
+    State,
+    Input: Schema.String,
+    Effect: Schema.String,
+    Answer: Schema.Int,
+    setup: () => ({ log: [], seats: [] }),
+    join: (state: State, { seat }) => state.seats.push(seat),
+    leave: (state: State, { seat }) => state.seats = state.seats.filter((one) => one !== seat),
+    step: (state: State, inputs) => state.log.push(...inputs.map(({ input, seat }) => `${seat}${input}`)),
+    ...noting(),
+    onAnswer: (state: State, _, answer) => state.log.push(answer.ok ? `paid${answer.value}` : "unpaid"),
+    ...changes.ordering !== "committed" && { timers: { due: (state: State) => state.log.push("due") } },
+    View: State,
+    view: ({ log, seats }: State) => ({ log, seats }),
+    PrivateView: Schema.String,
+    privateView: ({ seats }: State, seat) => seats.find((one) => one === seat)!.toFixed()
+  }
+  return game({ ...definition, ...changes } as never)
+}
+
+export const notes = notesWith()
+export const committedNotes = notesWith({ ordering: "committed" })
+
+const withField = (name: string, rule?: NoteRule): AnyGame =>
+  notesWith({
+    State: Schema.Struct({ ...State.fields, [name]: Schema.Int }),
+    setup: () => ({ log: [], seats: [], [name]: 1 }),
+    ...noting(rule)
+  })
 
 export const shows = (rooms: ReadonlyArray<Room>, log: string): void => {
   for (const shown of rooms.map(({ view }) => (view as State).log.join(" "))) {
@@ -57,38 +68,38 @@ export const shows = (rooms: ReadonlyArray<Room>, log: string): void => {
   }
 }
 
-const sendAll = async (room: Room, actions: string): Promise<void> => {
-  for (const action of actions) await room.send(action)
+const sendAll = async (room: Room, texts: string): Promise<void> => {
+  for (const text of texts) await room.moves.note!(text)
 }
 
 /** The handler answers with the number of its calls. */
 export const counting = (calls = 0) => ({ onEffect: () => ++calls })
 
 export const stories = {
-  "pauses, steps, acts and skips to the deadline": (game = notes) =>
-    devStory(game, null, async ({ control, inspect, running, world }) => {
+  "pauses, steps, acts and skips to the deadline": (rules = notes) =>
+    devStory(rules, null, async ({ control, inspect, running, world }) => {
       const ada = await running.join("Ada")
       await assert.rejects(control("skip"), /no deadline/)
       await sendAll(ada, "@a")
       const { current } = await control("pause")
       const { deadlineInMs } = (await inspect()).position
       ada.setInput("i")
-      const refusal = await ada.send("b").then(() => "", String)
+      const refusal = await ada.moves.note!("b").then(() => "", String)
       await world.sleep(2_000)
       shows([ada], "1@ 1a")
       assert.match(refusal, /paused in the inspector/)
       await control("step", { by: -1, unit: "move" })
-      await assert.rejects(control("act", { seat: 1, action: "no" }), /refused: Not that/)
-      await assert.rejects(control("act", { seat: 1, action: "bug" }), /failed: onAction.*planted/)
-      await assert.rejects(control("act", { seat: 1, action: 7 }), /invalid: action/)
-      await assert.rejects(control("act", { seat: 9, action: "a" }), /invalid: seat/)
+      await assert.rejects(control("act", { seat: 1, action: sent("no") }), /refused: Not that/)
+      await assert.rejects(control("act", { seat: 1, action: sent("bug") }), /failed: onAction.*planted/)
+      await assert.rejects(control("act", { seat: 1, action: sent(7) }), /invalid: action/)
+      await assert.rejects(control("act", { seat: 9, action: sent("a") }), /invalid: seat/)
       await assert.rejects(control("seek", { at: current + 1 }), /invalid: at/)
       await control("step")
       assert.deepEqual((await inspect()).changes[0], { path: ["state", "log", "1"], after: "1a" })
       await control("seek", { at: current })
       await control("step")
       assert.equal((await inspect()).position.deadlineInMs, deadlineInMs! - 100)
-      await control("act", { seat: 1, action: "c" })
+      await control("act", { seat: 1, action: sent("c") })
       await control("act", { seat: 1, input: "j" })
       await control("skip")
       shows([ada], "1@ 1a 1c 1j due")
@@ -100,8 +111,8 @@ export const stories = {
       assert.ok(players.every(({ bytes, bytesPerSecond }) => bytes > 0 && bytesPerSecond > 0))
     }),
 
-  "rewinds past arrivals and departures": (game = notes) =>
-    devStory(game, null, async ({ control, inspect, running, world }) => {
+  "rewinds past arrivals and departures": (rules = notes) =>
+    devStory(rules, null, async ({ control, inspect, running, world }) => {
       const [ada, bo] = [await running.join("Ada"), await running.join("Bo")]
       await sendAll(bo, "ab")
       bo.leave()
@@ -112,7 +123,7 @@ export const stories = {
       assert.deepEqual([cy.seat, cy.privateView], [3, null])
       await control("play")
       const di = await running.join("Di")
-      await di.send("c")
+      await di.moves.note!("c")
       assert.deepEqual(di.view, { log: ["2a", "2c"], seats: [1, 2, 3] })
       await assert.rejects(control("vacate", { seat: 1 }), /still connected/)
       ada.close()
@@ -121,10 +132,10 @@ export const stories = {
       assert.equal((await running.join("Ed")).privateView, "1")
     }),
 
-  "delivers no effect twice": (game = notes) =>
-    devStory(game, counting(), async ({ control, inspect, running, world }) => {
+  "delivers no effect twice": (rules = notes) =>
+    devStory(rules, counting(), async ({ control, inspect, running, world }) => {
       const ada = await running.join("Ada")
-      await ada.send("$")
+      await ada.moves.note!("$")
       await world.sleep(500)
       const { at } = (await inspect()).events.find(({ isMove }) => isMove)!
       for (let round = 0; round < 2; round++) {
@@ -133,10 +144,10 @@ export const stories = {
         await control("play")
         shows([ada], "1$ paid1")
       }
-      await ada.send("$")
+      await ada.moves.note!("$")
       await control("step", { by: -1, unit: "move" })
       await control("play")
-      await ada.send("$")
+      await ada.moves.note!("$")
       await world.sleep(500)
       shows([ada], "1$ paid1 1$ paid3")
     }),
@@ -158,8 +169,8 @@ export const stories = {
     )
   },
 
-  "keeps the pause and the past when every node is replaced": (game = notes) =>
-    devStory(game, null, async ({ control, inspect, running, world }, edit) => {
+  "keeps the pause and the past when every node is replaced": (rules = notes) =>
+    devStory(rules, null, async ({ control, inspect, running, world }, edit) => {
       const ada = await running.join("Ada")
       await sendAll(ada, "abc")
       await control("step", { by: -1, unit: "move" })
@@ -172,35 +183,34 @@ export const stories = {
       assert.equal((await inspect()).status, "paused")
       await control("step", { by: -1, unit: "move" })
       await control("play")
-      await ada.send("d")
+      await ada.moves.note!("d")
       await running.killHost()
       await world.sleep(1_000)
       assert.match(await edit(withField("round")), /Reran 2 moves/)
       shows([ada], "1a 1d")
     }),
 
-  "reruns the moves up to the first that is refused": (game = notes) =>
-    devStory(game, counting(), async ({ control, inspect, running, world }, edit) => {
+  "reruns the moves up to the first that is refused": (rules = notes) =>
+    devStory(rules, counting(), async ({ control, inspect, running, world }, edit) => {
       const [ada, bo] = [await running.join("Ada"), await running.join("Bo")]
-      await assert.rejects(ada.send("no"))
-      await ada.send("$")
+      await assert.rejects(ada.moves.note!("no"))
+      await ada.moves.note!("$")
       await world.sleep(500)
-      await bo.send("x")
+      await bo.moves.note!("x")
       await control("step", { by: -1, unit: "move" })
       await control("play")
       await sendAll(bo, "abc")
       const { file } = await control("save")
       assert.equal(await edit(notes), "")
-      assert.match(await edit(withField("round", (state) => state.typo.x)), /Cannot rerun.*onAction/)
+      assert.match(await edit(withField("round", (state) => Reflect.get(state, "typo").x)), /Cannot rerun.*onAction/)
       const strict = withField(
         "round",
-        (state, action, seat) =>
-          action === "b" ? refuse("No b.") : notes.onAction!(state, action.replace("no", "yes"), seat)
+        (state, text, ctx) => text === "b" ? ctx.refuse("No b.") : note(state, text.replace("no", "yes"), ctx)
       )
       const notice = await edit(strict)
       shows([ada, bo], "1$ paid1 2a")
       assert.match(notice, /Reran 2 of 4 moves.*No b/)
-      await ada.send("$")
+      await ada.moves.note!("$")
       await world.sleep(500)
       assert.match(await edit(withField("level")), /Reran 3 moves/)
       assert.deepEqual((await inspect()).position.state, {
@@ -212,20 +222,20 @@ export const stories = {
       shows([ada, bo], "1$ paid1 2a 2b 2c")
     }),
 
-  "loads a saved position on new nodes, under edited rules": (game = notes) =>
-    devStory(game, null, async ({ control, running }, edit) => {
-      await (await running.join("Ada")).send("a")
-      await (await running.join("Bo")).send("b")
+  "loads a saved position on new nodes, under edited rules": (rules = notes) =>
+    devStory(rules, null, async ({ control, running }, edit) => {
+      await (await running.join("Ada")).moves.note!("a")
+      await (await running.join("Bo")).moves.note!("b")
       const { file } = await control("save")
       running.kill(...running.nodes)
       running.close("Ada", "Bo")
       await running.start("A")
-      await edit({ ...notes, onAction: (state, action, seat) => noted(state, `${action}${seat}`) })
+      await edit(notesWith(noting((state, text, { seat }) => state.log.push(`${text}${seat}`))))
       await assert.rejects(control("load", { file: file.slice(9) }), /invalid: The file is not a recording/)
       await control("load", { file })
       await control("play")
       const bo = await running.join("Bo")
-      await bo.send("c")
+      await bo.moves.note!("c")
       shows([bo, await running.join("Ada")], "1a 2b c2")
     })
 }

@@ -1,32 +1,49 @@
 import { Schema } from "effect"
-import { type AnyGame, define, refuse } from "../../../../src/entries/games.ts"
+import {
+  type AnyGame,
+  type Draft,
+  game,
+  move,
+  type PlayerContext,
+  type SeatInput
+} from "../../../../src/entries/games.ts"
+import type { Rules } from "../../../matrix/ledger/game.ts"
 
 const State = Schema.Struct({ grains: Schema.Array(Schema.Int), moves: Schema.Int })
-export type Dusty = typeof State.Type
+export type Dusty = Draft<typeof State.Type>
 
-export const stirred = ({ grains, moves }: Dusty, by: number, more = 0): Dusty => ({
-  grains: grains.map((grain) => Math.imul(grain ^ grain >>> 15, 0x2c1b3c6d) + by | 0),
-  moves: moves + more
-})
+export const stir = (state: Dusty, by: number): void => {
+  state.grains = state.grains.map((grain) => Math.imul(grain ^ grain >>> 15, 0x2c1b3c6d) + by | 0)
+}
+
+export const step = (state: Dusty, inputs: ReadonlyArray<SeatInput<number>>): void =>
+  stir(state, inputs.reduce((sum, { input, seat }) => 3 * sum + input * seat | 0, 1))
+
+export const say = (state: Dusty, word: string, ctx: PlayerContext): void => {
+  if (word === "no") return ctx.refuse("No.")
+  stir(state, word.length * ctx.seat)
+  state.moves++
+}
+
+/** The game's `moves`, with this rule for `say`. */
+export const saying = (rule: typeof say): Rules => ({ moves: { say: move(Schema.String, rule) } })
 
 /** Every rule changes the whole state, so any difference takes over a kilobyte. */
-export const Dust: AnyGame = define({
-  name: "dust",
-  version: 1,
-  tickRate: 20,
-  ordering: "tick",
-  seats: { min: 1, max: 8 },
-  prediction: { publicActions: true },
-  State,
-  Input: Schema.Int,
-  Action: Schema.String,
-  initial: () => ({ grains: Array.from({ length: 300 }, (_, at) => at), moves: 0 }),
-  join: (state, seat, { name }) => stirred(state, seat + name.length),
-  leave: (state, seat) => stirred(state, -seat),
-  away: (state, seat) => stirred(state, 10 * seat),
-  back: (state, seat) => stirred(state, 20 * seat),
-  step: (state, inputs) => stirred(state, inputs.reduce((sum, { input, seat }) => 3 * sum + input * seat | 0, 1)),
-  onAction: (state, word, seat) => word === "no" ? refuse("No.") : stirred(state, word.length * seat, 1),
-  view: (state) => state,
-  outcome: () => ({ standings: [], winner: null, over: false })
-})
+export const dustWith = (changes: Rules = {}): AnyGame => {
+  const definition: Rules = {
+    name: "dust",
+    prediction: { publicActions: true },
+    State,
+    Input: Schema.Int,
+    setup: () => ({ grains: Array.from({ length: 300 }, (_, at) => at), moves: 0 }),
+    join: (state, { name, seat }) => stir(state, seat + name.length),
+    leave: (state, { seat }) => stir(state, -seat),
+    away: (state, { seat }) => stir(state, 10 * seat),
+    back: (state, { seat }) => stir(state, 20 * seat),
+    step,
+    ...saying(say)
+  }
+  return game({ ...definition, ...changes } as never)
+}
+
+export const Dust = dustWith()

@@ -59,7 +59,7 @@ const story = (game: AnyGame, tell: (site: Site, ada: Page, bo: Page) => Promise
     await site.until(() => ada.room)
     const bo = site.load("Bo")
     await site.until(() => bo.room)
-    await bo.room!.send({ move: "old" })
+    await bo.room!.moves.play!({ move: "old" })
     await world.sleep(1_500)
     await tell(site, ada, bo)
   })
@@ -84,7 +84,7 @@ describe.each(["tabs", "committed tabs"] as const)("%s", (way) => {
     story(one, async (site, _ada, first) => {
       const edited = await publish(site, gameOf(way, "edited"), first)
       const updated = await publish(site, two, edited)
-      await updated.room!.send({ move: "new" })
+      await updated.room!.moves.play!({ move: "new" })
       const back = await publish(site, gameOf(way, "one", { undoVersion: 2 }), updated)
       await site.until(() => back.rollbacks === 1)
       assert.equal(edited.rollbacks + updated.rollbacks, 0)
@@ -97,7 +97,7 @@ describe.each(["tabs", "committed tabs"] as const)("%s", (way) => {
       const ada = site.load("Ada")
       await site.until(() => ada.status?.outdated === "there" && bo.status!.outdated === "unknown")
       assert.include(ada.status, { stage: "syncing", waiting: null, absent: null })
-      await bo.room!.send({ move: "meanwhile" })
+      await bo.room!.moves.play!({ move: "meanwhile" })
       site.game = one
       await site.until(() => ada.status!.mustReload)
     }))

@@ -1,7 +1,7 @@
 /** A ledger game that needs bandwidth, and a record of how fresh each player's picture is. */
 import { Schema } from "effect"
 import type { Room } from "../../../../src/browser/client/index.ts"
-import { announce, type AnyGame, define, Random } from "../../../../src/entries/games.ts"
+import { type AnyGame, type Context, type Draft, game, move, Random } from "../../../../src/entries/games.ts"
 import type { World } from "../evenings/World.ts"
 
 const State = Schema.Struct({
@@ -13,9 +13,9 @@ const State = Schema.Struct({
 })
 export type Heavy = typeof State.Type
 
-const Action = Schema.Struct({
+const Note = Schema.Struct({
   note: Schema.Int,
-  /** Only makes the action large. */
+  /** Only makes the move large. */
   pad: Schema.optional(Schema.String),
   blob: Schema.optional(Schema.Int),
   noise: Schema.optional(Schema.Int)
@@ -26,26 +26,28 @@ export const bytesOf = (seed: number, length: number): Uint8Array => {
   return new Uint8Array(length).map(() => random() * 256)
 }
 
-/** An action may set the size of `blob`, which never changes, and of `noise`. With a `tickRate` of 0, there is no `step`. */
+/** A move may set the size of `blob`, which never changes, and of `noise`. With a `tickRate` of 0, there is no `step`. */
 export const heavy = (tickRate = 10): AnyGame =>
-  define({
+  game({
     name: "heavy",
-    seats: { min: 1, max: 32 },
+    players: { max: 32 },
     State,
-    View: State,
-    Action,
     Event: Schema.Int,
-    initial: (): Heavy => ({ notes: [], tick: 0, blob: new Uint8Array(0), noise: new Uint8Array(0) }),
-    onAction: (state: Heavy, { blob, noise, note }: typeof Action.Type) =>
-      announce({
-        ...state,
-        notes: [...state.notes, note],
-        ...blob !== undefined && { blob: bytesOf(1, blob) },
-        ...noise !== undefined && { noise: bytesOf(2, noise) }
-      }, note),
+    setup: (): Heavy => ({ notes: [], tick: 0, blob: new Uint8Array(0), noise: new Uint8Array(0) }),
+    moves: {
+      note: move(Note, (state: Draft<Heavy>, { blob, noise, note }, ctx: Context) => {
+        state.notes.push(note)
+        if (blob !== undefined) state.blob = bytesOf(1, blob)
+        if (noise !== undefined) state.noise = bytesOf(2, noise)
+        ctx.announce(note)
+      })
+    },
     ...tickRate > 0 && {
       tickRate,
-      step: (state: Heavy) => ({ ...state, tick: state.tick + 1, noise: bytesOf(state.tick, state.noise.length) })
+      step: (state: Draft<Heavy>) => {
+        state.noise = bytesOf(state.tick, state.noise.length)
+        state.tick++
+      }
     }
   } as never)
 

@@ -6,7 +6,7 @@ it("a replica that receives its first state over a narrow link disturbs nobody, 
   inClassroom({ game: heavy(), isMeet: true }, async (classroom) => {
     const { internet, world } = classroom
     const [ada] = await classroom.join(2)
-    await ada!.room!.send({ note: 0, blob: 300_000 } as never)
+    await ada!.room!.moves.note!({ note: 0, blob: 300_000 })
     const ofAda = new Freshness(world).watch(ada!.room!)
     const phone = classroom.open()
     phone.tab.narrow(50)
@@ -21,7 +21,7 @@ it("a light client's checkpoints take a small share of a narrow link", () =>
   inClassroom({ game: heavy(), replicas: 1 }, async (classroom) => {
     const { internet, world } = classroom
     const [ada, phone] = await classroom.join(2)
-    await ada!.room!.send({ note: 0, blob: 100_000 } as never)
+    await ada!.room!.moves.note!({ note: 0, blob: 100_000 })
     await world.sleep(2_000)
     phone!.tab.narrow(50)
     await world.sleep(10_000)
@@ -46,7 +46,7 @@ it("a replica that falls behind loses its light clients, and then its role", () 
     // 80 KB of events a second, which the views do not show.
     for (let tenth = 0; tenth < 100; tenth++) {
       for (let count = 0; count < 8; count++) {
-        void classroom.host!.room!.send({ note: 0, pad: "x".repeat(950) } as never)
+        void classroom.host!.room!.moves.note!({ note: 0, pad: "x".repeat(950) })
       }
       await world.sleep(100)
       if (tenth === 60) others.forEach((reset) => reset())

@@ -2,13 +2,13 @@
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
 import { asStored } from "../../src/core/data/StoredForm.ts"
-import { type AnyGame, emit } from "../../src/entries/games.ts"
+import { emit } from "../../src/entries/games.ts"
 import { load } from "../../src/games/Load.ts"
 import { migrate } from "../../src/games/Migrate.ts"
 import { checked } from "../../src/tools/simulation/oracles/Rules.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { gameWith, Host, seated } from "../core/faults/supervised.ts"
-import { Dust } from "../layers/clients/prediction/dust.ts"
+import { dustWith, step as stirAll } from "../layers/clients/prediction/dust.ts"
 import { acting, streamOf } from "../layers/clients/prediction/streams.ts"
 
 const listOf = (fields: Schema.Struct.Fields) => Schema.Array(Schema.Struct(fields))
@@ -79,10 +79,12 @@ it("a migration may return an undefined field", () => {
 })
 
 it("a predicting client computes the node's state", () => {
-  const game: AnyGame = {
-    ...Dust,
-    step: (state, inputs) => ({ ...Dust.step(state, inputs), moves: Object.keys(state).length, banner: undefined })
-  }
+  const game = dustWith({
+    step: (state, inputs) => {
+      stirAll(state, inputs)
+      Object.assign(state, { moves: Object.keys(state).length, banner: undefined })
+    }
+  })
   const { play, presses, seen } = streamOf(game)
   presses(3)
   play(acting("yes"))

@@ -61,7 +61,7 @@ const playThrough = async (url: string, gameFile: string, hosts: ReadonlyArray<R
     const room = await connect({ game, url, room: "match", timeoutMs, WebSocket: WebSocket as never })
     onTestFinished(room.close)
     return {
-      send: (move) => room.send(move).then(() => "applied", ({ message, reason }) => `${reason}: ${message}`),
+      send: (move) => room.moves.play(move).then(() => "applied", ({ message, reason }) => `${reason}: ${message}`),
       moves: async () => room.view.moves
     }
   }
@@ -70,7 +70,7 @@ const playThrough = async (url: string, gameFile: string, hosts: ReadonlyArray<R
 }
 
 const playerIn = (page: Page): Player => ({
-  send: (move) => page.evaluate(`room.send("${move}").then(() => "applied", (e) => e.reason + ": " + e.message)`),
+  send: (move) => page.evaluate(`room.moves.play("${move}").then(() => "applied", (e) => e.reason + ": " + e.message)`),
   moves: () => page.evaluate("room.view.moves")
 })
 

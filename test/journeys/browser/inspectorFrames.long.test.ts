@@ -37,10 +37,13 @@ it.skipIf(findChromium() === null)("each frame is a player with its own storage 
   assert.include(await page.evaluate("reports.b"), { room: "main", seat: 2, error: null })
 
   await show("a", { lagMs: 1_000 })
-  assert.isAbove(Number(await within("a", "began = Date.now(); room.send(1).then(() => Date.now() - began)")), 990)
+  assert.isAbove(
+    Number(await within("a", "began = Date.now(); room.moves.pick(1).then(() => Date.now() - began)")),
+    990
+  )
   await show("a", { isOffline: true })
   await sees("a", "reconnecting, total 10.")
-  await within("b", "room.send(2)")
+  await within("b", "room.moves.pick(2)")
   await sees("b", "total 30.")
   await sees("a", "reconnecting, total 10.")
   await show("a")
@@ -48,9 +51,9 @@ it.skipIf(findChromium() === null)("each frame is a player with its own storage 
 
   const crashed = await fetch(`${inspector}api/local/crash`, { method: "POST" })
   assert.deepEqual(await crashed.json(), { killed: "node-1" })
-  await within("a", "room.send(1)")
+  await within("a", "room.moves.pick(1)")
   await sees("b", "player-b in seat 2 of main, connected, total 40.")
-  await within("b", "room.send(1)")
+  await within("b", "room.moves.pick(1)")
 
   await page.locator("#b").evaluate((frame) => frame.dispatchEvent(new Event("hostless-leave")) && frame.remove())
   await page.frame("a")!.waitForFunction("room.players.length === 1")

@@ -10,48 +10,43 @@ export const markupName = "<i id=x>Al</i>"
 
 const game = `
 import { Schema } from "effect"
-import { define, refuse, setDeadline } from "hostless/games"
+import { game, move } from "hostless/games"
 
 const markup = ${JSON.stringify(markup)}
-const say = (state, text) => ({ ...state, chat: [...state.chat, text] })
+const Text = Schema.Struct({ text: Schema.String })
 
-export default define({
+export default game({
   name: "notes",
   version: 1,
   tickRate: 2,
-  ordering: "tick",
-  seats: { min: 1, max: 4 },
+  players: { max: 4 },
   State: Schema.Struct({
     chat: Schema.Array(Schema.String),
     notes: Schema.Record({ key: Schema.String, value: Schema.String }),
     things: Schema.Array(Schema.Struct({ id: Schema.Int, x: Schema.Int }))
   }),
-  Input: Schema.Null,
-  Action: Schema.Union(
-    Schema.TaggedStruct("chat", { text: Schema.String }),
-    Schema.TaggedStruct("grow", { length: Schema.Int }),
-    Schema.TaggedStruct("refuse", {}),
-    Schema.TaggedStruct("fail", {})
-  ),
-  Command: Schema.Struct({ text: Schema.String }),
-  initial: () => ({ chat: [], notes: { [markup]: markup }, things: [] }),
-  join: (state) => setDeadline(state, 3_600_000),
-  leave: (state) => state,
+  Command: Text,
+  setup: () => ({ chat: [], notes: { [markup]: markup }, things: [] }),
+  join: (_, ctx) => ctx.after(3_600_000, "end"),
   step: (state) => {
     if (state.chat.includes("jam")) throw new Error("Jammed " + markup)
-    return state.things.length === 0 ? state : { ...state, things: state.things.map(({ id, x }) => ({ id, x: x + 1 })) }
+    for (const thing of state.things) thing.x++
   },
-  onAction: (state, action) => {
-    if (action._tag === "fail") throw new Error(markup)
-    if (action._tag === "refuse") return refuse(markup)
-    if (action._tag === "grow") return { ...state, things: Array.from(action, (_, id) => ({ id, x: 0 })) }
-    return say(state, action.text ?? "mended")
+  moves: {
+    chat: move(Text, (state, { text }) => state.chat.push(text)),
+    grow: move(Schema.Struct({ length: Schema.Int }), (state, size) => {
+      state.things = Array.from(size, (_, id) => ({ id, x: 0 }))
+    }),
+    refuse: (_, ctx) => ctx.refuse(markup),
+    fail: (state) => {
+      throw new Error(markup)
+      state.chat.push("mended")
+    }
   },
-  onDeadline: (state) => say(state, "time is up"),
-  onCommand: (state, { text }) => say(state, text),
+  timers: { end: (state) => state.chat.push("time is up") },
+  onCommand: (state, { text }) => state.chat.push(text),
   view: ({ chat }) => ({ chat }),
-  outcome: () => ({ standings: [], winner: null, over: false }),
-  bot: { start: null, think: () => ({ input: null, memory: null }) }
+  bot: () => null
 })`
 
 const app = `
@@ -60,7 +55,7 @@ import game from "./game.ts"
 
 const room = await connect({ game, name: ${JSON.stringify(markupName)} })
 room.onFrame(({ view }) => document.querySelector("p").textContent = view.chat.join())
-document.querySelector("button").onclick = () => room.send({ _tag: "fail" }).catch(() => {})`
+document.querySelector("button").onclick = () => room.moves.fail().catch(() => {})`
 
 /** Returns the project's directory. */
 export const notesProject = (): string => {

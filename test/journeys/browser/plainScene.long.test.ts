@@ -14,16 +14,14 @@ const files = {
   "drift.js": `export const drift = (rocks) => rocks.map(({ x, y }, at) => ({ x: x + 1 + at, y: y + 2 }))`,
   "game.js": `
     import { Schema } from "effect"
-    import { define } from "hostless/games"
+    import { game } from "hostless/games"
     import { drift } from "./drift.js"
     const View = Schema.Struct({ rocks: Schema.Array(Schema.Struct({ x: Schema.Int, y: Schema.Int })) })
     const ahead = ({ rocks }) => ({ rocks: drift(rocks) })
-    export default define({
-      name: "rocks", version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 },
-      State: View, View, Input: Schema.Boolean, ahead, step: ahead,
-      initial: () => ({ rocks: Array.from({ length: 100 }, () => ({ x: 0, y: 0 })) }),
-      join: (state) => state, leave: (state) => state, view: (state) => state,
-      outcome: () => ({ standings: [], winner: null, over: false })
+    export default game({
+      name: "rocks", State: View, Input: Schema.Boolean, ahead,
+      setup: () => ({ rocks: Array.from({ length: 100 }, () => ({ x: 0, y: 0 })) }),
+      step: (state) => state.rocks = drift(state.rocks)
     })`,
   "scene.js": `
     export default {
@@ -76,10 +74,11 @@ describe.skipIf(findChromium() === null)("a plain scene (skipped without Chromiu
   test("draws the private view, and predicts it by the node's rules", async () => {
     const { errors, page, warnings } = await start({
       "game.js": `
-        import { define, Schema } from "hostless/games"
-        export default define({
-          name: "rocks", State: Schema.Int, initial: () => 0, step: (x) => x + 1, View: Schema.Int, view: (x) => x,
-          PrivateView: Schema.Struct({ x: Schema.Int }), privateView: (x) => ({ x }),
+        import { game, Schema } from "hostless/games"
+        export default game({
+          name: "rocks", State: Schema.Struct({ x: Schema.Int }), setup: () => ({ x: 0 }), step: (state) => state.x++,
+          View: Schema.Int, view: ({ x }) => x,
+          PrivateView: Schema.Struct({ x: Schema.Int }), privateView: ({ x }) => ({ x }),
           predictPrivate: ({ x }) => ({ x: x + 1 })
         })`,
       "scene.js": `

@@ -12,8 +12,7 @@ describe.skipIf(findChromium() === null)("the scene of Pong", () => {
 
   /** Joins a match of `seats` players, in which the others are bots. */
   const joined = async (seats: PongView["seats"]) => {
-    const game = { ...Pong, initial: (seed: number) => Pong.initial(seed, { seats }) }
-    const fixture = await start({ game, bots: seats - 1 })
+    const fixture = await start({ game: Pong, options: { ...Pong.match!.defaults, seats }, bots: seats - 1 })
     atEnd(fixture.stop)
     const { errors, page } = await open(fixture.page, { viewport: { width: 1000, height: 700 } })
     const seat = await join(page)

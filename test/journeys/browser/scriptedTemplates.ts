@@ -4,16 +4,28 @@ import { edit, installTemplate } from "./templateProject.ts"
 
 type Edit = readonly [file: string, from: string | RegExp, to: string]
 
-/** Without its third argument, `initial` derives the generator's secret from the seed. */
-const fixedSecret: Edit = [
-  "game.ts",
-  /export default ([^]*)/,
-  `const made = $1
-  export default { ...made, initial: () => made.initial(1) }`
+const fixedDice = `import { type Dice as FixedDice, SecretRandom } from "hostless/games"
+
+function fixedDice(seed: number): FixedDice {
+  let generator = SecretRandom.forTest(seed)
+  const int = (min: number, max: number): number => {
+    const [drawn, next] = SecretRandom.nextInt(generator, max - min + 1)
+    generator = next
+    return min + drawn
+  }
+  return { int, die: (sides = 6) => int(1, sides) } as FixedDice
+}
+`
+
+/** The first world and the place of each player are the same in every room. */
+const fixedStart: ReadonlyArray<Edit> = [
+  ["game.ts", /^/, fixedDice],
+  ["game.ts", "setup: ({ random }) => {", "setup: () => {\n    const random = fixedDice(1)"],
+  ["game.ts", /join: \(state, \{ random, seat \}\)([^]*?)\brandom\b/, "join: (state, { seat })$1fixedDice(1 + seat)"]
 ]
 
 const edits = {
-  arena: [fixedSecret, ["physics.ts", /gemsToWin: \d+/, "gemsToWin: 10000"]],
+  arena: [...fixedStart, ["physics.ts", /gemsToWin: \d+/, "gemsToWin: 10000"]],
   cards: [["game.ts", "ctx.random.shuffle(allCards)", "[...allCards].reverse()"], [
     "cards.ts",
     /turnSeconds: \d+/,
@@ -24,7 +36,7 @@ const edits = {
     ["turns.ts", "ctx.random.shuffle(", "("],
     ["settings.ts", /(choosing|drawing): \d+/g, "$1: 600"]
   ],
-  swarm: [fixedSecret, ["physics.ts", /crowd: \d+/, "crowd: 0"]]
+  swarm: [...fixedStart, ["physics.ts", /crowd: \d+/, "crowd: 0"]]
 } satisfies Record<string, ReadonlyArray<Edit>>
 
 export type AppTemplate = keyof typeof edits

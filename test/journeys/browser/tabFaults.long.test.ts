@@ -10,9 +10,9 @@ import { configure, noSuspicion, press, serveStatic, startBrowser, startGame, ti
 import { copyTemplate } from "./templatePages.ts"
 import { edit } from "./templateProject.ts"
 
-/** The game `sound`, with a rule that loops while its Worker is marked as broken. */
-const loopingIn = (rule: string): string =>
-  `export default { ...sound, ${rule}: (...given) => { while (globalThis.isBroken) globalThis.hasLooped = true; return sound.${rule}(...given) } }`
+/** The rule of `sound`, which loops while its Worker is marked as broken. */
+const loopIn = (rule: string): string =>
+  `${rule}: (...given) => { while (globalThis.isBroken) globalThis.hasLooped = true; return sound.${rule}(...given) }`
 
 const setBroken = (page: Page, isBroken: boolean) => page.workers()[0]!.evaluate(`globalThis.isBroken = ${isBroken}`)
 
@@ -32,7 +32,13 @@ const openSite = async (project: string, file: string) => {
 
 const openTemplate = (template: string, rule: string) => {
   const project = copyTemplate(template)
-  edit(join(project, "game.ts"), /export default ([^]*)/, `const sound = $1\n${loopingIn(rule)}`)
+  // A match needs only one player, so that the first one who is ready starts it.
+  const looping = `const looping = (sound) => game({
+    ...sound,
+    ...sound.players.min && { players: { ...sound.players, min: 1 } },
+    ${loopIn(rule)}
+  })`
+  edit(join(project, "game.ts"), "export default game(", `${looping}\nexport default looping(`)
   return openSite(project, "./game.ts")
 }
 
@@ -50,8 +56,11 @@ const startAgain = async (page: Page): Promise<void> => {
 
 describe.skipIf(findChromium() === null)("a suspended game is started again (skipped without Chromium)", () => {
   test("by a newcomer in the built-in page", async () => {
-    const sound = `import { define, Gather } from "hostless/games"\nconst sound = { ...Gather, name: "bug" }\n`
-    const { errors, page } = await openSite(projectWith({ "game.mjs": sound + loopingIn("join") }), "./game.mjs")
+    const sound = `import { Gather } from "hostless/games"\nconst sound = { ...Gather, name: "bug" }\n`
+    const { errors, page } = await openSite(
+      projectWith({ "game.mjs": `${sound}export default { ...sound, ${loopIn("join")} }` }),
+      "./game.mjs"
+    )
     await startGame(page)
     await page.locator(".lamp-up").first().waitFor({ state: "attached" })
     await setBroken(page, true)
@@ -73,10 +82,11 @@ describe.skipIf(findChromium() === null)("a suspended game is started again (ski
   })
 
   test.each(["duel", "cards"])("in the template %s", async (template) => {
-    const { errors, page } = await openTemplate(template, "view")
+    const { errors, page } = await openTemplate(template, "setup")
     for (const step of template === "cards" ? [giveName, startGame] : [startGame, giveName]) await step(page)
     await page.locator("#lobby, .roster li").waitFor()
     await setBroken(page, true)
+    await press(page, template === "duel" ? "Easy bot" : "Ready")
     await status(page, "suspended")
     await startAgain(page)
     await status(page, "connected")
@@ -84,13 +94,14 @@ describe.skipIf(findChromium() === null)("a suspended game is started again (ski
   })
 
   test("by a phone at a party, but not by its TV", async () => {
-    const tv = await openTemplate("party", "view")
+    const tv = await openTemplate("party", "setup")
     await press(tv.page, "Start a game on this TV")
     await status(tv.page, "connected")
     const phone = await tv.open(tv.page.url())
     await giveName(phone.page)
     await status(phone.page, "connected")
     await setBroken(tv.page, true)
+    await press(phone.page, "Ready")
     await status(tv.page, "suspended")
     await setBroken(tv.page, false)
     assert.equal(await tv.page.locator("#fault button").count(), 0)

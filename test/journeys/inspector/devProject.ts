@@ -6,34 +6,28 @@ import { eventually, type Launcher, node, Run } from "../process/nodes.ts"
 export const [bug, fix] = ["prizes[pick - 1]!.points", "(prizes[pick - 1]?.points ?? 0)"]
 
 export const game = `import { Schema } from "effect"
-import { define } from "hostless/games"
+import { game, move } from "hostless/games"
 
 const prizes: ReadonlyArray<{ points: number }> = [{ points: 10 }, { points: 20 }]
 
-export default define({
-  name: "prizes", version: 1, tickRate: 5, ordering: "tick", seats: { min: 1, max: 4 },
+export default game({
+  name: "prizes", version: 1, tickRate: 5, players: { max: 4 },
   State: Schema.Struct({ total: Schema.Int, picks: Schema.Array(Schema.Int), ids: Schema.Array(Schema.String) }),
-  Input: Schema.Null,
-  Action: Schema.Int,
   View: Schema.Struct({ total: Schema.Int }),
   PrivateView: Schema.NullOr(Schema.String),
-  initial: () => ({ total: 0, picks: [], ids: [] }),
-  join: (state, _seat, _profile, account) => ({ ...state, ids: [...state.ids, account!.id] }),
-  leave: (state) => state,
-  onAction: (state, pick) => ({ ...state, picks: [...state.picks, pick] }),
+  setup: () => ({ total: 0, picks: [], ids: [] }),
+  join: (state, ctx) => state.ids.push(ctx.account(ctx.seat)!.id),
+  moves: { pick: move(Schema.Int, (state, pick) => state.picks.push(pick)) },
   step: (state) => {
-    const [pick, ...picks] = state.picks
-    if (pick === undefined) return state
-    return { ...state, picks, total: state.total + ${bug} }
+    const pick = state.picks.shift()
+    if (pick !== undefined) state.total += ${bug}
   },
   view: ({ total }) => ({ total }),
-  privateView: ({ ids }, seat) => ids[seat - 1] ?? null,
-  outcome: () => ({ standings: [], winner: null, over: false })
+  privateView: ({ ids }, seat) => ids[seat - 1] ?? null
 })
 `
 
-const server = `import { refuse } from "hostless/games"
-import { defineServer } from "hostless/server"
+const server = `import { defineServer, refuse } from "hostless/server"
 export default defineServer({ onAuth: ({ token }) => /^[a-z]+$/.test(token ?? "") ? { id: token } : refuse("Sign in.") })
 `
 
@@ -45,7 +39,7 @@ localStorage.visits = Number(localStorage.getItem("visits")) + 1
 const enter = query.has("tabs") ? host : connect
 enter({ game, token, name: token ?? undefined, room: "table", timeoutMs: 60_000 }).then((room) => {
   window.room = room
-  for (const button of document.querySelectorAll("button")) button.onclick = () => room.send(Number(button.value))
+  for (const button of document.querySelectorAll("button")) button.onclick = () => room.moves.pick(Number(button.value))
   room.subscribe(({ connection, id, privateView, seat, view }) => {
     document.querySelector("p").textContent =
       \`\${privateView} in seat \${seat} of \${id}, \${connection.status}, total \${view.total}.\`

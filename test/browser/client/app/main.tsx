@@ -1,21 +1,21 @@
-import type { Room } from "hostless/client"
-import { useAction, useConnection, useRoom, useSeat, useView } from "hostless/react"
+import type { GameRoom } from "hostless/client"
+import { useConnection, useMoves, useRoom, useSeat, useView } from "hostless/react"
 import { StrictMode } from "react"
 import { createRoot } from "react-dom/client"
 import game from "./game.ts"
 
-const Table = ({ room }: { readonly room: Room<typeof game> }) => {
+const Table = ({ room }: { readonly room: GameRoom<typeof game> }) => {
   const seat = useSeat(room)
   const total = useView(room, (totals) => totals[seat ?? 0])
   const { node, status } = useConnection(room)
-  const { error, send } = useAction(room)
+  const { error, moves } = useMoves(room)
   return (
     <>
       <p>seat {seat} has {total}.</p>
       <p>{status} to {node}</p>
       <p>{error?.message}</p>
-      <button onClick={() => send(1)}>add</button>
-      <button onClick={() => send(-1)}>take</button>
+      <button onClick={() => moves.add(1)}>add</button>
+      <button onClick={() => moves.add(-1)}>take</button>
     </>
   )
 }

@@ -2,22 +2,21 @@ import { assert, it } from "vitest"
 import { Play } from "../../../../src/browser/client/Play.ts"
 import * as ActionQueue from "../../../../src/core/client/session/ActionQueue.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import type { AnyGame } from "../../../../src/entries/games.ts"
 import type { Epoch, RoomId, SeatId } from "../../../../src/protocol/Ids.ts"
 import { after, opened } from "../../host/events/hosting.ts"
-import { Skaters, speed, track } from "./skaters.ts"
+import { Skaters, skatersWith, speed, step, track } from "./skaters.ts"
 
 const tickMs = 1_000 / 60
 
 /** Four seconds at 200 ms in which the other player turns every 5 ticks. `costMs` is the price of a step in each frame. */
 const played = (costMs: (frame: number) => number, budgetMs?: number) => {
   let [spentMs, frame] = [0, 0]
-  const step: AnyGame["step"] = (state, inputs) => {
+  const costly: typeof step = (...given) => {
     spentMs += costMs(frame)
-    return Skaters.step(state, inputs)
+    step(...given)
   }
   const play = new Play(60, () => true, { stopwatchMs: () => spentMs, actions: () => ActionQueue.empty })
-  play.use({ game: { ...Skaters, step } as AnyGame, track, budgetMs }, 60)
+  play.use({ game: skatersWith({ step: costly }), track, budgetMs }, 60)
   play.seated(1 as SeatId)
   play.predictor!.measured(200)
   let state = after(Skaters, opened(Skaters), { _tag: "tick", inputs: [[1, 1, 1]] })

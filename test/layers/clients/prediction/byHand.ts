@@ -6,7 +6,7 @@ import * as Session from "../../../../src/core/client/session/State.ts"
 import { step } from "../../../../src/core/client/session/Step.ts"
 import type { ReceivedView } from "../../../../src/core/client/session/Views.ts"
 import { sourceOf } from "../../../../src/core/network/admission/Source.ts"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { type AnyGame, game } from "../../../../src/entries/games.ts"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import * as VirtualLan from "../../../../src/layers/node/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../../src/layers/node/virtual/VirtualNode.ts"
@@ -31,26 +31,18 @@ export type Stamps = typeof Stamps.Type
 
 /** A game that writes down the tick of every input. */
 export const stamping = (prediction: NonNullable<AnyGame["prediction"]>) =>
-  define({
+  game({
     name: "stamps",
-    version: 1,
     tickRate: 1_000 / tickMs,
-    ordering: "tick",
-    seats: { min: 1, max: 4 },
+    players: { max: 4 },
     prediction,
     State: Stamps,
     Input: Schema.Int,
-    initial: (): Stamps => ({ tick: 0, landed: [] }),
-    join: (state) => state,
-    leave: (state) => state,
-    step: ({ landed, tick }, inputs): Stamps => ({
-      tick: tick + 1,
-      landed: inputs.length === 0
-        ? landed
-        : [...landed, ...inputs.map(({ input, seat }) => [seat, input, tick + 1] as const)]
-    }),
-    view: (state) => state,
-    outcome: () => ({ standings: [], winner: null, over: false })
+    setup: () => ({ tick: 0, landed: [] }),
+    step: (state, inputs) => {
+      state.tick++
+      for (const { input, seat } of inputs) state.landed.push([seat, input, state.tick])
+    }
   })
 
 export const promise = <A, E>(world: World, effect: Effect.Effect<A, E, Scope.Scope>, thread?: Thread) =>
@@ -60,12 +52,12 @@ export const promise = <A, E>(world: World, effect: Effect.Effect<A, E, Scope.Sc
   })
 
 /** The host comes first. `wayMs` is the delay between a client and its server, in each direction. */
-export const startServers = async (world: World, game: AnyGame, count: number, latencyMs = 2) => {
+export const startServers = async (world: World, rules: AnyGame, count: number, latencyMs = 2) => {
   const lan = await promise(world, VirtualLan.make({ latencyMs }))
   const servers = await Promise.all(Array.from({ length: count }, async (_, index) => {
     const [peerId, thread] = [VirtualNode.peerIdOf(count - index), new Thread(world)]
     const identity = NodeIdentityFixed.layer({ peerId })
-    const layer = VirtualNode.serverLayerOf(lan, { identity, game, settings: { quorum: false } })
+    const layer = VirtualNode.serverLayerOf(lan, { identity, game: rules, settings: { quorum: false } })
     const services = await promise(world, Layer.build(layer), thread) as Context.Context<never>
     const endpoint = (wayMs = 1, isNearby = false): Endpoint => ({
       address: peerId,

@@ -1,8 +1,7 @@
-import { Schema } from "effect"
 import { assert, describe, it, vi } from "vitest"
-import { type AnyGame, prepare } from "../../../../src/entries/games.ts"
+import { prepare } from "../../../../src/entries/games.ts"
 import { atRink, frameMs, settleMs, stridesOf } from "./rinks.ts"
-import { Skaters, speed } from "./skaters.ts"
+import { Skaters, skatersWith, speed, type State, step, track, view as viewOf } from "./skaters.ts"
 
 describe.each(["servers", "runners", "tabs"] as const)("at 200 ms, with %s", (shape) => {
   it("draws a player's move in the next frame, and ends with the same exact state for everyone", () =>
@@ -61,14 +60,13 @@ describe.each(["servers", "runners", "tabs"] as const)("at 200 ms, with %s", (sh
 })
 
 /** Counts the calls of `step` in one client. */
-const counting = (extra: (state: typeof Skaters.State.Type) => void = () => {}) => {
+const counting = () => {
   const counts = { steps: 0 }
-  const step: AnyGame["step"] = (state, inputs) => {
+  const counted: typeof step = (...given) => {
     counts.steps++
-    extra(state)
-    return Skaters.step(state, inputs)
+    step(...given)
   }
-  return { counts, game: { ...Skaters, step } }
+  return { counts, game: skatersWith({ step: counted }) }
 }
 
 describe("prediction", () => {
@@ -88,7 +86,7 @@ describe("prediction", () => {
     }))
 
   it("shows an input after the input delay", () =>
-    atRink("servers", { ...Skaters, prediction: { inputDelayTicks: 4 } }, async ({ join, world }) => {
+    atRink("servers", skatersWith({ prediction: { inputDelayTicks: 4 } }), async ({ join, world }) => {
       // The node enforces the delay by the round trip of its own probes, which `simulateNetwork` does not slow down.
       const { frames, room, seat } = await join({ delay: 0 })
       await world.sleep(settleMs)
@@ -100,38 +98,34 @@ describe("prediction", () => {
     }))
 
   it("steps only while a match is being played, and not beyond its end", () => {
-    const race: AnyGame = {
-      ...Skaters,
-      match: {
-        Options: Schema.Struct({}),
-        defaults: {},
-        players: () => ({ min: 1, max: 1 }),
-        absence: () => "forfeit"
-      },
-      outcome: ({ flag }) => ({ standings: [], winner: flag, over: flag !== null })
-    }
+    const race = skatersWith({
+      players: { min: 1, max: 1 },
+      step: (state: State, inputs, ctx) => {
+        step(state, inputs, ctx)
+        if (state.flag !== null) ctx.end({ winner: state.flag })
+      }
+    })
     return atRink("servers", race, async ({ join, world }) => {
-      const { frames, room } = await join()
+      const { frames, room } = await join({ track: (seen) => seen === null ? {} : track(seen) })
       await world.sleep(settleMs)
       room.setReady()
       room.setInput(1)
       assert.isTrue(await world.until(() => room.match!.stage === "playing", 10_000))
-      assert.isTrue(frames.slice(0, -4).every(({ view }) => view.steps === 0))
+      assert.isTrue(frames.slice(0, -4).every(({ view }) => (view?.steps ?? 0) === 0))
       assert.isTrue(await world.until(() => room.match!.stage === "over", 10_000))
       await world.sleep(500)
-      assert.strictEqual(Math.max(...frames.map(({ view }) => view.steps)), room.view.steps)
+      assert.strictEqual(Math.max(...frames.map(({ view }) => view?.steps ?? 0)), room.view.steps)
       assert.strictEqual(frames.at(-1)!.prediction!.depthTicks, 0)
     })
   })
 
   it.each(["step", "view"] as const)("survives a %s that throws in a tick that never happens", (rule) => {
-    const game: AnyGame = {
-      ...Skaters,
-      [rule]: (state: typeof Skaters.State.Type, inputs: never) => {
-        if (Object.values(state.skaters).some(({ x }) => x < -9)) throw new Error("thin ice")
-        return Skaters[rule](state, inputs)
+    const game = skatersWith({
+      [rule]: (...given: Parameters<typeof step>) => {
+        if (Object.values(given[0].skaters).some(({ x }) => x < -9)) throw new Error("thin ice")
+        return rule === "step" ? step(...given) : viewOf(given[0])
       }
-    }
+    })
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
     return atRink("servers", game, async ({ join, world }) => {
       const [ada, bo] = [await join({ delay: 0 }), await join()]
@@ -148,7 +142,13 @@ describe("prediction", () => {
 
   it("runs rules that need preparing", async () => {
     let isLoaded = false
-    const game = { ...counting(() => assert.isTrue(isLoaded)).game, prepare: async () => isLoaded = true }
+    const game = skatersWith({
+      prepare: async () => isLoaded = true,
+      step: (...given) => {
+        assert.isTrue(isLoaded)
+        step(...given)
+      }
+    })
     await prepare(game)
     await atRink("tabs", game, async ({ join, world }) => {
       const { room, seat } = await join()
@@ -159,7 +159,7 @@ describe("prediction", () => {
   })
 
   it("is absent from the frames of a game without the option", () =>
-    atRink("servers", { ...Skaters, prediction: false }, async ({ join }) => {
+    atRink("servers", skatersWith({ prediction: false }), async ({ join }) => {
       assert.isUndefined((await join()).room.frame().prediction)
     }))
 })

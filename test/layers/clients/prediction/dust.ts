@@ -9,7 +9,7 @@ import {
 } from "../../../../src/entries/games.ts"
 import type { Rules } from "../../../matrix/ledger/game.ts"
 
-const State = Schema.Struct({ grains: Schema.Array(Schema.Int), moves: Schema.Int })
+export const State = Schema.Struct({ grains: Schema.Array(Schema.Int), moves: Schema.Int })
 export type Dusty = Draft<typeof State.Type>
 
 export const stir = (state: Dusty, by: number): void => {

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "vitest"
 import { failureOf } from "../../../matrix/guests.ts"
 import { atRink, frameMs, settleMs, type Skater } from "./rinks.ts"
-import { Skaters } from "./skaters.ts"
+import { Skaters, skatersWith } from "./skaters.ts"
 
 /** Records what a listener gets, such as `turn 1 predicted`. */
 const listen = ({ room }: Skater, predicted = true) => {
@@ -20,7 +20,7 @@ describe.each(["servers", "runners", "tabs"] as const)("with %s", (shape) => {
       const [heard, confirmed] = [listen(bo), listen(bo, false)]
       await world.sleep(settleMs)
       const from = bo.frames.length
-      const bought = bo.room.send("buy")
+      const bought = bo.room.moves.buy()
       assert.deepStrictEqual(bo.room.frame().view.hats, [2])
       assert.isEmpty(bo.room.view.hats)
       await bought
@@ -29,8 +29,8 @@ describe.each(["servers", "runners", "tabs"] as const)("with %s", (shape) => {
       assert.deepStrictEqual(heard.splice(0), ["hat 2 predicted", "receipt 2 predicted"])
       assert.deepStrictEqual(confirmed, ["hat 2 confirmed", "receipt 2 confirmed"])
 
-      void ada.room.send("buy")
-      const refused = failureOf(bo.room.send("buy"))
+      void ada.room.moves.buy()
+      const refused = failureOf(bo.room.moves.buy())
       assert.deepStrictEqual(bo.room.frame().view.hats, [2, 2])
       assert.strictEqual(await refused, "refused: Sold out.")
       assert.deepStrictEqual(bo.room.frame().view.hats, [2, 1])
@@ -93,7 +93,7 @@ it("keeps a player's inputs in the picture while an action's result is uncertain
     bo.room.setInput(-1)
     await world.sleep(100)
     const from = bo.frames.length
-    await Promise.all([bo.room.send("buy"), ada.room.send("buy")])
+    await Promise.all([bo.room.moves.buy(), ada.room.moves.buy()])
     await world.sleep(500)
     for (const { view } of bo.frames.slice(from)) assert.strictEqual(view.skaters[2]!.turns, 1)
     assert.deepStrictEqual(bo.frames.at(-1)!.view.hats, [1, 2])
@@ -103,10 +103,10 @@ it("keeps a player's inputs in the picture while an action's result is uncertain
 it.each([true, false])(
   "gives confirmed events to an app that draws no frames, with prediction: %s",
   (prediction) =>
-    atRink("servers", { ...Skaters, prediction }, async ({ join, world }) => {
+    atRink("servers", skatersWith({ prediction }), async ({ join, world }) => {
       const ada = await join({ draws: false })
       const heard = listen(ada)
-      await ada.room.send("buy")
+      await ada.room.moves.buy()
       await world.sleep(500)
       assert.deepStrictEqual(heard, ["hat 1 confirmed", "receipt 1 confirmed"])
     })

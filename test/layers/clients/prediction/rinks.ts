@@ -4,10 +4,10 @@ import type { AnyGame } from "../../../../src/entries/games.ts"
 import { withGuests } from "../../../matrix/guests.ts"
 import { story } from "../../../matrix/ways.ts"
 import type { World } from "../../tab/evenings/World.ts"
-import { type Skaters, track } from "./skaters.ts"
+import { type Skaters, type State, track } from "./skaters.ts"
 
 type Game = typeof Skaters
-export type Drawn = Frame<ReturnType<Game["view"]>>
+export type Drawn = Frame<typeof State.Type>
 export const frameMs = 1_000 / 60
 
 export interface Skater {

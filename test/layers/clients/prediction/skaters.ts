@@ -1,11 +1,19 @@
 import { Schema } from "effect"
-import { announce, define, refuse, Wire } from "../../../../src/entries/games.ts"
+import {
+  type Context,
+  type Draft,
+  game,
+  type PlayerContext,
+  type SeatInput,
+  Wire
+} from "../../../../src/entries/games.ts"
+import type { Rules } from "../../../matrix/ledger/game.ts"
 
 const Place = Schema.Number.annotations(Wire.fixed({ min: -1_000, max: 1_000, step: 1 }))
 const Direction = Schema.Literal(-1, 0, 1)
 const bySeat = <A>(value: Schema.Schema<A>) => Schema.Record({ key: Schema.String, value })
 
-const State = Schema.Struct({
+export const State = Schema.Struct({
   steps: Schema.Int,
   skaters: bySeat(Schema.Struct({ x: Place, dx: Direction, turns: Schema.Int })),
   /** The first skater to pass `flagAt`. */
@@ -14,51 +22,62 @@ const State = Schema.Struct({
   hats: Schema.Array(Schema.Int)
 })
 
+export type State = Draft<typeof State.Type>
+
 export const speed = 0.3
 export const flagAt = 10
 
-/** Skaters on a line. Every input counts as a turn, so a lost or doubled one shows in the state. */
-export const Skaters = define({
+export const step = (state: State, inputs: ReadonlyArray<SeatInput<-1 | 0 | 1>>, ctx: Context): void => {
+  state.steps++
+  for (const { input, seat } of inputs) {
+    const skater = state.skaters[seat]!
+    skater.dx = input
+    skater.turns++
+    if (input !== 0) ctx.announce({ type: "turn", seat })
+  }
+  for (const [seat, skater] of Object.entries(state.skaters)) {
+    skater.x += skater.dx * speed
+    if (state.flag !== null || skater.x <= flagAt) continue
+    state.flag = Number(seat)
+    ctx.announce({ type: "flag", seat: state.flag })
+  }
+}
+
+export const view = ({ flag, hats, skaters, steps }: typeof State.Type): typeof State.Type => ({
+  flag,
+  hats,
+  skaters,
+  steps
+})
+
+const definition = {
   name: "skaters",
-  version: 1,
   tickRate: 60,
-  ordering: "tick",
-  seats: { min: 1, max: 4 },
+  players: { max: 4 },
   prediction: true,
   State,
   Input: Direction,
-  Action: Schema.Literal("buy"),
   Event: Schema.Struct({ type: Schema.Literal("turn", "flag", "hat", "receipt"), seat: Schema.Int }),
-  initial: () => ({ steps: 0, skaters: {}, flag: null, hats: [] }),
-  join: (state, seat) => ({ ...state, skaters: { ...state.skaters, [seat]: { x: 0, dx: 0, turns: 0 } } }),
-  leave: (state, seat) => {
-    const { [seat]: _, ...skaters } = state.skaters
-    return { ...state, skaters }
-  },
-  step: (state, inputs) => {
-    const skaters = { ...state.skaters }
-    const events: Array<{ type: "turn" | "flag"; seat: number }> = []
-    let { flag } = state
-    for (const { input, seat } of inputs) {
-      skaters[seat] = { ...skaters[seat]!, dx: input, turns: skaters[seat]!.turns + 1 }
-      if (input !== 0) events.push({ type: "turn", seat })
+  setup: (): State => ({ steps: 0, skaters: {}, flag: null, hats: [] }),
+  join: (state: State, { seat }: PlayerContext) => state.skaters[seat] = { x: 0, dx: 0, turns: 0 },
+  leave: (state: State, { seat }: PlayerContext) => delete state.skaters[seat],
+  step,
+  moves: {
+    buy: (state: State, ctx: PlayerContext) => {
+      const { seat } = ctx
+      if (state.hats.length === 2) return ctx.refuse("Sold out.")
+      state.hats.push(seat)
+      ctx.announce({ type: "hat", seat })
+      ctx.announce({ type: "receipt", seat }, { to: seat })
     }
-    for (const [seat, skater] of Object.entries(skaters)) {
-      skaters[seat] = { ...skater, x: skater.x + skater.dx * speed }
-      if (flag === null && skaters[seat].x > flagAt) events.push({ type: "flag", seat: flag = Number(seat) })
-    }
-    const next = { ...state, steps: state.steps + 1, skaters, flag }
-    return events.reduce((result, event) => announce(result, event) as never, next)
   },
-  onAction: (state, _, seat) =>
-    state.hats.length === 2 ? refuse("Sold out.") : announce(
-      announce({ ...state, hats: [...state.hats, seat] }, { type: "hat", seat }),
-      { type: "receipt", seat },
-      { to: seat }
-    ),
-  view: ({ flag, hats, skaters, steps }) => ({ flag, hats, skaters, steps }),
-  outcome: () => ({ standings: [], winner: null, over: false })
-})
+  view
+}
 
-export const track = ({ skaters }: ReturnType<typeof Skaters.view>) =>
+/** Skaters on a line. Every input counts as a turn, so a lost or doubled one shows in the state. */
+export const Skaters = game(definition)
+
+export const skatersWith = (changes: Rules): typeof Skaters => game({ ...definition, ...changes } as never) as never
+
+export const track = ({ skaters }: typeof State.Type) =>
   Object.fromEntries(Object.entries(skaters).map(([seat, { x }]) => [seat, [x]]))

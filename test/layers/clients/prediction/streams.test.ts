@@ -1,10 +1,12 @@
 import { assert, it } from "vitest"
 import { FastCheck } from "../../../setup/chance.ts"
 import { ticks } from "../../host/events/hosting.ts"
-import { Dust } from "./dust.ts"
+import { dustWith } from "./dust.ts"
 import { acting, stories, streamOf } from "./streams.ts"
 
 for (const [title, tell] of Object.entries(stories)) it(title, tell)
+
+const fast = dustWith({ tickRate: 60 })
 
 it("states are exact despite skipped and lost views, without any request", () => {
   const turn = FastCheck.record({
@@ -16,7 +18,7 @@ it("states are exact despite skipped and lost views, without any request", () =>
   const turns = FastCheck.array(turn, { minLength: 20 })
   FastCheck.assert(
     FastCheck.property(turns, FastCheck.boolean(), (all, isLossy) => {
-      const { apply, confirm, press, seen, send } = streamOf({ ...Dust, tickRate: 60 }, Dust, { isLossy })
+      const { apply, confirm, press, seen, send } = streamOf(fast, fast, { isLossy })
       for (const { fate, idle, input, words } of all) {
         apply(press(input), ...words.map((word) => acting(word)))
         for (const tick of ticks(idle)) apply(tick)

@@ -8,12 +8,12 @@ import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
 import { ViewSender } from "../../../../src/core/client/session/ViewSender.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import { callsBetween, callsMax } from "../../../../src/core/room/Trail.ts"
-import { type AnyGame, emit } from "../../../../src/entries/games.ts"
+import { type AnyGame, withoutDraft } from "../../../../src/entries/games.ts"
 import { RoomView } from "../../../../src/protocol/View.ts"
 import { readFromNode } from "../../../../src/protocol/ViewBits.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
 import { after, opened, seating, ticks } from "../../host/events/hosting.ts"
-import { Dust, type Dusty, stirred } from "./dust.ts"
+import { Dust, dustWith, type Dusty, say, saying, State, step as stepDust, stir } from "./dust.ts"
 
 const isView = Schema.is(RoomView)
 
@@ -66,12 +66,21 @@ export const streamOf = (game: AnyGame, theirs = game, { isLossy = false } = {})
   return { apply, play, press, presses, seen, send, sender, confirm: () => sender.confirm(session.views.base!.number) }
 }
 
-export const acting = (...actions: ReadonlyArray<unknown>) => ({ _tag: "actions", by: 1, actions })
+export const acting = (...words: ReadonlyArray<string>) => (
+  { _tag: "actions", by: 1, actions: words.map((arg) => ({ move: "say", arg })) }
+)
 
 const below = (bytes: number, max: number): void => assert.ok(bytes > 0 && bytes < max, `size: ${bytes} bytes`)
 
-const drifting: AnyGame = { ...Dust, step: (state) => stirred(state, 77) }
+const drifting = dustWith({ step: (state) => stir(state, 77) })
 const fail = (): never => assert.fail("not here")
+
+/** Moves that list the words which they get. */
+const recording = (given: Array<string>, rule = say) =>
+  saying((state, word, ctx) => {
+    given.push(word)
+    rule(state, word, ctx)
+  })
 
 const fallsBack = (theirs: AnyGame, requests: number, form: unknown, reason: RegExp): void => {
   const { presses, seen, sender } = streamOf(Dust, theirs)
@@ -82,10 +91,13 @@ const fallsBack = (theirs: AnyGame, requests: number, form: unknown, reason: Reg
 
 export const stories = {
   "inputs, actions, joins and absences take a few bytes": () => {
-    const { play, press, seen } = streamOf(Dust)
+    // Clients repeat no rule for a player who comes or goes, so they get its changes as a difference.
+    const count = (state: Dusty) => state.moves++
+    const { play, press, seen } = streamOf(dustWith({ join: count, away: count, back: count, leave: count }))
     below(play(press()), 16)
     below(play(acting("yes", "no", "yes")), 30)
-    below(play(...ticks(3), seating(3), press(-5), ...ticks(2)), 100)
+    below(play(...ticks(3), seating(3), ...ticks(1)), 100)
+    below(play(...ticks(1), press(-5)), 30)
     for (const _tag of ["away", "back", "left"]) below(play({ _tag, seat: 3, node: seating(3).node }), 30)
     assert.deepEqual(seen, { warnings: [], requests: 0, clock: 7 })
   },
@@ -100,7 +112,7 @@ export const stories = {
   },
 
   "the difference is sent when it is smaller": () => {
-    const game = { ...Dust, onAction: (state: Dusty) => ({ ...state, moves: state.moves + 1 }) }
+    const game = dustWith(saying((state) => state.moves++))
     const { play, press } = streamOf(game)
     for (let round = 0; round < 3; round++) below(play(acting("long".repeat(200))), 20)
     below(play(press()), 16)
@@ -109,29 +121,27 @@ export const stories = {
   "the node repeats no step, and seldom looks for the difference": () => {
     let [steps, looks] = [0, 0]
     // A difference reads the previous state, and so does each step's search for undefined fields. The checksum does not.
-    const counted: AnyGame["step"] = (state, inputs) => {
-      const [{ grains, moves }, own] = [Dust.step(state, inputs), ++steps]
+    const counted = withoutDraft((state: Dusty, inputs: Parameters<typeof stepDust>[1]) => {
+      const next = { ...state } as Dusty
+      stepDust(next, inputs)
+      const { grains, moves } = next
+      const own = ++steps
       return Object.defineProperty({ moves }, "grains", {
         enumerable: true,
         get: () => {
           if (own < steps) looks++
           return grains
         }
-      })
-    }
-    streamOf({ ...Dust, step: counted }, Dust).presses(300)
+      }) as Dusty
+    })
+    streamOf(dustWith({ step: counted }), Dust).presses(300)
     assert.deepEqual([steps, looks - (steps - 1)], [300, 1])
   },
 
   "clients get only the result of an action, unless the game has publicActions": () => {
     for (const prediction of [true, { inputDelayTicks: 2 }, { publicActions: false }]) {
-      const given: Array<unknown> = []
-      const game: AnyGame = { ...Dust, prediction }
-      const onAction: AnyGame["onAction"] = (state, word, seat) => {
-        given.push(word)
-        return game.onAction!(state, word, seat)
-      }
-      const { play, press, seen } = streamOf(game, { ...game, onAction })
+      const given: Array<string> = []
+      const { play, press, seen } = streamOf(dustWith({ prediction }), dustWith({ prediction, ...recording(given) }))
       play(acting("bid"))
       play(press(), acting("bid"), ...ticks(2))
       below(play(press()), 16)
@@ -140,34 +150,29 @@ export const stories = {
   },
 
   "clients get no account, no refused action and no action with an effect": () => {
-    const given: Array<unknown> = []
-    const game: AnyGame = {
-      ...Dust,
-      Effect: Schema.String,
-      onAction: (state, word, seat) =>
-        word === "code" ? emit(stirred(state, 5), word) : Dust.onAction!(state, word, seat)
+    const given: Array<string> = []
+    const emitting: typeof say = (state, word, ctx) => {
+      say(state, word, ctx)
+      if (word === "code") ctx.emit(word)
     }
-    const { play, seen } = streamOf(game, {
-      ...game,
-      join: fail,
-      onAction: (state, word, seat) => {
-        given.push(word)
-        return game.onAction!(state, word, seat)
-      }
-    })
+    const { play, seen } = streamOf(
+      dustWith({ Effect: Schema.String, ...saying(emitting) }),
+      dustWith({ Effect: Schema.String, join: fail, ...recording(given, emitting) })
+    )
     for (const word of ["no", "code", "yes"]) play(acting(word), ...ticks(1))
     play({ ...seating(3), account: { id: "cy", data: null } })
     assert.deepEqual([given, seen.requests], [["yes"], 0], "revealed: a private call has reached the client")
   },
 
   "a small private change does not cost the whole difference": () => {
-    const { play } = streamOf({ ...Dust, join: (state) => ({ ...state, moves: state.moves + 1 }) })
+    const { play } = streamOf(dustWith({ join: (state) => state.moves++ }))
     below(play(...ticks(1), { ...seating(3), account: { id: "cy", data: null } }, ...ticks(1)), 100)
   },
 
   "a client that diverges now and then gets the state, and then inputs again": () => {
-    const rarely: AnyGame["step"] = (state, inputs) => (inputs[0]?.input === 13 ? drifting : Dust).step(state, inputs)
-    const { play, press, seen } = streamOf({ ...Dust, tickRate: 1 }, { ...Dust, step: rarely })
+    const rarely: typeof stepDust = (state, inputs) =>
+      inputs[0]?.input === 13 ? stir(state, 77) : stepDust(state, inputs)
+    const { play, press, seen } = streamOf(dustWith({ tickRate: 1 }), dustWith({ tickRate: 1, step: rarely }))
     for (let round = 0; round < 4; round++) {
       assert.ok(play(press(13)) > 1_000)
       below(play(press(), ...ticks(60)), 20)
@@ -176,8 +181,14 @@ export const stories = {
   },
 
   "a client that keeps diverging gets differences": () => fallsBack(drifting, 3, "differences", /differs at tick 3/),
-  "so does one whose step throws": () => fallsBack({ ...Dust, step: fail }, 3, "differences", /not here/),
-  "one whose view throws gets plain views": () => fallsBack({ ...Dust, view: fail }, 1, false, /not here/),
+  "so does one whose step throws": () => fallsBack(dustWith({ step: fail }), 3, "differences", /not here/),
+  "one whose view throws gets plain views": () => {
+    // `game` tries the view of the first state.
+    let isDefined = false
+    const theirs = dustWith({ View: State, view: (state) => isDefined ? fail() : state })
+    isDefined = true
+    fallsBack(theirs, 1, false, /not here/)
+  },
 
   "a state of another history has no calls": () => {
     const start = opened(Dust)

@@ -3,14 +3,14 @@ import { assert, describe, expect, it } from "vitest"
 import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
 import { BitWriter, readAs } from "../../../../src/core/data/codec/Bits.ts"
 import { compile } from "../../../../src/core/data/codec/Codec.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { type AnyGame, define, Wire } from "../../../../src/entries/games.ts"
+import { Wire } from "../../../../src/entries/games.ts"
 import { after, opened, ticks } from "../../host/events/hosting.ts"
-import { Skaters } from "./skaters.ts"
+import { Skaters, skatersWith, type State, view } from "./skaters.ts"
 
-describe("define", () => {
+describe("game", () => {
   it.each<[object, string]>([
-    [{ hasSecrets: true }, "would reveal its private views and secret generator"],
     [{ PrivateView: Schema.Int, privateView: () => 1 }, "sends the whole state to every client"],
     [{ ordering: "committed" }, `it needs ordering: "tick"`],
     [{ predict: (view: unknown) => view }, "remove predict and ahead"],
@@ -23,11 +23,11 @@ describe("define", () => {
     [{ prediction: { inputDelayTicks: -1 } }, "inputDelayTicks is -1"],
     [{ prediction: { inputDelayTicks: 31 } }, "inputDelayTicks is 31"]
   ])("refuses prediction with %o", (changed, reason) => {
-    expect(() => define({ ...Skaters, ...changed } as never)).toThrow(reason)
+    expect(() => skatersWith(changed)).toThrow(reason)
   })
 
   it.each([false, {}, { inputDelayTicks: 0 }, { inputDelayTicks: 30 }])("accepts prediction: %o", (prediction) => {
-    assert.strictEqual((define({ ...Skaters, prediction } as never) as AnyGame).prediction, prediction)
+    assert.strictEqual(skatersWith({ prediction }).prediction, prediction)
   })
 })
 
@@ -45,7 +45,9 @@ const carried = <A>(
 }
 
 describe("the state on the wire", () => {
-  const moving = after(Skaters, opened(Skaters), { _tag: "tick", inputs: [[1, 1, 1]] }, ...ticks(6))
+  const movingIn = (game: typeof Skaters) =>
+    after(game, opened(game), { _tag: "tick", inputs: [[1, 1, 1]] }, ...ticks(6))
+  const moving = movingIn(Skaters)
 
   it("is exact despite Wire annotations, and the client computes the view from it", () => {
     const codec = viewCodec(Skaters)
@@ -53,7 +55,7 @@ describe("the state on the wire", () => {
     const first = carried(codec, Room.view(Skaters, moving)).value
     const second = carried(codec, Room.view(Skaters, turned), Room.view(Skaters, moving), first).value
     assert.deepStrictEqual([first.state, second.state], [moving.game, turned.game])
-    assert.deepStrictEqual(second.game, Skaters.view(turned.game as never))
+    assert.deepStrictEqual(second.game, view(ownState(turned.game) as State))
   })
 
   it("takes two bytes and a checksum while step explains it", () => {
@@ -61,11 +63,11 @@ describe("the state on the wire", () => {
     assert.lengthOf(carried(viewCodec(Skaters), next!, base).bytes, 6)
   })
 
-  it("is all that the option adds to a view, and a game with secrets never sends it", () => {
+  it("is all that the option adds to a view, and a game without it never sends it", () => {
     const { state, ...rest } = Room.view(Skaters, moving)
     assert.strictEqual(state, moving.game)
-    assert.deepStrictEqual(rest, Room.view({ ...Skaters, prediction: false }, moving))
-    assert.notProperty(Room.view({ ...Skaters, hasSecrets: true, View: Skaters.State }, moving), "state")
+    const secretive = skatersWith({ prediction: false })
+    assert.deepStrictEqual(rest, Room.view(secretive, movingIn(secretive)))
   })
 
   it("keeps the sign of zero and the order of a record's keys, on which rules can depend", () => {

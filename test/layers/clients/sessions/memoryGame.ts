@@ -4,10 +4,13 @@
  */
 import { Effect, Layer, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
+import { ownState, withOwnState } from "../../../../src/core/room/context/OwnState.ts"
 import { chainInput } from "../../../../src/core/room/InputLedger.ts"
-import type { AnyGame, SeatInput } from "../../../../src/games/Game.ts"
-import type { Profile, RoomId, SeatId } from "../../../../src/protocol/Ids.ts"
+import { apply, numbered, type RoomState, view as viewOf } from "../../../../src/core/room/Room.ts"
+import type { AnyGame } from "../../../../src/games/Game.ts"
+import type { Epoch, Profile, RoomId, SeatId } from "../../../../src/protocol/Ids.ts"
 import { PeerId } from "../../../../src/protocol/Ids.ts"
+import type { RoomOptions } from "../../../../src/protocol/Match.ts"
 import type { HostChanged, Lost, NodeView } from "../../../../src/protocol/Session.ts"
 import type { Status } from "../../../../src/protocol/Status.ts"
 import type { RoomView, SeatView } from "../../../../src/protocol/View.ts"
@@ -44,6 +47,9 @@ interface Seat {
 
 interface Room {
   readonly room: RoomId
+  /** The engine runs the rules on it. The seats and numbers that clients see are kept beside it. */
+  snapshot: RoomState
+  /** The game's own state, which a test may replace. */
   state: unknown
   seq: number
   clock: number
@@ -61,6 +67,8 @@ export interface MemoryNode {
 
 export interface MemoryGameOptions {
   readonly game: AnyGame
+  /** The options of every room. */
+  readonly options?: RoomOptions | undefined
   readonly rooms?: ReadonlyArray<string>
   readonly nodes?: ReadonlyArray<MemoryNode>
   /** Defaults to the first node. */
@@ -104,9 +112,16 @@ export class MemoryGame {
   open(room: RoomId): Room {
     const existing = this.rooms.get(room)
     if (existing !== undefined) return existing
+    const { options } = this.options
     const opened: Room = {
       room,
-      state: this.options.game.initial(room.length * 7919),
+      snapshot: this.after(null, { _tag: "opened", room, seed: room.length * 7919, secret: "0".repeat(32), options }),
+      get state() {
+        return ownState(this.snapshot.game)
+      },
+      set state(state) {
+        this.snapshot = { ...this.snapshot, game: withOwnState(this.snapshot.game, state) }
+      },
       seq: 1,
       clock: 0,
       nextSeat: 1,
@@ -116,6 +131,28 @@ export class MemoryGame {
     this.rooms.set(room, opened)
     this.tellCluster()
     return opened
+  }
+
+  private after(before: RoomState | null, draft: object): RoomState {
+    const reign = { epoch: 1 as Epoch, host: this.self }
+    const next = apply(this.options.game, before, numbered(draft as never, before), reign)
+    if (typeof next === "string") throw new Error(`The room has refused an event: ${next}`)
+    return next
+  }
+
+  private log(room: Room, draft: object): void {
+    room.snapshot = this.after(room.snapshot, draft)
+  }
+
+  /** In a game with a lobby, the match begins as soon as it has enough players, and without a countdown. */
+  private beginMatch(room: Room): void {
+    if (room.snapshot.match?.stage !== "lobby") return
+    for (const act of ["ready", "vote"]) {
+      for (const seat of room.seats.keys()) {
+        this.log(room, { _tag: "acted", seat, act, ballot: room.snapshot.match!.ballot })
+      }
+    }
+    while (room.snapshot.match!.stage as string === "countdown") this.log(room, { _tag: "tick", inputs: [] })
   }
 
   /** One tick of every room. */
@@ -136,10 +173,10 @@ export class MemoryGame {
 
   private tickRoom(room: Room, random: () => number): void {
     const { game } = this.options
-    const inputs: Array<SeatInput<unknown>> = []
+    const inputs: Array<readonly [seat: SeatId, number: number, input: unknown]> = []
     for (const seat of [...room.seats.values()].sort((a, b) => a.seat - b.seat)) {
       if (seat.bot !== undefined && game.bot !== undefined) {
-        const thought = game.bot.think(game.view(room.state), seat.seat, seat.bot, random)
+        const thought = game.bot.think(viewOf(game, room.snapshot).game, seat.seat, seat.bot, random)
         seat.bot = thought.memory
         if (thought.input !== null) seat.waiting.set(seat.lastInput + 1, thought.input)
       }
@@ -149,13 +186,13 @@ export class MemoryGame {
         seat.waiting.delete(number)
         seat.lastInput = number
         seat.inputHash = chainInput(seat.inputHash, number, input)
-        inputs.push({ seat: seat.seat, input })
+        inputs.push([seat.seat, number, input])
         this.inputsApplied++
       }
     }
     // A committed game has no ticks, so it advances only on input.
     if (game.ordering === "committed" && inputs.length === 0) return
-    room.state = game.step(room.state, inputs)
+    this.log(room, { _tag: "tick", inputs })
     room.clock++
     this.happened(room)
   }
@@ -186,7 +223,7 @@ export class MemoryGame {
       acks,
       match: this.match,
       ended: false,
-      game: this.options.game.view(room.state)
+      game: viewOf(this.options.game, room.snapshot).game
     }
     return { epoch: this.epoch, view: view as unknown as RoomView } as ShownView
   }
@@ -202,7 +239,7 @@ export class MemoryGame {
     for (const seat of room.seats.values()) {
       if (seat.tokenHash !== tokenHash) continue
       seat.away = false
-      room.state = game.back?.(room.state, seat.seat) ?? room.state
+      this.log(room, { _tag: "back", seat: seat.seat, node: seat.node })
       this.happened(room)
       return seat
     }
@@ -219,21 +256,21 @@ export class MemoryGame {
       bot: bot ? game.bot?.start : undefined
     }
     room.seats.set(seat.seat, seat)
-    room.state = game.join(room.state, seat.seat, profile)
+    this.log(room, { _tag: "seated", seat: seat.seat, tokenHash, profile, node })
+    this.beginMatch(room)
     this.happened(room)
     this.tellCluster()
     return seat
   }
 
   quit(room: Room, seat: Seat, how: "away" | "leave"): void {
-    const { game } = this.options
     if (room.seats.get(seat.seat) !== seat) return
     if (how === "leave") {
       room.seats.delete(seat.seat)
-      room.state = game.leave(room.state, seat.seat)
+      this.log(room, { _tag: "left", seat: seat.seat })
     } else {
       seat.away = true
-      room.state = game.away?.(room.state, seat.seat) ?? room.state
+      this.log(room, { _tag: "away", seat: seat.seat })
     }
     this.happened(room)
     this.tellCluster()

@@ -5,7 +5,7 @@ import { viewCodec } from "../../../../src/core/client/session/ViewCodec.ts"
 import * as Views from "../../../../src/core/client/session/Views.ts"
 import { apply, type Patch } from "../../../../src/core/data/Delta.ts"
 import { sourceOf } from "../../../../src/core/network/admission/Source.ts"
-import type { AnyGame } from "../../../../src/games/Game.ts"
+import { game as gameOf } from "../../../../src/entries/games.ts"
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import { RoomView } from "../../../../src/protocol/View.ts"
 import { Capacity, ofPlayer } from "../../../../src/services/clients/Capacity.ts"
@@ -511,8 +511,14 @@ describe("Sessions: allowed messages", () => {
   inTime("a room can be opened only with valid options", () =>
     Effect.gen(function*() {
       const Options = Schema.Struct({ goal: Schema.Int.pipe(Schema.between(1, 9)) })
-      const game = { ...Gather, match: { Options, defaults: { goal: 1 } } } as unknown as AnyGame
-      const { game: memory, open, rejected } = yield* house({ game })
+      const goals = gameOf({
+        Options,
+        defaults: { goal: 1 },
+        players: { min: 1 },
+        State: Schema.Struct({}),
+        setup: () => ({})
+      })
+      const { game: memory, open, rejected } = yield* house({ game: goals })
       const screen = open()
       const opening = (room: string, options: unknown) => ({ _tag: "open", room, options }) as const
       yield* screen.say(opening("zero", { goal: 0 }), opening("none", {}), opening("nine", { goal: 9 }))

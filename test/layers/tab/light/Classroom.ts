@@ -1,32 +1,39 @@
 /** Many tabs on one link, in virtual time. Set `TRACE=1` to print what happens. */
 import { Schema } from "effect"
 import assert from "node:assert/strict"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { type AnyGame, type Draft, game, move, withoutDraft } from "../../../../src/entries/games.ts"
+import type { Rules } from "../../../matrix/ledger/game.ts"
 import { Browser } from "../evenings/Browser.ts"
 import { type Internet, internetIn } from "../evenings/Tab.ts"
 import { World } from "../evenings/World.ts"
 import { Pupil, type TabOptions } from "./Pupil.ts"
 
-const Ledger = Schema.Struct({ notes: Schema.Array(Schema.Int) })
+export const Ledger = Schema.Struct({ notes: Schema.Array(Schema.Int) })
 export type Ledger = typeof Ledger.Type
 
-/** Writes down every action, so that a lost, repeated or reordered one shows. */
-export const ledgerGame = define({
-  name: "ledger",
-  version: 1,
-  tickRate: 10,
-  seats: { min: 1, max: 32 },
-  State: Ledger,
-  Input: Schema.Struct({}),
-  Action: Schema.Struct({ note: Schema.Int }),
-  initial: (): Ledger => ({ notes: [] }),
-  join: (ledger) => ledger,
-  leave: (ledger) => ledger,
-  step: (ledger) => ledger,
-  onAction: ({ notes }, { note }) => ({ notes: [...notes, note] }),
-  view: (ledger) => ledger,
-  outcome: () => ({ standings: [], winner: null, over: false })
-})
+export const write = (ledger: Draft<Ledger>, { note }: { readonly note: number }): void => void ledger.notes.push(note)
+
+export const Note = Schema.Struct({ note: Schema.Int })
+
+/** Writes down every move, so that a lost, repeated or reordered one shows. */
+export const ledgerWith = (changes: Rules = {}) =>
+  game({
+    name: "ledger",
+    tickRate: 10,
+    players: { max: 32 },
+    State: Ledger,
+    setup: () => ({ notes: [] }),
+    step: () => {},
+    moves: { note: move(Note, write) },
+    ...changes as {}
+  })
+
+export const ledgerGame = ledgerWith()
+
+export const steplessGame = ledgerWith({ step: undefined })
+
+/** Returns a new state on every tick, so that the replicas never rest. */
+export const restless: Rules = { step: withoutDraft((ledger: Ledger) => ({ ...ledger })) }
 
 export class Classroom<G extends AnyGame = typeof ledgerGame> {
   /** Everybody who has ever opened the link, in that order. */
@@ -144,6 +151,6 @@ export const inClassroom = <A, G extends AnyGame = typeof ledgerGame>(
 ): Promise<A> => {
   const print = (line: string) => void process.stdout.write(`${line}\n`)
   const world = new World(seed, trace ?? (process.env["TRACE"] === undefined ? undefined : print))
-  const game = options.game ?? ledgerGame as unknown as G
-  return world.run(async () => story(new Classroom(world, await internetIn(world, isMeet), game, options)))
+  const rules = options.game ?? ledgerGame as unknown as G
+  return world.run(async () => story(new Classroom(world, await internetIn(world, isMeet), rules, options)))
 }

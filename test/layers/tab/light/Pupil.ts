@@ -4,6 +4,7 @@ import type {
   ClientError,
   HostOptions,
   Rollback,
+  Room,
   TabRoom,
   TabStatus
 } from "../../../../src/browser/client/index.ts"
@@ -84,7 +85,7 @@ export class Pupil<G extends AnyGame = AnyGame> {
       Object.assign(note, { state, settledAtMs: wasBuffered ? frozenAtMs : nowMs })
     }
     this.notes.push(note)
-    void this.room!.send({ note: note.number } as never).then(
+    void (this.room as Room).moves.note!({ note: note.number }).then(
       () => settle("confirmed"),
       ({ message, reason }: ClientError) => settle(reason === "unknown" ? reason : "refused", message)
     )

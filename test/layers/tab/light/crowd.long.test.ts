@@ -1,11 +1,10 @@
 /** Thirty people behind one address fit the default limits of `hostless meet`. */
 import { assert, it } from "vitest"
 import { defaults } from "../../../../src/layers/http/meet/MeetServer.ts"
-import { inClassroom, ledgerGame } from "./Classroom.ts"
+import { inClassroom, ledgerWith, restless } from "./Classroom.ts"
 import { meetAtSchool } from "./SchoolMeet.ts"
 
-/** Changes on every tick, so that the replicas never rest. */
-const game: typeof ledgerGame = { ...ledgerGame, step: (ledger) => ({ ...ledger }) }
+const game = ledgerWith(restless)
 
 it.for([
   ["with direct routes", false],

@@ -4,7 +4,7 @@ import { assert, it } from "vitest"
 import { PeerLinks } from "../../../../src/services/PeerLinks.ts"
 import { slow } from "../../../setup/slow.ts"
 import { soaked } from "../../../setup/soak.ts"
-import { inClassroom, ledgerGame } from "./Classroom.ts"
+import { inClassroom, ledgerWith } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
 
 it("two tabs swap roles again and again on one connection, and leave no fiber behind", () =>
@@ -52,8 +52,8 @@ slow(it)(
 )
 
 it.each([
-  ["other-game", { ...ledgerGame, name: "diary" }],
-  ["other-version", { ...ledgerGame, version: 7 }]
+  ["other-game", ledgerWith({ name: "diary" })],
+  ["other-version", ledgerWith({ version: 7 })]
 ])("a newcomer is told of an %s", (code, game) =>
   inClassroom({ replicas: 1 }, async (c) => {
     await c.join(1)

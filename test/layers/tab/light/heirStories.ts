@@ -1,8 +1,7 @@
 /** Parties whose light clients have to continue the match, for the tests and the mutants. */
 import assert from "node:assert/strict"
-import { define } from "../../../../src/games/Game.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
-import { type Classroom, inClassroom, ledgerGame, type Setting } from "./Classroom.ts"
+import { type Classroom, inClassroom, type ledgerGame, ledgerWith, restless, type Setting } from "./Classroom.ts"
 
 type Pupils = Classroom["pupils"]
 type Story = (c: Classroom) => Promise<void>
@@ -45,7 +44,7 @@ const abandon = async (c: Classroom) => {
   crash(lights)
 }
 
-const fast = define({ ...ledgerGame, tickRate: 60, step: (ledger) => ({ ...ledger }) })
+const fast = ledgerWith({ ...restless, tickRate: 60 })
 
 export const stories = {
   "all replicas die at once": [{ replicas: 3 }, async (c) => {

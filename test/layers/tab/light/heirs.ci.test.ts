@@ -1,19 +1,15 @@
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
-import { define } from "../../../../src/games/Game.ts"
 import { put } from "../../../../src/layers/tab/Store.ts"
 import type { Checkpoint } from "../../../../src/protocol/Checkpoint.ts"
 import { slow } from "../../../setup/slow.ts"
-import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
+import { type Classroom, inClassroom, Ledger, ledgerWith, steplessGame } from "./Classroom.ts"
 import { crash, gather, keepsEveryNote, run, type Scenario, stories } from "./heirStories.ts"
-
-const { step: _, ...stepless } = ledgerGame
-const idleGame = define(stepless) as typeof ledgerGame
 
 for (const scenario of Object.keys(stories) as Array<Scenario>) {
   const test = stories[scenario][0].replicas === 1 ? it : slow(it)
   test(scenario, () => run(scenario), 120_000)
-  slow(it)(`${scenario}, in a game without ticks`, () => run(scenario, { game: idleGame, seed: 2 }), 120_000)
+  slow(it)(`${scenario}, in a game without ticks`, () => run(scenario, { game: steplessGame, seed: 2 }), 120_000)
 }
 
 type Pupil = Classroom["pupils"][number]
@@ -98,7 +94,7 @@ slow(it)(
 )
 
 it("sends no checkpoint while nothing changes, and offers the match on the start screen", () =>
-  inClassroom({ replicas: 1, game: idleGame }, async (c) => {
+  inClassroom({ replicas: 1, game: steplessGame }, async (c) => {
     const pupil = (await gather(c, 2)).lights[0]!
     await c.world.sleep(10_000)
     const before = entryOf(pupil)
@@ -111,14 +107,12 @@ it("sends no checkpoint while nothing changes, and offers the match on the start
 
 slow(it)("continues a state that takes many messages", () => {
   const State = Schema.Struct({ notes: Schema.Array(Schema.Int), map: Schema.String })
-  const game = define({
-    ...ledgerGame as object,
+  const game = ledgerWith({
     State,
-    View: ledgerGame.State,
-    initial: () => ({ notes: [], map: "x".repeat(300_000) }),
-    onAction: (state: typeof State.Type, { note }: { note: number }) => ({ ...state, notes: [...state.notes, note] }),
-    view: ({ notes }: typeof State.Type) => ({ notes })
-  } as never) as unknown as typeof ledgerGame
+    setup: () => ({ notes: [], map: "x".repeat(300_000) }),
+    View: Ledger,
+    view: ({ notes }: Ledger) => ({ notes })
+  })
   return inClassroom({ replicas: 1, game }, async (c) => {
     const { lights, replicas } = await gather(c, 3)
     await c.world.sleep(1_000)

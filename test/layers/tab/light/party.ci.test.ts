@@ -1,15 +1,15 @@
 /** Members, moderation and moves in a party with light clients. */
-import { Effect, Schema } from "effect"
+import { Effect } from "effect"
 import assert from "node:assert/strict"
 import { describe, it } from "vitest"
 import type { ConnectedRoom } from "../../../../src/browser/client/ConnectedRoom.ts"
 import { getRecording, listRecordings } from "../../../../src/browser/client/index.ts"
-import { define } from "../../../../src/games/Game.ts"
+import { type Context, type Draft, move } from "../../../../src/entries/games.ts"
 import { ClusterMembers } from "../../../../src/services/network/ClusterMembers.ts"
 import { testRoom } from "../../../../src/tools/testkit/index.ts"
 import { slow } from "../../../setup/slow.ts"
 import { soaked } from "../../../setup/soak.ts"
-import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
+import { type Classroom, inClassroom, type Ledger, ledgerGame, ledgerWith, Note, write } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
 
 type Pupil = Classroom["pupils"][number]
@@ -117,7 +117,7 @@ describe("a party with light clients", () => {
     "frees an absent light client's seat after a reload, and keeps it out once all replicas have died",
     () =>
       inClassroom(
-        { replicas: 2, game: { ...ledgerGame, lifetime: { roomMs: 3_600_000, seatMs: 3_600_000 } } },
+        { replicas: 2, game: ledgerWith({ lifetime: { roomMs: 3_600_000, seatMs: 3_600_000 } }) },
         async (c) => {
           const ada = await gather(c, 6, 2)
           const target = c.lights.at(-1)!
@@ -193,17 +193,11 @@ describe("a party with light clients", () => {
   )
 
   slow(it)("takes turns between players who wait, whichever tab serves them", () => {
-    const game = define({
-      ...ledgerGame,
-      seats: { min: 2, max: 2 },
-      match: {
-        Options: Schema.Struct({}),
-        defaults: {},
-        players: () => ({ min: 2, max: 2 }),
-        absence: () => "forfeit"
-      },
-      outcome: ({ notes }) => ({ standings: [], winner: null, over: notes.length > 0 })
+    const note = move(Note, (ledger: Draft<Ledger>, sent, ctx: Context) => {
+      write(ledger, sent)
+      ctx.end()
     })
+    const game = ledgerWith({ players: { min: 2, max: 2 }, moves: { note } })
     return inClassroom({ replicas: 1, game, spectate: "if-full" }, async (c) => {
       await c.join(3)
       const seated = () => c.awake.filter(({ room }) => room!.seat !== null)
@@ -248,7 +242,7 @@ describe("a party with light clients", () => {
 
   slow(it)("fetches a recording that needs many messages", () => {
     const notes = Array.from({ length: 20_000 }, (_, at) => at)
-    return inClassroom({ replicas: 1, game: { ...ledgerGame, initial: () => ({ notes }) } }, async (c) => {
+    return inClassroom({ replicas: 1, game: ledgerWith({ setup: () => ({ notes }) }) }, async (c) => {
       // The second replica's recording begins with the whole state.
       assert.deepEqual(await recorded(await gather(c, 2, 1)), { notes })
     })

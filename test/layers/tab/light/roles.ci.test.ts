@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { assert, it } from "vitest"
 import { slow } from "../../../setup/slow.ts"
-import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
+import { type Classroom, inClassroom, ledgerWith } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
 
 const changesIn = ({ pupils }: Classroom) => pupils.reduce((sum, { roleChanges }) => sum + roleChanges, 0)
@@ -249,7 +249,7 @@ it.each([0, 1.5, "3", null])(
 )
 
 it("host refuses a number of replicas for a committed game", () =>
-  inClassroom({ replicas: 3, game: { ...ledgerGame, ordering: "committed" as const } }, async (c) => {
+  inClassroom({ replicas: 3, game: ledgerWith({ ordering: "committed" }) }, async (c) => {
     const pupil = c.open()
     await c.until("it fails", () => pupil.error !== null)
     assert.include(pupil.error!.message, "in a committed game every tab votes")

@@ -1,11 +1,10 @@
 /** A busy replica must not be given more work for being busy. */
 import { assert, it } from "vitest"
 import { census } from "./Census.ts"
-import { inClassroom, ledgerGame } from "./Classroom.ts"
-import { witness } from "./witness.ts"
+import { inClassroom, ledgerWith, restless } from "./Classroom.ts"
+import { stepless, witness } from "./witness.ts"
 
-/** Changes on every tick, so that the replicas never rest. */
-const game: typeof ledgerGame = { ...ledgerGame, step: (ledger) => ({ ...ledger }) }
+const game = ledgerWith(restless)
 
 // The seed decides which replicas each light client prefers.
 it.each([1, 2, 3])(
@@ -36,7 +35,7 @@ it.each([1, 2, 3])(
 )
 
 it("a replica that thaws in an idle game stops reconnecting", () =>
-  inClassroom({ game: witness({ step: undefined }) }, async (classroom) => {
+  inClassroom({ game: witness(stepless) }, async (classroom) => {
     const guest = (await classroom.join(2))[1]!
     await classroom.world.sleep(3_000)
     guest.freeze()

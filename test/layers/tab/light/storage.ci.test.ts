@@ -1,7 +1,7 @@
 /** What a tab stores before it shows it, and what it leaves for later. */
 import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { type AnyGame, game } from "../../../../src/entries/games.ts"
 import { Browser } from "../evenings/Browser.ts"
 import { internetIn, Tab } from "../evenings/Tab.ts"
 import { World } from "../evenings/World.ts"
@@ -9,25 +9,17 @@ import { World } from "../evenings/World.ts"
 const tickRate = 30
 
 const gameOf = (isMoving: boolean): AnyGame =>
-  define({
+  game({
     name: "stopwatch",
-    version: 1,
     tickRate,
-    ordering: "tick",
-    seats: { min: 1, max: 3 },
+    players: { max: 3 },
     State: Schema.Struct({ ticks: Schema.Int, moves: Schema.Int }),
-    Input: Schema.Null,
-    Action: Schema.Literal("move"),
-    initial: () => ({ ticks: 0, moves: 0 }),
-    join: (state) => state,
-    leave: (state) => state,
-    step: (state) => isMoving ? { ...state, ticks: state.ticks + 1 } : state,
-    onAction: (state) => ({ ...state, moves: state.moves + 1 }),
-    view: (state) => state,
-    outcome: () => ({ standings: [], winner: null, over: false })
+    setup: () => ({ ticks: 0, moves: 0 }),
+    step: (state) => isMoving && state.ticks++,
+    moves: { count: (state) => state.moves++ }
   })
 
-const start = async (world: World, game: AnyGame, count: number) => {
+const start = async (world: World, rules: AnyGame, count: number) => {
   const internet = await internetIn(world)
   const disk = { writes: 0, delayMs: 0 }
   const undone: Array<number> = []
@@ -46,7 +38,7 @@ const start = async (world: World, game: AnyGame, count: number) => {
   }
   const open = async (browser: Browser, url?: string) => {
     const tab = new Tab(world, internet, browser, browser.name, url)
-    const room = await tab.host({ game, name: browser.name })
+    const room = await tab.host({ game: rules, name: browser.name })
     room.onRollback(({ ticks }) => undone.push(ticks))
     return {
       tab,
@@ -93,7 +85,7 @@ describe("a tab's storage", () => {
     (count, delayMs) =>
       story(true, count, async ({ blackout, disk, players }) => {
         disk.delayMs = delayMs
-        for (let moves = 0; moves < 3; moves++) await players.at(-1)!.room.send("move")
+        for (let moves = 0; moves < 3; moves++) await players.at(-1)!.room.moves.count!()
         for (const { room, view } of await blackout()) assert.deepEqual([view().moves, room.players.length], [3, count])
       })
   )
@@ -115,7 +107,7 @@ describe("a tab's storage", () => {
     "reports no loss if nothing has happened in the last %i ms",
     (waitMs) =>
       story(false, 2, async ({ blackout, players, undone, world }) => {
-        await players[0]!.room.send("move")
+        await players[0]!.room.moves.count!()
         await world.sleep(waitMs)
         await blackout()
         assert.deepEqual(undone, [])

@@ -6,7 +6,7 @@ import type { AnyGame } from "../../../../src/games/Game.ts"
 import { slow } from "../../../setup/slow.ts"
 import { type Classroom, inClassroom } from "./Classroom.ts"
 import type { Pupil } from "./Pupil.ts"
-import { matchOf, observe, serverOf, viewOf, witness } from "./witness.ts"
+import { matchOf, observe, serverOf, stepless, viewOf, witness } from "./witness.ts"
 
 type Story = (classroom: Classroom<AnyGame>, light: Pupil) => Promise<unknown>
 
@@ -76,8 +76,8 @@ describe("a light client", () => {
     await seen.check()
     assert.deepEqual([[...seen.stages], [...seen.statuses]], [["playing"], ["connected"]])
   }
-  slow(it)("plays a match on when only its link fails", among({ match: matchOf(4) }, outlivesLink))
-  slow(it)("plays an idle one on too", among({ match: matchOf(4), step: undefined }, outlivesLink))
+  slow(it)("plays a match on when only its link fails", among(matchOf(4), outlivesLink))
+  slow(it)("plays an idle one on too", among({ ...matchOf(4), ...stepless }, outlivesLink))
 
   const keepsPlaying: Story = async (c, light) => {
     await startMatch(c)
@@ -93,12 +93,12 @@ describe("a light client", () => {
     light.crash()
     await c.until("the match pauses", () => server.room!.match?.stage !== "playing", 3_000)
   }
-  it("plays a match through a promotion and a demotion", among({ match: matchOf(4) }, keepsPlaying))
-  slow(it)("does so in a game without step", among({ match: matchOf(4), step: undefined }, keepsPlaying))
+  it("plays a match through a promotion and a demotion", among(matchOf(4), keepsPlaying))
+  slow(it)("does so in a game without step", among({ ...matchOf(4), ...stepless }, keepsPlaying))
 
   slow(it)(
     "keeps its seat in a full room that newcomers want",
-    among({ seats: { min: 1, max: 4 } }, async (c, light) => {
+    among({ players: { max: 4 } }, async (c, light) => {
       const waiting = await c.join(2, { spectate: "if-full" })
       const { seat } = light.room!
       serverOf(c, light).crash()
@@ -167,7 +167,7 @@ describe("a light client", () => {
     })
   )
 
-  const step = (state: { notes: ReadonlyArray<number> }) => state.notes.length > 0 ? assert.fail("a bug") : state
+  const step = (state: { notes: ReadonlyArray<number> }) => state.notes.length > 0 && assert.fail("a bug")
   slow(it)(
     "starts a suspended second room again",
     among({ step }, async (c, light) => {

@@ -3,13 +3,13 @@ import { assert, it } from "vitest"
 import { lossReportedWithinMs } from "../../../../src/core/client/session/Losses.ts"
 import { withSource } from "../../../../src/core/host/faults/Revision.ts"
 import { slow } from "../../../setup/slow.ts"
-import { type Classroom, inClassroom, type Ledger, ledgerGame } from "./Classroom.ts"
+import { type Classroom, inClassroom, type Ledger, type ledgerGame, ledgerWith } from "./Classroom.ts"
 
 type Game = typeof ledgerGame
 type Pupil = Classroom["pupils"][number]
 
 const built = (fingerprint: string, changes = {}): Game =>
-  withSource({ ...ledgerGame, ...changes }, () => ({ digest: fingerprint, fingerprint }))
+  withSource(ledgerWith(changes), () => ({ digest: fingerprint, fingerprint }))
 const [one, edited] = [built("one"), built("edited")]
 const two = built("two", { version: 2, migrations: { 1: (ledger: Ledger) => ledger } })
 const withdrawn = built("withdrawn", { undoVersion: 2 })

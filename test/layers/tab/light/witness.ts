@@ -2,47 +2,55 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { repeat } from "../../../../src/browser/webrtc/Clock.ts"
-import { announce, type AnyGame, define } from "../../../../src/entries/games.ts"
-import type { Classroom } from "./Classroom.ts"
+import {
+  type AnyGame,
+  type Context,
+  type Draft,
+  game,
+  moveForEveryone,
+  type PlayerContext
+} from "../../../../src/entries/games.ts"
+import type { Rules } from "../../../matrix/ledger/game.ts"
+import { type Classroom, Note } from "./Classroom.ts"
 import type { Pupil } from "./Pupil.ts"
 
 const Ints = Schema.Array(Schema.Int)
 const State = Schema.Struct({ notes: Ints, gone: Ints, inputs: Schema.Int, ticks: Schema.Int })
-type State = typeof State.Type
+type State = Draft<typeof State.Type>
 
-const onAction = (state: State, { note }: { note: number }) =>
-  announce({ ...state, notes: [...state.notes, note] }, note)
-const go = (state: State, seat: number) => ({ ...state, gone: [...state.gone, seat] })
+const go = (state: State, { seat }: PlayerContext): void => void state.gone.push(seat)
 
-export const witness = (changes: object = {}): AnyGame =>
-  define({
+export const witness = (changes: Rules = {}): AnyGame => {
+  const definition: Rules = {
     name: "witness",
-    version: 1,
     tickRate: 10,
-    seats: { min: 1, max: 32 },
+    players: { max: 32 },
     State,
     Input: Schema.Int,
-    Action: Schema.Struct({ note: Schema.Int }),
     Event: Schema.Int,
-    initial: (): State => ({ notes: [], gone: [], inputs: 0, ticks: 0 }),
-    join: (state) => state,
+    setup: (): State => ({ notes: [], gone: [], inputs: 0, ticks: 0 }),
     leave: go,
     away: go,
-    step: (state, inputs) => ({ ...state, inputs: state.inputs + inputs.length, ticks: state.ticks + 1 }),
-    onAction,
-    onSpectatorAction: onAction,
-    view: (state) => state,
-    outcome: () => ({ standings: [], winner: null, over: false }),
-    bot: { start: 0, think: (_view: unknown, _seat: unknown, count: number) => ({ input: count, memory: count + 1 }) },
-    ...changes
-  })
+    step: (state: State, inputs) => {
+      state.inputs += inputs.length
+      state.ticks++
+    },
+    moves: {
+      note: moveForEveryone(Note, (state: State, { note }, ctx: Context) => {
+        state.notes.push(note)
+        ctx.announce(note)
+      })
+    },
+    bot: ({ memory }) => ({ input: memory.count = (memory.count ?? -1) + 1 })
+  }
+  return game({ ...definition, ...changes } as never)
+}
 
-export const matchOf = (players: number) => ({
-  Options: Schema.Struct({}),
-  defaults: {},
-  players: () => ({ min: players, max: players }),
-  absence: () => "forfeit"
-})
+export const stepless: Rules = { step: undefined, Input: undefined, bot: undefined }
+
+export const matchOf = (players: number): Rules => (
+  { players: { min: players, max: players }, absence: "forfeit", pauseWhenAway: true }
+)
 
 export const viewOf = ({ room }: Pupil) => room!.view as State
 

@@ -1,11 +1,7 @@
 /** A random evening of a large party: tabs join, hide, freeze, close, crash and return while everybody plays. */
-import { define } from "../../../../../src/games/Game.ts"
 import type { Chance } from "../../../../../src/tools/simulation/time/Chance.ts"
-import { type Classroom, inClassroom, ledgerGame } from "../Classroom.ts"
+import { type Classroom, inClassroom, ledgerGame, steplessGame } from "../Classroom.ts"
 import { Audit, type Player } from "./Audit.ts"
-
-const { step: _, ...stepless } = ledgerGame
-const idleGame = define(stepless) as typeof ledgerGame
 
 /** Most faults need only a few light clients, and small parties are much cheaper. */
 export const planOf = (seed: number) => ({
@@ -154,10 +150,13 @@ export type Story = (evening: Evening) => Promise<void>
 /** Runs an evening, by default a random one, and returns its finding and its counts. */
 export const play = (plan: Plan, trace?: (line: string) => void, story: Story = (one) => one.playRandomly()) => {
   const { isMeet, isTicking, replicas, seed } = plan
-  return inClassroom({ game: isTicking ? ledgerGame : idleGame, isMeet, replicas, seed, trace }, async (classroom) => {
-    const evening = new Evening(classroom, plan)
-    await story(evening)
-    await evening.end()
-    return { finding: evening.audit.finding, ...evening.audit.counts, seconds: classroom.world.nowMs / 1000 }
-  })
+  return inClassroom(
+    { game: isTicking ? ledgerGame : steplessGame, isMeet, replicas, seed, trace },
+    async (classroom) => {
+      const evening = new Evening(classroom, plan)
+      await story(evening)
+      await evening.end()
+      return { finding: evening.audit.finding, ...evening.audit.counts, seconds: classroom.world.nowMs / 1000 }
+    }
+  )
 }

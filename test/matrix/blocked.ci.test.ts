@@ -42,8 +42,8 @@ it.each(
     await running.join("Bo", { room: "spoilt" })
     await ledger.play()
     await running.join("Bo", {})
-    // Some ticks have no state record yet.
-    await world.sleep(500)
+    // The moves' timers have run, and some ticks since have no state record yet.
+    await world.sleep(1_400)
     const nodes = running.nodes
     running.kill(...nodes)
     running.release = { ...running.release, game: broken(mode) }
@@ -61,7 +61,7 @@ it.each(
 it("a peer supplies a room that one node cannot replay", () =>
   audited("quorum", async ({ ledger, logs, mode, running, world }) => {
     await ledger.play()
-    await world.sleep(500)
+    await world.sleep(1_400)
     running.kill("C")
     running.release = { ...running.release, game: throwingOnce(mode) }
     await running.start("C")

@@ -44,7 +44,9 @@ const gameFor = (way: Way, changes: Rules = {}): AnyGame =>
     ...changes
   })
 
-const lifetime = { roomMs: 3_600_000 }
+/** A committed game has no clock. */
+const lasting = (way: Way): Rules => modes[way].ordering ? {} : { lifetime: { roomMs: 3_600_000 } }
+
 const timed = gameWith(["matches"], {
   pauseAllowanceMs: 12_000,
   timers: { deadline: (state: State) => state.deadlines++ }
@@ -110,7 +112,7 @@ export const stories = {
     }),
 
   "a retry as another account takes no second seat": (way: Way) =>
-    story(way, gameFor(way, { lifetime }), accounts, async (running, world) => {
+    story(way, gameFor(way, lasting(way)), accounts, async (running, world) => {
       let prefix = "guest:"
       const guest = await running.join("Ada", { token: () => `${prefix}ada` })
       const bo = await running.join("Bo", { token: () => `${prefix}bo`, keepSeat: true })
@@ -126,7 +128,7 @@ export const stories = {
     }),
 
   "a leave outlasts a disconnect": (way: Way) =>
-    story(way, gameFor(way, { lifetime, players: { max: 8 } }), accounts, async (running, world) => {
+    story(way, gameFor(way, { ...lasting(way), players: { max: 8 } }), accounts, async (running, world) => {
       const pages = ["early", "late", "moved", "gone", "again"]
       const rooms: Array<Room> = []
       for (const page of pages) rooms.push(await running.join(page))

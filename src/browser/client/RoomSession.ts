@@ -55,7 +55,9 @@ export interface SessionDetails {
 }
 
 /** A client that may have no room yet, and need not know the game in advance. */
-export interface RoomSession extends Omit<Room, keyof RoomState | "game" | "frame" | "onEvent" | "onFrame" | "onView"> {
+export interface RoomSession
+  extends Omit<Room, keyof RoomState | "game" | "frame" | "moves" | "onEvent" | "onFrame" | "onView">
+{
   /** Null until the first view has arrived. */
   readonly room: Room | null
   readonly details: SessionDetails

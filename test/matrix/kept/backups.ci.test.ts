@@ -68,7 +68,8 @@ it.each<[Way, Way, Rules]>([
     await world.sleep(500)
     isDown = true
     await ada.moves.play!({ move: "waiting", ...hasTime && { deadlineMs: 30_000 } })
-    await world.sleep(500)
+    // Only the deadline is left of the move's timers.
+    await world.sleep(1_500)
     running.close("Ada")
     rooms = await backUp(running)
     await bo.moves.play!({ move: "lost" })

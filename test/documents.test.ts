@@ -51,7 +51,7 @@ test("the reference names every member of a game and of its context", () => {
 })
 
 test("the page on define names every further member of the contract, and every function that wraps a state", () => {
-  const members = ["src/games/Contract.ts", "src/core/room/Rules.ts"].flatMap((path) =>
+  const members = ["src/games/Game.ts", "src/core/room/Rules.ts"].flatMap((path) =>
     read(path).match(/(?<=readonly )\w+(?=\??:)/g)!
   )
   const wrappers = read("src/core/room/Commands.ts").match(/\w+(?= = <const Given)/g)!

@@ -3,49 +3,35 @@
  * @example
  * ```ts
  * import { Pong } from "hostless/games"
+ * import { testRoom } from "hostless/testkit"
  *
- * // Rules are pure functions, so they run without a node.
- * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
+ * // Rules need no node to run.
+ * const room = testRoom(Pong, { players: ["Ada", "Bo"], options: { points: 3 } })
+ * room.tick(60)
  * ```
  */
 export { Schema } from "effect"
 export * as Maths from "../core/data/Maths.ts"
-export {
-  announce,
-  closeRoom,
-  emit,
-  lockRoom,
-  removePlayer,
-  setDeadline,
-  setOptions,
-  type WithCommands
-} from "../core/room/Commands.ts"
-export {
-  type Answer,
-  type CommandContext,
-  type ErasedAccount,
-  type Lifetime,
-  type Lobby,
-  reasonOf
-} from "../core/room/Rules.ts"
-export type { Context, Dice, LobbyContext, Player, PlayerContext, TimerContext } from "../games/form/Context.ts"
-export type { BotContext, ContextGame, StateOf } from "../games/form/Form.ts"
+export type { BotContext } from "../core/host/Bot.ts"
+export type { Answer, ErasedAccount, Lifetime } from "../core/room/Rules.ts"
+export type {
+  Context,
+  Dice,
+  LobbyContext,
+  Player,
+  PlayerContext,
+  SetupContext,
+  TimerContext
+} from "../games/form/Context.ts"
+export type { Standing, StateOf } from "../games/form/Form.ts"
 export { game } from "../games/form/Game.ts"
 export { move, moveForEveryone, timer, withoutDraft } from "../games/form/Marks.ts"
 export {
   type AnyGame,
-  type Backend,
-  type Bot,
-  define,
-  type Defined,
-  type Definition,
   type Game,
-  type MatchRules,
-  type Migration,
+  type Game as ContextGame,
   type Outcome,
   type PredictionOptions,
-  type Refusal,
-  refuse,
   type SeatInput,
   seatsMax
 } from "../games/Game.ts"
@@ -88,3 +74,16 @@ export type {
   RaftianView
 } from "../showcase/games/raftian/Schemas.ts"
 export type { RaftianHappening, RaftianPerson } from "../showcase/games/raftian/Schemas.ts"
+/** Lets the modules of old rules load, for their replays and for the message that they need a port. @internal */
+export {
+  announce,
+  closeRoom,
+  define,
+  emit,
+  lockRoom,
+  reasonOf,
+  refuse,
+  removePlayer,
+  setDeadline,
+  setOptions
+} from "../upgrade/Define.ts"

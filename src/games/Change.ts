@@ -7,6 +7,7 @@ import { isUnused } from "../core/replication/updates/Namesakes.ts"
 import * as UndoPoints from "../core/replication/updates/UndoPoints.ts"
 import { noReceipts } from "../core/room/Actions.ts"
 import { accountsIn, idsOf, withFormer } from "../core/room/BackendRecord.ts"
+import { timersIn } from "../core/room/context/RoomFacts.ts"
 import { reigned, type RoomState } from "../core/room/Room.ts"
 import * as RoomTime from "../core/room/RoomTime.ts"
 import { shifted } from "../core/room/Suspended.ts"
@@ -14,6 +15,7 @@ import type { EventOf } from "../protocol/Event.ts"
 import type { Seq } from "../protocol/Ids.ts"
 import { equals } from "../protocol/Reign.ts"
 import type { RulesId } from "../protocol/RulesId.ts"
+import { upgradeRoom } from "../upgrade/Room.ts"
 import type { AnyGame } from "./Game.ts"
 import { load } from "./Load.ts"
 import { migrate, migratesFrom, structureProblem } from "./Migrate.ts"
@@ -47,12 +49,18 @@ const refitted = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
   if (problem !== null) {
     return `${savedBy(game, old, game.version)}, whose State has changed without a new version: ${problem}.`
   }
+  const lost = timersIn(old).find(({ name }) => !Object.hasOwn(game.written, `timers.${name}`))
+  if (lost !== undefined) {
+    return `${
+      savedBy(game, old, game.version)
+    }, and its timer "${lost.name}" is running, but the game has no such timer.`
+  }
   const { match, receipts, seq, time = RoomTime.keepsTime(game) ? RoomTime.begunIn(game, old) : undefined } = old
   return {
     ...old,
     ...(match && old.rules!.shape !== rules.shape && { match: { ...match, held: [] } }),
     ...(game.Action !== undefined && { receipts: receipts ?? noReceipts(seq) }),
-    ...(time && { time: game.onDeadline === undefined ? { ...time, deadlineMs: null } : time })
+    ...(time && { time })
   }
 }
 
@@ -78,7 +86,11 @@ const backward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
     return current === undefined ? record : { ...record, current }
   })
   const joinedSince = accountsIn(old).filter((id) => !idsOf(seats).includes(id))
-  return forward(game, rules, withFormer({ ...point, seats, unsealedAt: old.seq + 1 as Seq }, joinedSince))
+  return forward(
+    game,
+    rules,
+    withFormer({ ...upgradeRoom(point, game, null), seats, unsealedAt: old.seq + 1 as Seq }, joinedSince)
+  )
 }
 
 /** No time passes in a stranded room. */
@@ -95,7 +107,7 @@ export const strand = (old: RoomState, problem: string, { atMs, rules }: Omit<Op
   return { _tag: "stranded", from, old, state, problem }
 }
 
-/** Null if the game may run the room as it is. Use `withRules` first on a room that an earlier release has stored. */
+/** Null if the game may run the room as it is. */
 export const decide = (game: AnyGame, old: RoomState, { atMs, mayUndo, rules }: Options): Change | null => {
   if (old.ended || mayRun(rules, old)) return null
   const from = originOf(old)!

@@ -7,11 +7,9 @@ import { attempt, orThrow } from "../core/host/faults/TimeLimit.ts"
 import * as Boundary from "../core/host/sequencer/Boundary.ts"
 import { noReceipts } from "../core/room/Actions.ts"
 import { forgotten } from "../core/room/Announcing.ts"
-import { commandsOf } from "../core/room/Commands.ts"
-import { enveloped, secretFor } from "../core/room/context/Adoption.ts"
-import { isEnvelope, ownState } from "../core/room/context/OwnState.ts"
+import { generatorFor, secretFor } from "../core/room/context/Generators.ts"
 import { playerOptionsProblem } from "../core/room/context/PlayerOptions.ts"
-import { initialGame } from "../core/room/Players.ts"
+import { timersIn } from "../core/room/context/RoomFacts.ts"
 import { faultOf, type RoomState } from "../core/room/Room.ts"
 import * as RoomTime from "../core/room/RoomTime.ts"
 import { ruleReturns } from "../core/room/RuleReturns.ts"
@@ -20,12 +18,13 @@ import type { SeatRecord } from "../protocol/Event.ts"
 import { decodeBody, encodeBody } from "../protocol/Frame.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { Pending } from "../protocol/Outbox.ts"
+import type { Envelope } from "../protocol/RuleEnvelope.ts"
 import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { hasSecrets } from "../protocol/View.ts"
 import type { AnyGame, Migration } from "./Game.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "./StateProblems.ts"
 
-/** Whether the game has migrations from that version to its own. `define` has ruled out gaps. */
+/** Whether the game has migrations from that version to its own. `game` has ruled out gaps. */
 export const migratesFrom = ({ migrations, version }: AnyGame, from: number): boolean =>
   from < version && migrations?.[from] !== undefined
 
@@ -35,24 +34,23 @@ class Unfit extends Error {}
 /** A copy as another node would decode it, which a careless migration may also change. */
 const copyOf = <A>(value: A): A => decodeBody(encodeBody(value, "msgpack")) as A
 
-/** The steps of a game with a context also get the `room`. */
+/** The steps for the state also get the `room`. */
 const convert = (
   game: AnyGame,
   from: number,
-  part: keyof Exclude<Migration, Function>,
+  part: keyof Migration,
   given: unknown,
   ...room: [RoomState?]
 ): unknown => {
   let value = given
   for (let version = from; version < game.version; version++) {
-    const step = game.migrations![version]!
-    const change = typeof step !== "function" ? step[part] : part === "state" ? step : undefined
+    const change = game.migrations![version]![part]
     try {
       if (change !== undefined) value = Reflect.apply(change, undefined, [value, ...room])
     } catch (thrown) {
       throw new Unfit(`migrations[${version}] threw ${thrown}`)
     }
-    if (value === undefined || value instanceof Promise || commandsOf(value).length > 0) {
+    if (value === undefined || value instanceof Promise) {
       throw new Unfit(`migrations[${version}] must return the new ${part} itself`)
     }
     ruleReturns.count++
@@ -60,17 +58,14 @@ const convert = (
   return value
 }
 
-/** `room` is converted already, apart from its game. */
-const convertedState = (game: AnyGame, from: number, room: RoomState): unknown => {
-  if (game.context !== undefined) return convert(game, from, "state", enveloped(room), room)
-  const isBeforeSetup = isEnvelope(room.game) && ownState(room.game) === null
-  return isBeforeSetup
-    ? initialGame(game, { ...room, game: undefined }, room.options)
-    : convert(game, from, "state", ownState(room.game))
-}
-
-const stateOf = (game: AnyGame, from: number, room: RoomState): unknown => {
-  const state = asStored(convertedState(game, from, room))
+/**
+ * `room` is converted already, apart from its game. The generator is replaced, because clients have seen it if the old version had
+ * `prediction`, and will see it if the new one has.
+ */
+const stateOf = (game: AnyGame, from: number, room: RoomState): Envelope => {
+  const { facts: _, ...kept } = room.game as Envelope
+  const old = { ...kept, random: generatorFor(room), timers: timersIn(room) }
+  const state = asStored(convert(game, from, "state", old, room)) as Envelope
   const problem = contentCheck(game)(state)
   if (problem !== null) throw new Unfit(problem)
   const excess = schemaProblem(game.State, state, true)
@@ -81,7 +76,7 @@ const stateOf = (game: AnyGame, from: number, room: RoomState): unknown => {
 /** Options that the new version has added get their defaults. */
 const optionsOf = (game: AnyGame, from: number, old: RoomState["options"]): RoomState["options"] => {
   const rules = optionRulesOf(game)
-  if (rules === undefined) return game.context === undefined ? old : null
+  if (rules === undefined) return null
   const given = { ...rules.defaults, ...convert(game, from, "options", old ?? {}) as object }
   const options = Boundary.options(game, given)
   if (options !== null) return options
@@ -97,7 +92,7 @@ const pendingOf = (game: AnyGame, from: number, pending: Pending): Pending => {
 }
 
 const withPlayerOptions = (game: AnyGame, from: number, { options: old, ...record }: SeatRecord): SeatRecord => {
-  if (old === undefined || game.context?.playerOptions === undefined) return record
+  if (old === undefined || game.playerOptions === undefined) return record
   const options = convert(game, from, "playerOptions", old) as RoomOptions
   const problem = playerOptionsProblem(game, options, true)
   if (problem === null) return { ...record, options }
@@ -124,7 +119,7 @@ export const structureProblem = (game: AnyGame, { match, secret }: RoomState): s
 
 const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
   const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, secret: had, seq, time, ...others } = old
-  const secret = had ?? (game.context !== undefined && hasSecrets(game) ? secretFor(old) : undefined)
+  const secret = had ?? (hasSecrets(game) ? secretFor(old) : undefined)
   const { rules: _r, stranded: _t, undo: _u, ...rest } = others
   const problem = structureProblem(game, { ...old, ...secret && { secret } })
   if (problem !== null) throw new Unfit(problem)
@@ -152,7 +147,7 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
   }
   const state = stateOf(game, from, { ...room, ...time && { time } })
   if (room.time === undefined) return { ...room, game: state }
-  const deadlineMs = isEnvelope(state) ? state.timers[0]?.atMs ?? null : game.onDeadline ? kept.deadlineMs : null
+  const deadlineMs = state.timers[0]?.atMs ?? null
   return { ...room, time: { ...kept, deadlineMs }, game: state }
 }
 

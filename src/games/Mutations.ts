@@ -5,43 +5,31 @@
 import { type Fields, narrowed, noFields } from "../core/data/checks/Counterparts.ts"
 import { kindOf, stateDepthMax, statePath } from "../core/data/Plain.ts"
 import { firstDifferences, isContainer } from "../core/data/StateHash.ts"
-import { withMarkOf } from "../core/room/Stepless.ts"
+import { ruleOf } from "../core/room/context/RuleNames.ts"
+import type { Transition } from "../core/room/Rules.ts"
 import type { AnyGame } from "./Game.ts"
 
 /** A rule that takes the state as its first argument. */
 export type Rule = (state: unknown, ...rest: ReadonlyArray<unknown>) => unknown
 
-/** The rules that return the next state. The type makes sure that a new `on…` rule is added here. */
-export const transitions: ReadonlyArray<string> = Object.keys(
-  {
-    setup: true,
-    join: true,
-    leave: true,
-    away: true,
-    back: true,
-    step: true,
-    onAction: true,
-    onSpectatorAction: true,
-    onLobbyAction: true,
-    onCommand: true,
-    onErase: true,
-    onAnswer: true,
-    onDeadline: true,
-    onWake: true,
-    onSignIn: true
-  } satisfies Record<keyof AnyGame & `on${string}` | "join" | "leave" | "away" | "back" | "step" | "setup", true>
-)
-
-/** Replaces each of the game's rules that take a state. */
-export const wrapRules = (game: AnyGame, wrap: (name: string, rule: Rule) => Rule): AnyGame => ({
-  ...game,
-  ...Object.fromEntries(
-    [...transitions, "view", "privateView", "outcome", ...game.Summary ? ["summary"] : []].flatMap((name) => {
-      const rule: Rule | undefined = Reflect.get(game, name)
-      return rule === undefined ? [] : [[name, withMarkOf(rule, wrap(name, rule.bind(game)))]]
-    })
-  )
-})
+/**
+ * Replaces each of the game's rules. `name` is its path in the definition. A rule that `isTransition` returns a `Transition`,
+ * and gets its `RuleCall` after the state.
+ */
+export const wrapRules = (game: AnyGame, wrap: (name: string, rule: Rule, isTransition: boolean) => Rule): AnyGame => {
+  const transitions = new Map<string, Rule>()
+  const transitionOf = (name: string): Rule =>
+    transitions.get(name) ?? transitions.set(name, wrap(name, game.run as Rule, true)).get(name)!
+  const { outcome, privateView, summary, view } = game
+  return {
+    ...game,
+    run: (state, call, ...rest) => transitionOf(ruleOf(game, state, call))(state, call, ...rest) as Transition,
+    view: wrap("view", view, false),
+    outcome: wrap("scores", outcome, false) as AnyGame["outcome"],
+    ...privateView && { privateView: wrap("privateView", privateView as Rule, false) },
+    ...summary && { summary: wrap("summary", summary as Rule, false) }
+  }
+}
 
 /** A deep copy of the plain data in a value. Anything else is shared. `finish` is applied to each array and record. */
 export const copyOf = (

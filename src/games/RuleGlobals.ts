@@ -4,7 +4,7 @@ import { replace, scoped } from "../core/host/faults/Replacements.ts"
 
 export interface Globals {
   /** Since 1970. Null in a committed game, which has no clock. */
-  readonly dateMs: number | null
+  readonly dateMs: (() => number) | null
   readonly random: () => number
 }
 
@@ -15,7 +15,7 @@ export const withGlobals = <A>({ dateMs, random }: Globals, run: () => A): A => 
   let isRunning = true
   const now = (): number => {
     if (!isRunning) return ownNow()
-    if (dateMs !== null) return dateMs
+    if (dateMs !== null) return dateMs()
     throw new TypeError("A committed game has no clock, so its rules cannot read Date. Send the time with the move.")
   }
   const stopped = new Proxy(Date, {

@@ -1,14 +1,12 @@
 /**
  * Warns about mistakes in rules that break nothing at once. A rule that reads a clock or `Math.random` works on one node,
  * and only shows as jitter under prediction, or as a desync when a second node joins. A rule may also read them just to
- * log or to measure, so these are not errors. `Math.sin` and its like show only when two JavaScript engines meet. A rule with a
- * context gets its own `Date` and `Math.random`, and so never reaches the traps for those.
+ * log or to measure, so these are not errors. `Math.sin` and its like show only when two JavaScript engines meet. A rule that
+ * changes the state gets its own `Date` and `Math.random`, and so never reaches the traps for those.
  */
 // oxlint-disable no-restricted-globals -- They are watched here, not read.
 import * as Maths from "../core/data/Maths.ts"
 import { replace, scoped } from "../core/host/faults/Replacements.ts"
-import { commandsOf } from "../core/room/Commands.ts"
-import { writtenName } from "../core/room/context/RuleNames.ts"
 import type { AnyGame } from "./Game.ts"
 import { framesOf, type Rule, wrapRules } from "./Mutations.ts"
 import * as TwinChecks from "./twin/TwinChecks.ts"
@@ -31,13 +29,10 @@ const adviceOn = (name: string): string =>
 
 /** Returns a function that runs a rule, and calls `onCall` whenever that uses a clock, `Math.random` or inexact maths. */
 const trapping = (
-  { context }: AnyGame,
   onCall: (source: string, advice: string) => void
 ): (run: () => unknown) => unknown => {
-  const useTicks = `${differs} ${context ? "Use ctx.now or a timer" : "Count ticks in the state"} instead.`
-  const useSeed = `${differs} ${
-    context ? "Use ctx.random" : "Keep a generator from Random.make(seed) in the state"
-  } instead.`
+  const useTicks = `${differs} Use ctx.now or a timer instead.`
+  const useSeed = `${differs} Use ctx.random instead.`
   const calls = (source: string, advice: string): ProxyHandler<Rule> => ({
     apply: (original, self, given) => {
       onCall(source, advice)
@@ -80,22 +75,16 @@ export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame
         warnings.push([mistake, mistake + rest()])
       }
     }
-    const trapped = trapping(game, (source, advice) =>
-      note(`${writtenName(game, name)} calls ${source}`, () => {
+    const trapped = trapping((source, advice) =>
+      note(`${name} calls ${source}`, () => {
         // The first four frames are this function, `note`, `onCall` and the trap.
         const line = framesOf(new Error())[4] ?? "at an unknown line"
         return `, ${line}. ${advice}`
-      }))
+      })
+    )
     return (...given) => {
       warnings.length = 0
       const result = trapped(() => rule(...given))
-      const [lost] = commandsOf(result).length > 0 ? Object.keys(result as object) : []
-      if (lost !== undefined) {
-        note(
-          `${name} sets ${lost} on the result of a command`,
-          () => ", which has no effect. Change the state first, as in announce({ ...state, score: 1 }, event)."
-        )
-      }
       // Logging may read the clock, so it waits until the traps are gone.
       for (const [mistake, message] of warnings.splice(0)) {
         reported.add(mistake)
@@ -104,6 +93,6 @@ export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame
       return result
     }
   }
-  const initial = watched("initial", game.initial.bind(game) as Rule)
+  const initial = watched("lobby.setup", game.initial as Rule)
   return TwinChecks.checking({ ...wrapRules(game, watched), initial }, warn)
 }

@@ -93,7 +93,7 @@ export const adapted = /* @__PURE__ */ adapter(strictCheck)
 export const adaptedLeniently = /* @__PURE__ */ adapter(lenientCheck)
 
 /** For an action that was logged as it was sent. Applying it checks it again, so these verdicts must never change. */
-const adaptedForLogs = /* @__PURE__ */ adapter(libraryCheck)
+export const adaptedForLogs = /* @__PURE__ */ adapter(libraryCheck)
 
 /** The schema of a move's argument, which may transform it. */
 export interface Argument {
@@ -131,19 +131,4 @@ const lenientMembers = /* @__PURE__ */ new Set(["State", "Effect", "Answer", "Ac
 
 /** The wrapper for the schema of this member of a game. */
 export const adaptedAs = (member: string, given: unknown): unknown =>
-  (member === "Action" ? adaptedForLogs : lenientMembers.has(member) ? adaptedLeniently : adapted)(given)
-
-const members = ["State", "Input", "Action", "View", "PrivateView", "Event", "Effect", "Answer", "AccountData"]
-
-/** A definition whose schemas are all Effect's. One that has no others keeps its identity. */
-export const withEffectSchemas = <Given extends object>(given: Given): Given => {
-  const { match, onCommand, summary } = given as Readonly<Record<string, { readonly Options?: unknown } | undefined>>
-  // Without their rules, these two are the game's own members.
-  const names = [...members, ...onCommand ? ["Command"] : [], ...summary ? ["Summary"] : []]
-  const Options = adapted(match?.Options)
-  const changed = [
-    ...names.map((name) => [name, adaptedAs(name, Reflect.get(given, name))] as const),
-    ["match", Options === match?.Options ? match : { ...match, Options }] as const
-  ].filter(([name, member]) => member !== Reflect.get(given, name))
-  return changed.length === 0 ? given : { ...given, ...Object.fromEntries(changed) }
-}
+  (lenientMembers.has(member) ? adaptedLeniently : adapted)(given)

@@ -1,6 +1,6 @@
 /**
- * What a room stores as the state of a game whose rules have a context (see `games/form`). The game's own state lies beside the
- * context's data, so logs, snapshots and prediction carry both without knowing the difference. A view is made from the game's
+ * What a room stores as its game's state. The game's own state lies beside the data of the rules'
+ * context, so logs, snapshots and prediction carry both without knowing the difference. A view is made from the game's
  * own state alone.
  */
 import { Schema } from "effect"

@@ -7,7 +7,9 @@ import { bytesUpTo } from "./PlainData.ts"
 
 export const recordingBytesMax = 256 * 1024
 
-const Text = Schema.String.pipe(Schema.maxLength(64))
+export const ruleLengthMax = 64
+
+const Text = Schema.String.pipe(Schema.maxLength(ruleLengthMax))
 const Seats = Schema.Array(SeatId).pipe(Schema.maxItems(256))
 
 export const Cause = Schema.Struct({

@@ -41,7 +41,7 @@ export const RoomView = Schema.Struct({
   match: Schema.NullOr(MatchView).annotations(rare),
   /** The moderation state, once the moderator or the rules have taken an action. */
   moderation: optional(ModerationView).annotations(rare),
-  /** Set if the game's lobby can change the options, or if its rules have a context. */
+  /** Set if the game has options. */
   options: optional(RoomOptions).annotations(rare),
   context: optional(ContextView).annotations(rare),
   ended: Schema.Boolean.annotations(rare),
@@ -80,8 +80,6 @@ interface Shaped {
   readonly Event?: Schema.Schema.AnyNoContext
   readonly hasSecrets?: true
   readonly ordering?: "tick" | "committed"
-  readonly onLobbyAction?: unknown
-  readonly context?: unknown
 }
 
 /** Whether the game hides part of its state from players. */
@@ -100,15 +98,10 @@ export const ownViewOf = ({ Event, PrivateView }: Shaped): Schema.Schema<OwnView
 export const gameViewOf = ({ View = Schema.Unknown }: Shaped): Schema.Schema.AnyNoContext => View
 
 export const sharedViewOf = (game: Shaped): Schema.Schema<SharedView> => {
-  const { acks, context, events: _, options, seatEvents: __, state: ___, ...always } = {
+  const { acks, events: _, seatEvents: __, state: ___, ...always } = {
     ...RoomView.fields,
     game: gameViewOf(game)
   }
-  const shared = {
-    ...always,
-    ...(game.onLobbyAction !== undefined && { options }),
-    ...(game.context !== undefined && { options, context }),
-    ...(game.Event !== undefined && announcedFields(game.Event))
-  }
+  const shared = { ...always, ...(game.Event !== undefined && announcedFields(game.Event)) }
   return Schema.Struct(game.ordering === "committed" ? { ...shared, acks } : shared) as never
 }

@@ -1,7 +1,7 @@
 /** An `onAuth` for identity providers that issue JSON Web Tokens and publish their keys. */
 /* oxlint-disable no-restricted-globals -- this runs in the server file, on the same real clock as jose */
 import { errors, jwtVerify, type JWTVerifyOptions } from "jose"
-import { reasonOf, type Refusal, refuse } from "../core/room/Rules.ts"
+import { reasonOf, type Refusal, refuse } from "../core/data/Refusal.ts"
 import { type Grounds, withGrounds } from "../services/backend/Grounds.ts"
 import type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
 import { checkOptions, type JwtClaims, type JwtOptions } from "./JwtOptions.ts"

@@ -1,5 +1,5 @@
 /** The options of `jwtAuth`. They often come from the environment, where a missing one must not switch a check off. */
-import type { Refusal } from "../core/room/Rules.ts"
+import type { Refusal } from "../core/data/Refusal.ts"
 import type { AuthRequest, SignedIn } from "../services/clients/Accounts.ts"
 
 /** The claims of a verified token. */

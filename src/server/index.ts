@@ -9,7 +9,7 @@
  * })
  * ```
  */
-export { type Refusal, refuse } from "../core/room/Rules.ts"
+export { type Refusal, refuse } from "../core/data/Refusal.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
 export { type RoomsClient, RoomsFailure } from "../services/backend/RoomsClient.ts"
 export {

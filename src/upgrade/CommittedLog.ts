@@ -19,8 +19,8 @@ import { EarlierRooms } from "./committed/EarlierRooms.ts"
 import { readCarryover } from "./committed/Snapshots.ts"
 
 /** Call it at the first entry or snapshot that has an earlier format. */
-export const openEarlierLog = (game: AnyGame, own: RulesId, origin: Origin, observer: EarlierObserver): EarlierLog =>
-  new EarlierRooms(game, own, origin, observer)
+export const openEarlierLog = (game: AnyGame, origin: Origin, observer: EarlierObserver): EarlierLog =>
+  new EarlierRooms(game, origin, observer)
 
 const readTip = bodyReader(Tip)
 

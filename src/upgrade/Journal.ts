@@ -21,6 +21,7 @@ import { type Disk, type FileInfo, idOf, numbered } from "../layers/storage/jour
 import { readLog, type StoredLog } from "../layers/storage/journal/StoredLog.ts"
 import type { Head } from "../protocol/Event.ts"
 import { JournalError } from "../services/storage/Journal.ts"
+import { formerRulesAdvice, formerRulesOf } from "./FormerRules.ts"
 import { EarlierRestoring, isFinal, isLegacy } from "./journal/EarlierRestoring.ts"
 import { upgradeRoom } from "./Room.ts"
 
@@ -77,16 +78,16 @@ const hadPeers = (disk: Disk): Effect.Effect<boolean, JournalError> =>
  */
 export const checkUpdate = Effect.fnUntraced(
   function*(disk: Disk, game: RecordedGame, file: StoredLog | undefined, hasQuorum: boolean) {
-    const misfit = file !== undefined && isLegacy(file) ? misfitOf(game, file.header!) : null
-    if (file === undefined || misfit === null) return
-    if (isFinal(file) && (hasQuorum || !(yield* hadPeers(disk)))) return
+    if (file === undefined || !isLegacy(file)) return
+    const { version } = file.header!
+    const former = formerRulesOf(game, version)
+    if (former !== null && misfitOf(former, file.header!) === null) return
+    if (isFinal(file) && (version === game.version || hasQuorum || !(yield* hadPeers(disk)))) return
     return yield* new JournalError({
       reason: "format",
-      detail:
-        `${file.name} in ${disk.place} ${misfit}. An earlier release of hostless wrote it, and ${
-          isFinal(file) ? "other nodes may have played on" : "did not stop cleanly"
-        }. Run the old game once with this release of hostless on every node, and update the game afterwards. `
-        + "Nothing has been changed."
+      detail: `An earlier release of hostless wrote ${file.name} in ${disk.place}, and ${
+        isFinal(file) ? "other nodes may have played on" : "did not stop cleanly"
+      }. ${formerRulesAdvice(version)}. Nothing has been changed.`
     })
   }
 )

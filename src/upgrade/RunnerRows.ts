@@ -4,6 +4,7 @@
  */
 import type { RoomState } from "../core/room/Room.ts"
 import { type JournalRow, movedEpoch } from "../protocol/Registry.ts"
+import { formerRulesAdvice } from "./FormerRules.ts"
 
 /** `record` is the last snapshot as it was stored. */
 export const isLegacyRecord = (record: RoomState | string): boolean =>
@@ -13,5 +14,5 @@ export const isLegacyRecord = (record: RoomState | string): boolean =>
 export const gapIn = (rows: ReadonlyArray<JournalRow>, version: number): string | null =>
   rows.findLast(({ epoch }) => epoch !== movedEpoch)?.isSnapshot === true
     ? null
-    : `an earlier release of hostless has left events that only the rules of that time can apply. Run those rules `
-      + `(version ${version}) once with this release, until it logs "rooms of an earlier release converted"`
+    : `an earlier release of hostless has left events that only the rules of that time can apply. `
+      + formerRulesAdvice(version)

@@ -3,15 +3,15 @@
  * some formats, such as Vite's default for Workers, cannot split code.
  */
 import type { AnyGame } from "../games/Game.ts"
-import { check } from "../games/GameChecks.ts"
+import { gameProblem } from "../games/Given.ts"
 import * as ReplicaLayers from "../layers/tab/ReplicaLayers.ts"
 import * as TabEngines from "../layers/tab/TabEngines.ts"
 import { runWith } from "./runWith.ts"
 
-/** The game may not have come from `define`, which would have validated it. */
 const checked = async (loading: AnyGame | Promise<AnyGame>): Promise<AnyGame> => {
   const game = await loading
-  check(game)
+  const problem = gameProblem("runNode()", game)
+  if (problem !== null) throw new TypeError(problem)
   return game
 }
 

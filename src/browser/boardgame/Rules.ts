@@ -2,9 +2,10 @@
 import type { AiEnumerate, Game, State } from "boardgame.io"
 import { Schema } from "effect"
 import { actionBytesCeiling } from "../../core/data/ClientValues.ts"
+import type { BotContext } from "../../core/host/Bot.ts"
 import type { Lifetime } from "../../core/room/Rules.ts"
 import type { Context, PlayerContext } from "../../games/form/Context.ts"
-import type { BotContext, ContextGame, Upgrade } from "../../games/form/Form.ts"
+import type { ContextGame, Upgrade } from "../../games/form/Form.ts"
 import { game } from "../../games/form/Game.ts"
 import { type Anyone, move, moveForEveryone, withoutDraft } from "../../games/form/Marks.ts"
 import { withGlobals } from "../../games/RuleGlobals.ts"
@@ -121,7 +122,7 @@ const requestSchemaOf = ({ flow, moveNames }: ProcessedGame): Schema.Schema<Matc
 
 /** Runs the game's own code. Unlike other rules, it has had these globals in the logs that have no date too. */
 const within = <A>(ctx: Context, run: () => A): A =>
-  withGlobals({ dateMs: ctx.dateMs, random: () => ctx.random.float() }, run)
+  withGlobals({ dateMs: () => ctx.dateMs, random: () => ctx.random.float() }, run)
 
 const playerIdOf = ({ players }: Table, seat: number): string | null => {
   const at = players.findIndex((player) => player?.seat === seat)

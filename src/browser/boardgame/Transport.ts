@@ -178,7 +178,7 @@ const memoryStorage = (): StorageLike => {
  */
 export const Hostless = (options: TransportOptions): (client: ClientOptions) => BaseTransport => {
   const rules = options?.room === undefined ? options?.game : options.room.game
-  if (rules?.context?.moves["claim"] === undefined) {
+  if (rules?.moves?.["claim"] === undefined) {
     throw new ClientError(
       "invalid",
       typeof options?.room === "string"

@@ -183,14 +183,14 @@ export class ConnectedRoom implements Room {
     this.keeper = opening.index && new MatchKeeper(this, opening, opening.index)
     this.avoidance = new NodeAvoidance(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
-    this.moves = movesOf(game?.context, (action) =>
+    this.moves = movesOf(game, (action) =>
       this.sendMove(action).catch((error: ClientError) => {
         throw error.reason === "invalid"
-          ? new ClientError("invalid", moveProblem(game?.context, action, error.message))
+          ? new ClientError("invalid", moveProblem(action, error.message))
           : error
       }))
     this.countdowns = new Countdowns(game, () => clock.nowMs())
-    this.optimism = game?.predictAction && new OptimisticViews(game.predictAction, game)
+    this.optimism = game?.predictMove && new OptimisticViews(game.predictMove, game)
     this.unwatchTab = tab === null
       ? []
       : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
@@ -306,7 +306,7 @@ export class ConnectedRoom implements Room {
     if (game !== undefined && game.Action === undefined) {
       throw new ClientError("invalid", "This game defines no Action.")
     }
-    if (this.seating.superseded !== null && game !== undefined && game.onSpectatorAction === undefined) {
+    if (this.seating.superseded !== null && game !== undefined && !game.has.spectatorMoves) {
       throw new ClientError("refused", "Your seat is now being played on another device or in another tab.")
     }
     tab?.node.willPlay()

@@ -51,7 +51,7 @@ export class Countdowns {
 
   timeLeft(name: string, key: unknown): number | null {
     const { game, last } = this
-    if (game?.context?.shownTimers.includes(name) !== true) {
+    if (game?.shownTimers.includes(name) !== true) {
       throw new ClientError("invalid", `The game's shownTimers do not include ${JSON.stringify(name)}.`)
     }
     const timer = last?.view.context?.timers.find((one) => isTimer(one, name, key))

@@ -1,4 +1,4 @@
-/** Shows the player's pending actions in the room's views, by the game's `predictAction`. */
+/** Shows the player's pending actions in the room's views, by the game's `predictMoves`. */
 import type { ActionQueue } from "../../core/client/session/ActionQueue.ts"
 import { type Unconfirmed, unconfirmed } from "../../core/client/session/Unconfirmed.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
@@ -16,15 +16,15 @@ export class OptimisticViews {
   private hasFailed = false
 
   constructor(
-    private readonly predictAction: NonNullable<AnyGame["predictAction"]>,
-    private readonly rules: Pick<AnyGame, "context">
+    private readonly predictMove: NonNullable<AnyGame["predictMove"]>,
+    private readonly rules: Pick<AnyGame, "parsing">
   ) {}
 
   /** Null if the confirmed views apply. `seat` is the player's seat in `shown`. */
   views(shown: ReceivedView, queue: ActionQueue, seat: SeatId | null, idles?: boolean): Views | null {
     this.pending = unconfirmed(this.pending, shown, queue, idles)
     const { actions, base: { own, view: { game, match } } } = this.pending
-    // Outside a match, actions go to other rules than `onAction`.
+    // Outside a match, the game's moves are refused.
     const plays = seat !== null && (match === null || (match.stage === "playing" && match.players.includes(seat)))
     if (!plays || actions.length === 0) {
       this.last = null
@@ -43,12 +43,11 @@ export class OptimisticViews {
   /** An action that cannot be predicted appears once it is confirmed. The mistake recurs, so it is reported only once. */
   private after(views: Views, action: unknown, seat: SeatId): Views {
     try {
-      const predicted = this.predictAction(views.view, parsed(this.rules, action), seat, views.privateView)
-      const { privateView = views.privateView, view } = predicted ?? {}
-      if (view === undefined) throw new TypeError("It must return { view, privateView? }.")
+      const predicted = this.predictMove(views.view, parsed(this.rules, action), seat, views.privateView)
+      const { privateView = views.privateView, view } = predicted
       return { view, privateView }
     } catch (thrown) {
-      if (!this.hasFailed) console.error("hostless: the game's predictAction failed.", thrown)
+      if (!this.hasFailed) console.error("hostless: the game's predictMoves failed.", thrown)
       this.hasFailed = true
       return views
     }

@@ -23,7 +23,7 @@ export interface MovesResult<G extends ContextGame> {
 /** Makes moves, and tracks their results for display. */
 export const useMoves = <G extends ContextGame>(room: Joined<G>): MovesResult<G> => {
   const { error, pending, send } = useAction<G>(room)
-  const moves = React.useMemo(() => movesOf(room.game?.context, send), [room, send])
+  const moves = React.useMemo(() => movesOf(room.game, send), [room, send])
   return { moves: moves as MovesResult<G>["moves"], pending, error }
 }
 

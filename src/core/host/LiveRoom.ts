@@ -1,12 +1,13 @@
 /** A room in a node's memory. What its host keeps between two ticks lives here, and leaves the memory with it. */
-import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { type Phase, phaseOf } from "../room/Phase.ts"
 import type { RoomState } from "../room/Room.ts"
+import type { Memories } from "./Bot.ts"
 import { InputBuffer } from "./InputBuffer.ts"
 
 /** The bots that play for a room's absent players. */
 export interface Bots {
-  readonly memories: Map<SeatId, unknown>
+  readonly memories: Memories
   /** Seeded from the room's seed and the clock at which the bots started: different each time, but reproducible. */
   readonly chance: () => number
 }

@@ -10,6 +10,7 @@ import { isQuickRoom } from "../../protocol/Unlisted.ts"
 import * as Match from "../room/Match.ts"
 import { areEqual, reservedForMs } from "../room/QuickMatch.ts"
 import type { RoomState } from "../room/Room.ts"
+import type { AnyRules } from "../room/Rules.ts"
 import * as Seats from "../room/Seats.ts"
 
 /** Rooms merge in pairs. The longer delays apply if the players who should have moved are away, or cannot move. */
@@ -39,7 +40,7 @@ export const hasBegun = ({ match, receipts, seats }: RoomState, seat: SeatId): b
     ? seats.some(({ lastInput }) => lastInput > 0) || (receipts?.kept.length ?? 0) > 0
     : match.stage !== "starting" && match.players.includes(seat)
 
-const playersMin = ({ match }: Seats.SeatedRules, { options }: RoomState): number => {
+const playersMin = ({ match }: AnyRules, { options }: RoomState): number => {
   try {
     return match?.players(options).min ?? 0
   } catch {
@@ -48,7 +49,7 @@ const playersMin = ({ match }: Seats.SeatedRules, { options }: RoomState): numbe
 }
 
 /** Whether no match can begin, because players who have long been away hold too many of the seats. */
-export const isStalled = (rules: Seats.SeatedRules, state: RoomState): boolean => {
+export const isStalled = (rules: AnyRules, state: RoomState): boolean => {
   if (rules.lifetime === undefined || state.match === null || !Match.isOpen(state.match)) return false
   const isGone = ({ awaySince }: SeatRecord) =>
     awaySince !== null && state.clock - awaySince >= stalledSeconds * rules.tickRate
@@ -63,7 +64,7 @@ export const mayDisband = ({ match, moderation, suspended }: RoomState): boolean
 
 /** The partly filled rooms are ranked fullest first, then oldest first, and players move up to the room before theirs. */
 export const moveOf = (
-  rules: Seats.SeatedRules,
+  rules: AnyRules,
   fillings: ReadonlyArray<OpenRoom>,
   state: RoomState,
   { avoided, seat }: { readonly seat: SeatId; readonly avoided: ReadonlyArray<RoomId> },
@@ -92,7 +93,7 @@ export const moveOf = (
 }
 
 /** Whether the game is played by correspondence, so that an account is expected to have several matches at once. */
-export const isCorrespondence = ({ lifetime }: Seats.SeatedRules): boolean =>
+export const isCorrespondence = ({ lifetime }: AnyRules): boolean =>
   lifetime !== undefined && (lifetime.seatMs ?? lifetime.roomMs) > liveSeatMsMax
 
 /** Whether an account that searches is given this room instead. */

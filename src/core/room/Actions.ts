@@ -13,11 +13,12 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../../protocol/Ids.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
 import { check, fitsExactly } from "../data/ClientValues.ts"
-import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
+import { type Applying, around, callIn, withResult } from "./Applying.ts"
 import { isFinished } from "./BackendRecord.ts"
 import { moveProblem } from "./context/RuleNames.ts"
 import * as Match from "./Match.ts"
-import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
+import type { AnyRules, Transition } from "./Rules.ts"
+import { callPublicly } from "./Trail.ts"
 
 /** Limits the size of a room's state: its receipts hold at most this many reasons in all. */
 const refusalsMax = 1_024
@@ -52,8 +53,8 @@ export const resultOf = (
 
 /** Why this game refuses all actions of a player or spectator, or null. Such batches never enter the log. */
 export const refusalOf = (rules: AnyRules, isSpectator: boolean): string | null => {
-  if (rules.Action === undefined) return "This game has no actions."
-  return isSpectator && rules.onSpectatorAction === undefined ? "Spectators cannot act in this game." : null
+  if (rules.Action === undefined) return "This game has no moves."
+  return isSpectator && !rules.has.spectatorMoves ? "Spectators cannot act in this game." : null
 }
 
 /** The result of a batch that is refused as a whole, without entering the log. */
@@ -67,7 +68,7 @@ export const refusing = ({ actions, number, since }: Batch, reason: string): Res
 export interface ActionRules {
   readonly Action?: AnyRules["Action"] | undefined
   readonly actionBytesMax?: number | undefined
-  readonly context?: AnyRules["context"]
+  readonly parsing?: AnyRules["parsing"]
 }
 
 /** A copy of the action in normal form, with its size, or what is wrong with it. */
@@ -77,7 +78,7 @@ export const sendable = (
 ): { readonly action: unknown; readonly bytes: number } | string => {
   const checked = check("action", action, rules.Action, rules.actionBytesMax)
   return typeof checked === "string"
-    ? moveProblem(rules.context, action, checked)
+    ? moveProblem(action, checked)
     : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
 }
 
@@ -85,46 +86,28 @@ export const sendable = (
 export const notAnAction = "The action does not match the game's Action schema."
 
 /** An action in normal form as the rules get it. Call it once, before the action enters a log or is predicted. */
-export const parsed = ({ context }: Pick<ActionRules, "context">, action: unknown): unknown =>
-  context?.parsing === undefined ? action : context.parsing.parse(action)
+export const parsed = ({ parsing }: Pick<ActionRules, "parsing">, action: unknown): unknown =>
+  parsing === undefined ? action : parsing.parse(action)
 
 /** Whether the rules may get this action of a log. */
-export const isAction = ({ Action, context }: AnyRules, action: unknown): boolean =>
-  Action !== undefined && fitsExactly(context?.parsing?.Logged ?? Action, action)
+export const isAction = ({ Action, parsing }: AnyRules, action: unknown): boolean =>
+  Action !== undefined && fitsExactly(parsing?.Logged ?? Action, action)
 
-const isInLobby = ({ onLobbyAction }: AnyRules, { match }: RoomState): boolean =>
-  onLobbyAction !== undefined && match !== null && !Match.isOn(match)
+const isInLobby = ({ match }: RoomState): boolean => match !== null && !Match.isOn(match)
 
-/** The game's next state or a `Refusal`. The reasons become part of the room's state, so their text must not change. */
-const attempt = (
-  rules: AnyRules,
-  state: Applying,
-  by: Actor,
-  action: unknown
-): unknown => {
-  const { match, moderation, seats } = state
-  if (!isAction(rules, action)) return refuse(notAnAction)
-  if (isFinished(state)) return refuse("The match is over.")
-  if (state.commands?.some(({ _tag }) => _tag === "close")) return refuse("The room is closed.")
-  const watching = (name: string): unknown =>
-    rules.onSpectatorAction === undefined
-      ? refuse("You are not playing in a match.")
-      : callPrivately(rules, state, "onSpectatorAction", action, name)
+/** The result of the rules, or why they do not get the move. The reasons become part of the room's state, so they must not change. */
+const attempt = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Transition | string => {
+  const { moderation, seats } = state
+  if (!isAction(rules, action)) return notAnAction
+  if (isFinished(state)) return "The match is over."
+  if (state.commands?.some(({ _tag }) => _tag === "close")) return "The room is closed."
   if (typeof by === "string") {
-    return moderation?.isLocked === true ? refuse("The moderator has locked this room.") : watching(by)
+    if (moderation?.isLocked === true) return "The moderator has locked this room."
+    return rules.has.spectatorMoves ? callIn(rules, state, "move", action, by) : "You are not playing in a match."
   }
-  const record = seats.find(({ seat }) => seat === by)
-  if (record === undefined) return refuse("You have no seat in this room.")
-  if (moderation?.muted.includes(by) === true) return refuse("The moderator has muted you.")
-  if (isInLobby(rules, state)) {
-    const lobby = { seats: seats.map(({ seat }) => seat), options: state.options! }
-    return callPrivately(rules, state, "onLobbyAction", action, by, lobby)
-  }
-  const plays = match === null || (match.stage === "playing" && match.players.includes(by))
-  // Rules with a context know the stage themselves.
-  return plays || rules.context !== undefined
-    ? call(rules, state, "onAction", action, by)
-    : watching(record.profile.name)
+  if (!seats.some(({ seat }) => seat === by)) return "You have no seat in this room."
+  if (moderation?.muted.includes(by) === true) return "The moderator has muted you."
+  return isInLobby(state) ? callIn(rules, state, "move", action, by) : callPublicly(rules, state, ["move", action, by])
 }
 
 /** Ends a match that the game's new state has decided. */
@@ -171,15 +154,10 @@ const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
 /** The room after one action, or the reason for refusing it. */
 const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Applying | string => {
   const result = attempt(rules, state, by, action)
-  const isLobbyAction = typeof by === "number" && isInLobby(rules, state)
-  if (result === undefined) {
-    const rule = isLobbyAction ? "onLobbyAction" : "onAction and onSpectatorAction"
-    throw new TypeError(`${rule} must return a state or refuse(reason).`)
-  }
-  const reason = reasonOf(result)
-  if (reason !== null) return reason
+  if (typeof result === "string") return result
+  if (result.refusal !== null) return result.refusal
   const next = withResult(state, result)
-  return isLobbyAction ? withOptions(rules, next) : unlessOver(rules, next)
+  return typeof by === "number" && isInLobby(state) ? withOptions(rules, next) : unlessOver(rules, next)
 }
 
 /** Marks an action as one that the rules must not get. */

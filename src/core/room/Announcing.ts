@@ -49,17 +49,17 @@ const including = (list: Announced, added: Announcement, tickRate: number, weigh
 }
 
 /**
- * The command's event in normal form. Throws if the command is invalid. In a log without a date, which 0.6.0 has
- * written, the event may have the unnamed fields that its schema's library keeps.
+ * The command's event in normal form. Throws if the command is invalid. In a log without a date, which 0.6.0 or an earlier
+ * release has written, the event may have the unnamed fields that its schema's library keeps.
  */
 export const eventOf = ({ Event }: Pick<AnyRules, "Event">, { event, to }: Announce, isUndated = false): unknown => {
   const isKept = isUndated && Event !== undefined && foreignOf(Event.ast)?.accepts(event, false, undefined) === true
   const checked = Event === undefined
-    ? "A game that uses announce needs an Event schema."
+    ? "A game that uses ctx.announce needs an Event schema."
     : check("event", event, isKept ? undefined : Event)
   if (typeof checked === "string") throw new TypeError(checked)
   if (to !== undefined && !Number.isInteger(to)) {
-    throw new TypeError("announce takes one event, and then optionally { to: seat } with the number of a seat.")
+    throw new TypeError("ctx.announce takes one event, and then optionally { to: seat } with the number of a seat.")
   }
   return checked.value
 }
@@ -68,7 +68,7 @@ export const eventOf = ({ Event }: Pick<AnyRules, "Event">, { event, to }: Annou
 export const announced = (rules: AnyRules, state: RoomState, command: Announce): RoomState => {
   const { clock: tick, events = none, seatEvents, seats, seq } = state
   const { to } = command
-  const event = eventOf(rules, command, rules.context !== undefined && state.dated === undefined)
+  const event = eventOf(rules, command, state.dated === undefined)
   if (to === undefined) {
     return { ...state, events: including(events, { seq, tick, event }, rules.tickRate, kept.weightMax) }
   }

@@ -1,53 +1,51 @@
 /** A room's state in the middle of an event, with the commands that its rules have returned so far. */
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import { asStored } from "../data/StoredForm.ts"
 import { isFinished, isUnclaimed } from "./BackendRecord.ts"
-import { commandsOf, type ContextCommand, noCommands, normalised, stateOf } from "./Commands.ts"
-import { envelopeIn } from "./context/RoomFacts.ts"
+import type { Command } from "./Commands.ts"
 import type * as Match from "./Match.ts"
-import { type AnyRules, reasonOf } from "./Rules.ts"
-import { called, type PublicRule } from "./Trail.ts"
+import { ruleReturns } from "./RuleReturns.ts"
+import type { AnyRules, RuleCall, Transition } from "./Rules.ts"
 
 export interface Applying extends RoomState {
-  readonly commands?: ReadonlyArray<ContextCommand>
+  readonly commands?: ReadonlyArray<Command>
 }
 
-type Transition = PublicRule | "setup" | keyof AnyRules & `on${string}`
-
-/** Calls a rule on the room's game, and returns its result. No client learns the arguments. */
-export const callPrivately = (
-  rules: AnyRules,
-  room: RoomState,
-  rule: Transition,
-  ...given: ReadonlyArray<unknown>
-): unknown => {
-  const game = rules.context === undefined ? room.game : envelopeIn(rules, room)
-  const all = rules.context === undefined ? [game, ...given] : [game, ...given, room]
-  return normalised(Reflect.apply(rules[rule]!, rules, all), game)
+/** A host checks every new state anyway. If it does so as `step` returns, it need not check its stored form too. */
+export interface Tried {
+  /** Whether a state is known to be plain data in its stored form. */
+  readonly confirmsStep?: (state: unknown, before: unknown) => boolean
 }
 
-/** With a context, the other rules follow a change of the room that clients cannot repeat. */
-const repeatable: ReadonlySet<PublicRule> = new Set(["step", "onAction", "onDeadline"])
-
-/** Like `callPrivately`, but predicting clients may repeat the call. */
-export const call = (rules: AnyRules, room: RoomState, rule: PublicRule, ...given: ReadonlyArray<unknown>): unknown => {
-  if (rules.context === undefined) return called(rules, rule, room.game, given)
-  return repeatable.has(rule)
-    ? called(rules, rule, envelopeIn(rules, room), given, room)
-    : callPrivately(rules, room, rule, ...given)
+/** Calls the rules on a state, and brings the next one into its stored form. From now on that one is immutable. */
+export const callOn = (
+  rules: Pick<AnyRules, "run"> & Tried,
+  before: unknown,
+  call: RuleCall,
+  room?: RoomState
+): Transition => {
+  const result = rules.run(before, call, room)
+  ruleReturns.count++
+  if (result.state === before || (call[0] === "step" && rules.confirmsStep?.(result.state, before))) return result
+  const state = asStored(result.state, before)
+  return state === result.state ? result : { ...result, state }
 }
 
-/** Takes a rule's result. Its commands are carried out once the event has been applied, but the next rule needs the alarm. */
-export const withResult = (state: Applying, result: unknown): Applying => {
-  const commands = commandsOf(result)
-  const game = stateOf(result)
-  if (commands === noCommands) return { ...state, game }
-  if (game === undefined || reasonOf(game) !== null) {
-    throw new TypeError("emit, setDeadline and the other commands take the next state as their first argument.")
-  }
+/** Calls the rules on the room's game. No client learns the arguments. */
+export const callIn = (rules: AnyRules, room: RoomState, ...call: RuleCall): Transition =>
+  callOn(rules, rules.stateIn(room), call, room)
+
+/** Takes the result of a call that was not refused. */
+export const withResult = (state: Applying, { commands, state: game }: Transition): Applying => {
+  if (commands.length === 0) return { ...state, game }
   const alarm = commands.find((command) => command._tag === "alarm")
   const time = alarm && state.time && { time: { ...state.time, deadlineMs: isFinished(state) ? null : alarm.atMs } }
   return { ...state, ...time, game, commands: [...state.commands ?? [], ...commands] }
 }
+
+/** The room after a call that cannot be refused. */
+export const afterCall = (rules: AnyRules, state: Applying, ...call: RuleCall): Applying =>
+  withResult(state, callIn(rules, state, ...call))
 
 export const around = (rules: AnyRules, state: RoomState): Match.Around => ({
   clock: state.clock,

@@ -6,13 +6,13 @@ import type { Outbox as StoredOutbox } from "../../protocol/Outbox.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { storedReason } from "./Actions.ts"
 import { forgotten } from "./Announcing.ts"
-import { type Applying, callPrivately, withResult } from "./Applying.ts"
-import { idsOf, isFinished, placeholderName, withCall, withRecord } from "./BackendRecord.ts"
+import { afterCall, type Applying, callIn, withResult } from "./Applying.ts"
+import { idsOf, placeholderName, withCall, withRecord } from "./BackendRecord.ts"
 import * as CommandKeys from "./CommandKeys.ts"
 import * as Match from "./Match.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
-import { type AnyRules, reasonOf } from "./Rules.ts"
+import type { AnyRules } from "./Rules.ts"
 
 // -------------------------------------------------------------------- erasing an account
 
@@ -54,17 +54,16 @@ const recordsWithout = (rules: AnyRules, { retried: _, ...state }: RoomState, id
   }
 }
 
-export const erased = (rules: AnyRules, before: RoomState, { account, seat }: EventOf<"removed">): Applying => {
-  if (account === null) return before
-  const room = recordsWithout(rules, before, account)
-  const result = callPrivately(rules, room, "onErase", { id: account, seat })
-  if (result === undefined || reasonOf(result) !== null) throw new TypeError("onErase must return the next state.")
-  const state = withResult(room, result)
-  const { match } = state
-  return match !== null && Match.isOn(match) && rules.outcome(state.game).over
-    ? { ...state, match: Match.over(match) }
+/** The backend's rules can end a match in any of its stages. */
+const unlessOver = (rules: AnyRules, state: Applying): Applying =>
+  state.match !== null && Match.isOn(state.match) && rules.outcome(state.game).over
+    ? { ...state, match: Match.over(state.match) }
     : state
-}
+
+export const erased = (rules: AnyRules, before: RoomState, { account, seat }: EventOf<"removed">): Applying =>
+  account === null
+    ? before
+    : unlessOver(rules, afterCall(rules, recordsWithout(rules, before, account), "onErase", { id: account, seat }))
 
 // -------------------------------------------------------------------- the events
 
@@ -135,19 +134,11 @@ export const commanded = (
   before: RoomState,
   { atMs, command, mark }: EventOf<"commanded">
 ): Applying => {
-  const { backend, match, seats } = before
-  const result = callPrivately(rules, before, "onCommand", command, {
-    players: seats.map(({ account, seat }) => ({ seat, id: account?.id ?? null })),
-    stage: match?.stage ?? (isFinished(before) ? "over" : "playing")
-  })
-  if (result === undefined) throw new TypeError("onCommand must return a state or refuse(reason).")
-  const reason = reasonOf(result)
-  const keys = CommandKeys.including(backend?.keys ?? [], mark, reason && storedReason(reason), atMs)
-  if (reason !== null) return withRecord(before, { keys })
-  const state = withResult(withRecord(before, { keys }), result)
-  return match !== null && Match.isOn(match) && rules.outcome(state.game).over
-    ? { ...state, match: Match.over(match) }
-    : state
+  const result = callIn(rules, before, "onCommand", command)
+  const { refusal } = result
+  const keys = CommandKeys.including(before.backend?.keys ?? [], mark, refusal && storedReason(refusal), atMs)
+  const state = withRecord(before, { keys })
+  return refusal === null ? unlessOver(rules, withResult(state, result)) : state
 }
 
 export const removed = (rules: AnyRules, before: RoomState, { account, seat }: EventOf<"removed">): Applying => {

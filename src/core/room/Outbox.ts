@@ -5,7 +5,7 @@ import { type MatchResult, type Outbox, type Pending, pendingMax } from "../../p
 import { check } from "../data/ClientValues.ts"
 import { weightOf } from "../data/codec/Weight.ts"
 import * as Match from "./Match.ts"
-import type { AnyRules } from "./Rules.ts"
+import type { AnyRules, Outcome } from "./Rules.ts"
 
 /** A room pauses at this many waiting effects, or at this weight. The event that fills it may add four times as much. */
 const fullAt = { count: pendingMax / 4, weight: 256 * 1024 }
@@ -48,7 +48,7 @@ const including = (state: RoomState, outbox: Outbox, content: Content): RoomStat
 /** The effect in normal form. Throws if it is invalid. */
 export const effectOf = ({ Effect }: Pick<AnyRules, "Effect">, effect: unknown): unknown => {
   const checked = Effect === undefined
-    ? "A game that uses emit needs an Effect schema."
+    ? "A game that uses ctx.emit needs an Effect schema."
     : check("effect", effect, Effect)
   if (typeof checked === "string") throw new TypeError(checked)
   return checked.value
@@ -93,7 +93,9 @@ export const participants = (
 export const resultOf = (
   all: ReadonlyArray<Participant>,
   { options, round }: Pick<MatchResult, "options" | "round">,
-  { standings = [], winner = null }: Omit<ReturnType<AnyRules["outcome"]>, "over">
+  { standings = [], winner }: Pick<Outcome, "winner"> & {
+    readonly standings: ReadonlyArray<Omit<Outcome["standings"][number], "gamesWon">>
+  }
 ): MatchResult => {
   const players = all.map((one) => {
     const score = standings.find(({ seat }) => seat === one.seat)?.score

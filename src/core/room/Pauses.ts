@@ -16,8 +16,8 @@ import { ticksOf } from "./Stepless.ts"
 const usualAllowanceMs = 30_000
 
 /** Whether the game has both pauses and deadlines. */
-export const areCounted = ({ match, onDeadline }: AnyRules): boolean =>
-  match !== undefined && match.pauseWhenAway !== false && onDeadline !== undefined
+export const areCounted = ({ has, match }: AnyRules): boolean =>
+  match !== undefined && match.pauseWhenAway && has.timers
 
 export const switched = ({ pauses = [], ...time }: RoomTime, isOn: boolean): RoomTime =>
   isOn ? { ...time, pauses } : time

@@ -13,7 +13,7 @@ import type { Applying } from "./Applying.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
 import type { AnyRules } from "./Rules.ts"
-import { limit, type SeatedRules } from "./Seats.ts"
+import { limit } from "./Seats.ts"
 import * as Suspended from "./Suspended.ts"
 import { isVacant, vacated } from "./Vacancies.ts"
 
@@ -126,7 +126,7 @@ export const continued = (rules: AnyRules, before: RoomState, event: EventOf<"co
       ? []
       : { effect: one.effect, answer: event.settled.find(({ key }) => key === one.key)?.answer ?? undelivered }
   )
-  const seatsMax = limit(rules as SeatedRules, room.options)
+  const seatsMax = limit(rules, room.options)
   const seats = room.seats.filter(({ seat }, index) => index < seatsMax || !newcomers.includes(seat))
   const state: Applying = {
     ...room,

@@ -4,10 +4,10 @@ import { type SeatId, seatIdMax } from "../../protocol/Ids.ts"
 import type { Match as MatchRecord } from "../../protocol/Match.ts"
 import type { Measure, MeasureOf } from "../../protocol/Moderation.ts"
 import { derive } from "../data/SecretRandom.ts"
+import { asStored } from "../data/StoredForm.ts"
 import { withoutSeat } from "./Announcing.ts"
-import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
+import { afterCall, type Applying, around, callIn, withResult } from "./Applying.ts"
 import { idsOf, isUnclaimed, withFormer } from "./BackendRecord.ts"
-import { normalised, stateOf } from "./Commands.ts"
 import { playerOptionsProblem } from "./context/PlayerOptions.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
@@ -15,6 +15,7 @@ import * as Outbox from "./Outbox.ts"
 import { mayPause } from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
 import { hasJoined } from "./Secrets.ts"
+import { seedOf } from "./Seeds.ts"
 import { isVacant } from "./Vacancies.ts"
 
 /** The game's state when a room opens, or before the players of match number `round` join. */
@@ -25,26 +26,16 @@ export const initialGame = (
   round = 0
 ): unknown => {
   const { game, secret } = room
-  const { seed } = room.placed ?? room
-  const ownSeed = round === 0 ? seed : seedOf(seed, round)
   const generator = secret === undefined ? undefined : derive(secret, round)
-  const first = round > 0 && rules.onLobbyAction !== undefined
-    ? rules.initial(ownSeed, options, generator, game)
-    : generator === undefined
-    ? rules.initial(ownSeed, options)
-    : rules.initial(ownSeed, options, generator)
-  return stateOf(normalised(first))
+  return asStored(rules.initial(seedOf(room, round), options, generator, round > 0 ? game : undefined))
 }
-
-/** Derives a different seed for each match in a room. */
-const seedOf = (seed: number, round: number): number => (seed + Math.imul(round - 1, 0x9e3779b9)) >>> 0
 
 const withSeat = (state: Applying, seat: SeatId, change: (record: SeatRecord) => SeatRecord): Applying => (
   { ...state, seats: state.seats.map((record) => record.seat === seat ? change(record) : record) }
 )
 
 const withPresence = (rules: AnyRules, state: Applying, rule: "away" | "back", seat: SeatId): Applying =>
-  rules[rule] === undefined ? state : withResult(state, call(rules, state, rule, seat))
+  rules.has[rule] ? afterCall(rules, state, rule, seat) : state
 
 const withMatch = (
   rules: AnyRules,
@@ -52,15 +43,8 @@ const withMatch = (
   change: (match: MatchRecord, context: Match.Around) => MatchRecord
 ): Applying => state.match === null ? state : { ...state, match: change(state.match, around(rules, state)) }
 
-export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
-  const { account, profile } = state.seats.findLast((record) => record.seat === seat)!
-  return withResult(
-    state,
-    account === undefined
-      ? call(rules, state, "join", seat, profile)
-      : callPrivately(rules, state, "join", seat, profile, account)
-  )
-}
+export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
+  afterCall(rules, state, "join", seat)
 
 const isLate = (rules: AnyRules, { match }: RoomState, seat: SeatId): boolean =>
   rules.match?.lateJoin === true && match !== null && Match.isOn(match) && !match.players.includes(seat)
@@ -122,9 +106,7 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
     seat,
     () => ({ ...guest, account, aliases, profile, tokenHash })
   )
-  return rules.onSignIn !== undefined && hasJoined(state, seat)
-    ? withResult(next, callPrivately(rules, next, "onSignIn", seat, profile, account))
-    : next
+  return rules.has.onSignIn && hasJoined(state, seat) ? afterCall(rules, next, "onSignIn", seat) : next
 }
 
 export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
@@ -162,7 +144,7 @@ export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying 
   const seats = state.seats.filter((record) => record.seat !== seat)
   const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
   const next = plays
-    ? withResult({ ...Outbox.leaving(state, seat), seats }, call(rules, state, "leave", seat))
+    ? withResult({ ...Outbox.leaving(state, seat), seats }, callIn(rules, state, "leave", seat))
     : { ...state, seats }
   return withMatch(rules, next, (match, context) => Match.left(match, seat, rules.outcome(next.game).over, context))
 }
@@ -173,17 +155,12 @@ export const substituted = (rules: AnyRules, state: RoomState, seat: SeatId): Ap
 export const started = (rules: AnyRules, state: Applying, seats: ReadonlyArray<SeatId>): Applying =>
   withMatch(rules, state, (match, context) => Match.started(match, seats, context))
 
-/** Runs `setup`, if the rules have one. It expects the state that `initial` has returned. */
-export const setUp = (rules: AnyRules, state: Applying): Applying =>
-  rules.context === undefined ? state : withResult(state, callPrivately(rules, state, "setup"))
+/** Runs `setup`, which expects the state that `initial` has returned. */
+export const setUp = (rules: AnyRules, state: Applying): Applying => afterCall(rules, state, "setup")
 
 /** A fresh game for the match that has just been agreed on, with its players. */
-export const begun = (rules: AnyRules, state: Applying): Applying => {
-  const { players, round } = state.match!
-  const fresh = { ...state, game: initialGame(rules, state, state.options, round) }
-  if (rules.context !== undefined) return setUp(rules, fresh)
-  return players.reduce((now: Applying, one) => joining(rules, now, one), fresh)
-}
+export const begun = (rules: AnyRules, state: Applying): Applying =>
+  setUp(rules, { ...state, game: initialGame(rules, state, state.options, state.match!.round) })
 
 export const acted = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"acted">): Applying => {
   const next = withMatch(rules, state, (match, context) => Match.acted(match, seat, act, ballot, context))
@@ -221,7 +198,7 @@ export const moderated = (rules: AnyRules, state: Applying, measure: Measure): A
 /** Applies a measure that the rules have taken. They may repeat it on every tick. */
 export const ruled = (rules: AnyRules, before: Applying, measure: MeasureOf<"lock" | "remove">): Applying => {
   if (measure._tag === "lock" ? typeof measure.on !== "boolean" : typeof measure.seat !== "number") {
-    throw new TypeError("lockRoom takes true or false, and removePlayer takes the number of a seat.")
+    throw new TypeError("ctx.lock takes true or false, and ctx.remove takes the number of a seat.")
   }
   const state = { ...before, moderation: before.moderation ?? Moderation.begun(Moderation.nobody) }
   return Moderation.holds(state, measure) ? before : moderated(rules, state, measure)

@@ -6,6 +6,7 @@
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { type MatchRequest, type OpenRoom, openRoomsMax } from "../../protocol/QuickMatch.ts"
+import type { AnyRules } from "./Rules.ts"
 import * as Seats from "./Seats.ts"
 
 /** How long a reservation lasts, and a room about which no node reports. */
@@ -21,7 +22,7 @@ const current = (fillings: OpenRooms, atMs: number): OpenRooms =>
   fillings.filter(({ untilMs }) => untilMs > atMs)
     .map((one) => ({ ...one, reserved: one.reserved.filter(({ untilMs }) => untilMs > atMs) }))
 
-const hasVacancy = (rules: Seats.SeatedRules, one: Pick<OpenRoom, "isOpen" | "options" | "seated">, reserved = 0) =>
+const hasVacancy = (rules: AnyRules, one: Pick<OpenRoom, "isOpen" | "options" | "seated">, reserved = 0) =>
   one.isOpen && one.seated.length + reserved < Seats.limit(rules, one.options)
 
 /** The room in which this request has a reservation or a seat, or null. */
@@ -32,12 +33,12 @@ export const roomOf = (fillings: OpenRooms, { atMs, except, id, options }: Reque
   )?.room ?? null
 
 /** Rooms without a vacancy are only kept to recognise repeats, so they make way first. */
-const adding = (rules: Seats.SeatedRules, fillings: OpenRooms, added: OpenRoom): OpenRooms => {
+const adding = (rules: AnyRules, fillings: OpenRooms, added: OpenRoom): OpenRooms => {
   const spare = fillings.length < openRoomsMax ? null : fillings.find((one) => !hasVacancy(rules, one)) ?? fillings[0]
   return [...fillings.filter((one) => one !== spare), added]
 }
 
-const reserve = (rules: Seats.SeatedRules, before: OpenRooms, request: RequestOf<"reserve">): OpenRooms => {
+const reserve = (rules: AnyRules, before: OpenRooms, request: RequestOf<"reserve">): OpenRooms => {
   const { atMs, except, fresh, id, options } = request
   const untilMs = atMs + reservedForMs
   const fillings = before.map((one) => ({ ...one, reserved: one.reserved.filter((held) => held.id !== id) }))
@@ -53,7 +54,7 @@ const reserve = (rules: Seats.SeatedRules, before: OpenRooms, request: RequestOf
   return adding(rules, fillings.filter(({ room }) => room !== fresh), opened)
 }
 
-const report = (rules: Seats.SeatedRules, fillings: OpenRooms, request: RequestOf<"report">): OpenRooms => {
+const report = (rules: AnyRules, fillings: OpenRooms, request: RequestOf<"report">): OpenRooms => {
   const { atMs, isOpen, options, room, seated, seq } = request
   const known = fillings.find((one) => one.room === room)
   const reserved = known?.reserved.filter(({ id }) => !seated.includes(id)) ?? []
@@ -62,7 +63,7 @@ const report = (rules: Seats.SeatedRules, fillings: OpenRooms, request: RequestO
 }
 
 /** Whether the request would change anything. Nodes repeat their requests, and several report on the same room. */
-export const matters = (rules: Seats.SeatedRules, fillings: OpenRooms, request: MatchRequest): boolean => {
+export const matters = (rules: AnyRules, fillings: OpenRooms, request: MatchRequest): boolean => {
   if (request._tag === "reserve") return roomOf(fillings, request) === null
   const { atMs, isOpen, options, room, seated, seq } = request
   const known = fillings.find((one) => one.room === room && one.untilMs > atMs)
@@ -72,7 +73,7 @@ export const matters = (rules: Seats.SeatedRules, fillings: OpenRooms, request: 
   return seq >= known.seq && (!isSame || (isWaiting && known.untilMs - atMs < reservedForMs / 2))
 }
 
-export const after = (rules: Seats.SeatedRules, fillings: OpenRooms, request: MatchRequest): OpenRooms =>
+export const after = (rules: AnyRules, fillings: OpenRooms, request: MatchRequest): OpenRooms =>
   request._tag === "reserve"
     ? reserve(rules, current(fillings, request.atMs), request)
     : report(rules, current(fillings, request.atMs), request)

@@ -1,7 +1,6 @@
 /** The parts of a game and of a room's state that journals and replays depend on. */
 import type { Schema } from "effect"
 import type { Event } from "../../protocol/Event.ts"
-import type { Trailer } from "../../protocol/Journal.ts"
 import { hash } from "../data/StateHash.ts"
 import { nobody } from "./Moderation.ts"
 import * as Room from "./Room.ts"
@@ -12,8 +11,6 @@ export interface RecordedGame extends Room.AnyRules {
   readonly version: number
   readonly State: Schema.Schema.AnyNoContext
   readonly Input: Schema.Schema.AnyNoContext
-  // oxlint-disable-next-line typescript/no-explicit-any -- a game's states are its own
-  readonly outcome: (state: any) => Trailer["outcome"]
 }
 
 /** A state hash is stored after each event whose seq is a multiple of this. */

@@ -14,11 +14,11 @@ import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import * as StateHash from "../data/StateHash.ts"
 import * as Actions from "./Actions.ts"
 import * as Announcing from "./Announcing.ts"
-import { type Applying, around, call, callPrivately, withResult } from "./Applying.ts"
+import { afterCall, type Applying, around, withResult } from "./Applying.ts"
 import { erased } from "./BackendEvents.ts"
 import * as Backend from "./BackendEvents.ts"
 import { idsOf, isFinished, withFormer } from "./BackendRecord.ts"
-import { stateOf } from "./Commands.ts"
+import { blamedIn } from "./context/RuleNames.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
@@ -29,10 +29,12 @@ import * as Placement from "./Placement.ts"
 import * as Players from "./Players.ts"
 import * as QuickMatch from "./QuickMatch.ts"
 import * as RoomTime from "./RoomTime.ts"
-import type { AnyRules, SeatInput } from "./Rules.ts"
-import { indexOfSeat, type SeatedRules } from "./Seats.ts"
+import type { AnyRules, SeatInput, Transition } from "./Rules.ts"
+import { indexOfSeat } from "./Seats.ts"
 import * as Secrets from "./Secrets.ts"
+import { noteStep } from "./Stepless.ts"
 import * as Suspended from "./Suspended.ts"
+import { callPublicly } from "./Trail.ts"
 
 export { initialGame } from "./Players.ts"
 export { view } from "./RoomViews.ts"
@@ -99,7 +101,7 @@ const concluded = (rules: AnyRules, before: RoomState, next: Applying, event: Ev
 
 const toBeClosed = (state: Applying): Applying => ({ ...state, why: "closed" })
 
-/** `closeRoom` takes effect last, so that the result of a match that ends with it is delivered. */
+/** `ctx.close` takes effect last, so that the result of a match that ends with it is delivered. */
 const unlessClosed = (state: RoomState): RoomState =>
   state.why === "closed" && !state.ended ? ending(state, "closed") : state
 
@@ -194,7 +196,7 @@ const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, Even
     case "settled":
       return settled(rules, next, event)
     case "matched":
-      return { ...next, fillings: QuickMatch.after(rules as SeatedRules, next.fillings ?? [], event.request) }
+      return { ...next, fillings: QuickMatch.after(rules, next.fillings ?? [], event.request) }
     case "ended":
       return ending(next, event.why)
     case "reigned":
@@ -254,28 +256,25 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
   const pending = Outbox.pendingIn(before).find((one) => one.key === key)
   const state = Outbox.without(before, key)
   if (state.closing === true) return ending(state, undefined)
-  return pending?._tag !== "effect" || pending.round !== (state.match?.round ?? 0) || rules.onAnswer === undefined
+  return pending?._tag !== "effect" || pending.round !== (state.match?.round ?? 0) || !rules.has.onAnswer
     ? state
     : state.suspended !== undefined
     ? {
       ...state,
       suspended: { ...state.suspended, answers: [...state.suspended.answers, { effect: pending.effect, answer }] }
     }
-    : Actions.unlessOver(
-      rules,
-      withResult(state, callPrivately(rules, state, "onAnswer", pending.effect, answer))
-    )
+    : Actions.unlessOver(rules, afterCall(rules, state, "onAnswer", pending.effect, answer))
 }
 
 /** Carries out the rules' commands in order. A removal calls `leave`, which may return more. */
 const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): RoomState => {
   const next = commands.reduce<Applying>((state, command) => {
-    if (command._tag === "options") throw new TypeError("Only onLobbyAction can return setOptions.")
+    if (command._tag === "options") throw new TypeError("The options can change only in the lobby.")
     if (command._tag === "close") return toBeClosed(state)
     if (command._tag === "alarm") return state
     if (command._tag === "start") return Players.started(rules, state, command.seats)
     if (command._tag === "announce") return Announcing.announced(rules, state, command)
-    if (command._tag === "deadline") return RoomTime.withDeadline(rules, state, command.afterMs)
+    if (command._tag === "change") return command.of(state)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
   }, before)
   return completed(rules, next)
@@ -328,7 +327,7 @@ export const standingsOf = <Standing>(
   rules: Scored<Standing>,
   { game, suspended }: RoomState
 ): ReadonlyArray<Standing> => {
-  if (suspended?.rule === "outcome" && suspended.loopsIn !== undefined) return []
+  if (suspended?.loopsIn !== undefined && blamedIn(suspended) === "scores") return []
   try {
     return rules.outcome(game).standings
   } catch {
@@ -337,6 +336,12 @@ export const standingsOf = <Standing>(
 }
 
 // -------------------------------------------------------------------- ticks
+
+const stepped = (rules: AnyRules, room: RoomState, inputs: ReadonlyArray<SeatInput<unknown>>): Transition => {
+  const result = callPublicly(rules, room, ["step", inputs])
+  noteStep(room.game, result)
+  return result
+}
 
 const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_tag">): Applying => {
   const seats = event.inputs.length === 0 ? (state.seats as Array<SeatRecord>) : [...state.seats]
@@ -359,16 +364,16 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
     return copyOf({ ...state, seq: event.seq, clock: state.clock + 1 as Clock, seats, match })
   }
   const steps = state.match === null && state.suspended === undefined && !isFinished(state)
-  const game = steps ? call(rules, state, "step", inputs) : state.game
+  const result = steps ? stepped(rules, state, inputs) : null
   const next = copyOf(state)
   next.seq = event.seq
   next.clock = state.clock + 1 as Clock
   next.seats = seats
-  next.game = game
+  if (result !== null) next.game = result.state
   if (next.suspended !== undefined) return next
   if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
   // Nearly every tick has no commands, and is spared a second copy.
-  return stateOf(game) === game ? next : withResult(next, game)
+  return result === null || result.commands.length === 0 ? next : withResult(next, result)
 }
 
 /** The clock advances in every stage, but the game only steps while `playing`. `state` is the tick's own copy. */
@@ -384,11 +389,13 @@ const tickMatch = (
     return state
   }
   const still = match.held.length === 0 ? match : { ...match, held: [] }
-  // A context begins at the clock before the tick, as it does without a match.
-  const room = rules.context === undefined ? state : copyOf({ ...state, clock: state.clock - 1 as Clock, match: still })
-  const game = call(rules, room, "step", played(match, inputs))
-  state.game = stateOf(game)
-  const next = state.game === game ? state : withResult(state, game)
+  // The rules get the clock from before the tick, as they do without a match.
+  const room = copyOf(state)
+  room.clock = state.clock - 1 as Clock
+  room.match = still
+  const result = stepped(rules, room, played(match, inputs))
+  state.game = result.state
+  const next = result.commands.length === 0 ? state : withResult(state, result)
   const now = rules.outcome(next.game).over ? Match.over(still) : still
   return now === next.match ? next : copyOf({ ...next, match: now })
 }

@@ -6,24 +6,24 @@
 import type { Event, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
 import { unlessOver } from "./Actions.ts"
-import { type Applying, call, withResult } from "./Applying.ts"
+import { afterCall, type Applying, withResult } from "./Applying.ts"
 import { isFinished } from "./BackendRecord.ts"
 import { isOn } from "./Match.ts"
 import * as Pauses from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
 import { ticksOf } from "./Stepless.ts"
+import { callPublicly } from "./Trail.ts"
 
 /** The longest lifetime, and the most distant deadline. */
 export const spanMaxMs = 366 * 24 * 60 * 60 * 1_000
 
-export const keepsTime = ({ lifetime, onDeadline, onWake }: AnyRules): boolean =>
-  (lifetime ?? onDeadline ?? onWake) !== undefined
+export const keepsTime = ({ has, lifetime }: AnyRules): boolean => lifetime !== undefined || has.timers || has.onWake
 
 export const begun: RoomTime = { originMs: null, elapsedMs: 0, usedMs: 0, deadlineMs: null, away: [] }
 
-/** The record for a room that has had none. Rules with a context have counted its ticks as its time. */
-export const begunIn = ({ context, tickRate }: AnyRules, { clock }: RoomState): RoomTime => {
-  const elapsedMs = context === undefined ? 0 : clock * 1_000 / tickRate
+/** The record for a room that has had none. Its rules have counted its ticks as its time. */
+export const begunIn = ({ tickRate }: AnyRules, { clock }: RoomState): RoomTime => {
+  const elapsedMs = clock * 1_000 / tickRate
   return { ...begun, elapsedMs, usedMs: elapsedMs }
 }
 
@@ -51,30 +51,16 @@ const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
   const sleptMs = Math.round(atMs - originMs - elapsedMs)
   if (sleptMs <= 0) return state
   const next = passed(state, sleptMs, Pauses.holdsDeadline(state))
-  return rules.onWake === undefined || isFinished(state) || (state.match !== null && state.match.stage !== "playing")
+  return !rules.has.onWake || isFinished(state) || (state.match !== null && state.match.stage !== "playing")
     ? next
-    : unlessOver(rules, withResult(next, call(rules, next, "onWake", sleptMs)))
+    : unlessOver(rules, afterCall(rules, next, "onWake", sleptMs))
 }
 
 /** Lets the event's time pass. Call it before the rules' commands are carried out. */
 export const advanced = (rules: AnyRules, before: RoomState, state: Applying, event: Event): Applying => {
   if (event._tag === "timed") return skipped(rules, state, event.atMs)
   const ticks = ticksOf(event)
-  if (ticks > 0) return passed(state, ticks * 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
-  // With a context, `setup` has replaced the deadline.
-  return state.match?.round === before.match?.round || rules.context ? state : withTime(state, { deadlineMs: null })
-}
-
-export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number | null): Applying => {
-  if (rules.onDeadline === undefined) throw new TypeError("A game that uses setDeadline needs onDeadline.")
-  if (afterMs !== null && !(typeof afterMs === "number" && afterMs >= 0 && afterMs <= spanMaxMs)) {
-    throw new TypeError(
-      `setDeadline takes null or up to a year in milliseconds, but got ${
-        typeof afterMs === "number" ? afterMs : `a ${typeof afterMs}`
-      }.`
-    )
-  }
-  return withTime(state, { deadlineMs: afterMs === null || isFinished(state) ? null : state.time!.elapsedMs + afterMs })
+  return ticks === 0 ? state : passed(state, ticks * 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
 }
 
 const hasEnded = ({ match: before }: RoomState, { match }: RoomState): boolean =>
@@ -86,11 +72,11 @@ export const dueMarginMs = 0.01
 export const isDue = ({ deadlineMs, elapsedMs }: RoomTime): boolean =>
   deadlineMs !== null && deadlineMs <= elapsedMs + dueMarginMs
 
-/** Calls `onDeadline` if the event has brought its time. */
+/** Runs the timers if the event has brought their time. */
 export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
   if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "idled" && _tag !== "timed")) return state
   if (hasEnded(before, state)) return state
-  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), call(rules, state, "onDeadline")))
+  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), callPublicly(rules, state, ["timers"])))
 }
 
 /** A room wakes a little early and loses its seats just before it ends, and right clocks differ a little too. */

@@ -4,7 +4,6 @@ import type { Match as MatchRecord, MatchView } from "../../protocol/Match.ts"
 import { lineageShownMax, type RoomView, type SeatView } from "../../protocol/View.ts"
 import { isSame } from "../data/Same.ts"
 import { isFinished } from "./BackendRecord.ts"
-import { contextView } from "./context/RoomFacts.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { phaseOf } from "./Phase.ts"
@@ -41,7 +40,7 @@ export const viewAround = (
       ? previous.view.match
       : state.match && matchView(state.match),
     ended: !phaseOf(state).isOpen,
-    game
+    game: game ?? (state.options && rules.lobbyView?.(state.options)) ?? null
   }
   if (predicts(rules)) shown.state = state.game
   if (state.events !== undefined) shown.events = state.events
@@ -51,11 +50,9 @@ export const viewAround = (
     const known = previous?.state.moderation === moderation ? previous.view.moderation : undefined
     shown.moderation = known ?? Moderation.view(moderation)
   }
-  if ((rules.onLobbyAction ?? rules.context) !== undefined && state.options !== null) shown.options = state.options
-  if (rules.context !== undefined) {
-    const context = contextView(rules, state)
-    shown.context = isSame(context, previous?.view.context) ? previous!.view.context! : context
-  }
+  if (state.options !== null) shown.options = state.options
+  const context = rules.contextView(state)
+  shown.context = isSame(context, previous?.view.context) ? previous!.view.context! : context
   return shown
 }
 

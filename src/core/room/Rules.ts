@@ -1,9 +1,12 @@
-/** The part of a game that is needed to apply a room's events. */
+/** The part of a game that is needed to apply a room's events. `game` derives it from a definition. */
+// oxlint-disable typescript/no-explicit-any -- each game has its own states, moves and options
 import type { Schema } from "effect"
-import type { Account } from "../../protocol/Account.ts"
-import type { Profile, SeatId } from "../../protocol/Ids.ts"
-import type { RoomOptions, Stage } from "../../protocol/Match.ts"
+import type { ContextView } from "../../protocol/ContextView.ts"
+import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { SeatId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
 import type { SecretRandom } from "../data/SecretRandom.ts"
+import type { Command } from "./Commands.ts"
 import type { MoveParsing } from "./context/MoveParsing.ts"
 
 /** One input from one seat. A tick may contain several from the same seat, in order. */
@@ -12,44 +15,10 @@ export interface SeatInput<Input> {
   readonly input: Input
 }
 
-/** A registered symbol, because a game's bundle may contain its own copy of this module. */
-const refusalKey: unique symbol = Symbol.for("hostless/Refusal")
-
-/** The result of `refuse`. */
-export interface Refusal {
-  readonly [refusalKey]: string
-}
-
-/**
- * Refuses an action and leaves the state unchanged. Only the action's sender receives the reason.
- * @example
- * ```ts
- * onAction: (state, action, seat) => state.turn === seat ? play(state, action) : refuse("It is not your turn.")
- * ```
- */
-export const refuse = (reason: string): Refusal => ({ [refusalKey]: String(reason) })
-
-/** The reason if a rule's result is a `Refusal`, otherwise null. */
-export const reasonOf = (result: unknown): string | null => (result as Partial<Refusal> | null)?.[refusalKey] ?? null
-
 /** How an effect ended: with the value that its handler returned, or with the reason for which it failed for good. */
 export type Answer<Value> = { readonly ok: true; readonly value: Value } | {
   readonly ok: false
   readonly reason: string
-}
-
-/** A room between matches. `seats` are ascending, so the first player has been there longest. */
-export interface Lobby<Options = RoomOptions> {
-  readonly seats: ReadonlyArray<SeatId>
-  readonly options: Options
-}
-
-/** What `onCommand` knows about its room. */
-export interface CommandContext {
-  /** The seats that are taken, each with the id of its account. */
-  readonly players: ReadonlyArray<{ readonly seat: SeatId; readonly id: string | null }>
-  /** A game without matches is `playing` until the backend ends it. */
-  readonly stage: Stage
 }
 
 /** The account that `onErase` removes. */
@@ -69,124 +38,120 @@ export interface Lifetime {
 
 /** The options that a room or a player may choose. */
 export interface OptionRules {
-  readonly Options?: Schema.Schema.AnyNoContext
-  readonly defaults?: RoomOptions
+  readonly Options: Schema.Schema.AnyNoContext
+  readonly defaults: RoomOptions
 }
 
-/**
- * Marks the rules that `game` has compiled. Their state is an envelope (`protocol/RuleEnvelope.ts`), and the room itself is the last
- * argument of each rule that returns a state.
- */
-export interface ContextRules {
-  /** Whether each move takes an argument. */
-  readonly moves: Readonly<Record<string, boolean>>
-  /** Set if the schema of a move may transform its argument. */
-  readonly parsing?: MoveParsing
-  readonly shownTimers: ReadonlyArray<string>
-  /** Those of a game without `match`. */
-  readonly options?: Required<OptionRules>
-  readonly playerOptions?: Required<OptionRules>
+/** How a game's matches begin, and what happens to absent players. `Settings` explains the members. */
+export interface MatchRules extends OptionRules {
+  readonly internetDefaults?: RoomOptions
+  readonly players: (options: any) => { readonly min: number; readonly max: number }
+  readonly absence: (options: any) => "bot" | "forfeit"
+  readonly pauseWhenAway: boolean
+  readonly pauseAllowanceMs?: number
+  readonly lateJoin?: boolean
 }
 
-// oxlint-disable-next-line typescript/no-explicit-any -- most games have no actions
-export interface Rules<State, Input, Action = any> {
+/** The scores and result of a game. `winner` is set while a win is being shown, and `over` once the game has finished. */
+export interface Outcome {
+  readonly standings: ReadonlyArray<{ readonly seat: SeatId; readonly score: number; readonly gamesWon: number }>
+  readonly winner: SeatId | null
+  readonly over: boolean
+}
+
+/** What a room asks of its rules. `setup` also runs `join` for the first players, and `step` also runs the timers that are due. */
+export type RuleCall =
+  | readonly [rule: "setup" | "timers"]
+  | readonly [rule: "step", inputs: ReadonlyArray<SeatInput<unknown>>]
+  /** A spectator has a name instead of a seat. */
+  | readonly [rule: "move", action: unknown, by: SeatId | string]
+  | readonly [rule: "join" | "leave" | "away" | "back" | "onSignIn", seat: SeatId]
+  | readonly [rule: "onWake", sleptMs: number]
+  | readonly [rule: "onAnswer", effect: unknown, answer: Answer<unknown>]
+  | readonly [rule: "onCommand", command: unknown]
+  | readonly [rule: "onErase", account: ErasedAccount]
+
+/** The result of a call. */
+export interface Transition {
+  readonly state: unknown
+  readonly commands: ReadonlyArray<Command>
+  /** The reason if a move or a command was refused. Nothing has changed then. */
+  readonly refusal: string | null
+  /** Whether the same call could have another result at a later tick. */
+  readonly hasReadClock: boolean
+}
+
+/** The rules that a game may lack, and whose presence changes how its rooms are run. */
+export type Feature =
+  | "step"
+  | "timers"
+  | "spectatorMoves"
+  | "away"
+  | "back"
+  | "onSignIn"
+  | "onWake"
+  | "onAnswer"
+  | "onCommand"
+  | "onErase"
+
+/** Every `state` here is a room's `game`: an envelope around the game's own state (`protocol/RuleEnvelope.ts`). */
+export interface Rules {
   /** Ticks per second, 1 to 240. */
   readonly tickRate: number
-  readonly match?: {
-    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
-    readonly players: (options: any) => { readonly min: number; readonly max: number }
-    readonly pauseWhenAway?: boolean
-    readonly pauseAllowanceMs?: number
-    readonly lateJoin?: boolean
-    readonly Options?: Schema.Schema.AnyNoContext
-  }
-  /**
-   * The state at clock 0. `seed` is a 32-bit unsigned integer, which is not secret. A game with secrets also receives a
-   * `secret` generator, and a fresh one for each match. If the game has `onLobbyAction`, each match also receives the
-   * state that the `lobby` has left.
-   */
-  readonly initial: (seed: number, options?: unknown, secret?: SecretRandom, lobby?: State) => State
-  readonly context?: ContextRules
-  /** With `context`: begins a game or a match, and runs `join` for its first players. */
-  readonly setup?: (state: State) => State
-  /** Adds a player. `account` is set if the server file's `onAuth` has admitted the player. */
-  readonly join: (state: State, seat: SeatId, profile: Profile, account?: Account) => State
-  /** Removes a player permanently. */
-  readonly leave: (state: State, seat: SeatId) => State
-  /**
-   * Called when a player disconnects. It is followed by `back` if the player returns in time, and otherwise by `leave`.
-   * By default the state is unchanged.
-   */
-  readonly away?: (state: State, seat: SeatId) => State
-  readonly back?: (state: State, seat: SeatId) => State
-  /** Called when a guest who has joined the game signs in and keeps the seat. */
-  readonly onSignIn?: (state: State, seat: SeatId, profile: Profile, account: Account) => NoInfer<State>
-  /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
-  readonly step: (state: State, inputs: ReadonlyArray<SeatInput<Input>>) => State
-  /** The schema of the game's actions: discrete moves, applied exactly once and in order. Requires `onAction`. */
-  readonly Action?: Schema.Schema<Action>
-  /** Applies a player's action between two ticks. Returns the next state or `refuse(reason)`. */
-  readonly onAction?: (state: State, action: Action, seat: SeatId) => NoInfer<State> | Refusal
-  /**
-   * Like `onAction`, for spectators and for seated players who are not in a running match. Without it, their actions
-   * are refused. Spectators choose their own `name`, so it does not identify them.
-   */
-  readonly onSpectatorAction?: (state: State, action: Action, name: string) => NoInfer<State> | Refusal
-  /** Like `onAction`, for seated players between matches. Without it, they count as spectators then. */
-  readonly onLobbyAction?: (state: State, action: Action, seat: SeatId, lobby: Lobby) => NoInfer<State> | Refusal
-  /** The schema of the commands that the backend sends. Players cannot send them. Requires `onCommand`. */
-  readonly Command?: Schema.Schema.AnyNoContext
-  /** Applies a command, once for each key. Returns the next state or `refuse(reason)`. */
-  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own commands
-  readonly onCommand?: (state: State, command: any, room: CommandContext) => NoInfer<State> | Refusal
-  /** Removes an erased account's data, after `leave`. With this rule, `erase` keeps the rooms that others have used. */
-  readonly onErase?: (state: State, account: ErasedAccount) => NoInfer<State>
-  /** The schema of what `summary` returns. */
-  readonly Summary?: Schema.Schema.AnyNoContext
-  /** What `listOwnRooms` tells this seat's player, such as whose turn it is. At most 256 bytes. Requires `Summary`. */
-  readonly summary?: (state: State, seat: SeatId) => unknown
-  /** The maximum size of one action as MessagePack, up to 15,360. @default 1024 */
-  readonly actionBytesMax?: number
-  /** The schema of the effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
-  readonly Effect?: Schema.Schema.AnyNoContext
-  /** The schema of the events that the rules `announce` to clients. */
-  readonly Event?: Schema.Schema.AnyNoContext
-  /** The schema of what `onEffect` returns. Without it, `onAnswer` gets null. */
-  readonly Answer?: Schema.Schema.AnyNoContext
-  /** Applies the end of an effect, unless another match has begun since it was emitted. */
-  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own effects and answers
-  readonly onAnswer?: (state: State, effect: any, answer: Answer<any>) => NoInfer<State>
-  /** The schema of the `data` that `onAuth` returns. */
-  readonly AccountData?: Schema.Schema.AnyNoContext
-  /** Keeps rooms and seats for days or months. On servers with storage, a room without clients sleeps meanwhile. */
+  readonly seats: { readonly min: number; readonly max: number }
+  /** Set if the game has a lobby. */
+  readonly match?: MatchRules
+  /** The options of a game without a lobby. */
+  readonly options?: OptionRules
+  readonly playerOptions?: OptionRules
   readonly lifetime?: Lifetime
-  /** Called once when the time given to `setDeadline` has passed. */
-  readonly onDeadline?: (state: State) => NoInfer<State>
-  /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
-  readonly onWake?: (state: State, sleptMs: number) => NoInfer<State>
   /** If set, clients receive the state too. */
   readonly prediction?: boolean | { readonly inputDelayTicks?: number; readonly publicActions?: boolean }
-  readonly seats?: { readonly max: number }
-  /** What must hold after every event. Only `simulate` checks it. Return false or a sentence if it does not hold. */
-  readonly invariant?: (state: NoInfer<State>, seats: ReadonlyArray<number>) => boolean | string | void
-  readonly view: (state: State) => unknown
-  readonly View?: Schema.Schema.AnyNoContext
-  /** Set it if the game hides something from all players, such as a deck. `privateView` implies it. */
+  /** Set unless clients receive the state. */
   readonly hasSecrets?: true
-  readonly privateView?: (state: State, seat: SeatId) => unknown
+  readonly has: Readonly<Record<Feature, boolean>>
+  /** Whether rules that can be reloaded have gained a `step`. */
+  readonly hasGainedStep?: () => boolean
+  /** The functions of the definition by their paths, such as `moves.bid`. Tools read their text. */
+  readonly written: Readonly<Record<string, Function>>
+
+  /** The path of each move's rule, and whether it takes an argument. */
+  readonly moves: Readonly<Record<string, { readonly rule: string; readonly hasArg: boolean }>>
+  /** The moves as clients send them. Missing if the game has none. */
+  readonly Action?: Schema.Schema.AnyNoContext
+  /** Set if the schema of a move may transform its argument. */
+  readonly parsing?: MoveParsing
+  readonly actionBytesMax?: number
+  readonly Event?: Schema.Schema.AnyNoContext
+  readonly Effect?: Schema.Schema.AnyNoContext
+  readonly Answer?: Schema.Schema.AnyNoContext
+  readonly AccountData?: Schema.Schema.AnyNoContext
+  readonly Command?: Schema.Schema.AnyNoContext
+  readonly Summary?: Schema.Schema.AnyNoContext
+  readonly View?: Schema.Schema.AnyNoContext
   readonly PrivateView?: Schema.Schema.AnyNoContext
-  readonly outcome: (state: State) => {
-    readonly over: boolean
-    readonly winner?: SeatId | null
-    readonly standings?: ReadonlyArray<{ readonly seat: SeatId; readonly score: number }>
-  }
+  readonly shownTimers: ReadonlyArray<string>
+
+  /** The state before `setup`. A room with secrets has a `secret` generator, and each of its matches gets the `last` state. */
+  readonly initial: (seed: number, options: unknown, secret?: SecretRandom, last?: any) => unknown
+  /** The room's state, brought up to date for a call. It keeps its identity if it is up to date already. */
+  readonly stateIn: (room: RoomState) => unknown
+  /** Runs the game's rules, and reports the path of each one to `enter` first. A predicting client has no `room`. */
+  readonly run: (state: any, call: RuleCall, room?: RoomState, enter?: (rule: string) => void) => Transition
+
+  readonly view: (state: any) => unknown
+  /** Takes the place of the view until the first match has a state. */
+  readonly lobbyView?: (options: RoomOptions) => unknown
+  readonly privateView?: (state: any, seat: SeatId) => unknown
+  /** The timers, result and lobby that clients see. */
+  readonly contextView: (room: RoomState) => ContextView
+  readonly outcome: (state: any) => Outcome
+  readonly summary?: (state: any, seat: SeatId) => unknown
+  readonly invariant?: (state: any, seats: ReadonlyArray<number>) => boolean | string | void
 }
 
-/** The rules of a game whose state and input types do not matter. */
-// oxlint-disable-next-line typescript/no-explicit-any -- each game has its own state and input types
-export type AnyRules = Rules<any, any>
-
 /** The options of the game's rooms, or undefined if they have none. */
-export const optionRulesOf = <Match extends OptionRules>(
-  game: { readonly match?: Match | undefined; readonly context?: ContextRules | undefined } | undefined
-): Match & OptionRules | Required<OptionRules> | undefined => game?.match ?? game?.context?.options
+export const optionRulesOf = (
+  game: { readonly match?: MatchRules | undefined; readonly options?: OptionRules | undefined } | undefined
+): OptionRules & Partial<MatchRules> | undefined => game?.match ?? game?.options
+export type AnyRules = Rules

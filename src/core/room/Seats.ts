@@ -25,13 +25,8 @@ export const indexOfSeat = (seats: ReadonlyArray<Pick<SeatRecord, "seat">>, seat
   return seats[low]?.seat === seat ? low : seats.findIndex((record) => record.seat === seat)
 }
 
-/** The rules of a game together with its number of seats. */
-export interface SeatedRules extends AnyRules {
-  readonly seats: { readonly max: number }
-}
-
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
-export const limit = ({ match, seats }: SeatedRules, options: RoomOptions | null): number => {
+export const limit = ({ match, seats }: AnyRules, options: RoomOptions | null): number => {
   try {
     // Other nodes and the journal could not read a room with more seats.
     return Math.min(playersMax, match?.players(options).max ?? seats.max)

@@ -8,11 +8,12 @@ import type { RoomTime } from "../../protocol/RoomTime.ts"
 import type { Attempt, Suspension } from "../../protocol/Suspension.ts"
 import { unlessOver } from "./Actions.ts"
 import { withoutSeat } from "./Announcing.ts"
-import { type Applying, callPrivately, withResult } from "./Applying.ts"
+import { afterCall, type Applying } from "./Applying.ts"
 import { idsOf, withCall, withFormer } from "./BackendRecord.ts"
 import * as Match from "./Match.ts"
 import * as Players from "./Players.ts"
 import type { AnyRules } from "./Rules.ts"
+import { restartRounds } from "./Seeds.ts"
 
 export const attemptOf = ({ restarts = 0, seed }: RoomState): Attempt => ({ seed, restarts })
 
@@ -95,8 +96,8 @@ export const resumed = (rules: AnyRules, before: RoomState, { atMs, repair }: Ev
     repair ? withCall({ ...before, game: repair.game }, repair.call) : { ...before, ...retried },
     atMs
   )
-  for (const { answer, effect } of rules.onAnswer === undefined ? [] : answers) {
-    state = unlessOver(rules, withResult(state, callPrivately(rules, state, "onAnswer", effect, answer)))
+  for (const { answer, effect } of rules.has.onAnswer ? answers : []) {
+    state = unlessOver(rules, afterCall(rules, state, "onAnswer", effect, answer))
   }
   for (const { awaySince, node, seat } of before.seats) {
     if (leavers.includes(seat)) state = Players.left(rules, state, seat)
@@ -107,9 +108,6 @@ export const resumed = (rules: AnyRules, before: RoomState, { atMs, repair }: Ev
   }
   return state
 }
-
-/** Keeps the seeds of restarted games apart from those of the room's matches. */
-const restartRounds = 2 ** 30
 
 /** Gives up the game's state. The players keep their seats in a new game, or in the lobby. */
 export const restarted = (rules: AnyRules, before: RoomState, { atMs }: EventOf<"restarted">): Applying => {

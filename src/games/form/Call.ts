@@ -2,9 +2,10 @@
 import { check } from "../../core/data/ClientValues.ts"
 import { isSame } from "../../core/data/Same.ts"
 import { Draws, type SecretRandom } from "../../core/data/SecretRandom.ts"
-import type { ContextCommand } from "../../core/room/Commands.ts"
+import type { Command } from "../../core/room/Commands.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
+import { roundOf, seedOf } from "../../core/room/Seeds.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
@@ -14,7 +15,7 @@ import { copyOf } from "../Mutations.ts"
 import { withGlobals } from "../RuleGlobals.ts"
 import { ruleWatch } from "../twin/RuleWatch.ts"
 import { adopted, mutableCopy } from "../twin/Twin.ts"
-import type { Dice, Ending, LobbyContext, Player, TimerContext, TimerKey } from "./Context.ts"
+import type { Dice, Ending, LobbyContext, Player, SetupContext, TimerContext, TimerKey } from "./Context.ts"
 import type { Plan } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
 
@@ -84,7 +85,8 @@ const optionsOf = (call: string, given: unknown, names: ReadonlyArray<string>): 
 /** Most rules use little of their context, so its parts are made on demand. */
 export class Call {
   refusal: string | null = null
-  commands: Array<ContextCommand> | null = null
+  commands: Array<Command> | null = null
+  hasReadClock = false
   private timers: ReadonlyArray<Timer>
   private result: Envelope["result"]
   private generator: ReturnType<typeof diceOf> | null = null
@@ -121,12 +123,12 @@ export class Call {
   within<A>(run: () => A): A {
     const { originMs } = this.occasion.facts
     if (originMs === undefined) return run()
-    const dateMs = this.plan.isCommitted ? null : originMs + this.now
+    const dateMs = this.plan.isCommitted ? null : () => originMs + this.now
     return withGlobals({ dateMs, random: () => this.random.float() }, run)
   }
 
-  get context(): LobbyContext & TimerContext {
-    return new RuleContext(this) as unknown as LobbyContext & TimerContext
+  get context(): LobbyContext & SetupContext & TimerContext {
+    return new RuleContext(this) as unknown as LobbyContext & SetupContext & TimerContext
   }
 
   get seat(): number | null | undefined {
@@ -184,6 +186,7 @@ export class Call {
 
   get tick(): number {
     this.needClock("tick")
+    this.hasReadClock = true
     return this.occasion.facts.tick + (this.occasion.ticksAhead ?? 0)
   }
 
@@ -194,7 +197,14 @@ export class Call {
 
   get dateMs(): number {
     const time = this.occasion.room?.time
+    this.hasReadClock = true
     return Math.round((time?.originMs ?? 0) + (time?.elapsedMs ?? 0))
+  }
+
+  get seed(): number {
+    const { room, rule } = this.occasion
+    if (room === undefined || rule !== "setup") throw new TypeError(`Only setup can read ctx.seed, not ${rule}.`)
+    return seedOf(room, roundOf(room))
   }
 
   get random(): Dice {
@@ -298,7 +308,7 @@ export class Call {
     return this.timeAt(Math.max(this.tick, this.occasion.facts.startTick ?? 0))
   }
 
-  private ask(call: string, command: ContextCommand): void {
+  private ask(call: string, command: Command): void {
     if (this.occasion.kind === "migration") throw new TypeError(`A migration cannot use ctx.${call}.`)
     this.commands ??= []
     this.commands.push(command)
@@ -358,6 +368,7 @@ const values = [
   "tick",
   "now",
   "dateMs",
+  "seed",
   "random"
 ] as const
 const methods = [

@@ -119,6 +119,11 @@ export interface PlayerContext<Types extends Partial<ContextTypes> = ContextType
   readonly name: string
 }
 
+export interface SetupContext<Types extends Partial<ContextTypes> = ContextTypes> extends Context<Types> {
+  /** A 32-bit number that differs in every match, for `Random.make`. It is no secret, so deal hidden cards with `random`. */
+  readonly seed: number
+}
+
 export interface TimerContext<Types extends Partial<ContextTypes> = ContextTypes> extends Context<Types> {
   /** The key that was given to `after`, or null. */
   readonly key: any

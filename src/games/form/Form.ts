@@ -1,11 +1,15 @@
-/** The argument and the result of `game`, whose types follow from its schemas. */
+/** The argument of `game`, whose types follow from its schemas. */
+import type { BotContext } from "../../core/host/Bot.ts"
 import type { Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import type { Backend, Game, PredictionOptions } from "../Contract.ts"
+import type { Game, PredictionOptions } from "../Game.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
-import type { Context, ContextTypes, LobbyContext, PlayerContext, TimerContext } from "./Context.ts"
+import type { Context, ContextTypes, LobbyContext, PlayerContext, SetupContext, TimerContext } from "./Context.ts"
 import type { Frozen } from "./Marks.ts"
+
+/** A value with literals of every kind. As a contextual type, it keeps a rule's literals from being widened. */
+export type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readonly [key: string]: Literals }
 
 /** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */
 type Result<A, Hint> = NoInfer<Frozen<A>> | NoInfer<Hint>
@@ -18,17 +22,6 @@ export type Sent<Moves> = {
     ? { readonly move: Name; readonly arg: Arg }
     : { readonly move: Name }
 }[keyof Moves & string]
-
-/** What a bot knows: as much as its player. */
-export interface BotContext<View = any, PrivateView = any> {
-  readonly view: View
-  readonly privateView: PrivateView
-  readonly seat: number
-  /** Returns a number with 0 ≤ r < 1. */
-  readonly random: () => number
-  /** Keeps what the bot stores in it until the next call. It is empty again after a change of host. */
-  readonly memory: Record<string, any>
-}
 
 type Converter<Next, Types extends ContextTypes> = (
   old: any,
@@ -43,6 +36,13 @@ export type Upgrade<Next = unknown, Types extends ContextTypes = ContextTypes> =
   readonly playerOptions?: (options: any) => RoomOptions
   readonly effect?: (effect: any) => unknown
   readonly accountData?: (data: any) => unknown
+}
+
+export interface Standing {
+  readonly seat: number
+  readonly score: number
+  /** @default 0 */
+  readonly gamesWon?: number
 }
 
 export interface PlayerCount {
@@ -84,12 +84,14 @@ export interface Settings {
   readonly actionBytesMax?: number
   /** Loads what the rules need, such as WebAssembly. Nodes wait for it once, before they call any rule. */
   readonly prepare?: () => Promise<unknown>
+  /** The game's earlier versions from `define`. Their replays need them, and so do the logs of 0.4.0 and earlier. */
+  readonly formerRules?: ReadonlyArray<object>
 }
 
 /** The members whose types the schemas decide. `Types` is that of the context. */
 export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summary, Types extends ContextTypes, Hint> {
   /** Returns the first state: when a match starts, or without a lobby when the room opens. */
-  readonly setup: (ctx: Context<Types>) => Result<State, Hint>
+  readonly setup: (ctx: SetupContext<Types>) => Result<State, Hint>
   /** Runs on every tick, with the inputs that have arrived, sorted by seat. A turn-based game needs none. */
   readonly step?: (state: Draft<State>, inputs: ReadonlyArray<SeatInput<Draft<Input>>>, ctx: Context<Types>) => void
   /** Runs for each player who enters the game, also for those with whom a match starts, after `setup`. */
@@ -118,8 +120,10 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   readonly summary?: (state: State, seat: number) => Result<Summary, Hint>
   /** What must hold after every event. Only `simulate` checks it. Return false or a sentence if it does not hold. */
   readonly invariant?: (state: State, seats: ReadonlyArray<number>) => boolean | string | void
-  /** The players' scores by seat, for results and room lists. */
-  readonly scores?: (state: State) => Readonly<Record<string, number>>
+  /** The players' scores, for results and room lists: by seat, or as a list in the order of their ranks. */
+  readonly scores?: (state: State) => Readonly<Record<string, number>> | ReadonlyArray<Standing>
+  /** The seat whose win of a round is being shown while play continues, or null. */
+  readonly roundWinner?: (state: State) => number | null
   /** What happens when a player stays away from a match. @default "bot" if the game has one, and otherwise "forfeit" */
   readonly absence?: "bot" | "forfeit" | ((options: NoInfer<Types["options"]>) => "bot" | "forfeit")
   /** The options of a room whose creator has chosen none. */
@@ -128,6 +132,8 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   readonly internetDefaults?: Partial<NoInfer<Types["options"]>>
   /** The options of a player who has brought none. */
   readonly playerDefaults?: NoInfer<Types["playerOptions"]>
+  /** What clients see until the first match, such as an empty board. @default null */
+  readonly lobbyView?: (options: NoInfer<Types["options"]>) => Result<View, Hint>
   /** The timers whose time left clients may read. */
   readonly shownTimers?: ReadonlyArray<NoInfer<Types["timer"]>>
   /** `migrations[n]` converts a state of version `n` to version `n + 1`, so that its matches continue. */
@@ -172,7 +178,7 @@ export interface LobbyRules<State, Moves, Hint> {
   readonly moves?: Moves
 }
 
-/** The types of a game that its `Game` does not have. */
+/** The types of a game that its schemas do not have. */
 export interface GameTypes {
   readonly state: unknown
   readonly lobby: unknown
@@ -181,22 +187,10 @@ export interface GameTypes {
   readonly timer: string
 }
 
-/** The result of `game`. */
-export interface ContextGame<
-  Types extends GameTypes = any,
-  Input = any,
-  View = any,
-  Action = any,
-  PrivateView = any,
-  Schemas extends Backend = Backend,
-  Event = any
-> extends Game<any, Input, View, Action, PrivateView, Schemas, Event> {
-  /** It exists only for the compiler. */
-  readonly "~types": Types
-}
+export type { Game as ContextGame }
 
 /** The type of the state that a game's rules get. */
-export type StateOf<G extends ContextGame> = G["~types"]["state"]
+export type StateOf<G extends Game> = G["~types"]["state"]
 
 /** How a match has ended. */
 export interface MatchEnd {

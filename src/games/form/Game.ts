@@ -1,14 +1,13 @@
-/** `game`, which infers the types of a game from its schemas and compiles it to the engine's contract. */
-import type { Backend } from "../Contract.ts"
-import type { Literals } from "../Game.ts"
+/** `game`, which infers the types of a game from its schemas. */
+import type { BotContext } from "../../core/host/Bot.ts"
+import type { Backend, Game } from "../Game.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
 import { compile } from "./Compile.ts"
 import type { LobbyContext, PlayerContext, TimerContext } from "./Context.ts"
 import type {
-  BotContext,
-  ContextGame,
   Form,
+  Literals,
   LobbyRules,
   MovePredictions,
   PlayerCount,
@@ -117,9 +116,8 @@ export const game = <
       /** The rules that `ctx.after` runs. */
       readonly timers?:
         & {
-          readonly [Name in Timer]: Rule<
-            NoInfer<State>,
-            NoInfer<TimerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>
+          readonly [Name in Timer]: NoInfer<
+            Rule<State, TimerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>
           >
         }
         & { readonly [Name in keyof Args]: { readonly "~arg"?: [Args[Name]] } | Function }
@@ -171,21 +169,24 @@ export const game = <
         | null
         | undefined
     }
-    & Rulebook<
-      NoInfer<State>,
-      NoInfer<Or<Input, null>>,
-      NoInfer<Or<View, "view" extends Members ? Shown : State>>,
-      NoInfer<Or<PrivateView, Own>>,
-      NoInfer<Value>,
-      NoInfer<Command>,
-      NoInfer<Summary>,
-      NoInfer<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>,
-      Hint
+    // `NoInfer` around a union would keep `Draft` from taking it apart.
+    & NoInfer<
+      Rulebook<
+        State,
+        Or<Input, null>,
+        Or<View, "view" extends Members ? Shown : State>,
+        Or<PrivateView, Own>,
+        Value,
+        Command,
+        Summary,
+        Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>,
+        Hint
+      >
     >
-): ContextGame<
+): Game<
   { state: State; lobby: Lobby; options: Options; playerOptions: PlayerOptions; timer: Timer },
   Input,
-  Or<View, "view" extends Members ? Shown : State> | Before<Players>,
+  Or<View, "view" extends Members ? Shown : State> | ("lobbyView" extends Members ? never : Before<Players>),
   Or<Sent<Moves> | Sent<LobbyMoves>, any>,
   Or<PrivateView, Own>,
   Backend<Or<Effect, any>, Value, Data, Command, Summary | Before<Players>>,

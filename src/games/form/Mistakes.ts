@@ -1,14 +1,16 @@
-/** Names the mistakes in a definition, in the words of `game`. The checks that it shares with `define` follow later. */
+/** Names the mistakes in a definition that its types cannot rule out. */
 import { Predicate } from "effect"
-import { check, fitsExactly } from "../../core/data/ClientValues.ts"
+import { actionBytesCeiling, check, fitsExactly } from "../../core/data/ClientValues.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { asStored } from "../../core/data/StoredForm.ts"
-import { RoomOptions } from "../../protocol/Match.ts"
+import { spanMaxMs } from "../../core/room/RoomTime.ts"
+import { playersMax, RoomOptions } from "../../protocol/Match.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
+import type { PredictionOptions } from "../Game.ts"
 import { schemaMistake } from "../StandardSchemas.ts"
 import type { Form } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
-import { effectSchema, hasLobby, lenientSchema } from "./Plan.ts"
+import { effectSchema, hasLobby, lenientSchema, pausesWhenAway, planOf } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
 
 type Kind = "rule" | "schema" | "other"
@@ -33,6 +35,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   back: "rule",
   bot: "rule",
   defaults: "other",
+  formerRules: "other",
   internetDefaults: "other",
   invariant: "rule",
   join: "rule",
@@ -40,6 +43,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   leave: "rule",
   lifetime: "other",
   lobby: "other",
+  lobbyView: "rule",
   migrations: "other",
   moves: "other",
   name: "other",
@@ -59,6 +63,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   prediction: "other",
   prepare: "rule",
   privateView: "rule",
+  roundWinner: "rule",
   scores: "rule",
   setup: "rule",
   shownTimers: "other",
@@ -103,11 +108,18 @@ const requirements: ReadonlyArray<readonly [keyof Form, keyof Form]> = [
   ["View", "view"],
   ["Input", "step"],
   ["summary", "Summary"],
+  ["Summary", "summary"],
+  ["Command", "onCommand"],
+  ["onCommand", "Command"],
+  ["onAnswer", "Effect"],
+  ["Answer", "onAnswer"],
+  ["predictPrivate", "privateView"],
   ["pauseAllowanceMs", "timers"]
 ]
 
 const ofMatches: ReadonlyArray<keyof Form> = [
   "lobby",
+  "lobbyView",
   "lateJoin",
   "absence",
   "pauseWhenAway",
@@ -115,7 +127,14 @@ const ofMatches: ReadonlyArray<keyof Form> = [
   "internetDefaults"
 ]
 
-const ofTicks: ReadonlyArray<keyof Form> = ["timers", "lifetime", "onWake", "Options", "PlayerOptions"]
+const ofTicks: ReadonlyArray<keyof Form> = [
+  "timers",
+  "lifetime",
+  "onWake",
+  "Options",
+  "PlayerOptions",
+  "predictPrivate"
+]
 
 function* unknownIn(path: string, given: unknown, known: ReadonlyArray<string>): Iterable<string> {
   if (given === undefined) return
@@ -210,8 +229,103 @@ function* inLobby(form: Form): Iterable<string> {
   }
 }
 
+const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
+
+function* inNumbers(form: Form): Iterable<string> {
+  const { actionBytesMax = 1, defaults = {}, internetDefaults, name = "game", pauseAllowanceMs, version = 1 } = form
+  const { playersFor, tickRate } = planOf(form)
+  if (!/^[a-z0-9-]{1,48}$/.test(name)) yield "name must be 1 to 48 characters from a-z, 0-9 and -"
+  if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) yield `version is ${version}, but must be a positive integer`
+  if (!isCountUpTo(tickRate, 240)) yield `tickRate is ${tickRate}, but must be an integer from 1 to 240`
+  const { max, min } = playersFor(defaults)
+  if (!isCountUpTo(min, max) || !Number.isInteger(max)) {
+    yield `players is ${min} to ${max}, but must be integers with 1 <= min <= max`
+  }
+  if (typeof form.players === "function" && max > playersMax) {
+    yield `players.max is ${max}, but the limit is ${playersMax}`
+  }
+  if (!isCountUpTo(actionBytesMax, actionBytesCeiling)) {
+    yield `actionBytesMax is ${actionBytesMax}, but must be an integer from 1 to ${actionBytesCeiling}`
+  }
+  if (internetDefaults !== undefined) {
+    yield* inOptions("Options", "internetDefaults", form, { ...defaults, ...internetDefaults })
+  }
+  if (pauseAllowanceMs === undefined) return
+  if (!pausesWhenAway(form) || Object.keys(form.timers!).length === 0) {
+    yield "pauseAllowanceMs requires timers, and a match that pauses"
+  }
+  if (!isCountUpTo(pauseAllowanceMs, spanMaxMs)) {
+    yield `pauseAllowanceMs is ${pauseAllowanceMs}, but must be whole milliseconds from 1 to a year`
+  }
+}
+
+function* inMigrations({ migrations = {}, startsAfreshAt, undoVersion, version = 1 }: Form): Iterable<string> {
+  if (startsAfreshAt !== undefined && !isCountUpTo(startsAfreshAt, version)) {
+    yield `startsAfreshAt is ${startsAfreshAt}, but must be this version or an earlier one`
+  }
+  if (undoVersion !== undefined && !(Number.isSafeInteger(undoVersion) && undoVersion > version)) {
+    yield `undoVersion is ${undoVersion}, but must be a later version than this one. Remove it after the undo`
+  }
+  for (const [from, step] of Object.entries(migrations)) {
+    if (!isCountUpTo(Number(from), version - 1)) {
+      yield `migrations has the key ${from}, but each key is the version that it migrates from, so version must be above it, and is ${version}`
+    }
+    if (typeof step === "function") continue
+    yield* unknownIn(`migrations[${from}]`, step, [
+      "state",
+      "lobby",
+      "options",
+      "playerOptions",
+      "effect",
+      "accountData"
+    ])
+    if (typeof step?.state !== "function") yield `migrations[${from}] must be a function, or an object with state`
+  }
+  for (const next of Object.keys(migrations).map((from) => Number(from) + 1)) {
+    if (next < version && migrations[next] === undefined) {
+      yield `migrations has none from version ${next}. If State is unchanged, return the state`
+    }
+  }
+}
+
+function* inPrediction(form: Form): Iterable<string> {
+  const { prediction = false } = form
+  if (prediction === false) return
+  if (prediction !== true && !Predicate.isRecord(prediction)) yield "prediction must be true, false or an object"
+  const options: PredictionOptions = prediction === true ? {} : prediction
+  yield* unknownIn("prediction", options, ["inputDelayTicks", "publicActions"])
+  const { inputDelayTicks = 0, publicActions = false } = options
+  if (typeof publicActions !== "boolean") yield "prediction.publicActions must be true or false"
+  const most = Math.ceil(planOf(form).tickRate / 2)
+  if (inputDelayTicks !== 0 && !isCountUpTo(inputDelayTicks, most)) {
+    yield `prediction.inputDelayTicks is ${inputDelayTicks}, but must be an integer from 0 to ${most} (half a second)`
+  }
+  if (form.predictMoves !== undefined) yield "with prediction, clients run the moves themselves, so remove predictMoves"
+  if (form.privateView !== undefined) {
+    yield "prediction sends the whole state to every client, which would reveal its private views and secret generator"
+  }
+  if ((form.predict ?? form.ahead) !== undefined) {
+    yield "with prediction, clients run step itself, so remove predict and ahead"
+  }
+}
+
+function* inLifetime(form: Form): Iterable<string> {
+  if (form.lifetime === undefined) return
+  yield* unknownIn("lifetime", form.lifetime, ["roomMs", "seatMs"])
+  const { roomMs, seatMs = roomMs } = form.lifetime
+  if (!isCountUpTo(roomMs, spanMaxMs) || roomMs < 1_000) {
+    yield `lifetime.roomMs is ${roomMs}, but must be whole milliseconds from a second to a year`
+  }
+  if (!isCountUpTo(seatMs, roomMs) || seatMs < 1_000) {
+    yield `lifetime.seatMs is ${seatMs}, but must be whole milliseconds from a second to roomMs`
+  }
+  if (form.pauseWhenAway) {
+    yield "lifetime requires pauseWhenAway: false, or nobody could move while another player is away"
+  }
+}
+
 function* inForm(form: Form): Iterable<string> {
-  const { migrations = {}, moves = {}, ordering, predictMoves, prediction, shownTimers = [], timers = {} } = form
+  const { moves = {}, ordering, predictMoves, shownTimers = [], timers = {} } = form
   yield* inMembers(form)
   yield* inRules("moves", moves)
   yield* inRules("timers", timers)
@@ -225,24 +339,15 @@ function* inForm(form: Form): Iterable<string> {
       yield `shownTimers has "${name}", which is no timer.${likely(name, Object.keys(timers))}`
     }
   }
-  for (const [from, step] of Object.entries(migrations)) {
-    if (typeof step === "function") continue
-    yield* unknownIn(`migrations[${from}]`, step, [
-      "state",
-      "lobby",
-      "options",
-      "playerOptions",
-      "effect",
-      "accountData"
-    ])
-    if (typeof step?.state !== "function") yield `migrations[${from}] must be a function, or an object with state`
-  }
-  if (prediction && predictMoves !== undefined) {
-    yield "with prediction, clients run the moves themselves, so remove predictMoves"
-  }
+  yield* inNumbers(form)
+  yield* inMigrations(form)
+  yield* inPrediction(form)
+  yield* inLifetime(form)
+  if (form.formerRules !== undefined && !Array.isArray(form.formerRules)) yield "formerRules must be an array of games"
   if (![undefined, "tick", "committed"].includes(ordering)) yield `ordering must be "tick" or "committed"`
   if (ordering !== "committed") return
   for (const name of ofTicks) if (form[name] !== undefined) yield `${name} cannot be used with ordering: "committed"`
+  if (form.prediction) yield `prediction runs ahead of a clock, so it needs ordering: "tick"`
   if (hasLobby(form)) yield `a lobby needs a clock, so players.min cannot be used with ordering: "committed"`
 }
 

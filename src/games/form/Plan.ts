@@ -1,7 +1,6 @@
 /** A checked definition, arranged for its calls. */
 import type { Schema } from "effect"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import { defaults } from "../Defaults.ts"
 import { adapted, adaptedLeniently } from "../StandardSchemas.ts"
 import type { Form, PlayerCount } from "./Form.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
@@ -24,6 +23,10 @@ export interface Plan {
   readonly timers: ReadonlyMap<string, Named>
 }
 
+// Stored matches depend on these defaults, so they never change.
+const usualSeatsMax = 8
+const usualTickRate = 20
+
 export const effectSchema = (schema: unknown): Schema.Schema.AnyNoContext | undefined =>
   adapted(schema) as Schema.Schema.AnyNoContext | undefined
 
@@ -41,13 +44,16 @@ const named = (group: string, rules: Readonly<Record<string, Run>> = {}): Readon
 
 export const hasLobby = ({ players }: Form): boolean => typeof players === "function" || players?.min !== undefined
 
+export const pausesWhenAway = ({ lifetime, pauseWhenAway, step }: Form): boolean =>
+  pauseWhenAway ?? (step !== undefined && lifetime === undefined)
+
 export const planOf = (form: Form): Plan => {
   const { players = {} } = form
   const fixed = typeof players === "function" ? {} : players
-  const { min = 1, max = Math.max(min, defaults.seats.max) } = fixed
+  const { min = 1, max = Math.max(min, usualSeatsMax) } = fixed
   return {
     form,
-    tickRate: form.tickRate ?? defaults.tickRate,
+    tickRate: form.tickRate ?? usualTickRate,
     hasLobby: hasLobby(form),
     isCommitted: form.ordering === "committed",
     predicts: Boolean(form.prediction),

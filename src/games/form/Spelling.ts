@@ -2,7 +2,7 @@
 import { distance } from "fastest-levenshtein"
 
 /** Makes `onJoin`, `joins` and `jion` equal to `join`, which is too short for an edit distance. */
-export const lettersOf = (name: string): string => name.toLowerCase().replace(/^on|s$/g, "").split("").sort().join("")
+const lettersOf = (name: string): string => name.toLowerCase().replace(/^on|s$/g, "").split("").sort().join("")
 
 /** A sentence with a leading space, or nothing if no name is close. */
 export const likely = (given: unknown, known: Iterable<string>): string => {

@@ -1,9 +1,10 @@
-/** Runs a definition's rules on an envelope. Each function here is a rule of the engine's contract. */
+/** Runs a definition's rules on an envelope, for each call that a room makes. */
+import { reasonOf } from "../../core/data/Refusal.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
-import { type ContextCommand, including } from "../../core/room/Commands.ts"
+import { type Command, noCommands } from "../../core/room/Commands.ts"
 import { type FactRules, RoomFacts } from "../../core/room/context/RoomFacts.ts"
 import { dueMarginMs } from "../../core/room/RoomTime.ts"
-import { reasonOf, refuse, type SeatInput } from "../../core/room/Rules.ts"
+import type { RuleCall, SeatInput, Transition } from "../../core/room/Rules.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { Stage } from "../../protocol/Match.ts"
@@ -21,6 +22,8 @@ export interface Move {
 
 /** Clients that predict call a rule without the room. */
 type Room = RoomState | undefined
+
+type Enter = ((rule: string) => void) | undefined
 
 /** They become part of the room's state, so their text must not change. */
 const notPlaying: Readonly<Record<Stage, string>> = {
@@ -56,17 +59,23 @@ const isAnotherState = (returned: unknown, state: object): boolean => {
   return true
 }
 
+const unchanged = (state: Envelope, refusal: string | null = null): Transition => (
+  { state, commands: noCommands, refusal, hasReadClock: false }
+)
+
 /** An envelope on its way through the rules of one event. */
-class Transition {
+class Progress {
   envelope: Envelope
-  private commands: ReadonlyArray<ContextCommand> = []
+  private commands: ReadonlyArray<Command> = noCommands
   private refusal: string | null = null
+  private hasReadClock = false
 
   constructor(
     private readonly plan: Plan,
     private readonly first: Envelope,
     readonly facts: Facts,
-    readonly room: Room
+    readonly room: Room,
+    private readonly enter: Enter
   ) {
     this.envelope = first
   }
@@ -75,19 +84,24 @@ class Transition {
     return this.envelope.result !== null
   }
 
-  /** The engine's result. A deadline that has just fired, or is left from the last match, needs the alarm in any case. */
-  result(setsAlarm = false): unknown {
-    if (this.refusal !== null) return refuse(this.refusal)
-    const { commands, envelope, first, plan } = this
+  /** A deadline that has just fired, or is left from the last match, needs the alarm in any case. */
+  result(setsAlarm = false): Transition {
+    const { commands, envelope, first, hasReadClock, plan, refusal } = this
+    if (refusal !== null) return unchanged(first, refusal)
     const atMs = envelope.timers[0]?.atMs ?? null
     const isMoved = plan.timers.size > 0 && (setsAlarm || atMs !== (first.timers[0]?.atMs ?? null))
-    if (isMoved) return including(envelope, [{ _tag: "alarm", atMs }, ...commands])
-    return commands.length === 0 ? envelope : including(envelope, commands)
+    return {
+      state: envelope,
+      commands: isMoved ? [{ _tag: "alarm", atMs }, ...commands] : commands,
+      refusal,
+      hasReadClock
+    }
   }
 
   /** `body` returns the next state. */
   call(occasion: Omit<Occasion, "facts" | "room">, body: (call: Call) => unknown): void {
     const call = new Call(this.plan, this.envelope, { ...occasion, facts: this.facts, room: this.room })
+    this.enter?.(occasion.rule)
     try {
       const state = body(call)
       if (call.refusal === null) this.envelope = call.envelopeWith(state)
@@ -95,6 +109,7 @@ class Transition {
       if (thrown !== refused) throw thrown
     }
     this.refusal = call.refusal
+    this.hasReadClock ||= call.hasReadClock
     if (call.commands !== null) this.commands = [...this.commands, ...call.commands]
   }
 
@@ -152,6 +167,9 @@ class Transition {
   }
 }
 
+type Presence = "away" | "back" | "onSignIn"
+type Outside = "onAnswer" | "onCommand" | "onErase" | "onWake"
+
 export class Transitions {
   private readonly stepRule: Marked | undefined
 
@@ -159,130 +177,143 @@ export class Transitions {
     this.stepRule = plan.form.step && marksOf(plan.form.step)
   }
 
-  setup(before: Envelope, room: RoomState): unknown {
-    const seats = room.match?.players ?? []
-    const transition = this.begin({ ...before, seats }, room)
-    transition.call({ rule: "setup" }, (call) => {
+  readonly run = (before: Envelope, call: RuleCall, room?: RoomState, enter?: Enter): Transition => {
+    if (call[0] === "step" && this.stepRule === undefined && !this.plan.predicts) return unchanged(before)
+    // With prediction, the envelope's facts are up to date, and clients have only those.
+    const facts = before.facts ?? (room && new RoomFacts(this.factRules, room))
+    if (facts === undefined) throw new TypeError("Rules need a room. Test them with testRoom.")
+    const progress = new Progress(this.plan, before, facts, room, enter)
+    switch (call[0]) {
+      case "step":
+        return this.step(progress, call[1])
+      case "move":
+        return this.move(progress, call[1] as Move, call[2])
+      case "timers":
+        progress.runTimers(Math.max(before.timers[0]?.atMs ?? 0, this.timeOf(facts, 0)), 0)
+        return progress.result(true)
+      case "setup":
+        return this.setup(progress)
+      case "join":
+        return this.join(progress, call[1])
+      case "leave":
+        return this.leave(progress, call[1])
+      case "away":
+      case "back":
+      case "onSignIn":
+        return this.presence(progress, call[0], call[1])
+      default:
+        return this.outside(progress, call[0], call.slice(1))
+    }
+  }
+
+  private setup(progress: Progress): Transition {
+    const seats = progress.room!.match?.players ?? []
+    progress.envelope = { ...progress.envelope, seats }
+    progress.call({ rule: "setup" }, (call) => {
       const state: unknown = call.within(() => this.plan.form.setup(call.context))
       checkSynchronous("setup", state)
       if (!isContainer(state)) throw new TypeError("setup must return the first state, which is an object or an array.")
       call.settleLobby()
       return adopted("state", state)
     })
-    for (const seat of seats) this.runFor(transition, "join", seat)
-    return transition.result(true)
+    for (const seat of seats) this.runFor(progress, "join", seat)
+    return progress.result(true)
   }
 
-  join(before: Envelope, seat: SeatId, room: RoomState): unknown {
+  private join(progress: Progress, seat: SeatId): Transition {
+    const before = progress.envelope
     const seats = [...before.seats.filter((other) => other !== seat), seat].sort((a, b) => a - b)
-    const transition = this.begin({ ...before, seats }, room)
-    this.runFor(transition, "join", seat)
-    return transition.result()
+    progress.envelope = { ...before, seats }
+    this.runFor(progress, "join", seat)
+    return progress.result()
   }
 
-  leave(before: Envelope, seat: SeatId, room: RoomState): unknown {
-    if (!before.seats.includes(seat)) return before
+  private leave(progress: Progress, seat: SeatId): Transition {
+    const before = progress.envelope
+    if (!before.seats.includes(seat)) return unchanged(before)
     const seats = before.seats.filter((other) => other !== seat)
-    const transition = this.begin({ ...before, seats }, room)
-    this.runFor(transition, "leave", seat)
-    if (seats.length === 1 && this.plan.hasLobby && this.plan.playersFor(transition.facts.options).min > 1) {
-      transition.call({ rule: "leave" }, (call) => {
+    progress.envelope = { ...before, seats }
+    this.runFor(progress, "leave", seat)
+    if (seats.length === 1 && this.plan.hasLobby && this.plan.playersFor(progress.facts.options).min > 1) {
+      progress.call({ rule: "leave" }, (call) => {
         call.end({ winner: seats[0]! })
-        return transition.envelope[stateKey]
+        return progress.envelope[stateKey]
       })
     }
-    return transition.result()
+    return progress.result()
   }
 
   /** The rules do not hear of players who wait in the lobby. */
-  presence(name: "away" | "back" | "onSignIn", before: Envelope, seat: SeatId, room: RoomState): unknown {
-    const transition = this.begin(before, room)
-    const { stage } = transition.facts
+  private presence(progress: Progress, name: Presence, seat: SeatId): Transition {
+    const { stage } = progress.facts
     const isOn = !this.plan.hasLobby || (stage !== "lobby" && stage !== "starting" && stage !== "over")
-    if (isOn && before.seats.includes(seat)) this.runFor(transition, name, seat)
-    return transition.result()
+    if (isOn && progress.envelope.seats.includes(seat)) this.runFor(progress, name, seat)
+    return progress.result()
   }
 
   /** It runs the timers too, so that clients predict them. */
-  step(before: Envelope, inputs: ReadonlyArray<SeatInput<unknown>>, room: Room): unknown {
-    const transition = this.begin(before, room)
-    const { facts } = transition
-    if (this.stepRule !== undefined && !transition.isOver) {
-      transition.run(this.stepRule, [inputs], { rule: "step", isRepeatable: true, ticksAhead: 1 })
+  private step(progress: Progress, inputs: ReadonlyArray<SeatInput<unknown>>): Transition {
+    const { envelope: before, facts } = progress
+    if (this.stepRule !== undefined && !progress.isOver) {
+      progress.run(this.stepRule, [inputs], { rule: "step", isRepeatable: true, ticksAhead: 1 })
     }
-    if (transition.envelope.timers.length > 0) transition.runTimers(this.timeOf(facts, 1), 1)
+    if (progress.envelope.timers.length > 0) progress.runTimers(this.timeOf(facts, 1), 1)
     if (this.plan.predicts && before.facts !== undefined) {
-      transition.envelope = { ...transition.envelope, facts: { ...before.facts, tick: facts.tick + 1 } }
+      progress.envelope = { ...progress.envelope, facts: { ...before.facts, tick: facts.tick + 1 } }
     }
-    return transition.result()
-  }
-
-  onDeadline(before: Envelope, room: Room): unknown {
-    const transition = this.begin(before, room)
-    transition.runTimers(Math.max(before.timers[0]?.atMs ?? 0, this.timeOf(transition.facts, 0)), 0)
-    return transition.result(true)
+    return progress.result()
   }
 
   /** A spectator has a name and no seat. */
-  move(before: Envelope, { arg, move }: Move, by: SeatId | string, room: Room): unknown {
-    const transition = this.begin(before, room)
+  private move(progress: Progress, { arg, move }: Move, by: SeatId | string): Transition {
+    const { envelope: before, facts } = progress
     const inLobby = this.plan.lobbyMoves.get(move)
     const rule = inLobby ?? this.plan.moves.get(move)!
     const sender = typeof by === "string" ? { seat: null, name: by } : { seat: by }
-    if (sender.seat === null && rule.isForEveryone !== true) return refuse("Spectators cannot make this move.")
+    if (sender.seat === null && rule.isForEveryone !== true) {
+      return unchanged(before, "Spectators cannot make this move.")
+    }
     const given = rule.Arg ? [arg] : []
     const occasion = { ...sender, rule: rule.path, isRepeatable: true }
     if (inLobby !== undefined) {
-      transition.call({ ...occasion, kind: "lobby move" }, (call) => {
+      progress.call({ ...occasion, kind: "lobby move" }, (call) => {
         checkReturned(call, rule.path, call.within(() => rule.run(call.lobby, ...given.map(mutableCopy), call.context)))
         call.settleLobby()
         return before[stateKey]
       })
-      return transition.result()
+      return progress.result()
     }
-    const stage = transition.isOver && transition.facts.stage === "playing" ? "over" : transition.facts.stage
+    const stage = progress.isOver && facts.stage === "playing" ? "over" : facts.stage
     const mayMove = rule.isForEveryone === true || before.seats.includes(by as SeatId)
-    if (stage !== "playing" || !mayMove) return refuse(notPlaying[stage])
+    if (stage !== "playing" || !mayMove) return unchanged(before, notPlaying[stage])
     const isOutside = typeof by === "number" && !before.seats.includes(by)
-    const outsider = isOutside && { seat: null, name: transition.facts.players.find(({ seat }) => seat === by)?.name }
-    transition.run(rule, given, { ...occasion, ...outsider, kind: "move" })
-    return transition.result()
+    const outsider = isOutside && { seat: null, name: facts.players.find(({ seat }) => seat === by)?.name }
+    progress.run(rule, given, { ...occasion, ...outsider, kind: "move" })
+    return progress.result()
   }
 
   /** Runs a rule that the backend or the passage of time has caused. */
-  outside(
-    name: "onAnswer" | "onCommand" | "onErase" | "onWake",
-    before: Envelope,
-    given: ReadonlyArray<unknown>,
-    room: Room
-  ): unknown {
+  private outside(progress: Progress, name: Outside, given: ReadonlyArray<unknown>): Transition {
+    const before = progress.envelope
     if (before[stateKey] === null) {
       // The rule has no state to run on yet, but the lobby's data may name the account.
-      if (name === "onErase") return { ...before, lobby: this.plan.form.lobby?.setup?.() ?? null }
-      return name === "onCommand" ? refuse(notPlaying.lobby) : before
+      if (name === "onErase") return unchanged({ ...before, lobby: this.plan.form.lobby?.setup?.() ?? null })
+      return unchanged(before, name === "onCommand" ? notPlaying.lobby : null)
     }
-    const transition = this.begin(before, room)
-    if (name === "onWake" && transition.isOver) return before
-    transition.run(marksOf(this.plan.form[name] as Run), given, {
+    if (name === "onWake" && progress.isOver) return unchanged(before)
+    progress.run(marksOf(this.plan.form[name] as Run), given, {
       rule: name,
       ...name === "onCommand" && { kind: "command" }
     })
-    return transition.result()
-  }
-
-  /** With prediction, the engine has brought the envelope's facts up to date, and clients have only those. */
-  private begin(envelope: Envelope, room: Room): Transition {
-    const facts = envelope.facts ?? (room && new RoomFacts(this.factRules, room))
-    if (facts === undefined) throw new TypeError("The rules of game() need a room. Test them with testRoom.")
-    return new Transition(this.plan, envelope, facts, room)
+    return progress.result()
   }
 
   private timeOf({ offsetMs, tick }: Facts, ticksAhead: number): number {
     return (tick + ticksAhead) * 1_000 / this.plan.tickRate + offsetMs
   }
 
-  private runFor(transition: Transition, rule: "away" | "back" | "join" | "leave" | "onSignIn", seat: SeatId): void {
+  private runFor(progress: Progress, rule: Presence | "join" | "leave", seat: SeatId): void {
     const written = this.plan.form[rule]
-    if (written !== undefined) transition.run(marksOf(written), [], { rule, seat })
+    if (written !== undefined) progress.run(marksOf(written), [], { rule, seat })
   }
 }

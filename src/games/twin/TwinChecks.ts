@@ -6,9 +6,8 @@
 import { statePath } from "../../core/data/Plain.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { replace, scoped } from "../../core/host/faults/Replacements.ts"
-import { writtenName } from "../../core/room/context/RuleNames.ts"
 import type { AnyGame } from "../Game.ts"
-import { framesOf, isFrozenWrite, type Rule, transitions, wrapRules } from "../Mutations.ts"
+import { framesOf, isFrozenWrite, type Rule, wrapRules } from "../Mutations.ts"
 import type { Copied } from "./Pass.ts"
 import { ruleWatch, type Watcher } from "./RuleWatch.ts"
 
@@ -124,11 +123,6 @@ const changedConstant = (rule: string, cause: TypeError): TypeError => {
   return error
 }
 
-const nameOf = (game: AnyGame, rule: string, action: unknown): string => {
-  const name = writtenName(game, rule)
-  return name === "moves" ? `moves.${(action as { readonly move: string }).move}` : name
-}
-
 const runOnce = (name: string, run: Run, rule: () => unknown): unknown => {
   try {
     return run.of(rule)
@@ -140,11 +134,7 @@ const runOnce = (name: string, run: Run, rule: () => unknown): unknown => {
 }
 
 const wrapTransitions = (game: AnyGame, call: (name: string, rule: () => unknown) => unknown): AnyGame =>
-  game.context === undefined ? game : wrapRules(
-    game,
-    (name, rule) =>
-      transitions.includes(name) ? (...given) => call(nameOf(game, name, given[1]), () => rule(...given)) : rule
-  )
+  wrapRules(game, (name, rule, isTransition) => isTransition ? (...given) => call(name, () => rule(...given)) : rule)
 
 /** The same game, whose rules freeze what they insert. It is for a caller that runs each rule twice anyway. */
 export const freezing = (game: AnyGame): AnyGame =>

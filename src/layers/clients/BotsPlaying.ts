@@ -8,6 +8,7 @@ import type { Player } from "../../core/client/session/State.ts"
 import type { TokenStore } from "../../core/client/session/TokenChain.ts"
 import { check, stripped } from "../../core/data/ClientValues.ts"
 import { source } from "../../core/data/Random.ts"
+import type { BotContext, Thought } from "../../core/host/Bot.ts"
 import * as InputLedger from "../../core/room/InputLedger.ts"
 import * as Match from "../../core/room/Match.ts"
 import { mayIdle } from "../../core/room/Stepless.ts"
@@ -175,7 +176,7 @@ export const play = (
     const held = yield* client.take(options.room, playerOf(options, yield* freshToken))
     yield* Effect.addFinalizer(() => held.leave)
     let inputs: SeatInputs.SeatInputs | null = null
-    let memory = bot.start
+    let memory: BotContext["memory"] = {}
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
     let coming: Array<Seen> = []
     let newest: Seen | null = null
@@ -216,7 +217,7 @@ export const play = (
       // The bot's memory is of play that the inspector may have undone.
       if (placed?.seq !== placedAt) {
         placedAt = placed?.seq
-        memory = bot.start
+        memory = {}
         newest = null
         coming = []
       }
@@ -244,13 +245,12 @@ export const play = (
       const { seat } = inputs
       if (turn.mayThink(newest.seq) && (isCommitted || now - thoughtAtMs >= thinkEveryMs)) {
         thoughtAtMs = now
-        let thought: ReturnType<typeof bot.think>
+        let thought: Thought
         try {
-          thought = bot.think(newest.game, seat, memory, chance, newest.own)
+          thought = bot({ view: newest.game, privateView: newest.own ?? null, seat, random: chance, memory })
         } catch (thrown) {
           return failure(thrown)
         }
-        memory = thought.memory
         if (thought.action !== undefined) turn.act(thought.action)
         if (thought.input !== null) {
           const checked = check("input", stripped(Input, thought.input), Input)

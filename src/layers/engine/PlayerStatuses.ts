@@ -1,7 +1,7 @@
 /** The players in a node's status. */
 import type { RuleRunner } from "../../core/host/faults/RuleRunner.ts"
 import type { RoomState } from "../../core/room/Room.ts"
-import type { AnyGame } from "../../games/Contract.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import type { Status } from "../../protocol/Status.ts"
 import { hasSecrets } from "../../protocol/View.ts"
 

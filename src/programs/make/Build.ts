@@ -5,7 +5,6 @@ import { existsSync } from "node:fs"
 import { resolve } from "node:path"
 import { checkIce, sentenceOf } from "../../browser/webrtc/IceCheck.ts"
 import { problemOfReplicas } from "../../core/tab/ReplicaCount.ts"
-import { hasSecrets } from "../../protocol/View.ts"
 import * as ProjectVite from "../../tools/vite/ProjectVite.ts"
 import { compiledMark, writeForNode } from "../../tools/vite/Rules.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
@@ -98,8 +97,7 @@ const warningsOf = ({ game, relay, relayOnly, stun, turn, turnCredentials }: Giv
   ...relay.filter((url) => /^(?:ws|http):\/\/(?!localhost|127\.)/i.test(url)).map((url) =>
     `Browsers block ${url} on a site that is served over HTTPS. Use wss:// there.`
   ),
-  // Every game from `game()` has a secret generator, even if it never draws.
-  ...(game.context === undefined ? !hasSecrets(game) : game.privateView === undefined) ? [] : [
+  ...game.privateView === undefined ? [] : [
     `${game.name} has private views, but they hide nothing here: every tab holds the whole state, and its player can `
     + "read it. Play with people you trust, or run the game on a server."
   ],

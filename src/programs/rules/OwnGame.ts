@@ -6,12 +6,12 @@ import { statSync } from "node:fs"
 import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { sourceOf, withSource } from "../../core/host/faults/Revision.ts"
-import { type AnyGame, define } from "../../games/Game.ts"
-import { misspellings } from "../../games/Misspellings.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { definedProblem, isDefined, isGame } from "../../games/Given.ts"
 import { prepare } from "../../games/Prepare.ts"
 import * as RuleWarnings from "../../games/RuleWarnings.ts"
-import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import * as ProjectVite from "../../tools/vite/ProjectVite.ts"
+import { readerOf } from "../../upgrade/FormerRules.ts"
 import * as ChildNode from "../cli/ChildNode.ts"
 import * as Compiled from "./Compiled.ts"
 import { fingerprintOf } from "./Fingerprint.ts"
@@ -21,23 +21,27 @@ import * as Reloading from "./Reloading.ts"
 import { addRuleFiles } from "./RuleFiles.ts"
 import * as RulesModules from "./RulesModules.ts"
 
-const isGame = (value: unknown): value is AnyGame =>
-  Predicate.isRecord(value) &&
-  ["initial", "join", "leave", "step", "view", "outcome"].every((name) => typeof value[name] === "function")
+/** With `read`, rules from `define` are accepted too, because only they can apply what they have logged. */
+export type Purpose = "play" | "read"
+
+const isRules = (value: unknown): value is AnyGame => isGame(value) || isDefined(value)
 
 /** The module's default export, or else the only game that it exports. */
-const gameOf = (file: string, module: Readonly<Record<string, unknown>>): AnyGame => {
+const gameOf = (file: string, module: Readonly<Record<string, unknown>>, purpose: Purpose): AnyGame => {
   if (typeof module["onAuth"] === "function") {
     throw new Error(
       `${file} exports onAuth, which never runs there. Move it to defineServer in a server file, and pass that with --server.`
     )
   }
-  if (isGame(module["default"])) return define(module["default"])
-  const [game, ...others] = Object.values(module).filter(isGame)
-  if (game !== undefined && others.length === 0) return define(game)
+  const [game, ...others] = isRules(module["default"]) ? [module["default"]] : Object.values(module).filter(isRules)
+  if (game !== undefined && others.length === 0) {
+    if (!isDefined(game)) return game
+    if (purpose === "read") return readerOf(game)
+    throw new Error(definedProblem(game))
+  }
   throw new Error(
     game === undefined
-      ? `${file} does not export a game. Add "export default define({ … })" to it.`
+      ? `${file} does not export a game. Add "export default game({ … })" to it.`
       : `${file} exports ${others.length + 1} games. Make the one to play the default export.`
   )
 }
@@ -86,7 +90,11 @@ export const importOwn = async (file: string): Promise<Readonly<Record<string, u
 
 const megabytesMax = 64
 
-export const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reloading.Loaded> => {
+export const read = async (
+  file: string,
+  again = 0,
+  purpose: Purpose = "play"
+): Promise<Compiled.Compiled & Reloading.Loaded> => {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > megabytesMax * 2 ** 20) {
     throw new Error(`${file} is larger than ${megabytesMax} MB, the limit for a game's module.`)
   }
@@ -95,22 +103,19 @@ export const read = async (file: string, again = 0): Promise<Compiled.Compiled &
   const compiled = await Compiled.of(path)
   // Errors then name the lines of the source.
   if (compiled.module !== path) process.setSourceMapsEnabled(true)
-  const game = gameOf(file, await import(pathToFileURL(compiled.module).href + (again === 0 ? "" : `?again=${again}`)))
+  const module = await import(pathToFileURL(compiled.module).href + (again === 0 ? "" : `?again=${again}`))
+  const game = gameOf(file, module, purpose)
   await prepare(game)
-  // Released games run with such defaults, so `define` cannot refuse them.
-  const problem = game.match && schemaProblem(game.match.Options, game.match.defaults, true)
-  if (problem) console.error(`hostless: match.defaults in ${file} does not match match.Options: ${problem}`)
-  for (const warning of misspellings(game)) console.error(`hostless: in ${file}, ${warning}`)
   const { files, ...source } = await RulesModules.digestOf(compiled.module, ProjectVite.find(path).directory)
   addRuleFiles([path, ...files, ...compiled.sources ?? []])
   return { ...compiled, game: withSource(game, () => source) }
 }
 
 /** Loads the game once. Fails with a message for the user. */
-export const load = (file: string): Effect.Effect<AnyGame, string> =>
+export const load = (file: string, purpose: Purpose = "play"): Effect.Effect<AnyGame, string> =>
   Effect.tryPromise({
     try: async () => {
-      const { game, module } = await read(file)
+      const { game, module } = await read(file, 0, purpose)
       const source = { ...sourceOf(game)!, fingerprint: await fingerprintOf(module) }
       return RulesModules.attach(withSource(game, () => source), module, false)
     },

@@ -8,41 +8,55 @@ import { basename } from "node:path"
 import { isDeepStrictEqual } from "node:util"
 import { shapeHash } from "../../core/data/Shape.ts"
 import { fatal, sourceOf, withSource } from "../../core/host/faults/Revision.ts"
-import { stateOf } from "../../core/room/Commands.ts"
 import { hasSecrets } from "../../core/room/Secrets.ts"
-import { asStandIn, idlesNow, mayIdle } from "../../core/room/Stepless.ts"
+import { marksOf, type Run } from "../../games/form/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
+import { adapted } from "../../games/StandardSchemas.ts"
 import { stateGuard } from "../../protocol/Validation.ts"
 
 /** Editors save a file in several steps, so wait for it to settle. */
 const settledMs = 100
 
 /** Members that may come, go or change in any way while a node runs. */
-const free = new Set(["State", "away", "back", "ahead", "prepare", "migrations"])
+const free = new Set(
+  ["State", "away", "back", "ahead", "prepare", "migrations", "join", "leave", "scores", "roundWinner", "formerRules"]
+)
 
 /** A member with its functions reduced to their presence, since `following` calls their latest versions. */
-const outlineOf = (member: unknown, depthLeft = 2): unknown =>
-  Schema.isSchema(member)
-    // The text of a schema with an identifier is only that name.
-    ? [String(member.ast), shapeHash([member])]
-    : typeof member === "function"
-    ? "function"
-    : Predicate.isRecord(member) && depthLeft > 0
+const outlineOf = (given: unknown, depthLeft = 2): unknown => {
+  const member = adapted(given)
+  // The text of a schema with an identifier is only that name.
+  if (Schema.isSchema(member)) return [String(member.ast), shapeHash([member])]
+  if (typeof member === "function") {
+    const { isForEveryone, takes } = marksOf(member as Run)
+    return ["function", isForEveryone, outlineOf(takes?.Arg)]
+  }
+  return Predicate.isRecord(member) && depthLeft > 0
     ? Record.map(member, (part) => outlineOf(part, depthLeft - 1))
     : member
+}
 
-/** The changed members that nodes, rooms and pages depend on, so that only a restart can apply them. */
+/** The outline of a definition's member, as far as nodes, rooms and pages depend on it. */
+const fixedIn = (game: AnyGame, name: string): unknown => {
+  const { lobby, timers = {} } = game.definition
+  if (name === "timers") return Object.keys(timers).length > 0
+  if (name === "lobby") return outlineOf(lobby?.moves)
+  // It may come or go, unless that changes whether a match pauses.
+  if (name === "step") return game.match?.pauseWhenAway
+  // Without `view`, clients see the state.
+  return outlineOf(name === "View" || name === "view" ? game.View : Reflect.get(game.definition, name))
+}
+
+/** The changed members that only a restart can apply. */
 export const needingRestart = (
   before: AnyGame,
   after: AnyGame,
   alsoFixed: ReadonlyArray<string> = []
 ): ReadonlyArray<string> => {
   const isFree = (name: string): boolean =>
-    (free.has(name) && !alsoFixed.includes(name)) || (name === "View" && !hasSecrets(before))
-  return Object.keys({ ...before, ...after }).sort().filter((name) =>
-    !isFree(name) && !isDeepStrictEqual(outlineOf(Reflect.get(before, name)), outlineOf(Reflect.get(after, name)))
-  )
+    (free.has(name) && !alsoFixed.includes(name)) || name === "view" || (name === "View" && !hasSecrets(before))
+  return Object.keys({ ...before.definition, ...after.definition, View: true }).sort()
+    .filter((name) => !isFree(name) && !isDeepStrictEqual(fixedIn(before, name), fixedIn(after, name)))
 }
 
 /** A game that always delegates to the rules that `now` returns. They throw a `misfit` for a state that no longer fits. */
@@ -50,35 +64,40 @@ export const following = (first: AnyGame, now: () => AnyGame, misfit: (message: 
   let rules = first
   let hasReloaded = false
   let known = new WeakSet<object>()
-  const checked = (state: unknown): unknown => {
+  const checked = (state: object): object => {
     if (rules !== now()) {
       rules = now()
       hasReloaded = true
       known = new WeakSet()
     }
-    if (hasReloaded && !(Predicate.isObject(state) && known.has(state)) && !stateGuard(rules.State)(state)) {
+    if (hasReloaded && !known.has(state) && !stateGuard(rules.State)(state)) {
       throw misfit("the game's file has changed, and the room's state does not match the new State schema")
     }
     return state
   }
-  const remember = <A>(state: A): A => {
-    const plain = stateOf(state)
-    if (Predicate.isObject(plain)) known.add(plain)
+  const remember = (state: unknown): unknown => {
+    known.add(state as object)
     return state
   }
-  const delegate = (name: string): Rule => (state, ...rest) => {
-    const rule: Rule | undefined = Reflect.get(now(), name)
-    if (!transitions.includes(name)) return rule!.call(now(), state, ...rest)
-    return remember(rule === undefined ? state : rule.call(now(), checked(state), ...rest))
-  }
-  const { bot, match, predict } = first
+  const { bot, match, predict, privateView, summary } = first
   const game: AnyGame = {
-    // `away` and `back` are listed because a reload may add them.
-    ...wrapRules({ ...first, away: (state) => state, back: (state) => state }, delegate),
-    ...(mayIdle(first) && { step: asStandIn(delegate("step"), () => idlesNow(now())) }),
+    ...first,
+    // A reload may add these rules.
+    has: { ...first.has, away: true, back: true },
+    hasGainedStep: () => now().has.step,
     initial: (...given) => remember(now().initial(...given)),
+    run: (state, ...rest) => {
+      const result = now().run(checked(state), ...rest)
+      remember(result.state)
+      return result
+    },
+    view: (state) => now().view(state),
+    outcome: (state) => now().outcome(state),
+    contextView: (room) => now().contextView(room),
+    ...(privateView && { privateView: (state, seat) => now().privateView!(state, seat) }),
+    ...(summary && { summary: (state, seat) => now().summary!(state, seat) }),
     ...(predict && { predict: (view, seat, inputs) => now().predict!(view, seat, inputs) }),
-    ...(bot && { bot: { ...bot, think: (...seen) => now().bot!.think(...seen) } }),
+    ...(bot && { bot: (ctx) => now().bot!(ctx) }),
     ...(match && {
       match: {
         ...match,

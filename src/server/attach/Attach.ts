@@ -6,7 +6,6 @@ import type * as Https from "node:https"
 import { join } from "node:path"
 import { setTimeout } from "node:timers/promises"
 import type { AnyGame } from "../../games/Game.ts"
-import { misspellings } from "../../games/Misspellings.ts"
 import * as HookRooms from "../../layers/host/backend/HookRooms.ts"
 import * as ServerFile from "../../layers/host/backend/ServerFile.ts"
 import { Mount, type MountPoint, nowhere, take as takeMount } from "../../layers/http/Mount.ts"
@@ -179,7 +178,6 @@ export const attach = <G extends AnyGame>(
       )
     }
     const settings = settingsOf(options)
-    for (const warning of misspellings(options.game)) console.warn(`hostless: in the game, ${warning}`)
     const mount = takeMount(main, settings.path, routing)
     if (mount === null) throw new TypeError(`The path ${settings.path} overlaps that of another game on this server.`)
 

@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs"
 import { decodeText } from "../../core/data/text/TextFile.ts"
 import { tidy } from "../../core/data/text/Typed.ts"
 import { further } from "../../core/network/admission/Allowances.ts"
-import { type AnyGame, define } from "../../games/Game.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { definedProblem, isDefined, isGame } from "../../games/Given.ts"
 import * as Proxies from "../../layers/http/Proxies.ts"
 import { outsideOf } from "../../layers/network/sockets/RequestChecks.ts"
 import { hooksProblem } from "../../layers/node/StartChecks.ts"
@@ -41,7 +42,7 @@ const shortName: Check = ["1 to 48 printable characters", Schema.is(Name)]
 const quotas = Object.keys({ ...usual, ...further })
 
 const checks: Readonly<Record<keyof AttachOptions, Check>> = {
-  game: ["the result of define()", Predicate.isRecord],
+  game: ["the result of game()", (value) => isGame(value) || isDefined(value)],
   hooks: [
     "a plain object of hooks, such as onAuth",
     (value) => Predicate.isRecord(value) && value.constructor === Object
@@ -139,9 +140,9 @@ export const settingsOf = <G extends AnyGame>(given: AttachOptions<G>): Settings
     const { href, pathname } = outsideOf(text)!
     return pathname.endsWith(`${path}/`) ? href : `${href}${path.slice(1)}/`
   })
+  if (isDefined(options.game)) throw new TypeError(definedProblem(options.game))
   const settings: Settings = {
     ...options,
-    game: define(options.game),
     hooks: options.hooks && defineServer(options.hooks),
     path,
     origin,

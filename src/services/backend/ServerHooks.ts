@@ -1,5 +1,5 @@
 /** The hooks of a server file. They use promises; `layers/host/backend/ServerFile` turns them into services. */
-import type { Refusal } from "../../core/room/Rules.ts"
+import type { Refusal } from "../../core/data/Refusal.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { AuthRequest, SignedIn } from "../clients/Accounts.ts"
 import type { Attempt, MatchResult } from "../host/EffectHandler.ts"

@@ -2,12 +2,13 @@
 import { type ImportEngine, loaderOf } from "../../worker/LazyEngine.ts"
 import { runWith } from "../../worker/runWith.ts"
 import { tickGames } from "../games/BuiltIn.ts"
+import { pongRules } from "../games/pong/Board.ts"
 import { Pong } from "../games/pong/Pong.ts"
 
 /** Nobody knows in advance how many friends will open a link, so Pong's main room takes as many as it can. */
 const partyPong = {
   ...Pong,
-  match: { ...Pong.match!, defaults: { ...Pong.match!.defaults, seatsMax: Pong.seats.max } }
+  match: { ...Pong.match!, defaults: { ...Pong.match!.defaults, seatsMax: pongRules.seatsMax } }
 }
 
 export const runBuiltIn = (name: string, importEngine: ImportEngine): void =>

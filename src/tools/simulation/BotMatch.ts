@@ -2,6 +2,7 @@
 import { source } from "../../core/data/Random.ts"
 import { forTest } from "../../core/data/SecretRandom.ts"
 import * as Replay from "../../core/diagnosis/replay/Replay.ts"
+import { Memories } from "../../core/host/Bot.ts"
 import type { AppliedEntry } from "../../core/replication/replica/CheckedStates.ts"
 import { parsed } from "../../core/room/Actions.ts"
 import * as Match from "../../core/room/Match.ts"
@@ -24,8 +25,7 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
   const options = game.match &&
     { options: { ...game.match.defaults, ...("seats" in game.match.defaults && { seats: players }) } }
   const secret = hasSecrets(game) && { secret: forTest(seed).key }
-  const date = game.context && { dateMs: 0 }
-  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...date, ...secret, ...options } as const
+  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, dateMs: 0, ...secret, ...options } as const
   let state = Room.apply(game, null, opened, { epoch: Epoch.make(1), host }) as Room.RoomState
   const append = (draft: Room.Draft): AppliedEntry => {
     const before = state
@@ -44,7 +44,7 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
     })
   }
   const chance = source(seed)
-  const memories = new Map<SeatId, unknown>()
+  const memories = new Memories()
   for (let tick = 0; tick < ticks; tick++) {
     if (tick === Math.floor(ticks * 2 / 3)) {
       yield append({ _tag: "reigned", reign: { epoch: Epoch.make(2), host }, cause: "crash" })
@@ -57,9 +57,8 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
       const due = state.match && Match.due(state.match, seat, true)
       if (due !== null) yield append({ _tag: "acted", seat, ...due })
       if (game.bot === undefined || (state.match?.stage ?? "playing") !== "playing") continue
-      const own = game.privateView && privateView(game, before, seat)
-      const { action, input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance, own)
-      memories.set(seat, memory)
+      const own = privateView(game, before, seat)
+      const { action, input } = game.bot({ view, privateView: own, seat, random: chance, memory: memories.of(seat) })
       if (action !== undefined) yield append({ _tag: "actions", by: seat, actions: [parsed(game, action)] })
       acted ||= action !== undefined
       if (input !== null) inputs.push([seat, lastInput + 1 as InputNumber, input])

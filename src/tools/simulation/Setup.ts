@@ -98,10 +98,10 @@ const disksOf = (settings: Settings, plan: ReadonlyArray<PlannedFault>, chance: 
 
 /** Replaces the game's default room options, which the main room opens with. */
 const gameOf = ({ game, room }: Settings): AnyGame => {
-  const { context, match } = game
+  const { match, options } = game
   if (room === null) return game
   if (match !== undefined) return { ...game, match: { ...match, defaults: room } }
-  return context?.options ? { ...game, context: { ...context, options: { ...context.options, defaults: room } } } : game
+  return options ? { ...game, options: { ...options, defaults: room } } : game
 }
 
 const driftOf = (plan: ReadonlyArray<PlannedFault>): ReadonlyArray<number> => {

@@ -66,10 +66,7 @@ export class StateGuard {
     const result = run()
     const changed = differenceOf(copy, before)
     if (changed === null) return result
-    const advice = this.game.context
-      ? "A view or a rule that uses withoutDraft must not."
-      : "Return a new state instead."
-    throw new TypeError(`${name} has changed ${changed} in place. ${advice}`)
+    throw new TypeError(`${name} has changed ${changed} in place. A view or a rule that uses withoutDraft must not.`)
   }
 
   accept(name: string, before: unknown, state: unknown): void {

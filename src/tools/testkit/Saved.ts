@@ -1,11 +1,9 @@
 /** Puts a state of an older version through the migration that a node would run. */
 import { forTest } from "../../core/data/SecretRandom.ts"
 import * as Match from "../../core/room/Match.ts"
-import { playerColors } from "../../core/room/PlayerColors.ts"
 import { withRecord } from "../../core/room/Players.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import * as RoomTime from "../../core/room/RoomTime.ts"
-import { hasSecrets } from "../../core/room/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
 import type { EventOf } from "../../protocol/Event.ts"
@@ -21,33 +19,12 @@ export interface SavedMatch {
   readonly options?: RoomOptions
   /** The effects that had no answer yet. */
   readonly effects?: ReadonlyArray<unknown>
-  /** For a game from `game()`: the timers that were running. The deadline of a version from `define` is named `deadline`. */
+  /** The timers that were running. */
   readonly timers?: ReadonlyArray<
     { readonly name: string; readonly inMs: number; readonly key?: string | number; readonly arg?: unknown }
   >
-  /** For a game from `game()`: the state of its lobby. */
+  /** The state of its lobby. */
   readonly lobby?: unknown
-}
-
-const zeros = "0".repeat(32)
-
-/** Only the parts of a room that a migration reads. */
-const roomOf = (game: AnyGame, saved: SavedMatch, names: ReadonlyArray<string>): RoomState => {
-  const seats = names.map((name, at) => ({
-    seat: at + 1,
-    profile: { name, color: playerColors[at % playerColors.length] },
-    awaySince: null
-  }))
-  return {
-    room: "test",
-    seq: 1,
-    seats,
-    ...(hasSecrets(game) && { secret: zeros }),
-    options: saved.options ?? (game.match ? {} : null),
-    match: game.match ? { ...Match.opened, stage: "playing", round: 1, players: seats.map(({ seat }) => seat) } : null,
-    outbox: { pending: (saved.effects ?? []).map((effect) => ({ _tag: "effect", effect })) },
-    game: saved.state
-  } as unknown as RoomState
 }
 
 /** @throws TypeError with the message that a node would log. */
@@ -60,7 +37,7 @@ const converted = (game: AnyGame, version: number, old: RoomState): RoomState =>
   return room
 }
 
-/** For a game with a context, whose migrations need a whole room. It continues `opened` with these players. */
+/** Migrations need a whole room, so it continues `opened` with these players. */
 export const migratedRoom = (
   game: AnyGame,
   saved: SavedMatch,
@@ -87,14 +64,4 @@ export const migratedRoom = (
     time: { ...RoomTime.begun, deadlineMs: timers[0]?.atMs ?? null },
     game: { ...emptyEnvelope(forTest(0), saved.lobby ?? null), [stateKey]: saved.state, seats, timers }
   } as RoomState)
-}
-
-export const migrated = (
-  game: AnyGame,
-  saved: SavedMatch,
-  names: ReadonlyArray<string>
-): Required<Pick<SavedMatch, "effects" | "state">> & { readonly options: RoomOptions | null } => {
-  const room = converted(game, saved.version, roomOf(game, saved, names))
-  const effects = room.outbox!.pending.flatMap((one) => one._tag === "effect" ? [one.effect] : [])
-  return { state: room.game, options: room.options, effects }
 }

@@ -1,336 +1,427 @@
-/** Calls a game's rules as a node would, and throws at the mistakes that would end a room. */
+/** Applies the events that a host would log, and throws at the mistakes that would suspend a room. */
 import * as Random from "../../core/data/Random.ts"
-import * as SecretRandom from "../../core/data/SecretRandom.ts"
+import { forTest } from "../../core/data/SecretRandom.ts"
+import { asStored } from "../../core/data/StoredForm.ts"
 import { summaryOf } from "../../core/host/backend/Summaries.ts"
+import { Memories } from "../../core/host/Bot.ts"
+import { parsed, sendable } from "../../core/room/Actions.ts"
 import { eventOf } from "../../core/room/Announcing.ts"
-import type { Applying } from "../../core/room/Applying.ts"
-import { type Command, commandsOf, normalised, stateOf } from "../../core/room/Commands.ts"
+import * as CommandKeys from "../../core/room/CommandKeys.ts"
+import { ownState, withOwnState } from "../../core/room/context/OwnState.ts"
+import { playerOptionsProblem } from "../../core/room/context/PlayerOptions.ts"
+import { timersIn } from "../../core/room/context/RoomFacts.ts"
+import { isTimer } from "../../core/room/context/TimerKeys.ts"
 import * as Match from "../../core/room/Match.ts"
 import { pendingIn } from "../../core/room/Outbox.ts"
+import { areCounted } from "../../core/room/Pauses.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
-import type { RoomState } from "../../core/room/Room.ts"
-import * as RoomTime from "../../core/room/RoomTime.ts"
-import { type Answer, reasonOf, type SeatInput } from "../../core/room/Rules.ts"
-import { hasSecrets } from "../../core/room/Secrets.ts"
-import type { ContextGame } from "../../games/form/Form.ts"
+import * as Room from "../../core/room/Room.ts"
+import { type Answer, optionRulesOf } from "../../core/room/Rules.ts"
+import * as Seats from "../../core/room/Seats.ts"
+import { digest } from "../../core/room/SeatTokens.ts"
+import { hasJoined, hasSecrets } from "../../core/room/Secrets.ts"
+import { movesOf } from "../../games/form/Moves.ts"
 import type { AnyGame, Outcome } from "../../games/Game.ts"
-import { misspellings } from "../../games/Misspellings.ts"
+import { gameProblem } from "../../games/Given.ts"
 import * as RuleWarnings from "../../games/RuleWarnings.ts"
-import type { RoomOptions } from "../../protocol/Match.ts"
+import type { AppliedInput, EventOf, SeatRecord } from "../../protocol/Event.ts"
+import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
+import type { RoomOptions, Stage } from "../../protocol/Match.ts"
+import type { Envelope } from "../../protocol/RuleEnvelope.ts"
 import { checkSleep, matching, sleptMsMin, StateGuard, valid, warn } from "./Checks.ts"
-import { ContextRoom } from "./ContextRoom.ts"
 import { replayed } from "./Recorded.ts"
-import { migrated, type SavedMatch } from "./Saved.ts"
-import type { GameTestRoom, TestRoom, TestRoomOptions } from "./Types.ts"
+import { migratedRoom } from "./Saved.ts"
+import type { TestRoom, TestRoomOptions } from "./Types.ts"
 
-const closed = "The room is closed."
+const node = PeerId.make("00000000-0000-4000-8000-000000000000")
+const reign = { epoch: Epoch.make(1), host: node }
+const salt = "0".repeat(32)
+const sender = "0".repeat(64) as TokenHash
 
-class Room implements TestRoom<AnyGame> {
-  readonly effects: Array<unknown> = []
+type Account = { readonly id: string; readonly data?: unknown }
+
+class LocalRoom {
   events: ReadonlyArray<unknown> = []
-  isLocked = false
-  isClosed = false
-  private options: RoomOptions | undefined
-  private now: unknown
-  /** A recording may end outside a match. */
-  private isInLobby = false
-  private lastSeat = 0
-  private time = RoomTime.begun
-  private readonly announced: Array<{ readonly event: unknown; readonly seats: ReadonlyArray<number> }> = []
-  private readonly names = new Map<number, string>()
-  private readonly accountIds = new Map<number, string>()
-  private readonly memories = new Map<number, unknown>()
-  private readonly inputs: Array<SeatInput<unknown>> = []
-  private readonly random: () => number
+  private room: Room.RoomState
+  /** Sees the events that the rules announce. A room keeps only the recent ones. */
+  private readonly rules: AnyGame
   private readonly guard: StateGuard
+  private readonly announced: Array<
+    { readonly event: unknown; readonly to: number | undefined; readonly seq: number }
+  > = []
+  private readonly seatedAt = new Map<number, number>()
+  private readonly bots = new Set<number>()
+  private readonly memories = new Memories()
+  private readonly inputs: Array<readonly [seat: SeatId, input: unknown]> = []
+  private readonly random: () => number
+  private seq = 1
 
   constructor(private readonly game: AnyGame, given: TestRoomOptions) {
-    const { lobby = [], options, players = [], recording, saved, seed = 1 } = given
+    const { lobby = [], options, playerOptions = [], players = [], recording, saved, seed = 1, start = true } = given
     this.random = Random.source(seed)
     this.guard = new StateGuard(game)
+    this.rules = { ...game, run: this.listening }
     if (recording !== undefined) {
-      this.continueFrom(replayed(game, recording))
+      const room = replayed(game, recording)
+      const dated = room.dated ?? { dateMs: 0, clock: 0 }
+      this.room = { ...room, dated, outbox: room.outbox ?? { salt, count: 0, pending: [], leavers: [] } }
+      this.startClock()
       return
     }
+    const opened = this.opened(seed, options)
+    this.room = this.guard.after(
+      "setup",
+      undefined,
+      () => Room.apply(this.rules, null, opened, reign) as Room.RoomState
+    )
     if (saved !== undefined) {
-      this.resume(saved, players)
-      return
+      this.room = migratedRoom(
+        game,
+        saved,
+        this.room,
+        players.map((name, at) => this.seated(at + 1, name, undefined, playerOptions[at]))
+      )
     }
-    this.choose({ ...game.match?.defaults, ...options })
-    const secret = hasSecrets(game) ? SecretRandom.forTest(seed) : undefined
-    this.state = game.initial(seed, this.options, secret)
-    if (game.onLobbyAction === undefined && lobby.length > 0) throw new TypeError("This game defines no onLobbyAction.")
+    this.startClock()
+    if (saved !== undefined) return
+    players.forEach((name, at) => this.join(name, undefined, playerOptions[at]))
     for (const [seat, action] of lobby) {
-      const reason = this.inLobby(this.action(action), seat, players.map((_, at) => at + 1))
-      if (reason !== null) throw new Error(`The lobby has refused an action of seat ${seat}: ${reason}`)
+      const reason = this.send(seat, action)
+      if (reason !== null) throw new Error(`The lobby has refused a move of seat ${seat}: ${reason}`)
     }
-    if (game.onLobbyAction !== undefined) this.state = game.initial(seed, this.options, secret, this.now)
-    this.time = RoomTime.begun
-    for (const name of players) this.join(name)
-  }
-
-  get deadlineInMs(): number | null {
-    const { deadlineMs, elapsedMs } = this.time
-    return deadlineMs === null ? null : Math.max(0, Math.round(deadlineMs - elapsedMs))
-  }
-
-  get seats(): ReadonlyArray<number> {
-    return [...this.names.keys()]
-  }
-
-  eventsFor(seat: number): ReadonlyArray<unknown> {
-    return this.announced.filter(({ seats }) => seats.includes(seat)).map(({ event }) => event)
-  }
-
-  answer(answer: Answer<unknown>): void {
-    if (this.effects.length === 0) throw new RangeError("No effect is waiting for an answer.")
-    const { Answer } = this.game
-    const checked = answer.ok
-      ? { ok: true, value: Answer === undefined ? null : valid("answer", answer.value, Answer) }
-      : answer
-    this.apply("onAnswer", this.effects.shift(), checked)
+    if (start && game.match !== undefined) this.start()
   }
 
   get state(): unknown {
-    return this.now
+    return ownState(this.room.game)
   }
 
   set state(state: unknown) {
-    this.now = this.guard.checked("The state", matching("The state", normalised(state), this.game.State))
+    const game = asStored(withOwnState(this.room.game, state))
+    this.room = { ...this.room, game: this.guard.checked("The state", matching("The state", game, this.game.State)) }
   }
 
   get view(): unknown {
-    return matching("The view", this.game.view(this.now), this.game.View)
+    return matching("The view", this.game.view(this.room.game), this.game.View)
   }
 
   get outcome(): Outcome {
-    return this.game.outcome(this.now)
+    return this.game.outcome(this.room.game)
+  }
+
+  get result(): unknown {
+    return this.game.contextView(this.room).result
+  }
+
+  get lobby(): unknown {
+    return (this.room.game as Envelope).lobby
+  }
+
+  get options(): RoomOptions {
+    return { ...optionRulesOf(this.game)?.defaults, ...this.room.options }
+  }
+
+  get stage(): Stage {
+    return this.room.match?.stage ?? (this.outcome.over ? "over" : "playing")
+  }
+
+  get effects(): ReadonlyArray<unknown> {
+    return pendingIn(this.room).flatMap((one) => one._tag === "effect" ? [one.effect] : [])
+  }
+
+  get seats(): ReadonlyArray<number> {
+    return this.room.seats.map(({ seat }) => seat)
+  }
+
+  get isLocked(): boolean {
+    return this.room.moderation?.isLocked === true
+  }
+
+  get isClosed(): boolean {
+    return !phaseOf(this.room).isOpen
+  }
+
+  get deadlineInMs(): number | null {
+    const [first] = timersIn(this.room)
+    return first === undefined ? null : this.timeLeft(first.name, first.key)
+  }
+
+  timeLeft(name: string, key: unknown = null): number | null {
+    const timer = timersIn(this.room).find((one) => isTimer(one, name, key))
+    return timer === undefined ? null : Math.max(0, Math.round(timer.atMs - this.room.time!.elapsedMs))
+  }
+
+  eventsFor(seat: number): ReadonlyArray<unknown> {
+    const since = this.seatedAt.get(seat) ?? 0
+    return this.announced.filter(({ seq, to = seat }) => to === seat && seq >= since).map(({ event }) => event)
   }
 
   privateView(seat: number): unknown {
     const { PrivateView, privateView } = this.game
     if (privateView === undefined) throw new TypeError("This game defines no privateView.")
-    return matching("The private view", privateView(this.now, this.taken(seat)), PrivateView)
-  }
-
-  join(name: string, account?: Parameters<TestRoom<AnyGame>["join"]>[1]): number {
-    if (this.isClosed) throw new RangeError(closed)
-    if (this.isLocked) throw new RangeError("The room is locked.")
-    if (this.names.size >= this.game.seats.max) throw new RangeError(`All ${this.names.size} seats are taken.`)
-    const seat = ++this.lastSeat
-    this.names.set(seat, name)
-    if (account !== undefined) this.accountIds.set(seat, account.id)
-    const signedIn = account &&
-      { id: account.id, data: valid("account's data", account.data ?? null, this.game.AccountData) }
-    this.apply(
-      "join",
-      seat,
-      { name, color: playerColors[(seat - 1) % playerColors.length] },
-      ...signedIn ? [signedIn] : []
-    )
-    return seat
-  }
-
-  leave(seat: number): void {
-    this.names.delete(this.taken(seat))
-    this.memories.delete(seat)
-    this.apply("leave", seat)
-  }
-
-  away(seat: number): void {
-    this.apply("away", this.taken(seat))
-  }
-
-  back(seat: number): void {
-    this.apply("back", this.taken(seat))
-  }
-
-  input(seat: number, input: unknown): void {
-    this.inputs.push({ seat: this.taken(seat), input: valid("input", input, this.game.Input) })
-    if (this.game.ordering === "committed") this.step()
-  }
-
-  send(from: number | string, given: unknown): string | null {
-    const action = this.action(given)
-    if (this.isClosed) return closed
-    if (typeof from === "number") {
-      const seat = this.taken(from)
-      // After a match, its players are in the lobby, or else count as spectators.
-      const isPlaying = !this.isOver
-      if (!isPlaying && this.game.onLobbyAction !== undefined) return this.inLobby(action, seat, this.seats)
-      return isPlaying ? this.apply("onAction", action, seat) : this.send(this.names.get(seat)!, action)
-    }
-    return this.game.onSpectatorAction
-      ? this.apply("onSpectatorAction", action, from)
-      : "Spectators cannot act in this game."
-  }
-
-  command(given: unknown): string | null {
-    if (this.game.Command === undefined) throw new TypeError("This game defines no Command.")
-    if (this.isClosed) return closed
-    return this.apply("onCommand", valid("command", given, this.game.Command), {
-      players: this.seats.map((seat) => ({ seat, id: this.accountIds.get(seat) ?? null })),
-      stage: this.isOver ? "over" : "playing"
-    })
-  }
-
-  erase(id: string): void {
-    if (this.game.onErase === undefined) throw new TypeError("This game defines no onErase.")
-    const seat = this.seats.find((one) => this.accountIds.get(one) === id) ?? null
-    if (seat !== null) this.leave(seat)
-    this.apply("onErase", { id, seat })
+    if (!hasJoined(this.room, this.taken(seat).seat)) return null
+    return matching("The private view", privateView(this.room.game, seat), PrivateView)
   }
 
   summary(seat: number): unknown {
     if (this.game.Summary === undefined) throw new TypeError("This game defines no Summary.")
-    return summaryOf(this.game, this.now, this.taken(seat))
+    return summaryOf(this.game, this.room.game, this.taken(seat).seat)
+  }
+
+  join(name: string, account?: Account, options?: RoomOptions): number {
+    const { match, nextSeat, seats } = this.room
+    if (this.isClosed) throw new RangeError("The room is closed.")
+    if (this.isLocked) throw new RangeError("The room is locked.")
+    if (seats.length >= Seats.limit(this.game, this.room.options)) {
+      throw new RangeError(`All ${seats.length} seats are taken.`)
+    }
+    if (match !== null && !Match.isOpen(match) && this.game.match?.lateJoin !== true) {
+      throw new RangeError("The match has started, and the game has no lateJoin.")
+    }
+    this.seatedAt.set(nextSeat, this.room.seq + 1)
+    this.apply("join", this.seated(nextSeat, name, account, options))
+    return nextSeat
+  }
+
+  leave(seat: number): void {
+    this.apply("leave", { _tag: "left", seat: this.taken(seat).seat })
+  }
+
+  away(seat: number): void {
+    this.apply("away", { _tag: "away", seat: this.taken(seat).seat })
+  }
+
+  back(seat: number): void {
+    this.apply("back", { _tag: "back", seat: this.taken(seat).seat, node })
+    this.skipCountdown()
+  }
+
+  ready(seat: number): void {
+    this.apply("setup", { _tag: "acted", seat: this.taken(seat).seat, act: "ready", ballot: 0 })
+    this.skipCountdown()
+  }
+
+  start(): void {
+    if (this.room.match === null) throw new TypeError("This game has no lobby, so it has started already.")
+    for (const { awaySince, seat } of this.room.seats) {
+      if (awaySince === null && Match.isOpen(this.room.match)) this.ready(seat)
+    }
+    const { min } = this.game.match!.players(this.options)
+    if (this.room.match.stage !== "playing" && this.room.seats.filter((one) => one.awaySince === null).length < min) {
+      throw new RangeError(
+        `A match needs ${min} players. Pass their names as players, or stay in the lobby with start: false.`
+      )
+    }
+  }
+
+  moves(from: number | string): Readonly<Record<string, (arg?: unknown) => string | null>> {
+    return movesOf(this.game, (action) => this.send(from, action))
+  }
+
+  private send(from: number | string, given: unknown): string | null {
+    const checked = this.game.Action === undefined ? "This game has no moves." : sendable(given, this.game)
+    if (typeof checked === "string") throw new TypeError(checked)
+    const action = parsed(this.game, checked.action)
+    if (this.isClosed) return "The room is closed."
+    const by = typeof from === "string" ? from : this.taken(from).seat
+    if (typeof by === "string" && !this.game.has.spectatorMoves) {
+      return "Spectators cannot act in this game."
+    }
+    const move = (action as { readonly move: string }).move
+    this.apply(`the move ${move}`, { _tag: "actions", by, actions: [action], batch: { sender, number: this.room.seq } })
+    const [refusal] = this.room.receipts!.kept.at(-1)!.refusals
+    this.skipCountdown()
+    return refusal?.[1] ?? null
+  }
+
+  input(seat: number, input: unknown): void {
+    this.inputs.push([this.taken(seat).seat, valid("input", input, this.game.Input)])
+    if (this.game.ordering === "committed") this.step()
+  }
+
+  command(given: unknown): string | null {
+    if (this.game.Command === undefined) throw new TypeError("This game defines no Command.")
+    if (this.isClosed) return "The room is closed."
+    const command = valid("command", given, this.game.Command)
+    const mark = CommandKeys.markOf(String(this.room.seq), command)
+    this.apply("onCommand", { _tag: "commanded", command, mark, atMs: 0 })
+    return (CommandKeys.find(this.room.backend!.keys!, mark) as { readonly refusal: string | null }).refusal
+  }
+
+  erase(account: string): void {
+    if (!this.game.has.onErase) throw new TypeError("This game defines no onErase.")
+    const seat = this.room.seats.find((record) => record.account?.id === account)?.seat ?? null
+    this.apply("onErase", { _tag: "removed", seat, account, erases: true })
+  }
+
+  answer(answer: Answer<unknown>): void {
+    const pending = pendingIn(this.room).find(({ _tag }) => _tag === "effect")
+    if (pending === undefined) throw new RangeError("No effect is waiting for an answer.")
+    const { Answer } = this.game
+    const checked = answer.ok
+      ? { ok: true, value: Answer ? valid("answer", answer.value, Answer) : null } as const
+      : answer
+    this.apply("onAnswer", { _tag: "settled", key: pending.key, answer: checked })
   }
 
   addBot(seat: number): void {
     if (this.game.bot === undefined) throw new TypeError("This game defines no bot.")
-    this.memories.set(this.taken(seat), this.game.bot.start)
+    this.bots.add(this.taken(seat).seat)
   }
 
   tick(count = 1): void {
-    const { bot, ordering, privateView } = this.game
-    for (let tick = 0; tick < count; tick++) {
-      if (this.isOver) return
-      for (const [seat, before] of this.memories) {
-        const own = privateView && this.privateView(seat)
-        const { action, input, memory } = bot!.think(this.view, seat, before, this.random, own)
-        this.memories.set(seat, memory)
-        if (input !== null) this.input(seat, input)
-        if (action !== undefined) this.send(seat, action)
-      }
-      if (ordering === "tick") this.pass(null)
+    for (let tick = 0; tick < count && !this.isClosed && this.stage !== "over"; tick++) {
+      for (const seat of this.bots) this.think(seat)
+      if (this.game.ordering === "tick") this.step()
     }
   }
 
   sleep(ms: number): void {
     checkSleep(ms)
-    if (!RoomTime.keepsTime(this.game)) throw new TypeError("This game defines no lifetime, onDeadline or onWake.")
-    for (const endMs = this.time.elapsedMs + ms; endMs - this.time.elapsedMs >= 0.5;) {
-      const sleptMs = Math.ceil(Math.min(endMs, this.time.deadlineMs ?? Infinity) - this.time.elapsedMs - 0.01)
-      this.pass(sleptMs < sleptMsMin ? null : sleptMs)
+    if (this.room.time === undefined) return this.tick(Math.round(ms * this.game.tickRate / 1_000))
+    const endMs = this.room.time.elapsedMs + ms
+    while (!this.isClosed) {
+      const { deadlineMs, elapsedMs, originMs } = this.room.time
+      // A context rounds the time to milliseconds. A paused match moves its timers along.
+      const isDue = deadlineMs !== null && deadlineMs <= endMs + 1 && this.stage === "playing"
+      if (!isDue && endMs - elapsedMs < 0.5) return
+      const untilMs = isDue ? deadlineMs : endMs
+      if (untilMs - elapsedMs < sleptMsMin) this.step()
+      else this.apply("a timer", { _tag: "timed", atMs: Math.ceil(originMs! + untilMs) })
     }
   }
 
-  /** Lets this time pass, or with null one tick. The rule's own `setDeadline` replaces a deadline that has come. */
-  private pass(sleptMs: number | null): void {
-    this.time = { ...this.time, elapsedMs: this.time.elapsedMs + (sleptMs ?? 1_000 / this.game.tickRate) }
-    if (!this.isOver) void (sleptMs === null ? this.step() : this.apply("onWake", sleptMs))
-    if (!RoomTime.isDue(this.time)) return
-    this.time = { ...this.time, deadlineMs: null }
-    this.apply("onDeadline")
+  /** A host logs this first. */
+  private startClock(): void {
+    const { ended, time } = this.room
+    if (time === undefined || time.originMs !== null || ended) return
+    this.apply("setup", { _tag: "timed", atMs: Math.ceil(time.elapsedMs), countsPauses: areCounted(this.game) })
   }
 
-  private get isOver(): boolean {
-    return this.isClosed || this.isInLobby || (this.game.match !== undefined && this.outcome.over)
-  }
-
-  private resume(saved: SavedMatch, players: ReadonlyArray<string>): void {
-    const { effects, options, state } = migrated(this.game, saved, players)
-    this.options = options ?? undefined
-    this.now = state
-    this.effects.push(...effects)
-    for (const name of players) this.names.set(++this.lastSeat, name)
-  }
-
-  private continueFrom(room: RoomState): void {
-    this.now = room.game
-    this.options = room.options ?? undefined
-    this.time = room.time ?? RoomTime.begun
-    this.lastSeat = room.nextSeat - 1
-    this.isLocked = room.moderation?.isLocked === true
-    this.isClosed = !phaseOf(room).isOpen
-    this.isInLobby = room.match !== null && !Match.isOn(room.match)
-    for (const one of pendingIn(room)) if (one._tag === "effect") this.effects.push(one.effect)
-    for (const { account, profile, seat } of room.seats) {
-      this.names.set(seat, profile.name)
-      if (account !== undefined) this.accountIds.set(seat, account.id)
+  private opened(seed: number, chosen: RoomOptions | undefined): EventOf<"opened"> {
+    const rules = optionRulesOf(this.game)
+    if (rules === undefined && chosen !== undefined) throw new TypeError("This game defines no Options.")
+    const options = rules && matching("The choice of options", { ...rules.defaults, ...chosen }, rules.Options)
+    const secret = hasSecrets(this.game) && { secret: forTest(seed).key }
+    return {
+      _tag: "opened",
+      seq: 1 as Seq,
+      room: mainRoom,
+      seed,
+      salt,
+      dateMs: 0,
+      ...secret,
+      ...options && { options }
     }
   }
 
-  private action(given: unknown): unknown {
-    return valid("action", given, this.game.Action, this.game.actionBytesMax)
+  private seated(seat: number, name: string, given?: Account, options?: RoomOptions): Omit<EventOf<"seated">, "seq"> {
+    const problem = options && playerOptionsProblem(this.game, options)
+    if (problem) throw new TypeError(problem)
+    const account = given && { id: given.id, data: valid("account's data", given.data ?? null, this.game.AccountData) }
+    return {
+      _tag: "seated",
+      seat: seat as SeatId,
+      tokenHash: digest(String(seat)) as TokenHash,
+      profile: { name, color: playerColors[(seat - 1) % playerColors.length]! },
+      node,
+      ...account && { account },
+      ...options && { options }
+    }
   }
 
-  private choose(options: RoomOptions): void {
-    this.options = this.game.match && matching("The choice of options", options, this.game.match.Options)
-  }
-
-  private inLobby(action: unknown, seat: number, seats: ReadonlyArray<number>): string | null {
-    return this.apply("onLobbyAction", action, seat, { seats, options: this.options })
-  }
-
-  private carryOut(rule: string, command: Command): void {
-    if (command._tag === "emit") this.effects.push(valid("effect", command.effect, this.game.Effect))
-    else if (command._tag === "announce") this.announce(eventOf(this.game, command), command.to)
-    else if (command._tag === "close") this.isClosed = true
-    else if (command._tag === "lock") this.isLocked = command.on
-    else if (command._tag === "remove") void (this.names.has(command.seat) && this.leave(command.seat))
-    else if (command._tag === "deadline") {
-      this.time = RoomTime.withDeadline(this.game, { time: this.time } as Applying, command.afterMs).time!
-    } else if (rule === "onLobbyAction") this.choose({ ...this.options, ...command.options })
-    else throw new TypeError("Only onLobbyAction can return setOptions.")
-  }
-
-  private announce(event: unknown, to: number | undefined): void {
-    if (to === undefined) this.events = [...this.events, event]
-    this.announced.push({ event, seats: this.seats.filter((seat) => seat === (to ?? seat)) })
+  private think(seat: number): void {
+    if (!this.seats.includes(seat) || this.stage !== "playing" || !hasJoined(this.room, seat as SeatId)) return
+    const { memories, random, view } = this
+    const privateView = this.game.privateView ? this.privateView(seat) : null
+    const { action, input } = this.game.bot!({ view, privateView, seat, random, memory: memories.of(seat) })
+    if (input !== null) this.input(seat, input)
+    if (action !== undefined) this.send(seat, action)
   }
 
   private step(): void {
-    this.apply("step", this.inputs.splice(0).filter(({ seat }) => this.names.has(seat)).sort((a, b) => a.seat - b.seat))
+    const waiting = this.inputs.splice(0)
+    const inputs = this.room.seats.flatMap(({ lastInput, seat }) =>
+      waiting.filter(([from]) => from === seat).map((
+        [, input],
+        at
+      ): AppliedInput => [seat, lastInput + at + 1 as InputNumber, input])
+    )
+    this.apply("step", { _tag: "tick", inputs })
   }
 
-  private taken(seat: number): number {
-    if (!this.names.has(seat)) {
-      throw new RangeError(`Seat ${seat} is empty. The players have ${[...this.names.keys()].join(", ") || "none"}.`)
+  /** Votes as the players' clients would. The first tick of play follows at once, as it does on a node. */
+  private skipCountdown(): void {
+    const { match } = this.room
+    if (match?.stage === "starting") {
+      for (const seat of match.players) this.apply("setup", { _tag: "acted", seat, act: "vote", ballot: match.ballot })
     }
-    return seat
+    while (!this.isClosed && (this.stage === "countdown" || this.stage === "resuming")) {
+      const { clock, match: now } = this.room
+      // The last tick of a countdown would run `step`, and a test expects the state that `setup` has left.
+      if (clock + 1 < now!.until!) this.apply("step", { _tag: "tick", inputs: [] })
+      else this.room = playing(this.room, this.game.tickRate)
+    }
   }
 
-  /** Returns the reason for a refusal, or null. */
-  private apply(name: keyof AnyGame, ...rest: ReadonlyArray<unknown>): string | null {
-    const rule = this.game[name] as ((...all: ReadonlyArray<unknown>) => unknown) | undefined
-    if (rule === undefined) return null
-    const isTimed = this.game.onDeadline !== undefined && !this.isOver
-    const { guard, now } = this
-    const next = guard.watching(name, now, () => normalised(rule.call(this.game, now, ...rest), guard.validated))
-    const reason = reasonOf(next)
-    if (reason === null) {
-      guard.accept(name, now, stateOf(next))
-      this.now = guard.validated
+  private taken(seat: number): SeatRecord {
+    const record = this.room.seats.find((one) => one.seat === seat)
+    if (record !== undefined) return record
+    throw new RangeError(`Seat ${seat} is empty. The players have ${this.seats.join(", ") || "none"}.`)
+  }
+
+  private apply(cause: string, draft: Room.Draft): void {
+    if (this.room.ended) throw new RangeError("The room is closed.")
+    const event = Room.numbered(draft, this.room)
+    this.seq = event.seq
+    this.room = this.guard.after(
+      cause,
+      this.room.game,
+      () => Room.apply(this.rules, this.room, event, reign) as Room.RoomState
+    )
+  }
+
+  private readonly listening: AnyGame["run"] = (...given) => {
+    const result = this.game.run(...given)
+    for (const command of result.commands) {
+      if (command._tag !== "announce") continue
+      const event = eventOf(this.game, command)
+      if (command.to === undefined) this.events = [...this.events, event]
+      this.announced.push({ event, to: command.to, seq: this.seq })
     }
-    for (const command of commandsOf(next)) this.carryOut(name, command as Command)
-    if (isTimed && this.isOver) this.time = { ...this.time, deadlineMs: null }
-    return reason
+    return result
   }
 }
 
-/** A suite makes many rooms of one game. */
-const reported = new WeakSet<AnyGame>()
+/** The room one tick later, at the end of its countdown. The timers wait out the countdown that ends a pause. */
+const playing = ({ time, ...room }: Room.RoomState, tickRate: number): Room.RoomState => {
+  const periodMs = 1_000 / tickRate
+  const heldMs = room.match!.stage === "resuming" ? periodMs : 0
+  return {
+    ...room,
+    clock: room.match!.until!,
+    match: { ...room.match!, stage: "playing", until: null },
+    ...time &&
+      {
+        time: { ...time, elapsedMs: time.elapsedMs + periodMs, deadlineMs: time.deadlineMs && time.deadlineMs + heldMs }
+      }
+  }
+}
 
 /**
- * Starts a room with these players. Inputs, moves, states and views are checked against the game's schemas. A rule that
- * reads a clock or `Math.random` logs a warning.
- * For a game with `prepare`, await `prepare(game)` first.
+ * Starts a room with these players. Inputs, moves, states and views are checked against the game's schemas. For a game with
+ * `prepare`, await `prepare(game)` first.
  */
-export const testRoom: {
-  <G extends ContextGame>(game: G, options?: TestRoomOptions): GameTestRoom<G>
-  <G extends AnyGame>(game: G, options?: TestRoomOptions): TestRoom<G>
-} = (game: AnyGame, options: TestRoomOptions = {}): never => {
+export const testRoom = <G extends AnyGame>(game: G, options: TestRoomOptions = {}): TestRoom<G> => {
   const { lobby = [], options: chosen, players = [], recording, saved } = options
+  const problem = gameProblem("testRoom()", game)
+  if (problem !== null) throw new TypeError(problem)
   if (recording !== undefined && ((chosen ?? saved) !== undefined || lobby.length + players.length > 0)) {
     throw new TypeError("A recording has its own players, options and state.")
   }
   if (saved !== undefined && (chosen !== undefined || lobby.length > 0)) {
     throw new TypeError("A saved match has its own options, and no lobby.")
   }
-  if (!reported.has(game)) misspellings(game).forEach(warn)
-  reported.add(game)
-  const watched = RuleWarnings.warning(game, warn)
-  return (game.context === undefined ? new Room(watched, options) : new ContextRoom(watched, options)) as never
+  return new LocalRoom(RuleWarnings.warning(game, warn), options) as never
 }

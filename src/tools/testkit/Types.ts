@@ -1,12 +1,11 @@
 /** The public types of a test room. */
 import type { Answer } from "../../core/room/Rules.ts"
-import type { ContextGame, MatchEnd, MoveCalls } from "../../games/form/Form.ts"
+import type { MatchEnd, MoveCalls } from "../../games/form/Form.ts"
 import type { AnyGame, Outcome } from "../../games/Game.ts"
 import type { Draft } from "../../games/twin/Twin.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { SavedMatch } from "./Saved.ts"
 
-type StateOf<G extends AnyGame> = G["State"]["Type"]
 type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
 type EventOf<G extends AnyGame> = NonNullable<G["Event"]>["Type"]
 
@@ -17,11 +16,11 @@ export interface TestRoomOptions {
   readonly seed?: number
   /** Laid over the match's default options. */
   readonly options?: RoomOptions
-  /** The actions that seats send in the lobby, before the match begins. One that is refused throws. */
+  /** The moves that seats make in the lobby, as `{ move, arg }`, before the match begins. One that is refused throws. */
   readonly lobby?: ReadonlyArray<readonly [seat: number, action: unknown]>
-  /** For a game from `game()`: the options that the `players` join with, in their order. */
+  /** The options that the `players` join with, in their order. */
   readonly playerOptions?: ReadonlyArray<RoomOptions | undefined>
-  /** For a game from `game()`: with false, the room stays in its lobby until `start()`. @default true */
+  /** With false, the room stays in its lobby until `start()`. @default true */
   readonly start?: boolean
   /** Continues a match of an older version through `migrations`. The `players` are in it already, so they do not join. */
   readonly saved?: SavedMatch
@@ -32,58 +31,8 @@ export interface TestRoomOptions {
   readonly recording?: string | Uint8Array
 }
 
-/** A match that is under way. Time passes only in `tick` and `sleep`. */
+/** A room without a node. Time passes only in `tick` and `sleep`, and countdowns take none. */
 export interface TestRoom<G extends AnyGame> {
-  /** Assign to it to set up a position. */
-  state: StateOf<G>
-  /** What every client sees. */
-  readonly view: ReturnType<G["view"]>
-  readonly outcome: Outcome
-  /** The effects that the rules have emitted and that have no answer yet, oldest first. */
-  readonly effects: ReadonlyArray<NonNullable<G["Effect"]>["Type"]>
-  /** The events that the rules have announced to everyone, oldest first. */
-  readonly events: ReadonlyArray<EventOf<G>>
-  /** The events that this seat's client has received: those for everyone and its own, in order. */
-  eventsFor(seat: number): ReadonlyArray<EventOf<G>>
-  /** The seats that are taken. */
-  readonly seats: ReadonlyArray<number>
-  readonly isLocked: boolean
-  /** Whether a rule has returned `closeRoom`. */
-  readonly isClosed: boolean
-  /** The time until `onDeadline` is called, or null. */
-  readonly deadlineInMs: number | null
-  /** Ends the oldest effect, as the server file would. */
-  answer(answer: Answer<NonNullable<G["Answer"]>["Type"]>): void
-  /** What only this seat sees. */
-  privateView(seat: number): NonNullable<G["PrivateView"]>["Type"]
-  /** Returns the player's seat. */
-  join(name: string, account?: { readonly id: string; readonly data?: unknown }): number
-  leave(seat: number): void
-  away(seat: number): void
-  back(seat: number): void
-  /** Sends an input for the next tick. A committed game applies it at once. */
-  input(seat: number, input: G["Input"]["Type"]): void
-  /** Applies an action of a seat, or of a spectator with this name. Returns the reason for a refusal, or null. */
-  send(from: number | string, action: ActionOf<G>): string | null
-  /** Applies a command, as the backend would send it. Returns the reason for a refusal, or null. */
-  command(command: NonNullable<G["Command"]>["Type"]): string | null
-  /** Erases an account, as the backend would: it loses its seat, and then `onErase` runs. */
-  erase(account: string): void
-  /** What `listOwnRooms` would tell this seat's player. */
-  summary(seat: number): NonNullable<G["Summary"]>["Type"]
-  /** Lets the game's bot play this seat during `tick`. */
-  addBot(seat: number): void
-  /** Advances by this many ticks, or until the match is over. */
-  tick(count?: number): void
-  /**
-   * Lets real time pass while the room is asleep. It wakes at each deadline and at the end, and calls `onWake` before
-   * `onDeadline`. Less than a second passes in ticks instead. Seats and the room do not expire.
-   */
-  sleep(ms: number): void
-}
-
-/** The test room of a game from `game()`. Countdowns take no time from the test. */
-export interface GameTestRoom<G extends ContextGame> extends Omit<TestRoom<G>, "join" | "state" | "view"> {
   /** Change it or assign to it to set up a position. It is null before the first match. */
   get state(): Draft<G["~types"]["state"]>
   set state(state: G["~types"]["state"])
@@ -108,4 +57,42 @@ export interface GameTestRoom<G extends ContextGame> extends Omit<TestRoom<G>, "
   ready(seat: number): void
   /** Starts a match or a rematch with all players who are present. */
   start(): void
+  readonly outcome: Outcome
+  /** The effects that the rules have emitted and that have no answer yet, oldest first. */
+  readonly effects: ReadonlyArray<NonNullable<G["Effect"]>["Type"]>
+  /** The events that the rules have announced to everyone, oldest first. */
+  readonly events: ReadonlyArray<EventOf<G>>
+  /** The events that this seat's client has received: those for everyone and its own, in order. */
+  eventsFor(seat: number): ReadonlyArray<EventOf<G>>
+  /** The seats that are taken. */
+  readonly seats: ReadonlyArray<number>
+  readonly isLocked: boolean
+  /** Whether a rule has called `ctx.close`. */
+  readonly isClosed: boolean
+  /** The time until the next timer runs, or null. */
+  readonly deadlineInMs: number | null
+  /** Ends the oldest effect, as the server file would. */
+  answer(answer: Answer<NonNullable<G["Answer"]>["Type"]>): void
+  /** What only this seat sees. */
+  privateView(seat: number): NonNullable<G["PrivateView"]>["Type"]
+  leave(seat: number): void
+  away(seat: number): void
+  back(seat: number): void
+  /** Sends an input for the next tick. A committed game applies it at once. */
+  input(seat: number, input: G["Input"]["Type"]): void
+  /** Applies a command, as the backend would send it. Returns the reason for a refusal, or null. */
+  command(command: NonNullable<G["Command"]>["Type"]): string | null
+  /** Erases an account, as the backend would: it loses its seat, and then `onErase` runs. */
+  erase(account: string): void
+  /** What `listOwnRooms` would tell this seat's player. */
+  summary(seat: number): NonNullable<G["Summary"]>["Type"]
+  /** Lets the game's bot play this seat during `tick`. */
+  addBot(seat: number): void
+  /** Advances by this many ticks, or until the match is over. */
+  tick(count?: number): void
+  /**
+   * Lets real time pass while the room is asleep. It wakes at each timer and at the end, and calls `onWake` before
+   * the timers. Less than a second passes in ticks instead. Seats and the room do not expire.
+   */
+  sleep(ms: number): void
 }

@@ -12,4 +12,4 @@
  */
 export type { SavedMatch } from "./Saved.ts"
 export { testRoom } from "./TestRoom.ts"
-export type { GameTestRoom, TestRoom, TestRoomOptions } from "./Types.ts"
+export type { TestRoom, TestRoomOptions } from "./Types.ts"

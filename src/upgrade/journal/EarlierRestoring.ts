@@ -3,16 +3,19 @@
  * event can follow a room's last snapshot, and only the rules that wrote it can apply those.
  */
 import type { Run } from "../../core/data/codec/Logs.ts"
+import { isSame, rulesOf } from "../../core/host/RulesId.ts"
 import type { AppliedEntry } from "../../core/replication/replica/CheckedStates.ts"
+import type { RecordedGame } from "../../core/room/Recorded.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { Log } from "../../core/storage/journal/LogReader.ts"
 import { advanced } from "../../core/storage/journal/Outlines.ts"
-import { rulesIn } from "../../core/storage/journal/Records.ts"
+import { misfitOf, rulesIn } from "../../core/storage/journal/Records.ts"
 import { Restoring } from "../../core/storage/journal/Restoring.ts"
 import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion } from "../../protocol/Journal.ts"
-import { upgradeRoom } from "../Room.ts"
+import { formerRulesAdvice, formerRulesOf } from "../FormerRules.ts"
+import { upgradeRoom, withRules } from "../Room.ts"
 
 export const isLegacy = ({ header }: Log): boolean => header?.format === formatVersion
 
@@ -22,28 +25,35 @@ export const isFinal = (log: Log): boolean =>
 
 /** It must have no fields, because the constructor of `Restoring` does all the work before they would be set. */
 export class EarlierRestoring<File extends Log> extends Restoring<File> {
+  /** The game's `formerRules` come first, because an old header may name no more than its version. */
+  override writerOf(file: Log): RecordedGame | null {
+    const { header } = file
+    const former = header && formerRulesOf(this.game, header.version)
+    const isFormer = former !== null && misfitOf(former, header!) === null && isSame(rulesOf(former), rulesIn(header!))
+    // Only `define` existed when such a log was written.
+    return isFormer ? former : isLegacy(file) && former !== this.game ? null : super.writerOf(file)
+  }
+
   override gapIn(file: File): string | null {
-    return isFinal(file) || this.readsEventsOf(file)
+    const { version } = file.header!
+    return isFinal(file) || this.writerOf(file) !== null
       ? null
-      : `version ${file.header!.version} did not stop cleanly under an earlier release of hostless, `
-        + "and only its own rules can apply its last events"
+      : `version ${version} did not stop cleanly under an earlier release of hostless, `
+        + `and only its own rules can apply its last events. ${formerRulesAdvice(version)}`
   }
 
   protected override hasLastTicks(file: File): boolean {
     return isLegacy(file) || super.hasLastTicks(file)
   }
 
-  /** The room gets its rules only now, because the first entry of an old epoch would remove them. */
+  /** The room is upgraded only now, because its old events need its old form. A replay keeps that form. */
   protected override completed(state: RoomState, file: File): RoomState {
-    return upgradeRoom(state, this.game, rulesIn(file.header!))
+    const writtenBy = rulesIn(file.header!)
+    return this.replay === undefined ? upgradeRoom(state, this.game, writtenBy) : withRules(state, writtenBy)
   }
 
   protected override deviates(entry: AppliedEntry, file: File): boolean {
     return !isLegacy(file) && super.deviates(entry, file)
-  }
-
-  protected override addState(state: RoomState, file: File): void {
-    super.addState(upgradeRoom(state, this.game, null), file)
   }
 
   /** The result of the events since the room's previous snapshot was not recorded. */

@@ -1,13 +1,13 @@
 /** Encodes calls of the rules with the game's schemas. Steps without inputs are run-length encoded. */
 import type { Schema } from "effect"
-import { Profile, type SeatId, seatIdMax } from "../../../protocol/Ids.ts"
+import { type SeatId, seatIdMax } from "../../../protocol/Ids.ts"
 import { gameViewOf } from "../../../protocol/View.ts"
 import { type BitReader, type BitWriter, Unreadable } from "../../data/codec/Bits.ts"
 import { compile } from "../../data/codec/Codec.ts"
 import { readCount, writeCount } from "../../data/codec/Numbers.ts"
 import type { PredictedRules } from "../../room/PredictedRules.ts"
 import type { SeatInput } from "../../room/Rules.ts"
-import { type Call, callsMax, type PublicRule } from "../../room/Trail.ts"
+import { callsMax, type PublicCall } from "../../room/Trail.ts"
 
 interface Whole<A> {
   readonly write: (out: BitWriter, value: A) => void
@@ -17,9 +17,9 @@ interface Whole<A> {
 // oxlint-disable-next-line typescript/no-explicit-any -- each rule has its own arguments
 type Argument = Whole<any>
 
-export const emptyStep: Call = ["step", []]
+export const emptyStep: PublicCall = ["step", []]
 
-export const isEmptyStep = ([rule, inputs]: Call): boolean =>
+export const isEmptyStep = ([rule, inputs]: PublicCall): boolean =>
   rule === "step" && (inputs as ReadonlyArray<unknown>).length === 0
 
 /** Without a schema, a value is sent as MessagePack, as a view is. */
@@ -49,22 +49,13 @@ const inputsOf = (input: Argument): Whole<ReadonlyArray<SeatInput<unknown>>> => 
 
 export class CallsCodec {
   /** A rule is encoded as its position here plus 1, and the end of the calls as 0. */
-  private readonly rules: ReadonlyArray<readonly [PublicRule, ...ReadonlyArray<Argument>]>
+  private readonly rules: ReadonlyArray<readonly [PublicCall[0], ...ReadonlyArray<Argument>]>
 
-  constructor({ Action, context, Input }: PredictedRules) {
-    this.rules = [
-      ["step", inputsOf(exact(Input))],
-      ["onAction", exact(context?.parsing?.Logged ?? Action), seat],
-      ["join", seat, exact(Profile)],
-      ["leave", seat],
-      ["away", seat],
-      ["back", seat],
-      ["onDeadline"],
-      ["onWake", exact()]
-    ]
+  constructor({ Action, Input, parsing }: PredictedRules) {
+    this.rules = [["step", inputsOf(exact(Input))], ["move", exact(parsing?.Logged ?? Action), seat], ["timers"]]
   }
 
-  write(out: BitWriter, calls: ReadonlyArray<Call>): void {
+  write(out: BitWriter, calls: ReadonlyArray<PublicCall>): void {
     let emptySteps = 0
     for (const call of calls) {
       if (isEmptyStep(call)) {
@@ -82,14 +73,14 @@ export class CallsCodec {
     writeCount(out, 0)
   }
 
-  read(from: BitReader): ReadonlyArray<Call> {
-    const calls: Array<Call> = []
+  read(from: BitReader): ReadonlyArray<PublicCall> {
+    const calls: Array<PublicCall> = []
     while (calls.length <= callsMax) {
       for (let steps = readCount(from, callsMax - calls.length); steps > 0; steps--) calls.push(emptyStep)
       const code = readCount(from, this.rules.length)
       if (code === 0) return calls
       const [rule, ...given] = this.rules[code - 1]!
-      calls.push([rule, ...given.map((argument) => argument.read(from))])
+      calls.push([rule, ...given.map((argument) => argument.read(from))] as unknown as PublicCall)
     }
     throw new Unreadable("too many calls")
   }

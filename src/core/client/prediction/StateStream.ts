@@ -9,12 +9,13 @@ import { Checksum } from "../../data/Checksum.ts"
 import { type BitReader, type BitWriter, Unreadable } from "../../data/codec/Bits.ts"
 import type { Codec } from "../../data/codec/Codec.ts"
 import { readCount, writeCount } from "../../data/codec/Numbers.ts"
-import { type Call, callsBetween, repeated } from "../../room/Trail.ts"
+import type { PredictedRules } from "../../room/PredictedRules.ts"
+import { callsBetween, type PublicCall, repeated } from "../../room/Trail.ts"
 import { type CallsCodec, emptyStep, isEmptyStep } from "./CallsCodec.ts"
 
 /** Calls, and the state to which they lead. */
 interface Route {
-  readonly calls: ReadonlyArray<Call>
+  readonly calls: ReadonlyArray<PublicCall>
   readonly state: unknown
 }
 
@@ -41,7 +42,7 @@ export class StateStream {
   private messagesLeft = 0
 
   constructor(
-    private readonly rules: object,
+    private readonly rules: PredictedRules,
     private readonly views: Codec<SharedView>,
     private readonly calls: CallsCodec
   ) {}

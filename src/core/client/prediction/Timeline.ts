@@ -6,9 +6,9 @@ import type { SeatId } from "../../../protocol/Ids.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { isSame } from "../../data/Same.ts"
 import { eventOf } from "../../room/Announcing.ts"
-import { commandsOf, normalised, stateOf } from "../../room/Commands.ts"
+import { callOn } from "../../room/Applying.ts"
 import type { PredictedRules } from "../../room/PredictedRules.ts"
-import { reasonOf, type SeatInput } from "../../room/Rules.ts"
+import type { RuleCall, SeatInput } from "../../room/Rules.ts"
 
 /** An input or action of the local player that no view shows yet. */
 export interface Move {
@@ -82,10 +82,11 @@ export class Timeline {
     const inputs: Array<SeatInput<unknown>> = []
     let { state } = before
     let isLast = false
-    const take = (result: unknown): void => {
-      if (isLast || reasonOf(result) !== null) return
-      state = stateOf(normalised(result, state))
-      for (const command of commandsOf(result)) {
+    const take = (call: RuleCall): void => {
+      const result = callOn(rules, state, call)
+      if (result.refusal !== null) return
+      state = result.state
+      for (const command of result.commands) {
         if (command._tag === "announce") events.push({ event: eventOf(rules, command), to: command.to })
       }
       isLast = isMatch && rules.outcome(state).over
@@ -93,9 +94,9 @@ export class Timeline {
     try {
       for (const { isAction, seat, value } of moves) {
         if (!isAction) inputs.push({ seat, input: value })
-        else if (!isLast) take(rules.onAction!(state, value, seat))
+        else if (!isLast) take(["move", value, seat])
       }
-      if (!isLast) take(rules.step(state, inputs))
+      if (!isLast) take(["step", inputs])
       return { clock, state, moves, events, isLast }
     } catch (thrown) {
       this.threw(thrown)

@@ -15,9 +15,9 @@ import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
 import { type Codec, compile } from "../../data/codec/Codec.ts"
 import { isSame } from "../../data/Same.ts"
 import { hash } from "../../data/StateHash.ts"
-import { stateOf } from "../../room/Commands.ts"
+import { callOn } from "../../room/Applying.ts"
 import { type PredictedRules, predicts } from "../../room/PredictedRules.ts"
-import { CallsCodec } from "../prediction/CallsCodec.ts"
+import { CallsCodec, emptyStep } from "../prediction/CallsCodec.ts"
 import { StateStream } from "../prediction/StateStream.ts"
 
 /** Rounds successive views as a client decodes them. Each costs only its differences from the one before. */
@@ -194,13 +194,13 @@ const sharedCodec = (game: Viewed): ViewCodec => {
 
 /** With `prediction`, the state travels in the place of the game's view, which the client computes from it. */
 const stateCodec = (game: Viewed & PredictedRules): ViewCodec => {
-  const viewed = { ...game, View: game.State, ahead: (state: unknown) => stateOf(game.step(state, [])) }
+  const viewed = { ...game, View: game.State, ahead: (state: unknown) => callOn(game, state, emptyStep).state }
   const views = compile(sharedViewOf(viewed), { isExact: true, isView: true })
   const codec = foreseeing(viewed, views, aheadOf(viewed)!)
   const calls = new CallsCodec(game)
   const packed = (view: SharedView): SharedView => ({ ...view, game: view.state })
   const unpacked = (view: SharedView, base?: SharedView): SharedView => {
-    const shown = game.view(view.game)
+    const shown = game.view(view.game) ?? (view.options && game.lobbyView?.(view.options)) ?? null
     return { ...view, game: base !== undefined && isSame(base.game, shown) ? base.game : shown, state: view.game }
   }
   const forRoom = (): ViewCodec => {

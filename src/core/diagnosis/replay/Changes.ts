@@ -23,7 +23,7 @@ export interface Stint<Game> {
  * hashes show whether this one has.
  */
 export const gameFor = <Game extends RecordedGame>(games: ReadonlyArray<Game>, rules: RulesId): Game | undefined =>
-  games.find((game) => isSame(rulesOf(game), rules)) ?? games.find(({ version }) => version === rules.version)
+  games.find((game) => isSame(rulesOf(game), rules)) ?? games.findLast(({ version }) => version === rules.version)
 
 /** Joins segments, given in the order of their writes, into one history. Consecutive ones of one game share a part. */
 export const splitByRules = <Game extends RecordedGame>(

@@ -1,6 +1,7 @@
 /** A replay of a match whose rules changed has one part for each game that played it, each from a header to a trailer. */
 import type { Header } from "../../../protocol/Journal.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
+import type { RoomState } from "../../room/Room.ts"
 import { type Frame, FrameWriter, readFrames } from "../../storage/journal/Frames.ts"
 import { headerIn, plainOf, rulesIn } from "../../storage/journal/Records.ts"
 
@@ -8,6 +9,8 @@ export interface Part {
   readonly header: Header
   readonly rules: RulesId
   /** The part as a replay file of its own. */
+  /** The state with which it begins, if that can be read. */
+  readonly first: RoomState | undefined
   readonly bytes: Uint8Array
 }
 
@@ -32,8 +35,13 @@ export const partsIn = (bytes: Uint8Array): ReadonlyArray<Part> => {
     const own = fileOf(
       ending === "whole" || at < parts.length - 1 ? frames : [...frames, { kind: 0, body: bytes.subarray(0, 0) }]
     )
-    const first = frames.slice(0, 3).map(plainOf).find((record) => record?._tag === "snapshot")?.state.rules
-    return { header, rules: first?.version === header.version ? first : rulesIn(header), bytes: own }
+    const first = frames.slice(0, 3).map(plainOf).find((record) => record?._tag === "snapshot")?.state
+    return {
+      header,
+      rules: first?.rules?.version === header.version ? first.rules : rulesIn(header),
+      first,
+      bytes: own
+    }
   })
 }
 

@@ -58,7 +58,10 @@ export class Playback {
       cursor.seek(goal)
     }
     // A branch would reveal the hidden information of a match that may still be running.
-    if (!hasSecrets(this.game) && cursor.state.seats.some(({ seat }) => seat === playAs)) {
+    if (
+      (!hasSecrets(this.game) || this.game.hidesNothing === true) &&
+      cursor.state.seats.some(({ seat }) => seat === playAs)
+    ) {
       this.sequel = new Sequel(this.game, cursor.state, playAs!)
     }
     this.speed = speed ?? this.speed

@@ -3,6 +3,7 @@
  * `docs/journal.md` describes the layout.
  */
 import type { About, Desync, Trailer } from "../../../protocol/Journal.ts"
+import { formerRulesAdvice, writerOf } from "../../../upgrade/FormerRules.ts"
 import { isSame, rulesOf } from "../../host/RulesId.ts"
 import type { AppliedEntry } from "../../replication/replica/CheckedStates.ts"
 import { after, hashOf, printOf, type RecordedGame, withoutSecret, withoutSecrets } from "../../room/Recorded.ts"
@@ -29,8 +30,13 @@ export class NoReplay {
   constructor(readonly detail: string) {}
 }
 
+/** The rules that have played the replay: the game, or one of its `formerRules`. */
+export const rulesFor = (game: RecordedGame, { segments }: Pick<Replay, "segments">): RecordedGame =>
+  writerOf(game, segments[0]!.from!, game.version) ?? game
+
 /** Applies and yields every event in order, restarting from each snapshot. */
-export function* applied(game: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Generator<AppliedEntry> {
+export function* applied(given: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Generator<AppliedEntry> {
+  const game = rulesFor(given, { segments })
   let state = segments[0]!.from!
   for (const segment of segments) {
     state = segment.from ?? state
@@ -134,17 +140,20 @@ export const encode = (game: RecordedGame, replay: Replay): Uint8Array => {
 export const gameIn = (bytes: Uint8Array): string | null => Records.headerIn(bytes)?.game ?? null
 
 /** Decodes as much of a file as is intact. Of a migrated match, it decodes the part of this version. Never throws. */
-export const decode = (game: RecordedGame, file: Uint8Array): Replay | NoReplay => {
+export const decode = (given: RecordedGame, file: Uint8Array): Replay | NoReplay => {
   const parts = partsIn(file)
-  const own = parts.filter(({ header }) => header.version === game.version)
-  const { bytes = file, header = null } = own.find(({ rules }) => isSame(rules, rulesOf(game))) ?? own[0] ?? parts[0] ??
-    {}
+  const own = parts.filter(({ header }) => header.version === given.version)
+  const { bytes = file, first, header = null } = own.find(({ rules }) => isSame(rules, rulesOf(given))) ?? own[0] ??
+    parts[0] ?? {}
+  const writer = first === undefined ? given : writerOf(given, first, given.version)
+  const game = writer ?? given
   if (parts.length > 1 && header!.game === game.name && header!.version !== game.version) {
     const versions = versionsOf(parts.map((part) => part.header.version))
     return new NoReplay(`was saved by ${versions} of ${game.name}, but this is version ${game.version}`)
   }
   const misfit = header === null ? "is not a replay, or its header is damaged" : Records.misfitOf(game, header)
   if (misfit !== null) return new NoReplay(misfit)
+  if (writer === null) return new NoReplay(`was saved by rules from define(). ${formerRulesAdvice(game.version)}`)
   const { ending, records } = Records.read(game, bytes)
   const segments = Segment.joined(Records.segmentsIn(records))
   if (segments.length === 0) return new NoReplay("is damaged or cut short before its first tick")

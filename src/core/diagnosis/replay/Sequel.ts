@@ -5,6 +5,7 @@
 import type { InputNumber, SeatId } from "../../../protocol/Ids.ts"
 import type { NumberedInput } from "../../../protocol/Input.ts"
 import { source } from "../../data/Random.ts"
+import { Memories } from "../../host/Bot.ts"
 import { InputBuffer } from "../../host/InputBuffer.ts"
 import type { PlayedByBots } from "../../host/sequencer/Substitutes.ts"
 import { parsed } from "../../room/Actions.ts"
@@ -13,13 +14,16 @@ import { after, type RecordedGame } from "../../room/Recorded.ts"
 import * as Room from "../../room/Room.ts"
 
 /** The parts of a `Game` that a sequel needs. */
-export interface PlayableGame extends RecordedGame, Pick<PlayedByBots, "bot"> {}
+export interface PlayableGame extends RecordedGame, Pick<PlayedByBots, "bot"> {
+  /** Set for the built-in games, whose players may know the whole state. */
+  readonly hidesNothing?: true
+}
 
 const inputsPerTick = 4
 
 export class Sequel {
   private readonly inputs = new InputBuffer()
-  private readonly memories = new Map<SeatId, unknown>()
+  private readonly memories = new Memories()
   private readonly chance: () => number
 
   constructor(private readonly game: PlayableGame, public state: Room.RoomState, readonly seat: SeatId) {
@@ -50,8 +54,13 @@ export class Sequel {
       const due = match && Match.due(match, seat, true)
       if (due !== null) this.append({ _tag: "acted", seat, ...due })
       if (bot === undefined || (match !== null && match.stage !== "playing")) continue
-      const { action, input, memory } = bot.think(view, seat, this.memories.get(seat) ?? bot.start, this.chance)
-      this.memories.set(seat, memory)
+      const { action, input } = bot({
+        view,
+        privateView: null,
+        seat,
+        random: this.chance,
+        memory: this.memories.of(seat)
+      })
       if (action !== undefined) this.append({ _tag: "actions", by: seat, actions: [parsed(this.game, action)] })
       if (input !== null) this.inputs.offer(seat, lastInput, [[lastInput + 1 as InputNumber, input]])
     }

@@ -3,12 +3,13 @@
  * match was possible under the rules. Only a signature could prove that it was really played.
  */
 import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
+import { isDefined, readerOf } from "../../../upgrade/FormerRules.ts"
 import { firstDifferences, hash } from "../../data/StateHash.ts"
 import { setUp } from "../../room/Players.ts"
 import { after, hashOf, printOf, type RecordedGame } from "../../room/Recorded.ts"
 import { initialGame, type RoomState } from "../../room/Room.ts"
 import { continues, eventsOf, hashAt, type Segment } from "../../storage/journal/Segment.ts"
-import { applied, decode, NoReplay, type Replay, trailerOf } from "./Replay.ts"
+import { applied, decode, NoReplay, type Replay, rulesFor, trailerOf } from "./Replay.ts"
 
 /** The first problem in a replay. `detail` is a complete sentence. */
 export interface Flaw {
@@ -118,9 +119,11 @@ const atEnd = (game: RecordedGame, { trailer }: Replay, state: RoomState): Flaw 
  * console.log(flaw?.detail ?? "OK")
  * ```
  */
-export const verify = (game: RecordedGame, given: Replay | Uint8Array, options: Options = {}): Flaw | null => {
-  const replay = given instanceof Uint8Array ? decode(game, given) : given
+export const verify = (rules: RecordedGame, given: Replay | Uint8Array, options: Options = {}): Flaw | null => {
+  const own = isDefined(rules) ? readerOf(rules) : rules
+  const replay = given instanceof Uint8Array ? decode(own, given) : given
   if (replay instanceof NoReplay) return flaw("unreadable", 0, `The file ${replay.detail}.`)
+  const game = rulesFor(own, replay)
   let state = replay.segments[0]!.from!
   if (!beginsRight(game, state)) {
     return flaw("rules", 0, "At tick 0 these rules begin with a different state from the recorded one.")

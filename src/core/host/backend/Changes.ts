@@ -10,6 +10,7 @@ import { describe, loggable } from "../../data/text/Thrown.ts"
 import { accountsIn, isFinished, placeholderName, withCall, withRecord } from "../../room/BackendRecord.ts"
 import * as CommandKeys from "../../room/CommandKeys.ts"
 import { withOwnState } from "../../room/context/OwnState.ts"
+import { blamedIn, isTimerRule } from "../../room/context/RuleNames.ts"
 import { isOn } from "../../room/Match.ts"
 import { effectOf, pendingIn } from "../../room/Outbox.ts"
 import * as Outbox from "../../room/Outbox.ts"
@@ -189,7 +190,7 @@ const command = (rules: BackendRules, state: RoomState, change: ChangeOf<"comman
   const mark = CommandKeys.markOf(change.key, plain.value)
   const known = recalled(state, mark, repeated)
   if (known !== null) return known
-  if (rules.onCommand === undefined) return rejected("unsupported", "This game defines no Command and onCommand.")
+  if (!rules.has.onCommand) return rejected("unsupported", "This game defines no Command and onCommand.")
   const checked = check("command", plain.value, rules.Command)
   if (typeof checked === "string") return rejected("invalid", checked, "command")
   const waitMs = CommandKeys.freeAtMs(state.backend?.keys ?? []) - atMs
@@ -214,7 +215,7 @@ const remove = (state: RoomState, { player }: ChangeOf<"remove">): Decided => {
 
 const erase = (rules: BackendRules, state: RoomState, { account }: ChangeOf<"erase">): Decided => {
   if (!accountsIn(state).includes(account)) return repeated
-  if (rules.onErase === undefined) return rejected("unsupported", "This game defines no onErase.")
+  if (!rules.has.onErase) return rejected("unsupported", "This game defines no onErase.")
   const seat = state.seats.find((record) => record.account?.id === account)?.seat ?? null
   return obstacleOf(state) ?? [{ _tag: "removed", seat, account, erases: true }]
 }
@@ -246,8 +247,9 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
       stranger >= 0 ? `scores.${stranger}.player` : "winner"
     )
   }
-  const found = hasBegun && state.suspended?.rule !== "outcome" ? attempt(() => rules.outcome(state.game)) : null
-  if (found instanceof Failed && winner === undefined) return failed("outcome", found.thrown)
+  const hasScores = hasBegun && (state.suspended === undefined || blamedIn(state.suspended) !== "scores")
+  const found = hasScores ? attempt(() => rules.outcome(state.game)) : null
+  if (found instanceof Failed && winner === undefined) return failed("scores", found.thrown)
   const outcome = found instanceof Failed ? null : found
   const result = Outbox.resultOf(players, { options, round: match === null ? 1 : match.round + (hasBegun ? 0 : 1) }, {
     winner: winner === undefined ? outcome?.winner ?? null : winner === null ? null : seatOf(winner)!,
@@ -264,16 +266,16 @@ const excessIn = (rules: CheckedRules, game: unknown): string | null => {
   return problem && `The state does not match the State schema: ${withoutValue(problem)}`
 }
 
-/** The deadline that has suspended a room is due again at its next tick, so this tries that tick without logging it. */
+/** The timer that has suspended a room is due again at its next tick, so this tries that tick without logging it. */
 const unlessDeadlineFails = (rules: BackendRules, state: RoomState, resumed: Draft, atMs: number): Decided => {
   const { reign, room, suspended: suspension, time } = state
-  if (suspension?.rule !== "onDeadline" || time === undefined) return [resumed]
+  if (suspension === undefined || !isTimerRule(blamedIn(suspension)) || time === undefined) return [resumed]
   const timed: ReadonlyArray<Draft> = isBehind(time, suspension.atMs) ? [{ _tag: "timed", atMs }] : []
   const [failure] = new Trial(rules, stateBytesMax).decide(
     { room, state, reign, drafts: [resumed, ...timed, { _tag: "tick", inputs: [] }] },
     { atMs, disposable: null }
   ).failures
-  return failure?.rule === "onDeadline" ? failed(failure.rule, failure.thrown) : [resumed]
+  return failure !== undefined && isTimerRule(failure.rule) ? failed(failure.rule, failure.thrown) : [resumed]
 }
 
 const resume = (

@@ -27,8 +27,7 @@ const digests = new WeakMap<object, string>()
 
 /** Without a loader, only the text of the rules themselves is known, and not that of the functions that they call. */
 const digestOf = (game: AnyRules): string => {
-  const texts = () => Object.values(game).filter((member) => typeof member === "function").map(String)
-  return digests.get(game) ?? digests.set(game, hash(texts()).toString(16)).get(game)!
+  return digests.get(game) ?? digests.set(game, hash(Object.values(game.written).map(String)).toString(16)).get(game)!
 }
 
 /** It includes the time limit, because a rule that was only slow deserves another try under a longer one. */

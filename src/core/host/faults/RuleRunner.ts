@@ -11,6 +11,7 @@ import type { PackedRecording } from "../../../protocol/Recording.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import type { Attempt, Cause } from "../../../protocol/Suspension.ts"
 import { setBounded } from "../../data/BoundedMap.ts"
+import { blamedIn } from "../../room/context/RuleNames.ts"
 import type { Draft, RoomState } from "../../room/Room.ts"
 import { attemptOf, begun, isAttempt } from "../../room/Suspended.ts"
 import { PlayStop } from "../backend/PlayStop.ts"
@@ -220,10 +221,10 @@ export class RuleRunner {
 
   /** The result of the game's `outcome` for each room, or null where it fails. */
   outcomes(states: ReadonlyArray<RoomState>): ReadonlyArray<ReturnType<CheckedRules["outcome"]> | null> {
-    const tasks = states.map((state) => () => this.isLooping(state, "outcome") ? null : this.game.outcome(state.game))
+    const tasks = states.map((state) => () => this.isLooping(state, "scores") ? null : this.game.outcome(state.game))
     return attemptEach(tasks).map((result, at) => {
       if (!(result instanceof Failed)) return result
-      this.viewFailed(states[at]!, "outcome", result.thrown)
+      this.viewFailed(states[at]!, "scores", result.thrown)
       return null
     })
   }
@@ -268,8 +269,7 @@ export class RuleRunner {
   private marked(proposal: Proposal): Proposal {
     const first = proposal.drafts[0]
     if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
-    const date = this.game.context && { dateMs: this.policy().atMs }
-    const named = { ...first, isTried: true, rules: this.deps.rules, ...date } as const
+    const named = { ...first, isTried: true, rules: this.deps.rules, dateMs: this.policy().atMs } as const
     return { ...proposal, drafts: [named, ...proposal.drafts.slice(1)] }
   }
 
@@ -282,7 +282,7 @@ export class RuleRunner {
     }
   }
 
-  /** There is no room that could record a loop in `initial`, or be held back for it. */
+  /** There is no room that could record a loop in `setup`, or be held back for it. */
   private isUnopenable(verdict: Verdict): boolean {
     const { room, state } = verdict.proposal
     if (state !== null) return false
@@ -334,7 +334,7 @@ export class RuleRunner {
   private readonly isLooping = (state: RoomState, rule: string): boolean => {
     const own = this.loops.size === 0 ? undefined : this.loops.get(state.room)
     const cause = own?.rule === rule && isAttempt(state, own) ? own : state.suspended
-    return cause?.rule === rule && cause.loopsIn === revisionOf(this.game)
+    return cause?.loopsIn !== undefined && blamedIn(cause) === rule && cause.loopsIn === revisionOf(this.game)
   }
 
   readonly viewFailed = (state: RoomState, rule: string, thrown: unknown): void => {

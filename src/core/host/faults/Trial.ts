@@ -7,12 +7,13 @@ import type { Event, EventOf } from "../../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../../protocol/Ids.ts"
 import type { PackedRecording } from "../../../protocol/Recording.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
+import { ruleLengthMax } from "../../../protocol/Suspension.ts"
+import { asStored } from "../../data/StoredForm.ts"
 import { withFailed } from "../../room/Actions.ts"
-import { normalised, stateOf } from "../../room/Commands.ts"
+import type { Tried } from "../../room/Applying.ts"
+import { ruleOf } from "../../room/context/RuleNames.ts"
 import * as Room from "../../room/Room.ts"
-import { reasonOf } from "../../room/Rules.ts"
 import { sharedView } from "../../room/Secrets.ts"
-import type { Tried } from "../../room/Trail.ts"
 import { recordedFailure } from "../recording/Failures.ts"
 import { type Recorder, storedWith } from "../recording/Recorder.ts"
 import { developmentOf } from "./Development.ts"
@@ -96,8 +97,6 @@ const refusable: ReadonlySet<Event["_tag"]> = new Set([
 /** How many errors of one batch enter the log. */
 const errorsMax = 2
 
-type Rule = (...given: ReadonlyArray<unknown>) => unknown
-
 /** The event that follows a failure which cannot be refused. */
 export const haltOf = (
   rules: Room.AnyRules,
@@ -116,8 +115,8 @@ export class Trial {
   /** The game's rules, which record their names in the current verdict. */
   private readonly rules: Room.AnyRules
   private current: Verdict | null = null
-  /** What the rules have returned during the current event. */
-  private results: Array<readonly [rule: string, result: unknown]> = []
+  /** The states that the rules have returned during the current event. */
+  private results: Array<readonly [rule: string, state: unknown]> = []
 
   constructor(
     private readonly game: CheckedRules,
@@ -125,21 +124,36 @@ export class Trial {
     private readonly recorder: Recorder | null = null
   ) {
     this.states = new StateCheck(game, bytesMax)
-    const named = (name: string, rule: Rule): Rule => (...given) => {
-      const verdict = this.current!
-      const before = verdict.rule
-      verdict.rule = name
-      const result = rule.call(game, ...given)
-      // The state check refuses a promise, whose rejection would then stop the process.
-      if (result instanceof Promise) result.catch(() => {})
-      if (name === "outcome") verdict.rule = before
-      else if (name !== "view") this.results.push([name, result])
-      return result
+    const enter = (rule: string): void => void (this.current!.rule = rule.slice(0, ruleLengthMax))
+    const returned = <State>(state: State): State => {
+      this.results.push([this.current!.rule, state])
+      return state
     }
-    const members = Object.entries(game).filter(([name, member]) => typeof member === "function" && /^[a-z]/.test(name))
-    const own = members.map(([name, rule]) => [name, { value: named(name, rule) }])
-    const tried: Tried = { confirmsStep: this.states.confirms }
-    this.rules = Object.create(game, { ...Object.fromEntries(own), ...Object.getOwnPropertyDescriptors(tried) })
+    const named: Partial<Room.AnyRules> & Tried = {
+      confirmsStep: this.states.confirms,
+      initial: (...given) => {
+        enter("lobby.setup")
+        return returned(game.initial(...given))
+      },
+      run: (state, call, room) => {
+        enter(ruleOf(game, state, call))
+        const result = game.run(state, call, room, enter)
+        returned(result.state)
+        return result
+      },
+      view: (state) => {
+        enter("view")
+        return game.view(state)
+      },
+      outcome: (state) => {
+        const { rule } = this.current!
+        enter("scores")
+        const outcome = game.outcome(state)
+        enter(rule)
+        return outcome
+      }
+    }
+    this.rules = Object.create(game, Object.getOwnPropertyDescriptors(named))
   }
 
   /** Applies all proposed events. Run it within a time limit, and pass a failure to `salvage`. */
@@ -192,9 +206,9 @@ export class Trial {
     try {
       this.states.check(next, verdict.state)
     } catch (problem) {
-      for (const [rule, result] of this.results.filter(([, one]) => reasonOf(one) === null)) {
+      for (const [rule, state] of this.results) {
         verdict.rule = rule
-        this.states.check({ ...next, game: stateOf(normalised(result)) }, verdict.state)
+        this.states.check({ ...next, game: asStored(state) }, verdict.state)
       }
       throw problem
     }

@@ -5,20 +5,18 @@ import type { Epoch, Seq } from "../../../protocol/Ids.ts"
 import type { Recording } from "../../../protocol/Recording.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import * as Random from "../../data/Random.ts"
+import { blamedIn } from "../../room/context/RuleNames.ts"
 import { checkInvariant } from "../../room/GameInvariant.ts"
 import type { RoomState } from "../../room/Room.ts"
 import { privateView, sharedView } from "../../room/Secrets.ts"
 import { summariesOf } from "../backend/Summaries.ts"
+import type { Bot } from "../Bot.ts"
 import { type CheckedRules, stateBytesMax } from "../faults/StateCheck.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
 import { Trial, Verdict } from "../faults/Trial.ts"
 
 export interface ReplayedRules extends CheckedRules {
-  readonly bot?: {
-    readonly start: unknown
-    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own types
-    readonly think: (view: any, seat: number, memory: any, random: () => number, own?: any) => unknown
-  } | undefined
+  readonly bot?: Bot | undefined
 }
 
 export interface Position {
@@ -71,7 +69,7 @@ export class Cursor {
     const { failure } = this.recording
     if (end.failure !== null || failure === null) return end
     if (failure.event !== null) return this.after(end, [failure.event])
-    const result = attempt(() => this.call(failure.rule, end.state!))
+    const result = attempt(() => this.call(blamedIn(failure), end.state!))
     return result instanceof Failed
       ? { ...end, failure: { rule: failure.rule, event: null, thrown: result.thrown } }
       : end
@@ -92,12 +90,12 @@ export class Cursor {
   private call(rule: string, state: RoomState): void {
     const { rules } = this
     if (rule === "invariant") return checkInvariant(rules, state)
-    if (rule === "outcome") return void rules.outcome(state.game)
+    if (rule === "scores") return void rules.outcome(state.game)
     if (rule === "summary") return void (rules.Summary && summariesOf(rules, state))
     const view = sharedView(rules, state.game)
     for (const { seat } of state.seats) {
-      const own = rules.privateView && privateView(rules, state, seat)
-      if (rule === "bot") rules.bot?.think(view, seat, rules.bot.start, Random.source(state.seed), own)
+      const own = privateView(rules, state, seat)
+      if (rule === "bot") rules.bot?.({ view, privateView: own, seat, random: Random.source(state.seed), memory: {} })
     }
   }
 }

@@ -126,7 +126,7 @@ const hasNoFields = ({ ast }: AnySchema): boolean =>
   ast._tag === "TypeLiteral" && ast.propertySignatures.length + ast.indexSignatures.length === 0
 
 /** A room's options in normal form, without those that the game does not name. Null if the game rejects them. */
-export const options = (game: Pick<AnyRules, "context" | "match">, given: unknown): RoomOptions | null => {
+export const options = (game: Pick<AnyRules, "match" | "options">, given: unknown): RoomOptions | null => {
   const Options = optionRulesOf(game)?.Options
   if (Options === undefined || hasNoFields(Options)) return {}
   const checked = check("set of options", stripped(Options, given), Options)

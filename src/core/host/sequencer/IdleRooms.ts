@@ -116,7 +116,7 @@ export class IdleRooms {
     if (mayIdle(this.game)) return this.condensed(state, drafts, dueInTicks, isQuiet)
     const count = this.countOf(state)
     const { before } = count
-    const isStill = !this.ordersAll && this.game.context === undefined && before?.seq === state.seq - 1 &&
+    const isStill = !this.ordersAll && before?.seq === state.seq - 1 &&
       isUnchanged(before, state)
     const events = isStill
       ? this.condensed(state, drafts, Math.min(dueInTicks, this.ticksIn(stillEveryMs)), false)
@@ -161,7 +161,7 @@ export class IdleRooms {
     return events
   }
 
-  /** That tick gets its own event, so that the time before it has passed even if `onDeadline` fails. */
+  /** That tick gets its own event, so that the time before it has passed even if the timer fails. */
   private reachesDeadline({ time }: RoomState, ticks: number): boolean {
     return time !== undefined && isDue({ ...time, elapsedMs: time.elapsedMs + ticks * 1_000 / this.game.tickRate })
   }

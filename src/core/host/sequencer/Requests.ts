@@ -15,6 +15,7 @@ import * as Moderation from "../../room/Moderation.ts"
 import * as Outbox from "../../room/Outbox.ts"
 import * as QuickMatch from "../../room/QuickMatch.ts"
 import type { Draft, RoomState } from "../../room/Room.ts"
+import type { AnyRules } from "../../room/Rules.ts"
 import * as Seats from "../../room/Seats.ts"
 import { needsRules } from "../../room/Suspended.ts"
 import { claim } from "../../room/Vacancies.ts"
@@ -33,7 +34,7 @@ export type Decision = ReadonlyArray<Draft> | "full" | "started" | "locked" | "r
 /** A suspended room keeps this much for `onAnswer`. Further answers wait at their node. */
 const answersWeightMax = 256 * 1024
 
-export interface OrderedRules extends Seats.SeatedRules {
+export interface OrderedRules extends AnyRules {
   readonly ordering?: "tick" | "committed"
 }
 
@@ -64,7 +65,7 @@ const take = (
   const back = Seats.back(state, taker, readers !== "0.2.0")
   if (back !== null) {
     const isMove = state.seats.some((one) => one.tokenHash === tokenHash && one.awaySince === null)
-    return isMove && isCurrent && rules.back !== undefined ? back.map((event) => ({ ...event, isMove })) : back
+    return isMove && isCurrent && rules.has.back ? back.map((event) => ({ ...event, isMove })) : back
   }
   if (!admits(state.backend?.admitted, account?.id) || isFinished(state)) {
     return Moderation.refusalOf(state, tokenHash) ?? "locked"

@@ -106,7 +106,7 @@ export class Sequencer {
   /** The event for the time that has passed without ticks, whether ordered or skipped. */
   private timed(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
     const { dated, time } = state
-    const hasDate = this.game.context !== undefined && this.game.ordering !== "committed"
+    const hasDate = this.game.ordering !== "committed"
     if ((time === undefined && !hasDate) || !phaseOf(state).plays || this.ruleRunner.isHeld(state)) return none
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs

@@ -4,28 +4,20 @@
  */
 import type { Schema } from "effect"
 import { type AppliedInput, bySubstitute } from "../../../protocol/Event.ts"
-import type { SeatId } from "../../../protocol/Ids.ts"
 import { source } from "../../data/Random.ts"
 import { parsed, sendable } from "../../room/Actions.ts"
 import type * as Room from "../../room/Room.ts"
 import { privateView } from "../../room/Secrets.ts"
+import { type Bot, Memories } from "../Bot.ts"
 import { attempt, orThrow } from "../faults/TimeLimit.ts"
 import type { Bots, LiveRoom } from "../LiveRoom.ts"
 import * as Boundary from "./Boundary.ts"
 
 export interface PlayedByBots
-  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "context" | "PrivateView" | "privateView" | "view">
+  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "parsing" | "PrivateView" | "privateView" | "view">
 {
   readonly Input: Schema.Schema.AnyNoContext
-  readonly bot?: {
-    readonly start: unknown
-    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view and memory types
-    readonly think: (view: any, seat: SeatId, memory: any, random: () => number, privateView?: any) => {
-      readonly input: unknown
-      readonly memory: unknown
-      readonly action?: unknown
-    }
-  }
+  readonly bot?: Bot
 }
 
 const emptyTick: ReadonlyArray<Room.Draft> = [{ _tag: "tick", inputs: [] }]
@@ -46,7 +38,7 @@ export class Substitutes {
       room.bots = null
       return given.length === 0 ? emptyTick : [{ _tag: "tick", inputs: given }]
     }
-    room.bots ??= { memories: new Map(), chance: source(state.seed + state.clock) }
+    room.bots ??= { memories: new Memories(), chance: source(state.seed + state.clock) }
     const { bots } = room
     return orThrow(attempt(() => this.played(state, bots, given)))
   }
@@ -62,10 +54,8 @@ export class Substitutes {
     const wanted: Array<AppliedInput> = []
     const drafts: Array<Room.Draft> = []
     for (const seat of match.substituted) {
-      const memory = memories.has(seat) ? memories.get(seat) : bot.start
-      const own = this.game.privateView && privateView(this.game, state, seat)
-      const thought = bot.think(view, seat, memory, chance, own)
-      memories.set(seat, thought.memory)
+      const own = privateView(this.game, state, seat)
+      const thought = bot({ view, privateView: own, seat, random: chance, memory: memories.of(seat) })
       const input = thought.input === null ? null : Boundary.input(this.game.Input, thought.input)
       if (input !== null && typeof input !== "string") wanted.push([seat, bySubstitute, input.value])
       if (thought.action === undefined || this.game.Action === undefined) continue

@@ -25,8 +25,8 @@ const countdownTicks = ({ tickRate }: AnyRules, { clock, match }: RoomState): nu
   match?.until == null ? Infinity : Math.max(0, match.until - clock - 1) % tickRate + 1
 
 /** After a crash, a lifetime runs from the last event, and a room's listing would be overdue (see `Sleep.wakeAtMs`). */
-const presenceMs = ({ lifetime, onWake }: AnyRules, state: RoomState): number =>
-  hasPlayers(state) || Pauses.holdsDeadline(state) || onWake !== undefined
+const presenceMs = ({ has, lifetime }: AnyRules, state: RoomState): number =>
+  hasPlayers(state) || Pauses.holdsDeadline(state) || has.onWake
     ? Math.min(lookAfterMs, Math.max(1_000, (lifetime?.roomMs ?? Infinity) / 10))
     : Infinity
 

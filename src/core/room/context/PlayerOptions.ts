@@ -6,15 +6,15 @@ import type { AnyRules } from "../Rules.ts"
 
 /** A sentence that says why the game does not accept them, or null. With `isLogged`, they come from a log or a room. */
 export const playerOptionsProblem = (
-  { context }: Pick<AnyRules, "context">,
+  { playerOptions }: Pick<AnyRules, "playerOptions">,
   given: unknown,
   isLogged = false
 ): string | null => {
-  if (context?.playerOptions === undefined) return "This game defines no PlayerOptions."
+  if (playerOptions === undefined) return "This game defines no PlayerOptions."
   if (!fitsExactly(RoomOptions, given)) {
     return "A player's options are up to 16 numbers, booleans and strings of up to 64 characters."
   }
-  const { defaults, Options } = context.playerOptions
+  const { defaults, Options } = playerOptions
   const all = { ...defaults, ...given as RoomOptions }
   // Stored options may have unnamed fields that their library keeps.
   const isKept = isLogged && foreignOf(Options.ast)?.accepts(all, false, undefined) === true

@@ -7,7 +7,10 @@ import { isSame } from "../../data/Same.ts"
 import { isFinished } from "../BackendRecord.ts"
 import { type AnyRules, optionRulesOf } from "../Rules.ts"
 
-export type FactRules = Pick<AnyRules, "context" | "match" | "tickRate">
+export type FactRules = Pick<
+  AnyRules,
+  "match" | "options" | "playerOptions" | "prediction" | "shownTimers" | "tickRate"
+>
 
 /** Most calls of a rule read few facts, so they are computed on demand. */
 export class RoomFacts implements Facts {
@@ -49,7 +52,7 @@ export class RoomFacts implements Facts {
       bot,
       away: awaySince !== null || moderation?.muted.includes(seat) === true,
       ready: match?.ready.includes(seat) === true,
-      options: { ...this.rules.context!.playerOptions?.defaults, ...options }
+      options: { ...this.rules.playerOptions?.defaults, ...options }
     })).sort((a, b) => a.seat - b.seat)
   }
 }
@@ -64,7 +67,7 @@ export const timersIn = ({ game, time }: RoomState): ReadonlyArray<Timer> => {
 }
 
 /** The room's envelope, brought up to date for a rule. It keeps its identity if it is up to date already. */
-export const envelopeIn = (rules: AnyRules, room: RoomState): Envelope => {
+export const envelopeIn = (rules: FactRules, room: RoomState): Envelope => {
   const stored = room.game as Envelope
   const timers = timersIn(room)
   const envelope = timers === stored.timers ? stored : { ...stored, timers }
@@ -75,28 +78,30 @@ export const envelopeIn = (rules: AnyRules, room: RoomState): Envelope => {
 }
 
 /** The backend may have ended the match, or everybody may have left it. */
-const resultIn = (rules: AnyRules, room: RoomState): ContextView["result"] => {
+const resultIn = (outcome: AnyRules["outcome"], room: RoomState): ContextView["result"] => {
   const { backend, game, match } = room
   const { result } = game as Envelope
   if (match === null ? result === null && !isFinished(room) : match.stage !== "over") return null
   const finished = backend?.finished
   const isBackends = finished !== undefined && (match === null || match.round === finished.round)
-  return { winner: (isBackends ? finished : result && rules.outcome(game))?.winner ?? null }
+  return { winner: (isBackends ? finished : result && outcome(game))?.winner ?? null }
 }
 
 /** Sums of tick periods are inexact. */
 const tickMargin = 0.001
 
-export const contextView = (rules: AnyRules, room: RoomState): ContextView => {
-  const { context, tickRate } = rules
-  const { shownTimers } = context!
+export const contextView = (
+  { shownTimers, tickRate }: FactRules,
+  outcome: AnyRules["outcome"],
+  room: RoomState
+): ContextView => {
   const timers = (shownTimers.length === 0 ? [] : timersIn(room)).filter(({ name }) => shownTimers.includes(name))
   return {
     timers: timers.map(({ atMs, key, name }) => {
       const ticksLeft = Math.ceil((atMs - room.time!.elapsedMs) * tickRate / 1_000 - tickMargin)
       return { name, key, dueTick: room.clock + Math.max(0, ticksLeft) }
     }),
-    result: resultIn(rules, room),
+    result: resultIn(outcome, room),
     lobby: (room.game as Envelope).lobby
   }
 }

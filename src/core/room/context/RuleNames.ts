@@ -1,37 +1,35 @@
-/** The engine knows the rules that `game` has compiled, but a developer knows the members of the definition. */
-import type { Event, RoomSnapshot } from "../../../protocol/Event.ts"
-import type { AnyRules } from "../Rules.ts"
+/** Names rules as the game's definition does, such as `moves.bid` or `timers.turn`. */
+import type { Cause } from "../../../protocol/Suspension.ts"
+import type { RuleCall, Rules } from "../Rules.ts"
 import { isEnvelope } from "./OwnState.ts"
-
-const members: Readonly<Record<string, string>> = {
-  initial: "lobby.setup",
-  onAction: "moves",
-  onDeadline: "timers",
-  onLobbyAction: "moves",
-  onSpectatorAction: "moves",
-  outcome: "scores"
-}
-
-export const writtenName = ({ context }: Pick<AnyRules, "context">, rule: string): string =>
-  context === undefined ? rule : members[rule] ?? rule
 
 const moveOf = (action: unknown): string => String((action as { readonly move?: unknown } | null)?.move)
 
-/** For a log line: the moves of a failed event, or the timer that was due. Their arguments may be secret. */
-export const culpritsOf = (
-  { context }: Pick<AnyRules, "context">,
-  rule: string,
-  event: Event | null | undefined,
-  state: RoomSnapshot | null
-): object => {
-  if (context === undefined) return {}
-  if (event?._tag === "actions") return { move: [...new Set(event.actions.map(moveOf))].join(",").slice(0, 200) }
-  return rule === "onDeadline" && isEnvelope(state?.game) ? { timer: state.game.timers[0]?.name } : {}
+/** The rule with which a call begins. */
+export const ruleOf = ({ moves }: Pick<Rules, "moves">, state: unknown, call: RuleCall): string => {
+  if (call[0] === "move") return moves[moveOf(call[1])]?.rule ?? "moves"
+  const timer = call[0] === "timers" && isEnvelope(state) ? state.timers[0] : undefined
+  return timer === undefined ? call[0] : `timers.${timer.name}`
 }
 
-/** Restates why an action cannot be sent. A game from `game()` has moves, and no `Action`. */
-export const moveProblem = (context: AnyRules["context"], action: unknown, problem: string): string =>
-  context === undefined ? problem : problem.replace(
+export const isTimerRule = (rule: string): boolean => /^timers(\.|$)/.test(rule)
+
+/** The names in the logs and recordings of 0.6.0 and earlier. */
+const storedNames: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
+  ["initial", "setup"],
+  ["onAction", "moves"],
+  ["onDeadline", "timers"],
+  ["onLobbyAction", "moves"],
+  ["onSpectatorAction", "moves"],
+  ["outcome", "scores"]
+])
+
+/** The rule that a suspension or a recording blames. */
+export const blamedIn = ({ rule }: Pick<Cause, "rule">): string => storedNames.get(rule) ?? rule
+
+/** Restates why a move cannot be sent. */
+export const moveProblem = (action: unknown, problem: string): string =>
+  problem.replace(
     /^The action does not match the game's Action schema/,
     () => `The move "${moveOf(action).slice(0, 64)}" does not match its schema`
   )

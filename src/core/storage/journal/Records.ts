@@ -10,7 +10,6 @@ import { formatVersion, type Header, logFormatVersion, PlainRecord } from "../..
 import { bodyReader } from "../../../protocol/Reading.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { stateGuard } from "../../../protocol/Validation.ts"
-import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
 import { logsCodec, type Run } from "../../data/codec/Logs.ts"
 import type { RecordedGame } from "../../room/Recorded.ts"
@@ -158,8 +157,8 @@ export const misfitOf = (game: RecordedGame, header: Header): string | null => {
 }
 
 /**
- * Reads a replay or a file of the archive up to its first invalid record. Without a game, states stay as they were stored,
- * and any is valid. Never throws.
+ * Reads a replay or a file of the archive up to its first invalid record. Without a game, any state is valid.
+ * Never throws.
  */
 export const read = (
   game: RecordedGame | null,
@@ -168,10 +167,7 @@ export const read = (
   const { ending, frames } = readFrames(bytes)
   const records: Array<Record> = []
   for (const frame of frames) {
-    const stored = recordOf(frame)
-    const record = stored?._tag === "snapshot" && game !== null
-      ? { ...stored, state: upgradeRoom(stored.state, game, null) }
-      : stored
+    const record = recordOf(frame)
     const isValid = record !== null && (record._tag !== "snapshot" || game === null || fits(game, record.state))
     if (!isValid) return { records, ending: "damaged" }
     records.push(record)

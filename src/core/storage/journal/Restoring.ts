@@ -92,9 +92,11 @@ export class Restoring<File extends Log = Log> {
     return this.reapplying.failures
   }
 
-  readsEventsOf({ header }: Log): boolean {
-    return header !== null && misfitOf(this.game, header) === null
+  /** The rules that can read and apply the file's events, or null. */
+  writerOf({ header }: Log): RecordedGame | null {
+    const isOwn = header !== null && misfitOf(this.game, header) === null
       && (this.replay !== undefined || isSame(this.rules, rulesIn(header)))
+    return isOwn ? this.game : null
   }
 
   /** Why the state of a room whose last record is in this file is not its latest, or null. */
@@ -119,7 +121,7 @@ export class Restoring<File extends Log = Log> {
 
   private read(file: File): void {
     let count = 0
-    for (const record of recordsIn(file, this.readsEventsOf(file) ? this.game : null, this.replay?.room)) {
+    for (const record of recordsIn(file, this.writerOf(file), this.replay?.room)) {
       if (record === null) return void this.damaged.set(file, count)
       this.add(record, file)
       count++
@@ -166,12 +168,14 @@ export class Restoring<File extends Log = Log> {
   }
 
   protected applyTail(room: RoomId): void {
-    const { game, log } = this
+    const { log } = this
     const from = log.newestOf(room)
     const events = this.tails.get(room) ?? []
     const { file } = this.outlines.get(room)!
     this.tails.delete(room)
-    if (from === undefined || events.length === 0 || !mayRun(this.rules, from) || !fits(game, from)) return
+    const game = events.length === 0 ? null : this.writerOf(file)
+    if (from === undefined || game === null || !fits(game, from)) return
+    if (!mayRun(game === this.game ? this.rules : rulesOf(game), from)) return
     try {
       for (const entry of this.reapplying.apply(game, from, events)) {
         if (this.deviates(entry, file)) break

@@ -92,7 +92,7 @@ const resultOf = (game: AnyGame, action: unknown, settled: PromiseSettledResult<
   let hasThrown = false
   const checked = check("action", action, game.Action, game.actionBytesMax, () => hasThrown = true)
   const isNamed = typeof checked === "string" && !hasThrown
-  return { status: "refused", message: isNamed ? moveProblem(game.context, action, checked) : message }
+  return { status: "refused", message: isNamed ? moveProblem(action, checked) : message }
 }
 
 export class JsonPlayer {

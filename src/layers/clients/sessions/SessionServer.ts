@@ -274,7 +274,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     },
     probed: cluster.sendRoundTrips,
     attend: mayIdle(game)
-      ? ClientTimeouts.makeIdleRoomCheck(gameClient, run, (game.context?.shownTimers.length ?? 0) > 0)
+      ? ClientTimeouts.makeIdleRoomCheck(gameClient, run, game.shownTimers.length > 0)
       : () => Infinity
   })
   const welcomes = yield* makeWelcomes(keptMs, gate.offers, timeouts.resting)

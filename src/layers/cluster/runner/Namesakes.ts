@@ -1,11 +1,13 @@
 /** Reads what the groups of a storage hold under one name, and decides which of it is the room. Pure. */
-import { isRelated, mayRun, originOf } from "../../../core/host/RulesId.ts"
+import { isRelated, mayRun, originOf, rulesOf } from "../../../core/host/RulesId.ts"
 import { hasMoves, isUnused, laterContinues } from "../../../core/replication/updates/Namesakes.ts"
 import { withUndoPoint } from "../../../core/replication/updates/UndoPoints.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
+import type { AnyGame } from "../../../games/Game.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
+import { writerOf } from "../../../upgrade/FormerRules.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { gapIn, isLegacyRecord } from "../../../upgrade/RunnerRows.ts"
 import { shapeOf, versionOf } from "../Ring.ts"
@@ -42,8 +44,9 @@ export const read = (
   if (typeof record === "string") return { ...found, state: null, problem: record }
   const known = { version, oldest: record.migrated?.from ?? version, shape: shapeOf(group) }
   const state = upgradeRoom(record, game, known)
-  if (!found.isMoved && mayRun(rules, state)) {
-    const loaded = restore(game, rows)
+  const writer = writerOf(game, record, version) as AnyGame | null
+  if (!found.isMoved && writer !== null && mayRun(writer === game ? rules : rulesOf(writer), state)) {
+    const loaded = restore(writer, rows)
     return loaded._tag === "ready"
       ? { ...found, state: upgradeRoom(loaded.state, game, known), problem: null }
       : { ...found, state, problem: loaded._tag === "blocked" ? loaded.reason : null }

@@ -19,7 +19,6 @@ import type { Epoch, RoomId } from "../../../protocol/Ids.ts"
 import type { Listing } from "../../../protocol/Listing.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { type JournalRow, movedEpoch } from "../../../protocol/Registry.ts"
-import { upgradeRoom } from "../../../upgrade/Room.ts"
 
 /** Maximum number of events between snapshots. */
 const snapshotEvery = 600
@@ -51,9 +50,8 @@ export const lastRecord = (rows: ReadonlyArray<JournalRow>): RoomState | string 
 export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded => {
   if (rows.length === 0) return { _tag: "absent" }
   const [first, ...rest] = rows.slice(rows.findLastIndex(({ isSnapshot }) => isSnapshot))
-  const record = lastRecord(rows)
-  if (typeof record === "string") return blocked(record)
-  const state = upgradeRoom(record, game, null)
+  const state = lastRecord(rows)
+  if (typeof state === "string") return blocked(state)
   const snapshot = load(game, state)
   if (snapshot._tag !== "ready" || rest.length === 0) return snapshot
   const events: Array<Event> = []

@@ -1,7 +1,7 @@
 /** Provides `Accounts` and `EffectHandler` from the hooks of a server file (see `hostless/server`). */
 import { Context, Deferred, Effect, Layer, Option, Schema } from "effect"
+import { reasonOf } from "../../../core/data/Refusal.ts"
 import { describe } from "../../../core/data/text/Thrown.ts"
-import { reasonOf } from "../../../core/room/Rules.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { Account } from "../../../protocol/Account.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"

@@ -27,8 +27,6 @@ export interface EarlierLog {
   /** The commands that follow the state in `applied`. */
   readonly unapplied: ReadonlyArray<Uint8Array>
   readonly inForce: RulesId | null
-  /** Whether this node's rules have ordered the commands. */
-  readonly isOwn: boolean
   /** Why `applied` lacks the latest commands, as a message for the operator. Null if it has them. */
   readonly problem: string | null
   readonly apply: (command: Uint8Array) => ReadonlyArray<Outcome>

@@ -45,7 +45,7 @@ const openings = Effect.map(
     Effect.zipWith(freshSeeds(game), Clock.currentTimeMillis, (seeds, nowMs): Opening => ({
       ...seeds,
       ...(moderator !== null && { moderator }),
-      ...(game.context && { dateMs: Math.max(0, Math.round(nowMs)) })
+      dateMs: Math.max(0, Math.round(nowMs))
     }))
 )
 

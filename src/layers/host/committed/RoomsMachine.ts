@@ -104,7 +104,7 @@ export class RoomsMachine implements StateMachineService {
   }
 
   get hasRules(): boolean {
-    return this.inForce === null || (this.earlier?.isOwn ?? isSame(this.own, this.inForce))
+    return this.inForce === null || isSame(this.own, this.inForce)
   }
 
   /** Why this node cannot tell which rooms the log holds, or null if it can. */
@@ -179,7 +179,7 @@ export class RoomsMachine implements StateMachineService {
   }
 
   private openEarlier(): EarlierLog {
-    this.earlier ??= openEarlierLog(this.game, this.own, this.origin, this.observer)
+    this.earlier ??= openEarlierLog(this.game, this.origin, this.observer)
     return this.earlier
   }
 

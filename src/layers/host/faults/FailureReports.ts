@@ -7,7 +7,6 @@ import type { Failure } from "../../../core/host/faults/Trial.ts"
 import { arrivalsIn } from "../../../core/host/recording/Failures.ts"
 import { summaryOf } from "../../../core/host/recording/SavedFailures.ts"
 import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
-import { culpritsOf, writtenName } from "../../../core/room/context/RuleNames.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { accountsIn, LoggedAccounts } from "../../../services/clients/LoggedAccounts.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
@@ -104,8 +103,7 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
         room,
         thrown,
         () => ({
-          rule: writtenName(game, rule),
-          ...culpritsOf(game, rule, event, state),
+          rule,
           // The contents stay in the recording, which `erase` can reach.
           ...(event && { event: event._tag }),
           ...(recording && { recording: summaryOf(recording).key })

@@ -52,7 +52,7 @@ const examine = (backend: Backend, account: string, { room, ...listed }: PortEnt
       const hasOthers = isShared(state, account)
       const mayRunRules = version <= game.version && phaseOf(state).isOpen &&
         (state.suspended ?? state.stranded) === undefined
-      const isKept = hasOthers && mayRunRules && game.onErase !== undefined
+      const isKept = hasOthers && mayRunRules && game.has.onErase
       const needsForce = [
         ...status !== "over" && hasOthers && !isKept ? ["other-players" as const] : [],
         ...pendingIn(state).length > 0 ? ["waiting-effects" as const] : []

@@ -61,7 +61,7 @@ export class Copies {
 
   /** Keeps a file that was continued if it is damaged, or if only other rules can read its events. */
   continued(file: StoredLog, restored: Restoring<StoredLog>, lacksCheckpoint: boolean): Effect.Effect<void> {
-    if (file.hasEvents && !restored.readsEventsOf(file)) this.keep(file)
+    if (file.hasEvents && restored.writerOf(file) === null) this.keep(file)
     const valid = restored.damaged.get(file) ?? (lacksCheckpoint ? file.frames.length : null)
     const rooms = [...restored.cut].flatMap(([room, where]) => where === file ? [room] : [])
     return valid === null && rooms.length === 0 ? Effect.void : this.move(file, "damaged", {

@@ -9,7 +9,7 @@ import * as Segment from "../../../core/storage/journal/Segment.ts"
 import type { Header, Recording } from "../../../protocol/Journal.ts"
 import type { JournalError } from "../../../services/storage/Journal.ts"
 import * as Earlier from "../../../upgrade/Journal.ts"
-import { upgradeRoom } from "../../../upgrade/Room.ts"
+import { withRules } from "../../../upgrade/Room.ts"
 import { type Disk, idOf, matchOf, type Numbered, numbered, roomOf } from "./Disk.ts"
 import { checkFormat, readLog, type StoredLog } from "./StoredLog.ts"
 
@@ -37,13 +37,12 @@ export const recordings = Effect.fnUntraced(function*(disk: Disk) {
 })
 
 const playedIn = (
-  game: RecordedGame,
   header: Header,
   segments: ReadonlyArray<Segment.Segment>
 ): ReadonlyArray<Played> =>
-  segments.map(({ from, ...rest }) => ({ ...rest, header, from: from && upgradeRoom(from, game, header.version) }))
+  segments.map(({ from, ...rest }) => ({ ...rest, header, from: from && withRules(from, header.version) }))
 
-const ofArchive = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyArray<RecordedGame>, { name }: Numbered) {
+const ofArchive = Effect.fnUntraced(function*(disk: Disk, { name }: Numbered) {
   const bytes = yield* disk.read(name)
   const header = Records.headerIn(bytes)
   const { ending, records } = Records.read(null, bytes)
@@ -52,8 +51,7 @@ const ofArchive = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyArray<R
     yield* Effect.logWarning(`${name} in ${disk.place} is damaged after ${records.length} records.`)
   }
   if (header === null) return []
-  const game = games.find(({ version }) => version === header.version) ?? games[0]!
-  return playedIn(game, header, Records.segmentsIn(records))
+  return playedIn(header, Records.segmentsIn(records))
 })
 
 /** The last ticks of a kept log were dropped when it was continued. */
@@ -64,7 +62,7 @@ const ofLog = Effect.fnUntraced(function*(game: RecordedGame, file: StoredLog, m
     yield* Effect.logWarning(`The rules fail at events of ${match} in ${file.name} with ${failures.get(room)}`)
   }
   const stretches = log.checkpoint().stretches.filter(({ length, to }) => length > 0 && idOf(to) === match)
-  return playedIn(game, file.header!, stretches.map((stretch) => Segment.of(game, stretch, true)))
+  return playedIn(file.header!, stretches.map((stretch) => Segment.of(game, stretch, true)))
 })
 
 /**
@@ -79,7 +77,7 @@ export const written = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyAr
     const { hasEvents, header } = file
     if (header === null || !hasEvents) return Effect.succeed([])
     const able = games.filter((game) => Records.misfitOf(game, header) === null)
-    const game = able.find((one) => isSame(rulesOf(one), Records.rulesIn(header))) ?? able[0]
+    const game = able.find((one) => isSame(rulesOf(one), Records.rulesIn(header))) ?? able.at(-1)
     if (game === undefined && matchesIn(file).some((state) => idOf(state) === match)) unread.push(header.version)
     return game === undefined ? Effect.succeed([]) : ofLog(game, file, match)
   }
@@ -92,7 +90,7 @@ export const written = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyAr
   // An undone history shares the match's files up to its own.
   for (const file of id === match ? files : files.slice(0, 1 + files.findLastIndex((one) => one.id === id))) {
     if (file.kind === "kept") segments.push(...yield* segmentsOf(yield* readLog(disk, file)))
-    else if (file.id === id || file.id === match) segments.push(...yield* ofArchive(disk, games, file))
+    else if (file.id === id || file.id === match) segments.push(...yield* ofArchive(disk, file))
   }
   if (id !== match) return { segments, unread }
   for (const file of logs) segments.push(...yield* segmentsOf(file))

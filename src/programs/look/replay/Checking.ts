@@ -15,6 +15,7 @@ import type { AnyGame } from "../../../games/Game.ts"
 import { migrate, migratesFrom } from "../../../games/Migrate.ts"
 import type { Event } from "../../../protocol/Event.ts"
 import { readable } from "../../../protocol/Ids.ts"
+import { upgradeRoom } from "../../../upgrade/Room.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Figures from "../../cli/Figures.ts"
 import * as Files from "./Files.ts"
@@ -46,7 +47,9 @@ const ticksIn = (bytes: Uint8Array): readonly [from: number, to: number] | null 
 const endOf = (game: AnyGame, { segments }: Replay.Replay): RoomState =>
   [...Replay.applied(game, segments.slice(segments.findLastIndex(({ from }) => from !== null)))].at(-1)!.state
 
-const migrationFlaw = (game: AnyGame, { state, version }: End, first: RoomState): Verify.Flaw | null => {
+const migrationFlaw = (game: AnyGame, { state: last, version }: End, first: RoomState): Verify.Flaw | null => {
+  // A room from `define` may have gained its secret from tokens, which replays leave out.
+  const state = upgradeRoom({ ...first.secret && { secret: first.secret }, ...last }, game, null)
   // A migration derives the room's generator from its place in the log, which moves on while the room waits for a correction.
   const seq = first.migrated?.seq ?? state.seq
   const next = version === game.version ? state : migratesFrom(game, version)
@@ -192,7 +195,7 @@ const other = Args.text({ name: "other" }).pipe(
 
 export const diff = Command.make("diff", { file, other, game, json }, (given) =>
   Effect.gen(function*() {
-    const { game, replay } = yield* Files.readAnyway(given.file, given.game)
+    const { replay, rules: game } = yield* Files.readAnyway(given.file, given.game)
     const second = Option.getOrNull(given.other)
     const parting = second === null
       ? replay.desync && Diff.ofDesync(replay.desync)

@@ -10,6 +10,7 @@ import type { History } from "../../../layers/storage/journal/History.ts"
 import { timeOf } from "../../../protocol/Showing.ts"
 import { DetailedError } from "../../../services/node/DetailedError.ts"
 import { games } from "../../../showcase/games/BuiltIn.ts"
+import { withFormerRules } from "../../../upgrade/FormerRules.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as InputFile from "../../cli/InputFile.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"
@@ -38,7 +39,9 @@ export const json = Options.boolean("json").pipe(Options.withDescription("prints
 
 /** A built-in game by name, or the user's game by path. */
 export const gameOf = (name: string): Effect.Effect<AnyGame, ReplayError> =>
-  /[./\\]/.test(name) ? Effect.mapError(OwnGame.load(name), (detail) => new ReplayError({ detail })) : builtIn(name)
+  /[./\\]/.test(name)
+    ? Effect.mapError(OwnGame.load(name, "read"), (detail) => new ReplayError({ detail }))
+    : builtIn(name)
 
 const builtIn = (name: string, needs = ""): Effect.Effect<AnyGame, ReplayError> =>
   Object.hasOwn(games, name.toLowerCase())
@@ -58,7 +61,7 @@ export const gamesFor = Effect.fnUntraced(function*(given: ReadonlyArray<string>
       } both have version ${version}, and the same rules. Give one file for each version.`
     })
   }
-  return all
+  return withFormerRules(all)
 })
 
 /** The default holds everything that a journal keeps by default. */
@@ -79,7 +82,7 @@ export const readParts = Effect.fnUntraced(function*(path: string, given: Readon
   const versions = parts.map(({ header }) => header.version)
   const needs = ` The replay needs ${Parts.versionsOf(versions)}.`
   const games = yield* gamesFor(given, parts[0]?.header.game ?? "gather", needs)
-  const game = games.find(({ version }) => versions.includes(version)) ?? games[0]!
+  const game = games.findLast(({ version }) => versions.includes(version)) ?? games.at(-1)!
   const replay = Replay.decode(game, bytes)
   return replay instanceof Replay.NoReplay
     ? yield* new ReplayError({ detail: `${path} ${replay.detail}.` })
@@ -96,7 +99,7 @@ export const readAnyway = Effect.fnUntraced(function*(path: string, given: Optio
   if (replay.trailer === null) {
     yield* Console.error(`${path} is damaged or cut short after tick ${replay.segments.at(-1)!.clock}.`)
   }
-  return { game, replay }
+  return { game, rules: Replay.rulesFor(game, replay) as AnyGame, replay }
 })
 
 /** Where to write a replay. */

@@ -97,7 +97,7 @@ export const show = Command.make(
   { file: Files.file, game: Files.game, player, json: Files.json },
   (given) =>
     Effect.gen(function*() {
-      const { game, replay } = yield* Files.readAnyway(given.file, given.game)
+      const { replay, rules: game } = yield* Files.readAnyway(given.file, given.game)
       const lines = Option.isSome(given.player)
         ? [...actionsOf(game, replay, playerNamed(game, replay, given.player.value))]
         : summary(game, replay)

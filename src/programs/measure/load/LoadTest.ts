@@ -15,7 +15,7 @@ type Bot = NonNullable<AnyGame["bot"]>
 
 /** One player of a load test: a bot on the client that pages use, which times each move until a view confirms it. */
 class Player {
-  private memory: unknown
+  private readonly memory: Record<string, unknown> = {}
   private isActing = false
   private trouble: string | null = null
   /** When each unacknowledged input was sent, by its number. */
@@ -27,7 +27,6 @@ class Player {
     private readonly clock: Clock,
     private readonly tally: Tally
   ) {
-    this.memory = bot.start
     room.onError(tally.report)
     room.onRollback(() => tally.report({ reason: "rollback", message: "Confirmed play was undone." }))
     room.updates.add(() => {
@@ -47,8 +46,7 @@ class Player {
     if (match !== null && match.stage !== "playing") return match.ready ? undefined : room.setReady()
     if (match?.players.includes(seat) === false) return
     try {
-      const { action, input, memory } = bot.think(view, seat, this.memory, clock.random, privateView)
-      this.memory = memory
+      const { action, input } = bot({ view, privateView, seat, random: clock.random, memory: this.memory })
       if (input != null) room.setInput(stripped(room.game!.Input, input))
       this.timeInputs()
       if (action !== undefined) void this.act(action)

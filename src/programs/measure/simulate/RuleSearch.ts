@@ -6,7 +6,6 @@ import { join } from "node:path"
 import { Writable } from "node:stream"
 import { install, RuleTimeout } from "../../../core/host/faults/TimeLimit.ts"
 import { recordedFailure } from "../../../core/host/recording/Failures.ts"
-import { writtenName } from "../../../core/room/context/RuleNames.ts"
 import * as TwinChecks from "../../../games/twin/TwinChecks.ts"
 import * as RuleTimeouts from "../../../layers/node/RuleTimeouts.ts"
 import { mainRoom } from "../../../protocol/Ids.ts"
@@ -101,7 +100,7 @@ const reported = (
   const finding = shrunk(referee, first)
   const failure = recordedFailure({ ...finding ?? first, result: resultOf(finding ?? first) })
   const detail = failure.rule === "invariant" ? `invariant failed: ${failure.message.replace(/^Error: /, "")}` : [
-    `${writtenName(game, failure.rule)} threw ${failure.message}`,
+    `${failure.rule} threw ${failure.message}`,
     .../at .*:\d+:\d+.*/.exec(failure.stack) ?? []
   ].join(", ")
   if (finding === null) {

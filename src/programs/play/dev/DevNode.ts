@@ -3,7 +3,6 @@ import { Effect, type Layer, type Queue, Schedule, Schema, type Scope } from "ef
 import { readFileSync, realpathSync } from "node:fs"
 import { pathToFileURL } from "node:url"
 import { type Development, withDevelopment } from "../../../core/host/faults/Development.ts"
-import { writtenName } from "../../../core/room/context/RuleNames.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { isVacant } from "../../../core/room/Vacancies.ts"
@@ -121,7 +120,7 @@ class DevRules {
       game: this.logs.watching(game, (own) => MutationWatch.watching(RuleWarnings.warning(own, warn))),
       problemIn: (rule, thrown) => {
         const { frames, message } = problemOf(thrown)
-        const definition = definitionOf(rule === "bot" ? game.bot?.think : Reflect.get(game, rule), module)
+        const definition = definitionOf(game.written[rule], module)
         return { message, frames, ...definition !== null && { definition } }
       }
     }
@@ -308,7 +307,7 @@ export class DevNode {
       ...problem,
       room,
       tick,
-      rule: writtenName(this.game, rule),
+      rule,
       move,
       result,
       isLasting

@@ -4,10 +4,9 @@
  */
 import { hash } from "../../../core/data/StateHash.ts"
 import type { Development } from "../../../core/host/faults/Development.ts"
-import { writtenName } from "../../../core/room/context/RuleNames.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import { type Rule, transitions, wrapRules } from "../../../games/Mutations.ts"
+import { type Rule, wrapRules } from "../../../games/Mutations.ts"
 import type { ReportOf } from "../../../protocol/DevChannel.ts"
 
 /** For one event or view. A rule may log inside an endless loop. */
@@ -16,8 +15,8 @@ const lengthMax = 100_000
 
 interface Call {
   readonly rule: string
-  /** As the developer knows it. */
-  readonly name: string
+  /** Whether it returns a state, which only a trial may report. */
+  readonly givesState: boolean
   readonly given: ReadonlyArray<unknown>
   runs: number
   lines: number
@@ -32,11 +31,11 @@ interface Trial {
   readonly counts: Map<string, number>
 }
 
-const wrapAll = (game: AnyGame, wrap: (name: string, rule: Rule) => Rule): AnyGame => ({
+const wrapAll = (game: AnyGame, wrap: (name: string, rule: Rule, givesState: boolean) => Rule): AnyGame => ({
   ...wrapRules(game, wrap),
-  initial: wrap("initial", game.initial.bind(game) as Rule),
-  ...game.predict && { predict: wrap("predict", game.predict.bind(game) as Rule) },
-  ...game.bot && { bot: { ...game.bot, think: wrap("bot", game.bot.think.bind(game.bot) as Rule) as never } }
+  initial: wrap("lobby.setup", game.initial as Rule, true),
+  ...game.predict && { predict: wrap("predict", game.predict as Rule, false) },
+  ...game.bot && { bot: wrap("bot", game.bot as Rule, false) as never }
 })
 
 export class RuleLogs {
@@ -59,8 +58,8 @@ export class RuleLogs {
       this.call!.runs++
       return run(...given)
     })
-    return wrapAll(checks(counted), (rule, run) => (...given) => {
-      this.call = { rule, name: writtenName(game, rule), given, runs: 0, lines: 0 }
+    return wrapAll(checks(counted), (rule, run, givesState) => (...given) => {
+      this.call = { rule, givesState, given, runs: 0, lines: 0 }
       return this.during(() => run(...given), () => this.call = null)
     })
   }
@@ -86,11 +85,11 @@ export class RuleLogs {
     if (call === null && trial === null) return false
     const isCut = call !== null && ++call.lines > linesMax
     const text = isCut ? `Only the first ${linesMax} lines are shown.` : whole.slice(0, lengthMax)
-    const log = { _tag: "log", text, isError, rule: call?.name ?? "rules" } as const
+    const log = { _tag: "log", text, isError, rule: call?.rule ?? "rules" } as const
     if (trial !== null) {
       if (this.isNew(trial, `${log.rule} ${text}`)) this.send({ ...log, at: trial.at })
     } else if (log.rule === "bot") this.send({ ...log, at: null })
-    else if (!transitions.includes(call!.rule) && call!.rule !== "initial") this.sendOfView(log, call!)
+    else if (!call!.givesState) this.sendOfView(log, call!)
     return true
   }
 
@@ -102,8 +101,8 @@ export class RuleLogs {
 
   private sendOfView(log: Omit<ReportOf<"log">, "at">, { given: [game, seat], lines, rule }: Call): void {
     const state = [this.shown, ...this.rooms()].find((one) => one?.game === game)
-    // In a match, the trial has called `outcome` already.
-    if (state == null || rule === "predict" || (rule === "outcome" && state.match !== null)) return
+    // In a match, the trial has called `scores` already.
+    if (state == null || rule === "predict" || (rule === "scores" && state.match !== null)) return
     const { clock: tick, room, seq } = state
     const view = { key: JSON.stringify([room, rule, seat, lines]), seq, hash: hash(game) }
     this.send({ ...log, at: { room, tick }, view })

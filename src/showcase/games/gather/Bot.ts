@@ -3,7 +3,7 @@
  * wears the crown. It has a human reaction time, sometimes picks the second-best target, and steers without jitter even
  * when its view is a few ticks old.
  */
-import type { Bot } from "../../../games/Game.ts"
+import type { Bot } from "../Bots.ts"
 import { gatherRules, xMax, yMax } from "./Field.ts"
 import type { GatherInput, GatherPlace, GatherPlayer, GatherView } from "./Schemas.ts"
 import { takesPart } from "./Scoring.ts"

@@ -1,128 +1,38 @@
-/**
- * Gather: players race for the three items on the field and dash into each other to steal them. Each item is worth a
- * point. A player who holds five wears the crown, which earns a point a second. 50 points win a round, and three rounds
- * win the game.
- *
- * Players and items ("gatherables") are squares, positioned by their top left corner in pixels. Each tick a square
- * moves by one of a few fixed strides per axis. That needs only addition and clamping, which every engine computes
- * identically, so prediction matches the host exactly.
- */
-import * as Random from "../../../core/data/Random.ts"
-import { define, type Outcome, type SeatInput } from "../../../games/Game.ts"
-import { seatsIn } from "../../../games/Schemas.ts"
+import { game } from "../../../games/form/Game.ts"
+import { withoutDraft } from "../../../games/form/Marks.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
+import { hidingNothing, playing } from "../Bots.ts"
 import { gatherBot } from "./Bot.ts"
-import { gatherRules, overlap } from "./Field.ts"
-import { replaceGatherables, spawnPlace } from "./Places.ts"
-import { run, runAll, steer } from "./Running.ts"
-import {
-  GatherInput,
-  type GatherPlace,
-  type GatherPlayer,
-  type GatherScore,
-  GatherState,
-  GatherView
-} from "./Schemas.ts"
-import { changed, gather, nextRound, playing, rob, wear } from "./Scoring.ts"
+import { gatherRules } from "./Field.ts"
+import { gatherPlay } from "./Rules.ts"
+import { GatherInput, GatherState, GatherView } from "./Schemas.ts"
 
-const step = (state: GatherState, inputs: ReadonlyArray<SeatInput<GatherInput>>): GatherState => {
-  const seats = seatsIn(state.scoreboard)
-  const players = runAll(state, seats, inputs)
-  const moved = players === state.players ? state : changed(state, { players })
-  if (moved.phase.name !== "celebrating") return wear(gather(rob(moved, seats), seats), seats)
-  return moved.ticks > 1 ? changed(moved, { ticks: moved.ticks - 1 }) : nextRound(moved)
-}
+const { ahead, away, back, initial, join, leave, outcome, predict, step, view } = gatherPlay
 
-// --- joining and leaving ---------------------------------------------------------------------------------------------
-
-const initial = (seed: number): GatherState => {
-  const nowhere: GatherPlace = { x: 0, y: 0 }
-  const gatherables = Array.from({ length: gatherRules.gatherables }, () => nowhere)
-  const random = Random.make(seed)
-  const bare = { players: {}, gatherables, scoreboard: {}, crown: null, phase: playing, round: 1, random, ticks: 0 }
-  return replaceGatherables(bare, () => true)
-}
-
-const nothing: GatherScore = { score: 0, held: 0, rounds: 0, gamesWon: 0 }
-
-const join = (state: GatherState, seat: SeatId): GatherState => {
-  if (state.players[seat] !== undefined) return state
-  const { x, y } = spawnPlace(state.players)
-  const player: GatherPlayer = { x, y, dx: 0, dy: 0 }
-  const joined = {
-    ...state,
-    players: { ...state.players, [seat]: player },
-    scoreboard: { ...state.scoreboard, [seat]: nothing }
-  }
-  return replaceGatherables(joined, (place) => overlap(place, player))
-}
-
-const leave = (state: GatherState, seat: SeatId): GatherState => {
-  if (state.players[seat] === undefined) return state
-  const { [String(seat)]: _player, ...players } = state.players
-  const { [String(seat)]: _line, ...scoreboard } = state.scoreboard
-  return { ...state, players, scoreboard }
-}
-
-/** Marks a player as away or back. Either way the player stops moving. */
-const turnAway = (isAway: boolean) => (state: GatherState, seat: SeatId): GatherState => {
-  const player = state.players[seat]
-  if (player === undefined || (player.away ?? false) === isAway) return state
-  const standing: GatherPlayer = { x: player.x, y: player.y, dx: 0, dy: 0, ...(isAway && { away: true }) }
-  return { ...state, players: { ...state.players, [seat]: standing } }
-}
-
-const outcome = ({ phase, players, scoreboard }: GatherState): Outcome => ({
-  standings: Object.keys(players)
-    .map((seat) => ({ seat: Number(seat) as SeatId, ...scoreboard[seat] }))
-    .sort((a, b) => b.rounds - a.rounds || b.score - a.score || a.seat - b.seat)
-    .map(({ gamesWon, score, seat }) => ({ seat, score, gamesWon })),
-  winner: phase.name === "celebrating" && players[phase.winner] !== undefined ? phase.winner : null,
-  over: false
-})
-
-const viewWith = (
-  { crown, gatherables, phase, round, scoreboard }: GatherView,
-  players: GatherView["players"]
-): GatherView => ({ players, gatherables, scoreboard, crown, phase, round })
-
-const view = (state: GatherState): GatherView => viewWith(state, state.players)
-
-const predict = (before: GatherView, seat: SeatId, inputs: ReadonlyArray<GatherInput>): GatherView => {
-  const player = before.players[seat]
-  if (player === undefined) return before
-  const isCrowned = before.crown === seat
-  const moved = run(inputs.reduce((steered, input) => steer(steered, input, isCrowned), player), isCrowned)
-  return moved === player ? before : { ...before, players: { ...before.players, [seat]: moved } }
-}
-
-const ahead = (view: GatherView): GatherView => {
-  const players = runAll(view, seatsIn(view.scoreboard), [])
-  return players === view.players ? view : viewWith(view, players)
-}
-
-/**
- * Gather, a drop-in game for 1 to 16 players who race to collect items and steal them from each other. It has no
- * options.
- */
-export const Gather = define<GatherState, GatherInput, GatherView>({
+const shared = {
   name: "gather",
   version: 2,
   tickRate: gatherRules.tickRate,
-  ordering: "tick",
-  seats: { min: 1, max: gatherRules.seatsMax },
   State: GatherState,
   Input: GatherInput,
-  initial,
-  join,
-  leave,
-  away: turnAway(true),
-  back: turnAway(false),
-  step,
+  View: GatherView
+}
+
+/** Gather, a drop-in game for 1 to 16 players who race to collect items and steal them from each other. It has no options. */
+export const Gather = hidingNothing(game({
+  ...shared,
+  players: { max: gatherRules.seatsMax },
+  setup: ({ seed }) => initial(seed),
+  join: withoutDraft((state, { seat }) => join(state, seat as SeatId)),
+  leave: withoutDraft((state, { seat }) => leave(state, seat as SeatId)),
+  away: withoutDraft((state, { seat }) => away(state, seat as SeatId)),
+  back: withoutDraft((state, { seat }) => back(state, seat as SeatId)),
+  step: withoutDraft((state, inputs) => step(state, inputs)),
   view,
-  View: GatherView,
   ahead,
-  outcome,
-  predict,
-  bot: gatherBot
-})
+  predict: (before, seat, inputs) => predict(before, seat as SeatId, inputs),
+  scores: (state) => outcome(state).standings,
+  roundWinner: (state) => outcome(state).winner,
+  bot: playing(gatherBot),
+  formerRules: [{ ...shared, ...gatherPlay, seats: { min: 1, max: gatherRules.seatsMax } }]
+}))

@@ -2,7 +2,7 @@
  * Pong's bot. It reacts to each change in the ball's flight after a delay and estimates where the ball will arrive,
  * with an error that shrinks as the ball approaches. It can keep a rally going but loses to fast, steep shots.
  */
-import type { Bot } from "../../../games/Game.ts"
+import type { Bot } from "../Bots.ts"
 import { arrivalAt } from "./Ball.ts"
 import { boardOf, guardsOf, pongRules, rangeOf } from "./Board.ts"
 import type { PongInput, PongPaddle, PongView } from "./Schemas.ts"

@@ -1,6 +1,6 @@
 /** Raftian's bot. It attacks the weakest city, waits between attacks and sometimes skips one. */
-import type { Bot } from "../../../games/Game.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
+import type { Bot } from "../Bots.ts"
 import { raftianRules } from "./Board.ts"
 import { isInGame, type RaftianInput, type RaftianView } from "./Schemas.ts"
 

@@ -35,14 +35,11 @@ export class ScriptedRaftian {
 
   readonly game: AnyGame = {
     ...Raftian,
-    bot: {
-      start: null,
-      think: (view: RaftianView, seat: SeatId) => {
-        const lane = laneOf(view, seat)
-        if (!this.due[lane]) return { input: null, memory: null }
-        this.due[lane]--
-        return { input: moveOf(view, seat), memory: null }
-      }
+    bot: ({ seat, view }) => {
+      const lane = laneOf(view, seat as SeatId)
+      if (!this.due[lane]) return { input: null }
+      this.due[lane]--
+      return { input: moveOf(view, seat as SeatId) }
     }
   }
 

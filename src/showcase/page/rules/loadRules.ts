@@ -1,5 +1,6 @@
 /** Loads a game's rules from the node, so that a scene without them still gets binary views. */
 import type { AnyGame } from "../../../games/Game.ts"
+import { isGame } from "../../../games/Given.ts"
 import { beside } from "../net/Place.ts"
 
 interface Offer {
@@ -15,7 +16,7 @@ const offerOf = async (ask: () => Promise<Response>): Promise<Offer> =>
 const importRules = async (name: string, path: string): Promise<AnyGame> => {
   const module = await import(/* @vite-ignore */ beside(path).href) as Record<string, AnyGame | undefined>
   const game = [module["default"], ...Object.values(module)]
-    .find((one) => one?.name === name && typeof one.step === "function")
+    .find((one) => one?.name === name && isGame(one))
   if (game === undefined) throw new Error(`The module does not export the game "${name}".`)
   if (game.ahead ?? game.predict ?? game.predictPrivate) await game.prepare?.()
   return game

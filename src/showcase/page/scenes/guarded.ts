@@ -13,22 +13,25 @@ export const guarded = (scene: SceneModule, fail: (error: unknown) => void): Sce
       return neutral
     }
   }
+  // A game with a lobby may have no view until its first match.
+  const ofView = <Rest extends Array<unknown>, A>(call: (view: any, ...rest: Rest) => A, neutral: A) =>
+    safe((view: unknown, ...rest: Rest) => view === null ? neutral : call(view, ...rest), neutral)
   const { aspect, goal, keys, scoreMax, standings, track, trackPrivate, winner } = scene
   return {
     ...scene,
     game: scene.game,
-    ...(typeof aspect === "function" && { aspect: safe(aspect, 1.5) }),
-    ...(typeof goal === "function" && { goal: safe(goal, "") }),
-    ...(typeof keys === "function" && { keys: safe(keys, "") }),
-    ...(typeof scoreMax === "function" && { scoreMax: safe(scoreMax, null) }),
-    ...(standings && { standings: safe(standings.bind(scene), []) }),
-    ...(track && { track: safe(track, {}) }),
+    ...(typeof aspect === "function" && { aspect: ofView(aspect, 1.5) }),
+    ...(typeof goal === "function" && { goal: ofView(goal, "") }),
+    ...(typeof keys === "function" && { keys: ofView(keys, "") }),
+    ...(typeof scoreMax === "function" && { scoreMax: ofView(scoreMax, null) }),
+    ...(standings && { standings: ofView(standings.bind(scene), []) }),
+    ...(track && { track: ofView(track, {}) }),
     ...(trackPrivate && { trackPrivate: safe(trackPrivate, {}) }),
-    ...(winner && { winner: safe(winner.bind(scene), null) }),
+    ...(winner && { winner: ofView(winner.bind(scene), null) }),
     mount: safe((stage) => {
       const mounted = scene.mount(stage)
       return {
-        update: safe(mounted.update.bind(mounted), undefined),
+        update: safe((frame) => frame.view === null ? undefined : mounted.update(frame), undefined),
         resize: safe((width, height) => mounted.resize?.(width, height), undefined),
         destroy: safe(() => mounted.destroy(), undefined)
       }

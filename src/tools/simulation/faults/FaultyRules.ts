@@ -24,17 +24,15 @@ export class FaultyRules {
     return {
       ...game,
       Input: Schema.Union(game.Input, Schema.Literal(poison)),
-      step: (state, inputs) => {
-        if (inputs.some(({ input }) => input === poison)) throw fatal("injected fault: the rules threw")
-        return game.step(state, inputs)
+      run: (state, call, ...rest) => {
+        const isPoisoned = call[0] === "step" && call[1].some(({ input }) => input === poison)
+        if (isPoisoned) throw fatal("injected fault: the rules threw")
+        return game.run(state, call, ...rest)
       },
-      bot: {
-        ...bot,
-        think: (view, seat, memory, ...rest) => {
-          if (this.due === 0) return bot.think(view, seat, memory, ...rest)
-          this.due--
-          return { input: poison, memory }
-        }
+      bot: (ctx) => {
+        if (this.due === 0) return bot(ctx)
+        this.due--
+        return { input: poison }
       }
     }
   }

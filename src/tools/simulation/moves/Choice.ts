@@ -1,9 +1,10 @@
 /** Chooses the next moves in a position. */
+import { Schema } from "effect"
 import { check, stripped } from "../../../core/data/ClientValues.ts"
+import type { Memories } from "../../../core/host/Bot.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import type { SeatInput } from "../../../core/room/Rules.ts"
 import { hasJoined } from "../../../core/room/Secrets.ts"
-import { defaults } from "../../../games/Defaults.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import { idle, type Move, presentIn } from "./Move.ts"
@@ -35,9 +36,9 @@ export const generated = (game: AnyGame, values: Values, position: Position, ran
   }
   const all: ReadonlyArray<readonly [weight: number, isPossible: unknown, make: () => Move]> = [
     [60, player && game.Action, () => action(player!)],
-    [game.Input === defaults.Input ? 1 : 40, player, inputs],
+    [game.Input === Schema.Null ? 1 : 40, player, inputs],
     [8, true, () => idle],
-    [4, game.onSpectatorAction, () => action(null)],
+    [4, game.has.spectatorMoves, () => action(null)],
     [30, !isPlaying(position), () => ({ _tag: "start" })],
     [1.5, true, () => ({ _tag: "join" })],
     [1, state.seats.length, () => ({ _tag: "left", seat: pick(random, state.seats)!.seat })],
@@ -45,7 +46,7 @@ export const generated = (game: AnyGame, values: Values, position: Position, ran
     [15, absent, () => ({ _tag: "back", seat: absent! })],
     [20, pendingIn(state).length, answer],
     [4, state.time?.deadlineMs, () => ({ _tag: "deadline" })],
-    [2, game.onWake, () => ({ _tag: "sleep", ms: pick(random, [1_000, 60_000, 3_600_000])! })]
+    [2, game.has.onWake, () => ({ _tag: "sleep", ms: pick(random, [1_000, 60_000, 3_600_000])! })]
   ]
   const possible = all.filter(([, isPossible]) => isPossible)
   let rest = random() * possible.reduce((sum, [weight]) => sum + weight, 0)
@@ -57,26 +58,18 @@ export const generated = (game: AnyGame, values: Values, position: Position, ran
 
 export interface BotTurn {
   readonly moves: ReadonlyArray<Move>
-  readonly memories: ReadonlyMap<SeatId, unknown>
+  readonly memories: Memories
 }
 
 /** One tick in which the game's own bot plays every seat. It reaches positions that chance does not. */
-export const ofBots = (game: AnyGame, position: Position, before: BotTurn["memories"], random: Source): BotTurn => {
+export const ofBots = (game: AnyGame, position: Position, memories: Memories, random: Source): BotTurn => {
   const { privateViews, state, view } = position
   const bot = game.bot!
   const actions = [] as Array<Move>
   const inputs = [] as Array<SeatInput<unknown>>
-  const memories = new Map(before)
   for (const seat of presentIn(state).filter((one) => hasJoined(state, one))) {
     try {
-      const thought = bot.think(
-        view,
-        seat,
-        before.has(seat) ? before.get(seat) : bot.start,
-        random,
-        privateViews.get(seat)
-      )
-      memories.set(seat, thought.memory)
+      const thought = bot({ view, privateView: privateViews.get(seat), seat, random, memory: memories.of(seat) })
       const action = thought.action === undefined
         ? ""
         : check("action", thought.action, game.Action, game.actionBytesMax)

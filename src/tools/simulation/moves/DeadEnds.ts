@@ -1,9 +1,10 @@
 /** Looks for a position in which a game is not over, but nobody can move. Chance may miss a legal move, so it is no proof. */
+import { Schema } from "effect"
 import { source } from "../../../core/data/Random.ts"
 import { isSame } from "../../../core/data/Same.ts"
+import { Memories } from "../../../core/host/Bot.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { hasJoined } from "../../../core/room/Secrets.ts"
-import { defaults } from "../../../games/Defaults.ts"
 import { isPlaying, ofBots } from "./Choice.ts"
 import { idle, type Move, presentIn } from "./Move.ts"
 import { pick } from "./Primitives.ts"
@@ -120,7 +121,7 @@ class Prober {
       if (action !== undefined) next = referee.after(position, { _tag: "action", seat, action })
     })
     if (failure !== null) return null
-    for (const move of next === position && game.bot ? ofBots(game, position, new Map(), random).moves : []) {
+    for (const move of next === position && game.bot ? ofBots(game, position, new Memories(), random).moves : []) {
       if (move._tag === "action" && next === position) next = this.after(position, move)
     }
     return next
@@ -129,7 +130,7 @@ class Prober {
 
 /** The moves that lead to a dead end, or null. A game with inputs is not stuck for lack of actions. */
 export const findDeadEnd = (referee: Referee, survey: Survey, hasTime: () => boolean): ReadonlyArray<Move> | null => {
-  if (referee.game.Input !== defaults.Input || survey.triesPerChange > triesPerChangeMax) return null
+  if (referee.game.Input !== Schema.Null || survey.triesPerChange > triesPerChangeMax) return null
   const prober = new Prober(referee, survey)
   const found = survey.suspects.find((position) => hasTime() && prober.isDeadEnd(position))
   if (found === undefined) return null

@@ -21,13 +21,9 @@ export const withBot = (game: AnyGame): AnyGame => {
   const values = new Values(game)
   return {
     ...game,
-    bot: {
-      start: null,
-      think: (view, _seat, memory, random, own) => ({
-        input: random() * game.tickRate < inputsPerSecond ? values.input(random, [own, view]) ?? null : null,
-        action: random() * game.tickRate < actionsPerSecond ? values.action(random, [own, view]) : undefined,
-        memory
-      })
-    }
+    bot: ({ privateView, random, view }) => ({
+      input: random() * game.tickRate < inputsPerSecond ? values.input(random, [privateView, view]) ?? null : null,
+      action: random() * game.tickRate < actionsPerSecond ? values.action(random, [privateView, view]) : undefined
+    })
   }
 }

@@ -68,20 +68,19 @@ export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, opene
     const { options, players, seed } = move
     const secret = hasSecrets(game) && { secret: forTest(seed).key }
     const salt = game.Effect && { salt: "0".repeat(32) }
-    const date = game.context && { dateMs: openedAtMs }
     yield {
       _tag: "opened",
       room: mainRoom,
       seed,
       isTried: true,
-      ...date,
+      dateMs: openedAtMs,
       ...secret,
       ...salt,
       ...options && { options }
     }
     if (now().time !== undefined) yield { _tag: "timed", atMs: openedAtMs }
     for (let count = 0; count < players; count++) yield* joining(game, now())
-    return yield* game.onLobbyAction === undefined ? starting(now) : []
+    return yield* game.Action === undefined ? starting(now) : []
   }
   const state = now()
   const record = "seat" in move ? state.seats.find(({ seat }) => seat === move.seat) : undefined

@@ -76,7 +76,7 @@ export class Referee {
   after(from: Position | null, move: Move): Position {
     const events: Array<Event> = []
     const trail = { before: from?.trail ?? null, length: (from?.trail.length ?? 0) + 1, move, events }
-    const progress: Progress = this.progress = { trail, state: from?.state ?? null, running: "initial" }
+    const progress: Progress = this.progress = { trail, state: from?.state ?? null, running: "setup" }
     for (const draft of draftsOf(this.game, move, () => progress.state!, this.openedAtMs)) {
       if (progress.state !== null && isOver(progress.state)) break
       const verdict = progress.running = new Verdict({ room: mainRoom, state: progress.state, drafts: [draft], reign })
@@ -138,7 +138,7 @@ export class Referee {
     const view = sharedView(game, state.game)
     progress.running = "privateView"
     const privateViews = new Map(state.seats.map(({ seat }) => [seat, privateView(game, state, seat)]))
-    progress.running = "outcome"
+    progress.running = "scores"
     game.outcome(state.game)
     progress.running = "summary"
     if (game.Summary !== undefined) summariesOf(game, state)

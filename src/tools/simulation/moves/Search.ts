@@ -1,6 +1,7 @@
 /** Searches for moves at which a rule fails. It needs no nodes, so it tries far more of them than a simulated cluster. */
 import { source } from "../../../core/data/Random.ts"
 import { isContainer, own } from "../../../core/data/StateHash.ts"
+import { Memories } from "../../../core/host/Bot.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
@@ -108,7 +109,7 @@ class Walker {
     const players = Math.min(max, min + below(random, random() < 0.9 ? 3 : 16))
     const known = random() < 0.95 ? this.corpus.pick(random) : undefined
     const position = known ?? this.after(null, { _tag: "open", seed: below(random, 2 ** 32), players, options })
-    const fresh = { number: (this.walk?.number ?? 0) + 1, position, moves: [], memories: new Map() }
+    const fresh = { number: (this.walk?.number ?? 0) + 1, position, moves: [], memories: new Memories() }
     if (fresh.number === walksBeforeBots && bot) return { ...fresh, style: "bots", movesLeft: walkMovesMax }
     // Walks of 1 to 2 moves, of 2 to 4 and so on each get an equal share of all moves.
     const movesLeft = Math.min(walkMovesMax, Math.floor(1 / random()))

@@ -35,7 +35,8 @@ export class Values {
   private readonly samples = new Map<SchemaAST.AST, ReadonlyArray<unknown>>()
 
   constructor(private readonly game: AnyGame) {
-    this.constants = constantsOf([game.step, game.onAction, game.onLobbyAction, game.onSpectatorAction].join())
+    const rules = ["step", ...Object.values(game.moves).map(({ rule }) => rule)]
+    this.constants = constantsOf(rules.map((rule) => game.written[rule]).join())
   }
 
   input(random: Source, seen?: unknown): unknown {

@@ -3,13 +3,13 @@ import { changeGuard } from "../../../core/data/checks/ChangeValidation.ts"
 import { growthOf } from "../../../core/data/checks/Growth.ts"
 import { stateDepthMax } from "../../../core/data/Plain.ts"
 import { isContainer } from "../../../core/data/StateHash.ts"
+import { asStored } from "../../../core/data/StoredForm.ts"
 import { describe } from "../../../core/data/text/Thrown.ts"
 import { eventOf } from "../../../core/room/Announcing.ts"
-import { commandsOf, normalised, stateOf } from "../../../core/room/Commands.ts"
 import { checkInvariant } from "../../../core/room/GameInvariant.ts"
 import { effectOf } from "../../../core/room/Outbox.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
-import { reasonOf } from "../../../core/room/Rules.ts"
+import type { Transition } from "../../../core/room/Rules.ts"
 import { FrozenCopies, leavesIntact } from "../../../games/FrozenCopies.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as Mutations from "../../../games/Mutations.ts"
@@ -157,26 +157,25 @@ export const checked = (
     if (purity.isLarge && isContainer(state)) bounds.set(state, bytes)
   }
 
-  const check = (name: string, rule: Mutations.Rule): Mutations.Rule => (state, ...rest) => {
+  const check = (name: string, rule: Mutations.Rule, givesState: boolean): Mutations.Rule => (state, ...rest) => {
     try {
-      const givesState = name === "initial" || Mutations.transitions.includes(name)
       const run = (given: unknown): unknown => rule(given, ...rest)
       const call = purity.call(name, state, run, givesState ? (copy) => later(() => run(copy)) : run)
-      const { result } = call
-      if (!givesState || reasonOf(result) !== null) return result
-      checkState(name, stateOf(normalised(result, state)), state)
+      const result = call.result as Transition
+      if (!givesState || result.refusal !== null) return result
+      checkState(name, asStored(result.state, state), state)
       // A node would only refuse the move, or suspend the room.
-      for (const command of commandsOf(result)) {
+      for (const command of result.commands) {
         if (command._tag === "emit") effectOf(game, command.effect)
         if (command._tag === "announce") eventOf(game, command)
       }
-      const again = call.again()
-      const path = purity.differenceOf(state, stateOf(result), stateOf(again))
-        ?? (Mutations.differenceOf(commandsOf(result), commandsOf(again)) && "its effects")
+      const again = call.again() as Transition
+      const path = purity.differenceOf(state, result.state, again.state)
+        ?? (Mutations.differenceOf(result.commands, again.commands) && "its effects")
       if (path !== null) {
         fail(
           `${name} gave two different values of ${path} for the same arguments. `
-            + "Rules must not use Math.random, the time, or variables outside the state"
+            + "Rules must not use performance.now, or variables outside the state"
         )
       }
       return result
@@ -186,6 +185,5 @@ export const checked = (
     }
   }
 
-  const initial = check("initial", game.initial.bind(game) as Mutations.Rule)
-  return { game: { ...Mutations.wrapRules(freezing(game), check), initial }, finish: () => purity.sweep() }
+  return { game: Mutations.wrapRules(freezing(game), check), finish: () => purity.sweep() }
 }

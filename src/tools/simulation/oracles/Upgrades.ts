@@ -7,7 +7,6 @@ import { majority } from "../../../core/raft/Quorum.ts"
 import * as Room from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { migrate } from "../../../games/Migrate.ts"
-import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { SimulatedCluster } from "../SimulatedCluster.ts"
 import type { SimulatedDisk } from "../SimulatedDisk.ts"
@@ -39,18 +38,10 @@ const placeOf = ({ reign, seed, seq }: Pick<Room.RoomState, "reign" | "seed" | "
 const holds = (state: Room.RoomState, earlier: Room.RoomState): boolean =>
   state.seed === earlier.seed && Room.contains(state, earlier)
 
-/** A migration with a context reads the whole room, so the oracle then shares its code with the nodes. */
+/** A migration reads the whole room, so the oracle shares its code with the nodes. */
 const expectedAfter = (old: AnyGame, next: AnyGame, before: Room.RoomState): Pick<Room.RoomState, "game" | "seats"> => {
-  if ((old.context ?? next.context) !== undefined) {
-    const room = migrate(next, old.version, before)
-    return typeof room === "string" ? before : room
-  }
-  let game = decodeBody(encodeBody(before.game, "msgpack"))
-  for (let version = old.version; version < next.version; version++) {
-    const step = next.migrations![version]!
-    game = typeof step === "function" ? step(game) : step.state(game)
-  }
-  return { game, seats: before.seats }
+  const room = migrate(next, old.version, before)
+  return typeof room === "string" ? before : room
 }
 
 export class UpgradeOracle {

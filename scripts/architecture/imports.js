@@ -99,17 +99,26 @@ const groupsOf = {
  */
 const openersOf = {
   "Room.ts": [
-    "core/storage/journal/Records.ts",
+    "core/diagnosis/replay/ReplayCursor.ts",
+    "games/Change.ts",
     "layers/cluster/runner/ExpiredRows.ts",
     "layers/cluster/runner/Namesakes.ts",
     "layers/cluster/runner/OperatorCommands.ts",
-    "layers/cluster/runner/RoomJournal.ts",
     "layers/host/committed/RoomsMachine.ts",
     "layers/host/committed/StoredLog.ts",
     "layers/host/sleeping/SleeperFile.ts",
     "layers/http/rooms/RoomFile.ts",
     "layers/storage/journal/Reading.ts",
-    "layers/tab/InheritedJournal.ts"
+    "layers/tab/InheritedJournal.ts",
+    "programs/look/replay/Checking.ts"
+  ],
+  "Define.ts": ["entries/games.ts"],
+  "FormerRules.ts": [
+    "core/diagnosis/replay/Replay.ts",
+    "core/diagnosis/replay/Verify.ts",
+    "layers/cluster/runner/Namesakes.ts",
+    "programs/look/replay/Files.ts",
+    "programs/rules/OwnGame.ts"
   ],
   "CommittedLog.ts": [
     "layers/host/committed/MatchStorage.ts",

@@ -3,6 +3,7 @@ import { aheadMsMax, Prediction, slowAfterMs } from "../../src/core/client/predi
 import type { SeatId } from "../../src/protocol/Ids.ts"
 import { gatherRules } from "../../src/showcase/games/gather/Field.ts"
 import { Gather } from "../../src/showcase/games/gather/Gather.ts"
+import { gatherPlay } from "../../src/showcase/games/gather/Rules.ts"
 import type { GatherInput, GatherState, GatherView } from "../../src/showcase/games/gather/Schemas.ts"
 import { fc } from "../setup/chance.ts"
 
@@ -13,7 +14,7 @@ const prediction = (settings: { readonly aheadMsMax?: number } = {}): Prediction
   new Prediction<GatherView>({
     tickRate: 60,
     seat,
-    predict: (view, inputs) => Gather.predict!(view, seat, inputs as ReadonlyArray<GatherInput>),
+    predict: (view, inputs) => gatherPlay.predict(view, seat, inputs as ReadonlyArray<GatherInput>),
     points: ({ players }) => players[seat] === undefined ? {} : { [seat]: [players[seat]!.x, players[seat]!.y] },
     snapBeyond: 200,
     ...settings
@@ -46,7 +47,7 @@ const run = (
   settings: { readonly aheadMsMax?: number } = {}
 ): ReadonlyArray<Shown> => {
   const screen = prediction(settings)
-  let state: GatherState = Gather.join(Gather.initial(5), seat, { name: "A", color: "#000000" })
+  let state: GatherState = gatherPlay.join(gatherPlay.initial(5), seat, { name: "A", color: "#000000" })
   let applied = 0
   const upwards: Array<{ readonly atMs: number; readonly number: number; readonly input: GatherInput }> = []
   const downwards: Array<{ atMs: number; view: GatherView; clock: number; number: number }> = []
@@ -63,9 +64,9 @@ const run = (
         inputs.push({ seat, input })
         applied = own
       }
-      state = Gather.step(state, inputs)
+      state = gatherPlay.step(state, inputs)
       clock++
-      downwards.push({ atMs: nextTickMs + downMs, view: Gather.view(state), clock, number: applied })
+      downwards.push({ atMs: nextTickMs + downMs, view: gatherPlay.view(state), clock, number: applied })
       nextTickMs += tickMs + (pause !== undefined && clock === pause.fromTick ? pause.ms : 0)
     }
     while (downwards[0] !== undefined && downwards[0].atMs <= now) {
@@ -149,9 +150,9 @@ describe("Prediction", () => {
 
   it("predicts no further than the configured limit", () => {
     const screen = prediction({ aheadMsMax: 100 })
-    let state = Gather.join(Gather.initial(5), seat, { name: "A", color: "#000000" })
-    state = Gather.step(state, [{ seat, input: { dx: 1, dy: 0 } }])
-    screen.push(Gather.view(state), 1, 1, 0)
+    let state = gatherPlay.join(gatherPlay.initial(5), seat, { name: "A", color: "#000000" })
+    state = gatherPlay.step(state, [{ seat, input: { dx: 1, dy: 0 } }])
+    screen.push(gatherPlay.view(state), 1, 1, 0)
     let x = 0
     for (let now = 0; now < 2000; now += 16) x = screen.sample(now)!.points[seat]![0]!
     // Two ticks of lead, plus the limit of six.
@@ -185,13 +186,13 @@ describe("Prediction", () => {
     /** Predicts for two seconds without a view, then receives one. `wish` is the input made during the gap. */
     const afterPause = (wish?: GatherInput) => {
       const screen = prediction()
-      let state = Gather.join(Gather.initial(5), seat, { name: "A", color: "#000000" })
-      state = Gather.step(state, [{ seat, input: { dx: 1, dy: 0 } }])
-      screen.push(Gather.view(state), 1, 1, 0)
+      let state = gatherPlay.join(gatherPlay.initial(5), seat, { name: "A", color: "#000000" })
+      state = gatherPlay.step(state, [{ seat, input: { dx: 1, dy: 0 } }])
+      screen.push(gatherPlay.view(state), 1, 1, 0)
       for (let now = 0; now < 1900; now += 16) screen.sample(now)
       if (wish !== undefined) screen.want(2, wish, 1900)
-      state = Gather.step(state, [])
-      screen.push(Gather.view(state), 2, 1, 2000)
+      state = gatherPlay.step(state, [])
+      screen.push(gatherPlay.view(state), 2, 1, 2000)
       return { screen, truth: state.players[seat]! }
     }
     const at = (screen: Prediction<GatherView>, nowMs: number) => screen.sample(nowMs)!.view.players[seat]!
@@ -210,9 +211,9 @@ describe("Prediction", () => {
 
   it("does not run away during a long silence", () => {
     const screen = prediction()
-    let state = Gather.join(Gather.initial(5), seat, { name: "A", color: "#000000" })
-    state = Gather.step(state, [{ seat, input: { dx: 1, dy: 0 } }])
-    screen.push(Gather.view(state), 1, 1, 0)
+    let state = gatherPlay.join(gatherPlay.initial(5), seat, { name: "A", color: "#000000" })
+    state = gatherPlay.step(state, [{ seat, input: { dx: 1, dy: 0 } }])
+    screen.push(gatherPlay.view(state), 1, 1, 0)
     const from = state.players[seat]!.x
     let x = from
     for (let now = 0; now < 20_000; now += 16) x = screen.sample(now)!.points[seat]![0]!

@@ -9,6 +9,7 @@ import type { PeerId } from "../../src/protocol/Ids.ts"
 import type { Signpost, Standing } from "../../src/protocol/Party.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
 import { Pong } from "../../src/showcase/games/pong/Pong.ts"
+import { pongPlay } from "../../src/showcase/games/pong/Rules.ts"
 
 describe("the matches of a link", () => {
   const own = (standing: Standing): Own => ({ standing, hasHost: standing !== "waiting", players: [] })
@@ -125,15 +126,18 @@ describe("taking turns", () => {
 
   it.each([2, 3, 4, 5])("Pong with seatsMax fits its board to %i players", (count) => {
     const seats = Array.from({ length: count }, (_, at) => at + 1)
-    const state = seats.reduce((now, seat) => Pong.join(now, seat as never, null!), Pong.initial(1, { seatsMax: 4 }))
+    const state = seats.reduce(
+      (now, seat) => pongPlay.join(now, seat as never, null!),
+      pongPlay.initial(1, { seatsMax: 4 })
+    )
     assert.deepEqual([state.seats, Object.keys(state.paddles).length, state.phase], [
       Math.min(4, count),
       Math.min(4, count),
       "serving"
     ])
     assert.isNull(schemaProblem(Pong.State, state, true))
-    const started = Pong.step(state, [])
-    assert.equal(Pong.join(started, 9 as never, null!), started)
+    const started = pongPlay.step(state, [])
+    assert.equal(pongPlay.join(started, 9 as never, null!), started)
   })
 })
 

@@ -6,6 +6,7 @@ import { cardOf, draw } from "../../src/programs/play/terminal/Layout.ts"
 import { Painting } from "../../src/programs/play/terminal/Painting.ts"
 import { sceneOf } from "../../src/programs/play/terminal/TerminalScene.ts"
 import { Pong } from "../../src/showcase/games/pong/Pong.ts"
+import { pongPlay } from "../../src/showcase/games/pong/Rules.ts"
 import type { MatchShown } from "../../src/showcase/page/play/MatchShown.ts"
 
 const red: Rgb = [255, 0, 0]
@@ -100,12 +101,12 @@ describe("a painting", () => {
 
   it("shows every built-in game", () => {
     for (const seats of [2, 3, 4]) {
-      let state = Pong.initial(1, { seats, points: 5, absence: "bot" })
+      let state = pongPlay.initial(1, { seats, points: 5, absence: "bot" })
       for (let seat = 1; seat <= seats; seat++) {
-        state = Pong.join(state, seat as never, { name: `P${seat}`, color: "#4a63d8" } as never)
+        state = pongPlay.join(state, seat as never, { name: `P${seat}`, color: "#4a63d8" } as never)
       }
       const scene = sceneOf(Pong)!
-      const view = Pong.view(state)
+      const view = pongPlay.view(state)
       const painting = new Painting(scene.field(view), 80, 40)
       scene.draw(painting, {
         view,

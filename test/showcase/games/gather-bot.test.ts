@@ -1,6 +1,8 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Gather, type GatherInput, type GatherState } from "../../../src/entries/games.ts"
+import { gatherBot } from "../../../src/showcase/games/gather/Bot.ts"
+import { gatherPlay } from "../../../src/showcase/games/gather/Rules.ts"
 import { botsPlay } from "../../games/bots.ts"
 import { slow } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"
@@ -63,7 +65,7 @@ describe("GatherBot", () => {
     const { start: memoryAtStart, think } = Gather.bot!
     const waited = new Set<number>()
     for (let draw = 0; draw < 1; draw += 0.01) {
-      const view = Gather.view(scene({ 1: { x: 300, y: 200 } }, []))
+      const view = gatherPlay.view(scene({ 1: { x: 300, y: 200 } }, []))
       let memory: unknown = memoryAtStart
       for (let tick = 0; tick < 60; tick++) {
         const thought = think(view, seatOf(1), memory, () => draw)
@@ -79,9 +81,9 @@ describe("GatherBot", () => {
 
   /** The first input of the bot in seat 1. */
   const firstInput = (state: GatherState, random: () => number): GatherInput | null => {
-    let memory: unknown = Gather.bot!.start
+    let memory: unknown = gatherBot.start
     for (let tick = 0; tick < 60; tick++) {
-      const thought = Gather.bot!.think(Gather.view(state), seatOf(1), memory, random)
+      const thought = gatherBot.think(gatherPlay.view(state), seatOf(1), memory, random)
       if (thought.input !== null) return thought.input
       memory = thought.memory
     }
@@ -92,7 +94,7 @@ describe("GatherBot", () => {
     const places = [{ x: 420, y: 200 }, { x: 100, y: 200 }, { x: 580, y: 380 }]
     const state = scene({ 1: { x: 300, y: 200 }, 2: { x: 380, y: 200 } }, places)
     deepStrictEqual(firstInput(state, () => 0.5), { dx: -1, dy: 0 })
-    deepStrictEqual(firstInput(Gather.away!(state, seatOf(2)), () => 0.5), { dx: 1, dy: 0 })
+    deepStrictEqual(firstInput(gatherPlay.away(state, seatOf(2)), () => 0.5), { dx: 1, dy: 0 })
   })
 
   it("misjudges that one time in twelve", () => {
@@ -107,15 +109,15 @@ describe("GatherBot", () => {
     let memory: unknown = memoryAtStart
     const asks: Array<number> = []
     for (let tick = 0; tick < 100; tick++) {
-      const thought = think(Gather.view(start), seatOf(1), memory, () => 0.5)
+      const thought = think(gatherPlay.view(start), seatOf(1), memory, () => 0.5)
       memory = thought.memory
       if (thought.input !== null) asks.push(tick)
     }
     deepStrictEqual(asks.map((tick) => tick - asks[0]!), [0, 30, 60])
-    const awayView = Gather.view(Gather.away!(start, seatOf(1)))
+    const awayView = gatherPlay.view(gatherPlay.away(start, seatOf(1)))
     deepStrictEqual(think(awayView, seatOf(1), memory, () => 0.5), { input: null, memory: memoryAtStart })
     const won: GatherState = { ...start, phase: { name: "celebrating", winner: seatOf(1), of: "round" }, ticks: 100 }
-    const celebrating = Gather.view(Gather.step(won, [input(1, 1, 0)]))
+    const celebrating = gatherPlay.view(gatherPlay.step(won, [input(1, 1, 0)]))
     let stopped: GatherInput | null = null
     for (let tick = 0; tick < 30 && stopped === null; tick++) {
       const thought = think(celebrating, seatOf(1), memory, () => 0.5)

@@ -4,7 +4,9 @@ import { assert, describe, it } from "vitest"
 import * as Delta from "../../../src/core/data/Delta.ts"
 import * as Random from "../../../src/core/data/Random.ts"
 import * as StateHash from "../../../src/core/data/StateHash.ts"
-import { Gather, gatherRules, type GatherState } from "../../../src/entries/games.ts"
+import { Gather, gatherRules, GatherState } from "../../../src/entries/games.ts"
+import { gatherPlay } from "../../../src/showcase/games/gather/Rules.ts"
+import { GatherState } from "../../../src/showcase/games/gather/Schemas.ts"
 import { fc } from "../../setup/chance.ts"
 import { soaked } from "../../setup/soak.ts"
 import { beforeWin, input, joined, line, overlap, play, scene, scoresOf, scripts, seatOf } from "./gatherScenes.ts"
@@ -21,13 +23,15 @@ describe("Gather", () => {
         const middleAgain = play(joined(seed, 1, 2), first, note)
         const overWire: GatherState = JSON.parse(JSON.stringify(middleAgain))
         deepStrictEqual(overWire, middleAgain)
-        play(Schema.decodeUnknownSync(Gather.State)(overWire), second, note)
+        play(Schema.decodeUnknownSync(GatherState)(overWire), second, note)
         deepStrictEqual(hashes, again)
       }))
     })
 
     it("a different seed gives a different game", () => {
-      const places = new Set(Array.from({ length: 100 }, (_, seed) => JSON.stringify(Gather.initial(seed).gatherables)))
+      const places = new Set(
+        Array.from({ length: 100 }, (_, seed) => JSON.stringify(gatherPlay.initial(seed).gatherables))
+      )
       assert.strictEqual(places.size, 100)
     })
 
@@ -43,7 +47,7 @@ describe("Gather", () => {
       for (let tick = 0; tick < 6000; tick++) {
         const wants = below(10) === 0
         const inputs = wants ? [input(1 + below(4), directions[below(3)]!, directions[below(3)]!)] : []
-        state = Gather.step(state, inputs)
+        state = gatherPlay.step(state, inputs)
       }
       deepStrictEqual([StateHash.hash(state), state.round], [2869394780, 1])
     })
@@ -71,7 +75,7 @@ describe("Gather", () => {
   })
 
   it("keeps its rules under random play", () => {
-    const decode = Schema.decodeUnknownEither(Gather.State)
+    const decode = Schema.decodeUnknownEither(GatherState)
     fc.assert(
       fc.property(fc.integer(), scripts, (seed, script) => {
         play(joined(seed, 1, 2, 3), script, (state, before) => {
@@ -103,11 +107,15 @@ describe("Gather", () => {
   describe("view", () => {
     it("changes only in its players while nobody scores, and only where the state changed", () => {
       const start = scene({ 1: { x: 100, y: 100 }, 2: { x: 300, y: 300 } }, [])
-      const next = Gather.step(start, [input(1, 1, 0)])
-      deepStrictEqual(Delta.diff(Gather.view(start), Gather.view(next)), { players: { 1: { x: 102.5, dx: 1 } } })
-      deepStrictEqual(Delta.diff(Gather.view(next), Gather.view(Gather.step(next, []))), { players: { 1: { x: 105 } } })
-      const won = Gather.step(beforeWin, [input(1, 1, 0)])
-      deepStrictEqual(Delta.diff(Gather.view(beforeWin), Gather.view(won)), {
+      const next = gatherPlay.step(start, [input(1, 1, 0)])
+      deepStrictEqual(Delta.diff(gatherPlay.view(start), gatherPlay.view(next)), {
+        players: { 1: { x: 102.5, dx: 1 } }
+      })
+      deepStrictEqual(Delta.diff(gatherPlay.view(next), gatherPlay.view(gatherPlay.step(next, []))), {
+        players: { 1: { x: 105 } }
+      })
+      const won = gatherPlay.step(beforeWin, [input(1, 1, 0)])
+      deepStrictEqual(Delta.diff(gatherPlay.view(beforeWin), gatherPlay.view(won)), {
         players: { 1: { x: 102.5, dx: 1 } },
         gatherables: { 0: { x: won.gatherables[0]!.x, y: won.gatherables[0]!.y } },
         scoreboard: { 1: { score: 50, held: 1, rounds: 1, gamesWon: 1 } },
@@ -116,7 +124,7 @@ describe("Gather", () => {
     })
 
     it("does not reveal the future", () => {
-      deepStrictEqual(Object.keys(Gather.view(joined(1, 1))).sort(), [
+      deepStrictEqual(Object.keys(gatherPlay.view(joined(1, 1))).sort(), [
         "crown",
         "gatherables",
         "phase",
@@ -136,8 +144,8 @@ describe("Gather", () => {
           }
           for (const seat of Object.keys(state.players)) {
             const own = inputs.filter((each) => each.seat === Number(seat)).map((each) => each.input)
-            const view = JSON.parse(JSON.stringify(Gather.view(before)))
-            const predicted = Gather.predict!(view, seatOf(Number(seat)), own)
+            const view = JSON.parse(JSON.stringify(gatherPlay.view(before)))
+            const predicted = gatherPlay.predict(view, seatOf(Number(seat)), own)
             // Both players in a dash collision are out of breath.
             if (state.players[seat]!.rest === gatherRules.breathTicks) continue
             deepStrictEqual(predicted.players[seat], state.players[seat])
@@ -147,10 +155,10 @@ describe("Gather", () => {
     })
 
     it("is predicted for its own seat only", () => {
-      const view = Gather.view(scene({ 1: { x: 100, y: 100, dx: 1 }, 2: { x: 300, y: 300, dx: 1 } }, []))
-      const predicted = Gather.predict!(view, seatOf(1), [])
+      const view = gatherPlay.view(scene({ 1: { x: 100, y: 100, dx: 1 }, 2: { x: 300, y: 300, dx: 1 } }, []))
+      const predicted = gatherPlay.predict(view, seatOf(1), [])
       assert.strictEqual(predicted.players[2], view.players[2])
-      assert.strictEqual(Gather.predict!(view, seatOf(7), [{ dx: 1, dy: 1 }]), view)
+      assert.strictEqual(gatherPlay.predict(view, seatOf(7), [{ dx: 1, dy: 1 }]), view)
     })
   })
 
@@ -177,9 +185,9 @@ describe("Gather", () => {
     })
 
     it("only states that the rules can produce", () => {
-      const state = Gather.away!(joined(1, 1, 2), seatOf(2))
-      const celebrating = Gather.step(beforeWin, [input(1, 1, 0)])
-      for (const good of [Gather.initial(1), state, celebrating]) assert.isTrue(accepts(Gather.State, good))
+      const state = gatherPlay.away(joined(1, 1, 2), seatOf(2))
+      const celebrating = gatherPlay.step(beforeWin, [input(1, 1, 0)])
+      for (const good of [gatherPlay.initial(1), state, celebrating]) assert.isTrue(accepts(GatherState, good))
       const player = state.players[1]
       const seventeen = Array.from({ length: 17 }, (_, index) => index + 1)
       const bad: Record<string, unknown> = {
@@ -207,7 +215,7 @@ describe("Gather", () => {
         "a celebration without end": { ...celebrating, ticks: 181 },
         "seventeen players": joined(1, ...seventeen)
       }
-      for (const [why, value] of Object.entries(bad)) assert.isFalse(accepts(Gather.State, value), why)
+      for (const [why, value] of Object.entries(bad)) assert.isFalse(accepts(GatherState, value), why)
     })
   })
 })

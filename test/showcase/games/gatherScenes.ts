@@ -10,6 +10,7 @@ import {
   type SeatInput
 } from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
+import { gatherPlay } from "../../../src/showcase/games/gather/Rules.ts"
 import { fc } from "../../setup/chance.ts"
 
 export type Inputs = ReadonlyArray<SeatInput<GatherInput>>
@@ -24,7 +25,7 @@ export const overlap = (a: GatherPlace, b: GatherPlace): boolean =>
 export const distance = (a: GatherPlace, b: GatherPlace): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2)
 
 export const joined = (seed: number, ...seats: ReadonlyArray<number>): GatherState =>
-  seats.reduce((state, seat) => Gather.join(state, seatOf(seat), profile), Gather.initial(seed))
+  seats.reduce((state, seat) => gatherPlay.join(state, seatOf(seat), profile), gatherPlay.initial(seed))
 
 export const input = (
   seat: number,
@@ -36,8 +37,8 @@ export const input = (
 export const dash = { dash: true } as const
 
 export const steps = (state: GatherState, ticks: number, inputs: Inputs = []): GatherState => {
-  let next = Gather.step(state, inputs)
-  for (let tick = 1; tick < ticks; tick++) next = Gather.step(next, [])
+  let next = gatherPlay.step(state, inputs)
+  for (let tick = 1; tick < ticks; tick++) next = gatherPlay.step(next, [])
   return next
 }
 
@@ -114,12 +115,12 @@ export const play = (
   }
   for (const event of [...script, { kind: "ticks" as const, count: 1 }]) {
     if (event.kind === "input") inputs.push({ seat: seatOf(event.seat), input: event.direction })
-    else if (event.kind === "join") go(Gather.join(state, seatOf(event.seat), profile), [])
+    else if (event.kind === "join") go(gatherPlay.join(state, seatOf(event.seat), profile), [])
     else if (event.kind === "ticks") {
       const sorted = inputs.sort((a, b) => a.seat - b.seat)
       inputs = []
       for (let tick = 0; tick < event.count; tick++) {
-        go(Gather.step(state, tick === 0 ? sorted : []), tick === 0 ? sorted : [])
+        go(gatherPlay.step(state, tick === 0 ? sorted : []), tick === 0 ? sorted : [])
       }
     } else go(Gather[event.kind]!(state, seatOf(event.seat)), [])
   }

@@ -1,15 +1,17 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Pong, type PongInput, type PongState } from "../../../src/entries/games.ts"
+import { pongBot } from "../../../src/showcase/games/pong/Bot.ts"
+import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
 import { slow } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"
 import { begun, input, playBots, scene, seatOf, type Seats } from "./pongScenes.ts"
 
 /** The inputs of a seat's bot, tick by tick, for an unchanging view. */
 const asks = (state: PongState, seat: number, ticks: number, random: () => number): ReadonlyArray<number | null> => {
-  let memory: unknown = Pong.bot!.start
+  let memory: unknown = pongBot.start
   return Array.from({ length: ticks }, () => {
-    const thought = Pong.bot!.think(Pong.view(state), seatOf(seat), memory, random)
+    const thought = pongBot.think(pongPlay.view(state), seatOf(seat), memory, random)
     memory = thought.memory
     return thought.input?.move ?? null
   })
@@ -46,11 +48,11 @@ describe("PongBot", () => {
     let lost = 0
     for (let seed = 0; seed < 5; seed++) {
       let state = begun(seed, 2)
-      let memory: unknown = Pong.bot!.start
+      let memory: unknown = pongBot.start
       let chance = seed
       for (let tick = 0; tick < 36_000 && state.phase !== "over"; tick++) {
-        const thought = Pong.bot!.think(
-          Pong.view(state),
+        const thought = pongBot.think(
+          pongPlay.view(state),
           seatOf(2),
           memory,
           () => (chance = (chance * 16807 + 7) % 2147483647) / 2147483647
@@ -59,7 +61,7 @@ describe("PongBot", () => {
         const { at } = state.paddles[1]!
         const off = state.ball.y + 20 - at
         const move = (Math.abs(off) < 6 ? 0 : Math.sign(off)) as PongInput["move"]
-        state = Pong.step(state, [
+        state = pongPlay.step(state, [
           input(1, move),
           ...(thought.input === null ? [] : [{ seat: seatOf(2), input: thought.input }])
         ])

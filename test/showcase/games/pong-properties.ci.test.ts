@@ -2,7 +2,7 @@ import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as StateHash from "../../../src/core/data/StateHash.ts"
-import { Pong, type PongState } from "../../../src/entries/games.ts"
+import { Pong, PongState } from "../../../src/entries/games.ts"
 import { fly, speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import {
   approachTo,
@@ -15,6 +15,8 @@ import {
   reach,
   velocityFrom
 } from "../../../src/showcase/games/pong/Board.ts"
+import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
+import { PongState } from "../../../src/showcase/games/pong/Schemas.ts"
 import { fc } from "../../setup/chance.ts"
 import { slow } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"
@@ -33,7 +35,7 @@ import {
   transpose
 } from "./pongScenes.ts"
 
-const decode = Schema.decodeUnknownEither(Pong.State)
+const decode = Schema.decodeUnknownEither(PongState)
 const fits = (state: PongState): boolean => Either.isRight(decode(state))
 
 describe("Pong", () => {
@@ -47,7 +49,7 @@ describe("Pong", () => {
         const middle = play(begun(seed, seats), first, note)
         const overWire: PongState = JSON.parse(JSON.stringify(middle))
         deepStrictEqual(overWire, middle)
-        play(Schema.decodeUnknownSync(Pong.State)(overWire), second, note)
+        play(Schema.decodeUnknownSync(PongState)(overWire), second, note)
         deepStrictEqual(hashes, again)
       }))
     })
@@ -125,7 +127,7 @@ describe("Pong", () => {
             let state = moment
             for (let tick = 0; tick < 300; tick++) {
               const before = state
-              state = Pong.step(before, [])
+              state = pongPlay.step(before, [])
               if (state.phase !== "playing") return
               assert.approximately(speedOf(state.ball), speedAfter(state.rally), 1e-9)
               assert.isTrue(speedOf(state.ball) >= 6 - 1e-9 && speedOf(state.ball) <= 15 + 1e-9)
@@ -153,14 +155,14 @@ describe("Pong", () => {
         const side = sides[which % sides.length]!
         const away = speedOf(moment.ball) / Math.sqrt(1 + slope * slope)
         const ball = { ...moment.ball, ...velocityFrom(side, away, away * slope * slope * slope) }
-        let state = Pong.leave({ ...moment, ball }, guardsOf(moment.paddles)[side]!.seat)
+        let state = pongPlay.leave({ ...moment, ball }, guardsOf(moment.paddles)[side]!.seat)
         if (state.phase !== "playing") return
         left++
         assert.approximately(speedOf(state.ball), speedOf(ball), 1e-9)
         // Enough to cross the square board twice at 55 % of the serve speed, or at the speed left by the change above.
         for (let tick = 0; tick < (2 * 600) / (speedOf(ball) * awayShareMin); tick++) {
           const before = state
-          state = Pong.step(state, [])
+          state = pongPlay.step(state, [])
           if (state.rally !== before.rally || state.serves !== before.serves || state.phase !== "playing") return
         }
         assert.fail(`neither hit nor let in: ${JSON.stringify(state)}`)
@@ -238,7 +240,7 @@ describe("Pong", () => {
             const { ball, hits } = fly(state.ball, board, guardsOf(paddles), state.rally)
             assert.isFalse(hits.includes(seat))
             if (approachTo(side, state.ball) > 0 && hits.length === 0) assert.isAtLeast(approachTo(side, ball), 0)
-            state = Pong.step(state, [])
+            state = pongPlay.step(state, [])
           }
         }),
         { numRuns: 2000 }
@@ -267,8 +269,8 @@ describe("Pong", () => {
     }
     fc.assert(
       fc.property(moments, (moment) => {
-        close(mirror(Pong.step(mirror(moment), [])), Pong.step(moment, []))
-        if (moment.seats !== 2) close(transpose(Pong.step(transpose(moment), [])), Pong.step(moment, []))
+        close(mirror(pongPlay.step(mirror(moment), [])), pongPlay.step(moment, []))
+        if (moment.seats !== 2) close(transpose(pongPlay.step(transpose(moment), [])), pongPlay.step(moment, []))
       }),
       { numRuns: 2000 }
     )
@@ -283,18 +285,18 @@ describe("Pong", () => {
         let state = moment
         for (let tick = 0; tick < 60; tick++) {
           const own = tick === 10 ? moves.map((move) => ({ move: move as -1 | 0 | 1 })) : []
-          const view = JSON.parse(JSON.stringify(Pong.view(state)))
-          const guess = Pong.predict!(view, seatOf(seat), own)
+          const view = JSON.parse(JSON.stringify(pongPlay.view(state)))
+          const guess = pongPlay.predict(view, seatOf(seat), own)
           const before = state
-          state = Pong.step(state, own.map(({ move }) => input(seat, move)))
+          state = pongPlay.step(state, own.map(({ move }) => input(seat, move)))
           deepStrictEqual(guess.paddles, state.paddles)
           if (state.goal === before.goal) {
-            deepStrictEqual(guess, Pong.view(state))
+            deepStrictEqual(guess, pongPlay.view(state))
             predicted.whole++
           } else {
             deepStrictEqual([guess.scores, guess.phase], [before.scores, "playing"])
             // It waits at the edge until a view confirms the outcome.
-            deepStrictEqual(Pong.predict!(guess, seatOf(seat), []).ball, guess.ball)
+            deepStrictEqual(pongPlay.predict(guess, seatOf(seat), []).ball, guess.ball)
             predicted.goals++
             return
           }
@@ -305,7 +307,7 @@ describe("Pong", () => {
   })
 
   it("is not predicted for spectators", () => {
-    const view = Pong.view(begun(1, 2))
-    assert.strictEqual(Pong.predict!(view, seatOf(9), [{ move: 1 }]), view)
+    const view = pongPlay.view(begun(1, 2))
+    assert.strictEqual(pongPlay.predict(view, seatOf(9), [{ move: 1 }]), view)
   })
 })

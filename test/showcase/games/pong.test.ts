@@ -2,8 +2,10 @@ import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as Delta from "../../../src/core/data/Delta.ts"
-import { games, Pong, PongOptions, type PongState } from "../../../src/entries/games.ts"
+import { games, Pong, PongOptions, PongState } from "../../../src/entries/games.ts"
 import { speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
+import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
+import { PongState } from "../../../src/showcase/games/pong/Schemas.ts"
 import { begun, input, profile, scene, seatOf, speedOf, steps } from "./pongScenes.ts"
 
 const accepts = <A>(schema: Schema.Schema<A>, value: unknown): boolean => {
@@ -32,9 +34,9 @@ describe("Pong", () => {
 
   describe("options", () => {
     it("default to two players and five points", () => {
-      const { points, seats } = Pong.initial(1)
+      const { points, seats } = pongPlay.initial(1)
       deepStrictEqual([seats, points], [2, 5])
-      deepStrictEqual(Pong.initial(1, { points: 11 }).points, 11)
+      deepStrictEqual(pongPlay.initial(1, { points: 11 }).points, 11)
       deepStrictEqual(Schema.decodeUnknownSync(PongOptions)({ seats: 4 }), { seats: 4, points: 5, absence: "bot" })
     })
 
@@ -55,7 +57,7 @@ describe("Pong", () => {
         ]
       ) {
         assert.isTrue(Either.isLeft(Schema.decodeUnknownEither(PongOptions)(bad)), JSON.stringify(bad))
-        assert.throws(() => Pong.initial(1, bad))
+        assert.throws(() => pongPlay.initial(1, bad))
       }
     })
   })
@@ -64,12 +66,12 @@ describe("Pong", () => {
     it("gives sides in order: left, right, top, bottom", () => {
       deepStrictEqual(Object.values(begun(1, 4).paddles).map(({ side }) => side), ["left", "right", "top", "bottom"])
       // In order of joining, regardless of seat number.
-      const state = Pong.join(Pong.join(Pong.initial(1), seatOf(9), profile), seatOf(4), profile)
+      const state = pongPlay.join(pongPlay.join(pongPlay.initial(1), seatOf(9), profile), seatOf(4), profile)
       deepStrictEqual([state.paddles[9]!.side, state.paddles[4]!.side], ["left", "right"])
     })
 
     it("starts the match once all have joined, and lets paddles move before that", () => {
-      const waiting = Pong.join(Pong.initial(1, { seats: 3 }), seatOf(1), profile)
+      const waiting = pongPlay.join(pongPlay.initial(1, { seats: 3 }), seatOf(1), profile)
       assert.strictEqual(waiting.phase, "waiting")
       const tried = steps(waiting, 50, [input(1, 1)])
       deepStrictEqual([tried.phase, tried.paddles[1]!.at, tried.serves], ["waiting", 550, 0])
@@ -78,25 +80,25 @@ describe("Pong", () => {
     })
 
     it("frees a side for the next player if someone leaves while waiting", () => {
-      const one = Pong.join(Pong.initial(1, { seats: 3 }), seatOf(1), profile)
-      const two = Pong.join(Pong.leave(Pong.join(one, seatOf(2), profile), seatOf(1)), seatOf(3), profile)
+      const one = pongPlay.join(pongPlay.initial(1, { seats: 3 }), seatOf(1), profile)
+      const two = pongPlay.join(pongPlay.leave(pongPlay.join(one, seatOf(2), profile), seatOf(1)), seatOf(3), profile)
       deepStrictEqual([two.phase, two.paddles[3]!.side, two.paddles[2]!.side], ["waiting", "left", "right"])
     })
 
     it("late makes a spectator, with no side, score or ranking", () => {
       const state = begun(1, 2)
-      assert.strictEqual(Pong.join(state, seatOf(3), profile), state)
-      assert.strictEqual(Pong.join(state, seatOf(1), profile), state)
-      assert.strictEqual(Pong.leave(state, seatOf(3)), state)
-      deepStrictEqual(Pong.outcome(steps(state, 1, [input(3, 1)])).standings.map(({ seat }) => seat), [1, 2])
+      assert.strictEqual(pongPlay.join(state, seatOf(3), profile), state)
+      assert.strictEqual(pongPlay.join(state, seatOf(1), profile), state)
+      assert.strictEqual(pongPlay.leave(state, seatOf(3)), state)
+      deepStrictEqual(pongPlay.outcome(steps(state, 1, [input(3, 1)])).standings.map(({ seat }) => seat), [1, 2])
     })
 
     it("keeps paddles out of a neighbour's strip", () => {
-      const tried = steps(Pong.join(Pong.initial(1, { seats: 3 }), seatOf(1), profile), 200, [input(1, -1)])
+      const tried = steps(pongPlay.join(pongPlay.initial(1, { seats: 3 }), seatOf(1), profile), 200, [input(1, -1)])
       assert.strictEqual(tried.paddles[1]!.at, 40)
-      const both = Pong.join(tried, seatOf(2), profile)
+      const both = pongPlay.join(tried, seatOf(2), profile)
       assert.strictEqual(both.paddles[1]!.at, 40)
-      const full = Pong.join(both, seatOf(3), profile)
+      const full = pongPlay.join(both, seatOf(3), profile)
       deepStrictEqual([full.paddles[1]!.at, full.paddles[1]!.move], [80, -1])
       // The bottom is a wall, so the paddle can go all the way to it.
       assert.strictEqual(steps(full, 200, [input(1, 1)]).paddles[1]!.at, 560)
@@ -119,7 +121,7 @@ describe("Pong", () => {
         const counts: Record<string, number> = {}
         for (let seed = 0; seed < 1200; seed++) {
           let state = begun(seed, seats)
-          for (const seat of gone) state = Pong.leave(state, seatOf(seat))
+          for (const seat of gone) state = pongPlay.leave(state, seatOf(seat))
           const { vx, vy } = state.ball
           assert.approximately(speedOf(state.ball), 6, 1e-9)
           const side = Math.abs(vx) > Math.abs(vy) ? (vx < 0 ? "left" : "right") : vy < 0 ? "top" : "bottom"
@@ -216,7 +218,7 @@ describe("Pong", () => {
 
     it("follow the two-player rule when only two remain", () => {
       let state = scene(4, beforeGoal)
-      for (const seat of [2, 3]) state = Pong.leave(state, seatOf(seat))
+      for (const seat of [2, 3]) state = pongPlay.leave(state, seatOf(seat))
       deepStrictEqual(steps({ ...state, ball: beforeGoal }, 1).scores, { 1: 0, 4: 1 })
     })
 
@@ -224,34 +226,34 @@ describe("Pong", () => {
       const before = scene(2, beforeGoal, {}, { scores: { 1: 4, 2: 4 } })
       const won = steps(before, 1)
       deepStrictEqual([won.phase, won.winner, won.scores, won.serves], ["over", 2, { 1: 4, 2: 5 }, 1])
-      deepStrictEqual(Pong.outcome(won), {
+      deepStrictEqual(pongPlay.outcome(won), {
         standings: [{ seat: 2, score: 5, gamesWon: 1 }, { seat: 1, score: 4, gamesWon: 0 }],
         winner: 2,
         over: true
       })
       assert.strictEqual(steps(won, 10, [input(1, 1)]), won)
       assert.strictEqual(steps({ ...before, points: 6 }, 1).phase, "serving")
-      deepStrictEqual([Pong.outcome(before).over, Pong.outcome(before).winner], [false, null])
+      deepStrictEqual([pongPlay.outcome(before).over, pongPlay.outcome(before).winner], [false, null])
     })
   })
 
   describe("leaving", () => {
     it("turns the side into a wall, and the others play on", () => {
-      const left = Pong.leave(scene(4, { x: 300, y: 300, vx: -6, vy: 0 }), seatOf(1))
+      const left = pongPlay.leave(scene(4, { x: 300, y: 300, vx: -6, vy: 0 }), seatOf(1))
       deepStrictEqual([Object.keys(left.paddles), Object.keys(left.scores)], [["2", "3", "4"], ["2", "3", "4"]])
       const back = steps(left, 60)
       deepStrictEqual([back.phase, back.ball.vx], ["playing", 6])
-      assert.strictEqual(Pong.join(left, seatOf(1), profile), left)
+      assert.strictEqual(pongPlay.join(left, seatOf(1), profile), left)
     })
 
     it("discards that player's touch", () => {
       const state = scene(4, { x: 300, y: 300, vx: -6, vy: 0 }, {}, { touched: [seatOf(3), seatOf(4)], rally: 2 })
-      deepStrictEqual(Pong.leave(state, seatOf(3)).touched, [4])
+      deepStrictEqual(pongPlay.leave(state, seatOf(3)).touched, [4])
     })
 
     it("redirects a serve aimed at that player", () => {
       for (let seed = 0; seed < 50; seed++) {
-        const state = Pong.leave(steps(begun(seed, 3), 40), seatOf(1))
+        const state = pongPlay.leave(steps(begun(seed, 3), 40), seatOf(1))
         deepStrictEqual([state.phase, state.serveIn, state.serves], ["serving", 90, 1])
         assert.isFalse(state.ball.vx < 0 && Math.abs(state.ball.vx) > Math.abs(state.ball.vy))
       }
@@ -259,18 +261,18 @@ describe("Pong", () => {
 
     it("deflects a ball that would bounce between two walls forever", () => {
       let state = scene(4, { x: 300, y: 300, vx: 0, vy: 6 }, {}, { rally: 1 })
-      state = Pong.leave(Pong.leave(state, seatOf(3)), seatOf(4))
+      state = pongPlay.leave(pongPlay.leave(state, seatOf(3)), seatOf(4))
       assert.approximately(speedOf(state.ball), 6, 1e-9)
       assert.isAbove(Math.abs(state.ball.vx), 3.3)
       assert.isAbove(state.ball.vy, 0)
     })
 
     it("makes the last remaining player the winner, even after that player leaves too", () => {
-      const one = Pong.leave(begun(1, 2), seatOf(1))
+      const one = pongPlay.leave(begun(1, 2), seatOf(1))
       deepStrictEqual([one.phase, one.winner, one.scores], ["over", 2, { 2: 0 }])
-      const none = Pong.leave(one, seatOf(2))
-      deepStrictEqual([none.phase, none.winner, Pong.outcome(none).standings], ["over", 2, []])
-      for (const state of [one, none]) assert.isTrue(accepts(Pong.State, state))
+      const none = pongPlay.leave(one, seatOf(2))
+      deepStrictEqual([none.phase, none.winner, pongPlay.outcome(none).standings], ["over", 2, []])
+      for (const state of [one, none]) assert.isTrue(accepts(PongState, state))
     })
   })
 
@@ -284,10 +286,10 @@ describe("Pong", () => {
 
     it("only states that the rules can produce", () => {
       const state = begun(1, 3)
-      const waiting = Pong.join(Pong.initial(1), seatOf(1), profile)
+      const waiting = pongPlay.join(pongPlay.initial(1), seatOf(1), profile)
       const won = steps(scene(2, beforeGoal, {}, { scores: { 1: 4, 2: 4 } }), 1)
-      for (const good of [Pong.initial(1), waiting, state, steps(state, 200), won]) {
-        assert.isTrue(accepts(Pong.State, good))
+      for (const good of [pongPlay.initial(1), waiting, state, steps(state, 200), won]) {
+        assert.isTrue(accepts(PongState, good))
       }
       const paddle = state.paddles[1]!
       const bad: Record<string, unknown> = {
@@ -316,15 +318,15 @@ describe("Pong", () => {
         "a touch twice": { ...state, touched: [1, 1] },
         "five players": { ...state, seats: 5 }
       }
-      for (const [what, value] of Object.entries(bad)) assert.isFalse(accepts(Pong.State, value), what)
+      for (const [what, value] of Object.entries(bad)) assert.isFalse(accepts(PongState, value), what)
     })
   })
 
   describe("view", () => {
     it("changes only in moving objects while the ball is in flight", () => {
       const start = scene(2, { x: 400, y: 200, vx: 4, vy: 3 })
-      const next = Pong.step(start, [input(1, 1)])
-      deepStrictEqual(Delta.diff(Pong.view(start), Pong.view(next)), {
+      const next = pongPlay.step(start, [input(1, 1)])
+      deepStrictEqual(Delta.diff(pongPlay.view(start), pongPlay.view(next)), {
         ball: { x: 404, y: 203 },
         paddles: { 1: { at: 205, move: 1 } }
       })
@@ -333,7 +335,7 @@ describe("Pong", () => {
     })
 
     it("does not reveal the future", () => {
-      assert.isFalse("random" in Pong.view(begun(1, 2)))
+      assert.isFalse("random" in pongPlay.view(begun(1, 2)))
     })
   })
 })

@@ -2,20 +2,22 @@
 import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { gameShape } from "../../../src/core/data/Shape.ts"
-import { Pong, type PongState } from "../../../src/entries/games.ts"
+import { Pong, PongState } from "../../../src/entries/games.ts"
 import { define } from "../../../src/games/Game.ts"
 import * as RoomSet from "../../../src/programs/rules/RoomSet.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
+import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
+import { PongState } from "../../../src/showcase/games/pong/Schemas.ts"
 
 const [left, right] = [1, 2] as [SeatId, SeatId]
-const isState = Schema.is(Pong.State)
+const isState = Schema.is(PongState)
 
 type Moves = ReadonlyArray<readonly [tick: number, move: -1 | 0 | 1]>
 
 /** Plays a ball that reaches the left paddle's face at height `y` in tick 20, with moves that arrive `lateTicks` late. */
 const rally = (options: object, y: number, speed: number, moves: Moves, lateTicks: number): PongState => {
   const profile = { name: "Ada", color: "#123456" }
-  const ready = Pong.join(Pong.join(Pong.initial(1, options), left, profile), right, profile)
+  const ready = pongPlay.join(pongPlay.join(pongPlay.initial(1, options), left, profile), right, profile)
   let state: PongState = {
     ...ready,
     phase: "playing",
@@ -24,7 +26,7 @@ const rally = (options: object, y: number, speed: number, moves: Moves, lateTick
   }
   for (let tick = 1; tick <= 45; tick++) {
     const inputs = moves.filter(([at]) => at + lateTicks === tick).map(([, move]) => ({ seat: left, input: { move } }))
-    state = Pong.step(state, inputs)
+    state = pongPlay.step(state, inputs)
     assert.isTrue(isState(state))
   }
   return state
@@ -68,9 +70,9 @@ describe("Pong with lagMs", () => {
 
   it("leaves the states of other rooms, and all views, as they were", () => {
     assert.notProperty(rally({}, 250, 6, [[19, 1]], 3), "late")
-    assert.notProperty(Pong.view(rally({ lagMs: 100 }, 250, 6, [], 0)), "late")
+    assert.notProperty(pongPlay.view(rally({ lagMs: 100 }, 250, 6, [], 0)), "late")
     assert.strictEqual(gameShape(Pong), 4_174_796_312, "Released nodes and their stored logs expect this shape.")
-    assert.throws(() => Pong.initial(1, { lagMs: 251 }), /lagMs/)
+    assert.throws(() => pongPlay.initial(1, { lagMs: 251 }), /lagMs/)
   })
 
   it("can be set in any letter case, and is named when an option is refused", () => {

@@ -10,6 +10,7 @@ import {
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import { boardOf, guardsOf, rangeOf, type Side, sides } from "../../../src/showcase/games/pong/Board.ts"
+import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
 import { botsPlay } from "../../games/bots.ts"
 import { fc } from "../../setup/chance.ts"
 
@@ -25,8 +26,8 @@ export const input = (seat: number, move: PongInput["move"]): SeatInput<PongInpu
 
 /** A newly started match. Seat 1 is on the left, 2 on the right, 3 at the top and 4 at the bottom. */
 export const begun = (seed: number, seats: Seats, points = 5): PongState => {
-  let state = Pong.initial(seed, { seats, points })
-  for (let seat = 1; seat <= seats; seat++) state = Pong.join(state, seatOf(seat), profile)
+  let state = pongPlay.initial(seed, { seats, points })
+  for (let seat = 1; seat <= seats; seat++) state = pongPlay.join(state, seatOf(seat), profile)
   return state
 }
 
@@ -44,8 +45,8 @@ export const scene = (
 }
 
 export const steps = (state: PongState, ticks: number, inputs: Inputs = []): PongState => {
-  let next = Pong.step(state, inputs)
-  for (let tick = 1; tick < ticks; tick++) next = Pong.step(next, [])
+  let next = pongPlay.step(state, inputs)
+  for (let tick = 1; tick < ticks; tick++) next = pongPlay.step(next, [])
   return next
 }
 
@@ -96,14 +97,14 @@ export const play = (
   }
   for (const event of [...script, { kind: "ticks" as const, count: 1 }]) {
     if (event.kind === "input") inputs.push(input(event.seat, event.move))
-    else if (event.kind === "join") go(Pong.join(state, seatOf(event.seat), profile), null)
-    else if (event.kind === "leave") go(Pong.leave(state, seatOf(event.seat)), null)
+    else if (event.kind === "join") go(pongPlay.join(state, seatOf(event.seat), profile), null)
+    else if (event.kind === "leave") go(pongPlay.leave(state, seatOf(event.seat)), null)
     else {
       const sorted = inputs.sort((a, b) => a.seat - b.seat)
       inputs = []
       for (let tick = 0; tick < event.count; tick++) {
         const now = tick === 0 ? sorted : []
-        go(Pong.step(state, now), now)
+        go(pongPlay.step(state, now), now)
       }
     }
   }
@@ -124,7 +125,7 @@ export const moments: fc.Arbitrary<PongState> = fc.record({
   rally: fc.integer({ min: 0, max: 40 })
 }).map(({ at, gone, moves, rally, seats, seed, turn, x, y }) => {
   let state = begun(seed, seats)
-  for (const seat of gone) if (Object.keys(state.paddles).length > 2) state = Pong.leave(state, seatOf(seat))
+  for (const seat of gone) if (Object.keys(state.paddles).length > 2) state = pongPlay.leave(state, seatOf(seat))
   const board = boardOf(seats)
   const guards = guardsOf(state.paddles)
   const paddles: Record<string, PongPaddle> = {}

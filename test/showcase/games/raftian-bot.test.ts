@@ -2,6 +2,8 @@ import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Random from "../../../src/core/data/Random.ts"
 import { Raftian, type RaftianInput, type RaftianState } from "../../../src/entries/games.ts"
+import { raftianBot } from "../../../src/showcase/games/raftian/Bot.ts"
+import { raftianPlay } from "../../../src/showcase/games/raftian/Rules.ts"
 import { isInGame } from "../../../src/showcase/games/raftian/Schemas.ts"
 import { botsPlay } from "../../games/bots.ts"
 import { attack, commit, fell, joined, seatOf } from "./raftianScenes.ts"
@@ -11,9 +13,9 @@ const seats = ({ cities }: RaftianState) => Object.keys(cities)
 /** The first input of the bot in seat 1 within the given time. */
 const firstInput = (state: RaftianState, asked: number, seed = 1): RaftianInput | null => {
   const random = Random.source(seed)
-  let memory: unknown = Raftian.bot!.start
+  let memory: unknown = raftianBot.start
   for (let i = 0; i < asked; i++) {
-    const thought = Raftian.bot!.think(Raftian.view(state), seatOf(1), memory, random)
+    const thought = raftianBot.think(Raftian.view(state), seatOf(1), memory, random)
     memory = thought.memory
     if (thought.input !== null) return thought.input
   }
@@ -54,7 +56,7 @@ describe("RaftianBot", () => {
   it("targets the weakest city in the game", () => {
     const hurt = commit(joined(1, 2, 3, 4), attack(1, 3), attack(1, 3), attack(1, 2))
     for (let seed = 0; seed < 20; seed++) assert.deepEqual(firstInput(hurt, 3000, seed), { attacks: seatOf(3) })
-    const away = Raftian.away!(hurt, seatOf(3))
+    const away = raftianPlay.away(hurt, seatOf(3))
     assert.deepEqual(firstInput(away, 3000), { attacks: seatOf(2) })
     assert.deepEqual(firstInput(fell(hurt, 1, 3), 3000), { attacks: seatOf(2) })
   })
@@ -69,7 +71,7 @@ describe("RaftianBot", () => {
 
   it("is idle without a city, with a fallen one, while away, or with nobody to attack", () => {
     const fallen = fell(joined(1, 2, 3), 2, 1)
-    for (const state of [joined(2, 3), fallen, Raftian.away!(joined(1, 2), seatOf(1)), joined(1)]) {
+    for (const state of [joined(2, 3), fallen, raftianPlay.away(joined(1, 2), seatOf(1)), joined(1)]) {
       assert.isNull(firstInput(state, 6000))
     }
   })

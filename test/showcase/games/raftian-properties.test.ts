@@ -2,8 +2,9 @@ import { Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as StateHash from "../../../src/core/data/StateHash.ts"
-import { Raftian, type RaftianState } from "../../../src/entries/games.ts"
-import { isInGame } from "../../../src/showcase/games/raftian/Schemas.ts"
+import { Raftian, RaftianState } from "../../../src/entries/games.ts"
+import { raftianPlay } from "../../../src/showcase/games/raftian/Rules.ts"
+import { isInGame, RaftianState } from "../../../src/showcase/games/raftian/Schemas.ts"
 import { fc } from "../../setup/chance.ts"
 import { attack, commit, joined, logs, play } from "./raftianScenes.ts"
 
@@ -24,7 +25,7 @@ const told = (before: RaftianState, after: RaftianState) =>
 
 describe("Raftian, for any committed log", () => {
   it("produces plain states that match its schema, and never mutates its input", () => {
-    const isState = Schema.is(Raftian.State)
+    const isState = Schema.is(RaftianState)
     fc.assert(fc.property(logs, (log) => {
       states(log, (state) => {
         assert.isTrue(isState(state), JSON.stringify(state))
@@ -41,7 +42,7 @@ describe("Raftian, for any committed log", () => {
       play(middle, second, note)
       const once = hashes.splice(0)
       const overWire: unknown = JSON.parse(JSON.stringify(states(first, () => {})))
-      play(Schema.decodeUnknownSync(Raftian.State)(overWire), second, note)
+      play(Schema.decodeUnknownSync(RaftianState)(overWire), second, note)
       deepStrictEqual(hashes, once)
     }))
   })
@@ -64,7 +65,7 @@ describe("Raftian, for any committed log", () => {
         if (entry.kind !== "commands") return
         let state = before
         for (const command of entry.commands) {
-          const after = Raftian.step(state, [command])
+          const after = raftianPlay.step(state, [command])
           for (const happening of told(state, after)) {
             if (happening.kind === "hit") {
               assert.isTrue(isInGame(state.cities[happening.by]) && isInGame(state.cities[happening.on]))

@@ -3,6 +3,8 @@ import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { games, Raftian, raftianPlaces, raftianRules } from "../../../src/entries/games.ts"
 import { tickGames } from "../../../src/showcase/games/BuiltIn.ts"
+import { raftianPlay } from "../../../src/showcase/games/raftian/Rules.ts"
+import { RaftianState } from "../../../src/showcase/games/raftian/Schemas.ts"
 import { again, attack, commit, fell, hpOf, joined, profileOf, seatOf, since } from "./raftianScenes.ts"
 
 describe("Raftian", () => {
@@ -10,7 +12,7 @@ describe("Raftian", () => {
     assert.strictEqual(Raftian.ordering, "committed")
     assert.strictEqual(games["raftian"], Raftian)
     assert.isUndefined(tickGames["raftian"])
-    assert.strictEqual(Raftian.step(joined(1, 2), []).happened, 2)
+    assert.strictEqual(raftianPlay.step(joined(1, 2), []).happened, 2)
   })
 
   it("a hit takes 30 of 100 HP or whatever is left, and is reported with its attacker", () => {
@@ -41,23 +43,23 @@ describe("Raftian", () => {
 
   it("a city that is away keeps its HP, and is out of the game until it returns", () => {
     const hurt = commit(joined(1, 2, 3), attack(1, 2))
-    const gone = Raftian.away!(hurt, seatOf(2))
+    const gone = raftianPlay.away(hurt, seatOf(2))
     assert.strictEqual(commit(gone, attack(2, 1)), gone)
     const missed = commit(gone, attack(1, 2))
     deepStrictEqual(hpOf(missed), { 1: 100, 2: 70, 3: 100 })
-    const back = Raftian.back!(missed, seatOf(2))
+    const back = raftianPlay.back(missed, seatOf(2))
     deepStrictEqual(since(missed, back), [{ kind: "back", by: 2 }])
     deepStrictEqual(hpOf(commit(back, attack(2, 1), attack(1, 2))), { 1: 70, 2: 40, 3: 100 })
-    assert.strictEqual(Raftian.back!(back, seatOf(2)), back)
-    assert.strictEqual(Raftian.away!(gone, seatOf(2)), gone)
+    assert.strictEqual(raftianPlay.back(back, seatOf(2)), back)
+    assert.strictEqual(raftianPlay.away(gone, seatOf(2)), gone)
   })
 
   it("a city going away does not decide a round, but its removal does", () => {
     const hurt = commit(joined(1, 2), attack(1, 2))
-    const gone = Raftian.away!(hurt, seatOf(1))
+    const gone = raftianPlay.away(hurt, seatOf(1))
     deepStrictEqual(gone.phase, { name: "fighting" })
-    deepStrictEqual(Raftian.leave(gone, seatOf(1)).phase, { name: "won", winner: 2 })
-    deepStrictEqual(Raftian.leave(gone, seatOf(2)).phase, { name: "won", winner: 1 })
+    deepStrictEqual(raftianPlay.leave(gone, seatOf(1)).phase, { name: "won", winner: 2 })
+    deepStrictEqual(raftianPlay.leave(gone, seatOf(2)).phase, { name: "won", winner: 1 })
   })
 
   it("the last city standing wins, and no attacks happen during the celebration", () => {
@@ -67,12 +69,12 @@ describe("Raftian", () => {
     deepStrictEqual(won.phase, { name: "won", winner: 3 })
     deepStrictEqual(since(two, won).slice(-2), [{ kind: "fell", by: 3, on: 1 }, { kind: "won", by: 3 }])
     assert.strictEqual(won.cities[3]!.gamesWon, 1)
-    assert.strictEqual(Raftian.outcome(won).winner, 3)
+    assert.strictEqual(raftianPlay.outcome(won).winner, 3)
     assert.strictEqual(commit(won, attack(3, 1), attack(1, 3)), won)
   })
 
   it("nobody wins a round in which nobody was hit", () => {
-    const alone = Raftian.leave(joined(1, 2), seatOf(2))
+    const alone = raftianPlay.leave(joined(1, 2), seatOf(2))
     deepStrictEqual(alone.phase, { name: "open" })
     assert.strictEqual(commit(alone, attack(1, 2)), alone)
   })
@@ -83,12 +85,12 @@ describe("Raftian", () => {
     deepStrictEqual(hpOf(next), { 1: 100, 2: 100 })
     deepStrictEqual([next.round, next.phase, next.cities[1]!.gamesWon], [2, { name: "open" }, 1])
     deepStrictEqual(since(won, next), [{ kind: "again", by: 2 }])
-    const away = Raftian.away!(won, seatOf(2))
+    const away = raftianPlay.away(won, seatOf(2))
     assert.strictEqual(commit(away, again(2), again(9)), away)
   })
 
   it("a player who joins after the first hit waits for the next round, so a new seat cannot revive anyone", () => {
-    const late = Raftian.join(fell(joined(1, 2, 3), 1, 2), seatOf(4), profileOf(4))
+    const late = raftianPlay.join(fell(joined(1, 2, 3), 1, 2), seatOf(4), profileOf(4))
     assert.strictEqual(late.cities[4]!.waits, true)
     deepStrictEqual(hpOf(commit(late, attack(4, 1), attack(1, 4))), hpOf(late))
     const won = fell(late, 1, 3)
@@ -98,37 +100,37 @@ describe("Raftian", () => {
   })
 
   it("a winner who leaves is still celebrated, and an empty room restarts", () => {
-    const left = Raftian.leave(fell(joined(1, 2), 1, 2), seatOf(1))
+    const left = raftianPlay.leave(fell(joined(1, 2), 1, 2), seatOf(1))
     deepStrictEqual(left.phase, { name: "won", winner: 1 })
-    assert.strictEqual(Raftian.outcome(left).winner, null)
+    assert.strictEqual(raftianPlay.outcome(left).winner, null)
     assert.strictEqual(left.people[1]!.name, "Ada")
-    const again = Raftian.join(left, seatOf(1), profileOf(1))
+    const again = raftianPlay.join(left, seatOf(1), profileOf(1))
     assert.strictEqual(again.cities[1]!.waits, true)
-    assert.strictEqual(Raftian.outcome(again).winner, null)
-    assert.isTrue(Schema.is(Raftian.State)(again))
-    const empty = Raftian.leave(left, seatOf(2))
+    assert.strictEqual(raftianPlay.outcome(again).winner, null)
+    assert.isTrue(Schema.is(RaftianState)(again))
+    const empty = raftianPlay.leave(left, seatOf(2))
     deepStrictEqual([empty.phase, empty.round, empty.cities], [{ name: "open" }, 2, {}])
   })
 
   it("eight cities have their own positions on a ring, and freed positions are reused", () => {
     const full = joined(1, 2, 3, 4, 5, 6, 7, 8)
     deepStrictEqual(Object.values(full.cities).map(({ place }) => place), [0, 1, 2, 3, 4, 5, 6, 7])
-    assert.strictEqual(Raftian.join(full, seatOf(9), profileOf(9)), full)
-    const next = Raftian.join(Raftian.leave(full, seatOf(3)), seatOf(9), profileOf(9))
+    assert.strictEqual(raftianPlay.join(full, seatOf(9), profileOf(9)), full)
+    const next = raftianPlay.join(raftianPlay.leave(full, seatOf(3)), seatOf(9), profileOf(9))
     assert.strictEqual(next.cities[9]!.place, 2)
     for (const { x, y } of raftianPlaces) assert.approximately(Math.sqrt(x * x + y * y), 1, 1e-12)
   })
 
   it("remembers the last twelve events and the cities involved", () => {
     let state = joined(1, 2)
-    for (let i = 0; i < 20; i++) state = Raftian.back!(Raftian.away!(state, seatOf(1)), seatOf(1))
+    for (let i = 0; i < 20; i++) state = raftianPlay.back(raftianPlay.away(state, seatOf(1)), seatOf(1))
     assert.strictEqual(state.happened, 42)
     deepStrictEqual(state.happenings.map(({ number }) => number), Array.from({ length: 12 }, (_, i) => i + 31))
     assert.lengthOf(state.happenings, raftianRules.happeningsMax)
-    const left = Raftian.leave(state, seatOf(2))
+    const left = raftianPlay.leave(state, seatOf(2))
     assert.strictEqual(left.people[2]!.name, "Bo")
     let later = left
-    for (let i = 0; i < 6; i++) later = Raftian.back!(Raftian.away!(later, seatOf(1)), seatOf(1))
+    for (let i = 0; i < 6; i++) later = raftianPlay.back(raftianPlay.away(later, seatOf(1)), seatOf(1))
     deepStrictEqual(Object.keys(later.people), ["1"])
   })
 
@@ -142,7 +144,7 @@ describe("Raftian", () => {
     }]
     for (const input of wrong) assert.isTrue(Either.isLeft(decode(input)), JSON.stringify(input))
     const state = fell(joined(1, 2), 1, 2)
-    const isState = Schema.is(Raftian.State)
+    const isState = Schema.is(RaftianState)
     assert.isTrue(isState(state))
     const places = { ...state.cities, 2: { ...state.cities[2]!, place: 0 } }
     const revived = { ...state.cities, 2: { ...state.cities[2]!, hp: 10 } }

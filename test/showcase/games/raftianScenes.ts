@@ -7,6 +7,7 @@ import {
   type SeatInput
 } from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
+import { raftianPlay } from "../../../src/showcase/games/raftian/Rules.ts"
 import { fc } from "../../setup/chance.ts"
 
 export type Commands = ReadonlyArray<SeatInput<RaftianInput>>
@@ -21,7 +22,7 @@ export const profileOf = (seat: number) => ({
 })
 
 export const joined = (...seats: ReadonlyArray<number>): RaftianState =>
-  seats.reduce((state, seat) => Raftian.join(state, seatOf(seat), profileOf(seat)), Raftian.initial(0))
+  seats.reduce((state, seat) => raftianPlay.join(state, seatOf(seat), profileOf(seat)), raftianPlay.initial(0))
 
 export const attack = (by: number, on: number): SeatInput<RaftianInput> => ({
   seat: seatOf(by),
@@ -30,7 +31,7 @@ export const attack = (by: number, on: number): SeatInput<RaftianInput> => ({
 
 export const again = (by: number): SeatInput<RaftianInput> => ({ seat: seatOf(by), input: { again: true } })
 
-export const commit = (state: RaftianState, ...commands: Commands): RaftianState => Raftian.step(state, commands)
+export const commit = (state: RaftianState, ...commands: Commands): RaftianState => raftianPlay.step(state, commands)
 
 /** Attacks until the target has fallen. */
 export const fell = (state: RaftianState, by: number, on: number): RaftianState =>
@@ -70,8 +71,8 @@ export const logs = fc.array(entry, { maxLength: 60, size: "max" })
 
 /** Applies one entry. */
 export const fold = (state: RaftianState, entry: Entry): RaftianState => {
-  if (entry.kind === "commands") return Raftian.step(state, entry.commands)
-  if (entry.kind === "join") return Raftian.join(state, seatOf(entry.seat), profileOf(entry.seat))
+  if (entry.kind === "commands") return raftianPlay.step(state, entry.commands)
+  if (entry.kind === "join") return raftianPlay.join(state, seatOf(entry.seat), profileOf(entry.seat))
   return Raftian[entry.kind]!(state, seatOf(entry.seat))
 }
 

@@ -5,10 +5,11 @@ import { defineScene } from "../../../src/browser/scene/Scene.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import type { Inputs } from "../../../src/protocol/Session.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
+import { gatherPlay } from "../../../src/showcase/games/gather/Rules.ts"
 import type { GatherInput } from "../../../src/showcase/games/gather/Schemas.ts"
 import { MemoryGame, peer } from "../../layers/clients/sessions/memoryGame.ts"
 
-const scene = defineScene<GatherInput, ReturnType<typeof Gather.view>>({
+const scene = defineScene<GatherInput, ReturnType<typeof gatherPlay.view>>({
   game: Gather,
   snapBeyond: 120,
   track: ({ players }) =>
@@ -74,7 +75,7 @@ class Table {
   }
 
   get place(): readonly [number, number] {
-    const { x, y } = (this.room.state as ReturnType<typeof Gather.initial>).players[this.seat.seat]!
+    const { x, y } = (this.room.state as ReturnType<typeof gatherPlay.initial>).players[this.seat.seat]!
     return [x, y]
   }
 
@@ -87,7 +88,7 @@ describe("Play", () => {
   it("draws other players smoothly from ten views a second, and at most 250 ms past the last", () => {
     const table = new Table()
     const other = table.game.seat(table.room, "other", { name: "Other", color: "#332211" })!
-    const xOf = (view: unknown): number => (view as ReturnType<typeof Gather.view>).players[other.seat]!.x
+    const xOf = (view: unknown): number => (view as ReturnType<typeof gatherPlay.view>).players[other.seat]!.x
     table.run(5)
     other.waiting.set(1, { dx: xOf(table.room.state) > 300 ? -1 : 1, dy: 0 })
     const frames = Array.from({ length: 91 }, (_, tick) => {

@@ -3,8 +3,8 @@
  * cluster.
  */
 import { Schema } from "effect"
+import type { BotContext } from "../../../core/host/Bot.ts"
 import type { SeatInput } from "../../../core/room/Rules.ts"
-import type { BotContext } from "../../../games/form/Form.ts"
 import { game } from "../../../games/form/Game.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 

@@ -297,14 +297,12 @@ export class ConnectedRoom implements Room {
 
   readonly setInput = (input: unknown): void => this.client.setInput(input)
 
-  readonly send = (action: unknown): Promise<void> => this.sendMove(action)
-
   /** Sends a move as the wire has it, which is `{ move, arg }`. */
   readonly sendMove = async (action: unknown): Promise<void> => {
     this.checkOpen()
     const { client, opening: { tab }, setup: { game } } = this
     if (game !== undefined && game.Action === undefined) {
-      throw new ClientError("invalid", "This game defines no Action.")
+      throw new ClientError("invalid", "This game has no moves.")
     }
     if (this.seating.superseded !== null && game !== undefined && !game.has.spectatorMoves) {
       throw new ClientError("refused", "Your seat is now being played on another device or in another tab.")

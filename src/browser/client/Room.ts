@@ -69,7 +69,7 @@ export interface MissingMajority {
   readonly of: number
 }
 
-/** Play that the player has seen was undone. It may include actions whose `send` had resolved. */
+/** Play that the player has seen was undone. It may include moves that had resolved. */
 export interface Rollback {
   /**
    * - `split`: the game was running in two places, and the other one continues.
@@ -271,7 +271,7 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
 
   /**
    * Sets the held input, such as a direction. At most about one per tick is sent. Ignored while spectating. It is
-   * sent again after a reconnect or after the seat was away, so use `send` for anything that must not repeat.
+   * sent again after a reconnect or after the seat was away, so use a move for anything that must not repeat.
    * @throws ClientError that names the field, if the input does not match the game's `Input`.
    */
   setInput(input: InputOf<G>): void
@@ -281,12 +281,6 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
    * move at once, and no longer do if it is rejected. With `prediction`, frames do the same by the move's own rule.
    */
   readonly moves: MoveCalls<ActionOf<G>, Promise<void>>
-  /**
-   * Sends an action, which is applied exactly once and in order. Resolves when `view` shows its effect. Rejects with a
-   * `ClientError`, whose reason is `refused` if the rules refused it. With the game's `predictAction`, the views show the
-   * action at once, and no longer do if it is rejected. With `prediction`, frames do the same by `onAction`.
-   */
-  send(action: ActionOf<G>): Promise<void>
   /** Marks the player as ready, or no longer ready, for a match or rematch. */
   setReady(isReady?: boolean): void
   /** Adds a bot, which gives up its seat when another person joins. Only seated players can add one. */

@@ -63,6 +63,8 @@ export interface RoomSession
   readonly details: SessionDetails
   /** Calls the listener after every message from the node, and every change of the connection. */
   onUpdate(listener: () => void): () => void
+  /** Makes the move of this name, as `room.moves` does for a client that has the rules. */
+  move(name: string, arg?: unknown): Promise<void>
   /** Enables binary views, prediction and the checks of inputs. `game` may be just the parts that they need. */
   use<View>(played: Motion<View> & { readonly game: Viewed }): void
   /** Reads views by the game's complete rules, while `use` still decides how they are drawn. */

@@ -77,7 +77,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
   const room = new ConnectedRoom(options, opening)
   const { client, notices, seating, updates } = room
   const session: RoomSession = {
-    ...Struct.pick(room, "join", "watch", "resume", "leave", "close", "send", "setInput", "setReady", "addBot"),
+    ...Struct.pick(room, "join", "watch", "resume", "leave", "close", "setInput", "setReady", "addBot"),
     ...Struct.pick(
       room,
       "request",
@@ -92,6 +92,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       "onHostChange",
       "onRollback"
     ),
+    move: (move, arg) => room.sendMove(arg === undefined ? { move } : { move, arg }),
     invitedRoom,
     tab: tab && {
       storage: tab.node.storage,

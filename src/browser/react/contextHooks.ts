@@ -2,11 +2,9 @@
 // oxlint-disable no-restricted-globals -- A component follows the page's own clock.
 import * as React from "react"
 import type { ContextGame, MatchEnd, MoveCalls } from "../../games/form/Form.ts"
-import { movesOf } from "../../games/form/Moves.ts"
 import type { ClientError } from "../client/ClientError.ts"
 import type { ContextRoom } from "../client/Context.ts"
 import type { ActionOf, Room } from "../client/Room.ts"
-import { useAction } from "./hooks.ts"
 
 type Joined<G extends ContextGame> = Room<G> & NoInfer<ContextRoom<G>>
 
@@ -22,9 +20,20 @@ export interface MovesResult<G extends ContextGame> {
 
 /** Makes moves, and tracks their results for display. */
 export const useMoves = <G extends ContextGame>(room: Joined<G>): MovesResult<G> => {
-  const { error, pending, send } = useAction<G>(room)
-  const moves = React.useMemo(() => movesOf(room.game, send), [room, send])
-  return { moves: moves as MovesResult<G>["moves"], pending, error }
+  const [waiting, setWaiting] = React.useState(0)
+  const [error, setError] = React.useState<ClientError | null>(null)
+  const moves = React.useMemo(() => {
+    const tracked = (make: (arg?: unknown) => Promise<void>) => async (arg?: unknown): Promise<boolean> => {
+      setError(null)
+      setWaiting((count) => count + 1)
+      const failure = await make(arg).then(() => null, (thrown: ClientError) => thrown)
+      setWaiting((count) => count - 1)
+      if (failure !== null) setError(failure)
+      return failure === null
+    }
+    return Object.fromEntries(Object.entries((room as Room).moves).map(([name, make]) => [name, tracked(make)]))
+  }, [room])
+  return { moves: moves as MovesResult<G>["moves"], pending: waiting > 0, error }
 }
 
 const useRead = <A>(subscribe: (listener: () => void) => () => void, read: () => A): A =>

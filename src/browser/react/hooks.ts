@@ -7,7 +7,6 @@ import { connect, type ConnectOptions } from "../client/connect.ts"
 import type { GameRoom } from "../client/Context.ts"
 import { type Reload, reloadForUpdate } from "../client/reloadForUpdate.ts"
 import type {
-  ActionOf,
   ConnectionState,
   EventInfo,
   EventOf,
@@ -223,29 +222,4 @@ export const useEvent = <G extends AnyGame>(
       }),
     [latest, predicted, room]
   )
-}
-
-/** The result of `useAction`. */
-export interface ActionResult<Action> {
-  /** Resolves to whether the action was applied. It never rejects. */
-  readonly send: (action: Action) => Promise<boolean>
-  /** Whether an action from this hook awaits its result. */
-  readonly pending: boolean
-  /** Why the last action failed. It is cleared by the next `send`. */
-  readonly error: ClientError | null
-}
-
-/** Sends actions, and tracks their results for display. */
-export const useAction = <G extends AnyGame>(room: BasicRoom<G>): ActionResult<ActionOf<G>> => {
-  const [waiting, setWaiting] = useState(0)
-  const [error, setError] = useState<ClientError | null>(null)
-  const send = useCallback(async (action: ActionOf<G>): Promise<boolean> => {
-    setError(null)
-    setWaiting((count) => count + 1)
-    const failure = await room.send(action).then(() => null, (thrown: ClientError) => thrown)
-    setWaiting((count) => count - 1)
-    if (failure !== null) setError(failure)
-    return failure === null
-  }, [room])
-  return { send, pending: waiting > 0, error }
 }

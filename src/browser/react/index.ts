@@ -13,10 +13,8 @@
  */
 export { type MovesResult, useLobby, useMoves, useOptions, useResult, useSecondsLeft } from "./contextHooks.ts"
 export {
-  type ActionResult,
   type BasicRoom,
   type RoomResult,
-  useAction,
   useConnection,
   useEvent,
   useFrame,

@@ -59,7 +59,7 @@ class Player {
     const { clock, room, tally } = this
     const startMs = clock.nowMs()
     this.isActing = true
-    const error = await room.send(action).then(() => null, (failure: ClientError) => failure)
+    const error = await room.sendMove(action).then(() => null, (failure: ClientError) => failure)
     this.isActing = false
     if (error !== null && error.reason !== "refused") return tally.report(error)
     if (error !== null) tally.refused++

@@ -7,9 +7,10 @@ import { Election } from "../../src/services/Election.ts"
 import { WebStorage } from "../layers/tab/evenings/Browser.ts"
 import { promise, type World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
+import type { Definition } from "../setup/definition.ts"
 import { isGateway, type JoinOptions, type Release } from "./harness/Driver.ts"
 import type { Running } from "./harness/Running.ts"
-import { type Rules, rulesFor, type View } from "./ledger/game.ts"
+import { rulesFor, type View } from "./ledger/game.ts"
 import { modes, type Way, ways } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -90,7 +91,7 @@ class Table {
 
 interface Listed {
   readonly ways: ReadonlyArray<Way>
-  readonly rules?: Rules
+  readonly rules?: Definition
   readonly release?: Partial<Release>
   readonly tell: (table: Table) => Promise<void>
 }

@@ -5,7 +5,7 @@ import { type AnyGame, type Context, type Draft, game, move } from "../../src/en
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { roomOf } from "../layers/host/backend/api/ids.ts"
-import type { Rules } from "./ledger/game.ts"
+import type { Definition } from "../setup/definition.ts"
 import { modes, type Way } from "./modes.ts"
 import { type Options, type Stage, story } from "./ways.ts"
 
@@ -31,8 +31,8 @@ const add = (state: State, item: number, ctx: Context): void => {
 
 export const canSleep = (way: Way): boolean => modes[way].ordering === undefined && modes[way].storage !== "none"
 
-export const shopFor = (way: Way, changes: Rules = {}): AnyGame => {
-  const definition: Rules = {
+export const shopFor = (way: Way, changes: Definition = {}): AnyGame => {
+  const definition: Definition = {
     name: "shop",
     tickRate: 5,
     ordering: modes[way].ordering ?? "tick",
@@ -98,7 +98,7 @@ export interface Steps extends ReturnType<typeof stepsOf>, Omit<Stage, "ledger">
 
 export interface Entry extends Pick<Options, "nodes"> {
   readonly needs?: (way: Way) => boolean
-  readonly rules?: Rules
+  readonly rules?: Definition
   readonly tell: (steps: Steps) => Promise<void>
 }
 

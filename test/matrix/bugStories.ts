@@ -11,7 +11,7 @@ const onServers = ways.filter((way) => modes[way].engine !== "tabs")
 const withSleep = onServers.filter((way) => modes[way].storage !== "none" && modes[way].ordering === undefined)
 
 /** The name under which a failure of the rule that this note arms is reported. */
-const ruleOf = (note: string): string => note === "deadline" ? "onDeadline" : note
+const ruleOf = (note: string): string => note === "deadline" ? "timers.deadline" : note
 
 /** Kills the room's host, and brings it back. */
 const failOver = async ({ running }: Stage, room: string): Promise<void> => {
@@ -52,8 +52,7 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         assert.isNull(await ledger.move("Ada", { note: "none" }))
         if (mode.engine !== "tabs") {
           assert.sameMembers([...new Set(reported.map(({ result, room, rule }) => `${room} ${rule} ${result}`))], [
-            "table onAction refused",
-            "table onSpectatorAction refused",
+            "table moves.play refused",
             "table join refused"
           ])
           assert.deepInclude(reported[0]!.event, {

@@ -1,12 +1,12 @@
 /** The ledger's game with a bug in every rule. A move whose `note` names a rule arms that rule's bug in its room. */
 import type { AnyGame, Context } from "../../src/entries/games.ts"
 import type { RuleFailure } from "../../src/server/index.ts"
+import type { Definition } from "../setup/definition.ts"
 import {
   deadlineIn,
   movesWith,
   playIn,
   type PlayRule,
-  type Rules,
   rulesFor,
   type State,
   timersWith,
@@ -33,7 +33,7 @@ export const buggyPlay = (mode: Mode, fail: Failure | null): PlayRule => (state,
 }
 
 /** With these moves, a note only arms its bug. It is not listed, and has no effect. */
-export const unlistedNotes = (mode: Mode): Rules => ({
+export const unlistedNotes = (mode: Mode): Definition => ({
   moves: movesWith((state, move, ctx) => {
     if (move.note === undefined) playIn(mode)(state, move, ctx)
     else state.armedBy = move.note
@@ -41,7 +41,7 @@ export const unlistedNotes = (mode: Mode): Rules => ({
 })
 
 /** Without `fail`, these are the corrected rules. */
-export const buggy = (mode: Mode, fail: Failure | null, changes: Rules = {}): AnyGame => {
+export const buggy = (mode: Mode, fail: Failure | null, changes: Definition = {}): AnyGame => {
   const armed = (note: string) => (state: State): void => {
     if (fail && state.armedBy === note) fail(state)
   }

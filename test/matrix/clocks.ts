@@ -1,12 +1,13 @@
 /** Stories in which a wrong clock expires a room. */
 import { deepStrictEqual } from "node:assert"
 import type { Play } from "../mutation/Mutant.ts"
-import { type Rules, rulesFor, type State, type View } from "./ledger/game.ts"
+import type { Definition } from "../setup/definition.ts"
+import { rulesFor, type State, type View } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { audited, type Stage, story } from "./ways.ts"
 
 const dayMs = 86_400_000
-const lasting: Rules = { lifetime: { roomMs: 30 * dayMs } }
+const lasting: Definition = { lifetime: { roomMs: 30 * dayMs } }
 const [expired, restored] = [/no player came|room expired/, /room restored/]
 
 const check = (what: string, actual: unknown, expected: unknown): void =>

@@ -6,8 +6,9 @@ import { withSource } from "../../src/core/host/faults/Revision.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
+import type { Definition } from "../setup/definition.ts"
 import type { Running } from "./harness/Running.ts"
-import { type Rules, rulesFor, State, type View } from "./ledger/game.ts"
+import { rulesFor, State, type View } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -15,7 +16,7 @@ const Strict = State.pipe(Schema.filter(({ moves }) => !moves.includes("old")))
 
 const hooks = { onEffect: () => {} }
 
-export const gameOf = (way: Way, fingerprint: string, rules?: Rules) =>
+export const gameOf = (way: Way, fingerprint: string, rules?: Definition) =>
   withSource(rulesFor(modes[way], rules), () => ({ digest: fingerprint, fingerprint }))
 
 export const movesIn = (room: Room) => (room.view as View).moves

@@ -1,7 +1,7 @@
 /** One small game, to which any of the features can be added. */
 import { Schema } from "effect"
 import { type AnyGame, type Context, type Draft, game, move, type PlayerContext } from "../../src/entries/games.ts"
-import type { Rules } from "./ledger/game.ts"
+import type { Definition } from "../setup/definition.ts"
 
 export type Feature =
   | "matches"
@@ -31,7 +31,7 @@ export const seat = (state: State, ctx: PlayerContext): void => {
 }
 
 /** The definition, for a story that adds to its moves or calls one of its rules. */
-export const definitionWith = (features: ReadonlyArray<Feature>): Rules => {
+export const definitionWith = (features: ReadonlyArray<Feature>): Definition => {
   const has = (feature: Feature) => features.includes(feature)
   const announce = (ctx: Context, event: string, to?: number): void => {
     if (has("events")) ctx.announce(event, to === undefined ? undefined : { to })
@@ -103,7 +103,7 @@ export const definitionWith = (features: ReadonlyArray<Feature>): Rules => {
 }
 
 /** The game with these features, and some members replaced. Version 2 has a migration. */
-export const gameWith = (features: ReadonlyArray<Feature>, changes: Rules = {}): AnyGame => {
+export const gameWith = (features: ReadonlyArray<Feature>, changes: Definition = {}): AnyGame => {
   const migrations = { 1: (old: State): State => ({ ...old, migrations: old.migrations + 1 }) }
   return game({ ...definitionWith(features), ...changes.version === 2 && { migrations }, ...changes } as never)
 }

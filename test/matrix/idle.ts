@@ -7,8 +7,8 @@ import { type AnyGame, type Context, game, move } from "../../src/entries/games.
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
+import type { Definition } from "../setup/definition.ts"
 import type { Running } from "./harness/Running.ts"
-import type { Rules } from "./ledger/game.ts"
 import { modes, type Way, ways } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -16,7 +16,7 @@ const tickRate = 10
 
 type Notes = Array<string>
 
-const gameWith = (rules: Rules = {}): AnyGame =>
+const gameWith = (rules: Definition = {}): AnyGame =>
   game({
     name: "notes",
     tickRate,
@@ -48,7 +48,7 @@ interface Stage {
 }
 
 interface Listed {
-  readonly rules?: Rules
+  readonly rules?: Definition
   /** The modes in which CI runs it, and whether it also applies to all others. */
   readonly usual: ReadonlyArray<Way>
   readonly isGeneral?: true

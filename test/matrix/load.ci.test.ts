@@ -8,13 +8,13 @@ import { type Plan, run } from "../../src/programs/measure/load/LoadTest.ts"
 import { describe, isSound, type Report } from "../../src/programs/measure/load/Report.ts"
 import { refuse, type ServerHooks } from "../../src/server/index.ts"
 import { Thread } from "../layers/tab/evenings/World.ts"
-import type { Rules } from "./ledger/game.ts"
+import type { Definition } from "../setup/definition.ts"
 import { story } from "./ways.ts"
 
 const delayMs = 300
 
 /** With a lobby, a match ends at a sum of 4. */
-const gameWith = (changes: Rules = {}): AnyGame =>
+const gameWith = (changes: Definition = {}): AnyGame =>
   game({
     name: "sums",
     tickRate: 10,

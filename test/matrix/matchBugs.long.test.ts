@@ -1,7 +1,7 @@
 /** Bugs in the rules that only a game of matches has, and in `onWake`, while nodes are killed and added. */
 import { assert, describe, it } from "vitest"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
-import { type Context, move, Schema } from "../../src/entries/games.ts"
+import { move, Schema } from "../../src/entries/games.ts"
 import { failures } from "./bugs.ts"
 import { definitionWith, gameWith, type State, type View } from "./game.ts"
 import { story } from "./ways.ts"
@@ -23,7 +23,7 @@ describe.each(Object.entries({ "throws": failures.throws, "makes the state inval
         setup: () => ({ notes: [] }),
         moves: { choose: move(Schema.Int, (lobby: Notes, note) => note === 9 ? fail(lobby) : lobby.notes.push(note)) }
       },
-      setup: (ctx: Context) => {
+      setup: (ctx) => {
         const state: State = { ...definitionWith([]).setup!(ctx), notes: [...ctx.lobby.notes] }
         if (state.notes[0] === 2) fail(state)
         return state

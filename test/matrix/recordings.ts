@@ -59,7 +59,7 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
       const [refusal, ...others] = await list()
       assert.deepInclude(refusal, {
         id: "table",
-        rule: "onAction",
+        rule: "moves.play",
         message: "Error: Ada holds the ace",
         result: "refused"
       })
@@ -114,10 +114,10 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
       }
       await reasonOf(running.join("Cy", { room: "di", token: "cy" }))
       await rooms.erase("cy", { dryRun: true })
-      assert.deepEqual(await listed(), ["ada onAction", "bo onAction", "di join", "di onAction"])
+      assert.deepEqual(await listed(), ["ada moves.play", "bo moves.play", "di join", "di moves.play"])
       await rooms.erase("cy")
       await rooms.erase("ada")
-      assert.deepEqual(await listed(), ["bo onAction", "di onAction"])
+      assert.deepEqual(await listed(), ["bo moves.play", "di moves.play"])
 
       // A node that misses the deletion drops its recording when it returns.
       const host = await running.host("bo")
@@ -126,7 +126,7 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
       await running.backend(host).delete("bo")
       running.heal()
       await running.settle()
-      assert.deepEqual(await listed(), ["di onAction"])
+      assert.deepEqual(await listed(), ["di moves.play"])
     }, { limitMs: 120_000, nodes: ["A", "B", "C", ...modes[way].engine === "runners" ? ["gateway 1"] : []] })
   })
 }

@@ -6,8 +6,8 @@ import type { ServerHooks } from "../../src/server/index.ts"
 import { WebStorage } from "../layers/tab/evenings/Browser.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
+import type { Definition } from "../setup/definition.ts"
 import { definitionWith, gameWith, seat, type State } from "./game.ts"
-import type { Rules } from "./ledger/game.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -31,7 +31,7 @@ export const begin = async (world: World, ...rooms: ReadonlyArray<Room>): Promis
   check("stage", rooms[0]!.match?.stage, "playing")
 }
 
-const gameFor = (way: Way, changes: Rules = {}): AnyGame =>
+const gameFor = (way: Way, changes: Definition = {}): AnyGame =>
   gameWith(modes[way].ordering ? ["committed", "private views"] : ["private views"], {
     moves: {
       ...definitionWith([]).moves,
@@ -45,7 +45,7 @@ const gameFor = (way: Way, changes: Rules = {}): AnyGame =>
   })
 
 /** A committed game has no clock. */
-const lasting = (way: Way): Rules => modes[way].ordering ? {} : { lifetime: { roomMs: 3_600_000 } }
+const lasting = (way: Way): Definition => modes[way].ordering ? {} : { lifetime: { roomMs: 3_600_000 } }
 
 const timed = gameWith(["matches"], {
   pauseAllowanceMs: 12_000,

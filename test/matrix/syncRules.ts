@@ -9,17 +9,18 @@ import * as SleeperFile from "../../src/layers/host/sleeping/SleeperFile.ts"
 import { peerIdOf } from "../../src/layers/node/virtual/VirtualNode.ts"
 import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import { type Epoch, mainRoom } from "../../src/protocol/Ids.ts"
-import { movesWith, type Rules, rulesFor, timersWith } from "./ledger/game.ts"
+import type { Definition } from "../setup/definition.ts"
+import { movesWith, rulesFor, timersWith } from "./ledger/game.ts"
 import { modes } from "./modes.ts"
 
-const gameWith = (changes: Rules = {}) => rulesFor(modes.Raft, { lifetime: { roomMs: 86_400_000 }, ...changes })
+const gameWith = (changes: Definition = {}) => rulesFor(modes.Raft, { lifetime: { roomMs: 86_400_000 }, ...changes })
 const reignOf = (epoch: number) => ({ epoch: epoch as Epoch, host: peerIdOf(0) })
 const opened: Room.Draft = { _tag: "opened", room: mainRoom, seed: 1, salt: "0123456789abcdef" }
 const tick: Room.Draft = { _tag: "tick", inputs: [] }
 const reigned = (epoch: number): Room.Draft => ({ _tag: "reigned", reign: reignOf(epoch), cause: "silence" })
 
 /** Opens a room, and writes each event by itself. `null` stands for a snapshot. Returns which writes need a sync. */
-const syncsOf = (drafts: ReadonlyArray<Room.Draft | null>, changes?: Rules): ReadonlyArray<boolean> => {
+const syncsOf = (drafts: ReadonlyArray<Room.Draft | null>, changes?: Definition): ReadonlyArray<boolean> => {
   const [game, log] = [gameWith(changes), new WriteAhead()]
   return [opened, ...drafts].map((draft) => {
     const before = log.newestOf(mainRoom) ?? null
@@ -40,7 +41,7 @@ export const rules = {
 
   "only events with consequences wait for a sync": (): void => {
     const move: Room.Draft = { _tag: "actions", by: "Sam", actions: [{ move: "play", arg: { move: "a" } }] }
-    const quiet: Rules = {
+    const quiet: Definition = {
       moves: movesWith((_state, _move, ctx) => ctx.after(400, "deadline")),
       timers: timersWith(() => {})
     }

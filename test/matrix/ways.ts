@@ -4,6 +4,7 @@ import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { Substitutes } from "../../src/tools/simulation/Substitutes.ts"
 import { promise, World } from "../layers/tab/evenings/World.ts"
+import type { Definition } from "../setup/definition.ts"
 import { Cuts } from "./harness/Cuts.ts"
 import type { Driver, Release } from "./harness/Driver.ts"
 import { nodes } from "./harness/nodes.ts"
@@ -11,7 +12,7 @@ import { Processes } from "./harness/Processes.ts"
 import { runners } from "./harness/runners.ts"
 import { type Observer, Running } from "./harness/Running.ts"
 import { tabs } from "./harness/tabs.ts"
-import { type Rules, rulesFor } from "./ledger/game.ts"
+import { rulesFor } from "./ledger/game.ts"
 import { Ledger } from "./ledger/Ledger.ts"
 import { Recorder } from "./ledger/Recorder.ts"
 import { type Mode, modes, type Way } from "./modes.ts"
@@ -24,7 +25,7 @@ export interface Options {
   /** The players who join the first room. The default is Ada, Bo and Cy. */
   readonly players?: ReadonlyArray<string>
   /** Changes to the ledger's game. */
-  readonly rules?: Rules
+  readonly rules?: Definition
   readonly release?: Partial<Release>
   /** The virtual time after which the story fails. The default is ten minutes. */
   readonly limitMs?: number

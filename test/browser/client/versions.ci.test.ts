@@ -56,7 +56,7 @@ slow(it)(
       const ada = await join(one, () => [old], { unlisted: true, storage: storages[0] })
       const bo = await join(one, () => [old], { room: ada.id, storage: storages[1] })
       const watcher = await join(one, () => [old], { room: ada.id, spectate: true })
-      const writing = [ada, bo, watcher].map(async (room) => {
+      const writers = [ada, bo, watcher].map(async (room) => {
         room.onError(() => {})
         const [applied, failures] = [[] as Array<number>, new Set<string>()]
         for (let note = 1; room.connection.status !== "outdated"; note++) {
@@ -73,7 +73,7 @@ slow(it)(
 
       const next = await pool(migrating)
       await old.drain()
-      const applied = await Promise.all(writing)
+      const applied = await Promise.all(writers)
       assert.equal((await lost).reason, "outdated")
       assert.equal((await promise(Effect.flip(held.action!(writing(1))))).reason, "cancelled")
       const rollbacks: Array<unknown> = []

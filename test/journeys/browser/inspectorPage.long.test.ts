@@ -55,7 +55,7 @@ describe.skipIf(findChromium() === null)("the inspector (skipped without Chromiu
     await showsAsText(page, ".tree")
     await tab(page, "Performance")
     await showsAsText(page, "td", markupName)
-    await page.getByRole("row", { name: /onAction.* ms/ }).waitFor()
+    await page.getByRole("row", { name: /moves\.chat.* ms/ }).waitFor()
     await tab(page, "State")
     await row(page, "notes:").press("ArrowRight")
     await showsAsText(page, ".tree .key", markup)

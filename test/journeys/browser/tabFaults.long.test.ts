@@ -56,11 +56,11 @@ const startAgain = async (page: Page): Promise<void> => {
 
 describe.skipIf(findChromium() === null)("a suspended game is started again (skipped without Chromium)", () => {
   test("by a newcomer in the built-in page", async () => {
-    const sound = `import { Gather } from "hostless/games"\nconst sound = { ...Gather, name: "bug" }\n`
-    const { errors, page } = await openSite(
-      projectWith({ "game.mjs": `${sound}export default { ...sound, ${loopIn("join")} }` }),
-      "./game.mjs"
-    )
+    const source = `import { game, Gather, withoutDraft } from "hostless/games"
+      const sound = Gather.definition
+      const { join } = { ${loopIn("join")} }
+      export default game({ ...sound, name: "bug", join: withoutDraft(join) })`
+    const { errors, page } = await openSite(projectWith({ "game.mjs": source }), "./game.mjs")
     await startGame(page)
     await page.locator(".lamp-up").first().waitFor({ state: "attached" })
     await setBroken(page, true)

@@ -3,7 +3,7 @@ import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
 import { assert, describe, it } from "vitest"
 import { connectMs } from "../../../src/core/tab/Joining.ts"
 import { tabSettings } from "../../../src/core/tab/Settings.ts"
-import { Gather, Raftian } from "../../../src/entries/games.ts"
+import { game as gameOf, Gather, Raftian } from "../../../src/entries/games.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import * as MeetingOver from "../../../src/layers/network/webrtc/MeetingOver.ts"
@@ -109,7 +109,9 @@ describe.each([Gather, Raftian])("a tab that plays $name", (game) => {
         const { seed } = (yield* tabs[0]!.room)!
         const reload = Effect.fnUntraced(function*(migration: (state: unknown) => unknown) {
           yield* Effect.forEach(tabs, ({ close }) => close)
-          const next = { ...game, version: game.version + 1, migrations: { [game.version]: migration } }
+          const next = gameOf(
+            { ...game.definition, version: game.version + 1, migrations: { [game.version]: migration } } as never
+          )
           for (const [at, { store }] of tabs.entries()) tabs[at] = yield* openTab(lan, next, { store })
           yield* Effect.sleep(3_000)
         })

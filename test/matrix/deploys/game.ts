@@ -2,7 +2,8 @@
 import { Schema } from "effect"
 import { withSource } from "../../../src/core/host/faults/Revision.ts"
 import type { AnyGame, Draft } from "../../../src/entries/games.ts"
-import { firstState, movesWith, playIn, type Rules, rulesFor, State, View } from "../ledger/game.ts"
+import type { Definition } from "../../setup/definition.ts"
+import { firstState, movesWith, playIn, rulesFor, State, View } from "../ledger/game.ts"
 import type { Mode } from "../modes.ts"
 
 export interface Edition {
@@ -21,7 +22,7 @@ const signatures = { appliedBy: Schema.Array(Schema.String), isFragile: Schema.B
 const Signed = Schema.Struct({ ...State.fields, ...signatures })
 type Signed = Draft<typeof Signed.Type>
 
-export const lasting: Rules = { lifetime: { roomMs: 86_400_000 } }
+export const lasting: Definition = { lifetime: { roomMs: 86_400_000 } }
 
 export const gameOf = (mode: Mode, { isFaulty, name, undoVersion, version }: Edition): AnyGame => {
   const moves = movesWith<Signed>((state, move, ctx) => {

@@ -7,8 +7,9 @@ import type { Seq } from "../../../src/protocol/Ids.ts"
 import { emptyRoomMs } from "../../../src/protocol/Limits.ts"
 import { Election } from "../../../src/services/Election.ts"
 import type { World } from "../../layers/tab/evenings/World.ts"
+import type { Definition } from "../../setup/definition.ts"
 import type { Running } from "../harness/Running.ts"
-import { type Rules, rulesFor, type State, type View } from "../ledger/game.ts"
+import { rulesFor, type State, type View } from "../ledger/game.ts"
 import { modes, type Way } from "../modes.ts"
 import { story } from "../ways.ts"
 import { lasting } from "./game.ts"
@@ -17,7 +18,7 @@ interface Stage {
   readonly running: Running
   readonly world: World
   /** Chooses the rules that nodes and pages run from their next start. */
-  readonly install: (rules: Rules, undoVersion?: number) => void
+  readonly install: (rules: Definition, undoVersion?: number) => void
 }
 
 type Told = (seed: number) => Promise<void>
@@ -25,7 +26,7 @@ type Told = (seed: number) => Promise<void>
 const hosts = ["A", "B", "C"]
 const rooms = ["one", "two", "three", "four"]
 
-const told = (way: Way, first: Rules, tell: (stage: Stage) => Promise<void>): Told => (seed) => {
+const told = (way: Way, first: Definition, tell: (stage: Stage) => Promise<void>): Told => (seed) => {
   const nodes = modes[way].engine === "runners" ? [...hosts, "gateway"] : hosts
   return story(way, rulesFor(modes[way], first), { onEffect: () => {} }, (running, world) => {
     const install: Stage["install"] = (rules, undoVersion) => {

@@ -1,8 +1,9 @@
 /** A backup is taken from one installation and restored into another, to which the players return with their browsers. */
 import { assert, it } from "vitest"
 import type { Room } from "../../../src/browser/client/index.ts"
+import type { Definition } from "../../setup/definition.ts"
 import type { Running } from "../harness/Running.ts"
-import type { Rules, View } from "../ledger/game.ts"
+import type { View } from "../ledger/game.ts"
 import type { Way } from "../modes.ts"
 import { story } from "../ways.ts"
 import { asServers, gameOf, movesIn, play } from "./stage.ts"
@@ -44,7 +45,7 @@ const noticesOf = (room: Room): ReadonlyArray<unknown> => {
   return notices
 }
 
-it.each<[Way, Way, Rules]>([
+it.each<[Way, Way, Definition]>([
   ["Raft", "runners", lasting],
   ["Raft runners", "Raft", lasting],
   ["runners", "servers", {}],

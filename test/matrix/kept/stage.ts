@@ -3,16 +3,17 @@ import { Layer } from "effect"
 import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import { Deployment } from "../../../src/services/host/RuleErrors.ts"
 import * as DiskHealth from "../../../src/services/storage/DiskHealth.ts"
+import type { Definition } from "../../setup/definition.ts"
 import type { Release } from "../harness/Driver.ts"
 import type { Running } from "../harness/Running.ts"
-import { type Rules, rulesFor, type View } from "../ledger/game.ts"
+import { rulesFor, type View } from "../ledger/game.ts"
 import { modes, type Way } from "../modes.ts"
 
 export const asServers = {
   services: Layer.merge(Layer.succeed(Deployment, { hasOperator: true, isStored: true }), DiskHealth.layer)
 } as Partial<Release>
 
-export const gameOf = (way: Way, rules: Rules = {}) => rulesFor(modes[way], { tickRate: 2, ...rules })
+export const gameOf = (way: Way, rules: Definition = {}) => rulesFor(modes[way], { tickRate: 2, ...rules })
 
 export const movesIn = (room: Room): ReadonlyArray<string> => (room.view as View).moves
 

@@ -6,6 +6,7 @@ import { Schema } from "effect"
 import { z } from "zod"
 import { type AnyGame, type Context, type Draft, game, moveForEveryone, timer } from "../../../src/entries/games.ts"
 import type { Form } from "../../../src/games/form/Form.ts"
+import type { Definition } from "../../setup/definition.ts"
 import type { Mode } from "../modes.ts"
 
 const Names = Schema.Array(Schema.String)
@@ -32,9 +33,6 @@ const Move = z.object({
   note: z.string().optional()
 })
 export type Move = z.infer<typeof Move>
-
-/** Members of a definition. One that is `undefined` is removed. */
-export type Rules = { readonly [Name in keyof Form]?: Form[Name] | undefined }
 
 export type PlayRule<S = State> = (state: S, move: Move, ctx: Context & { readonly seat: number | null }) => void
 
@@ -82,13 +80,13 @@ export const timersWith = (deadline: (state: State, ctx: Context) => void): NonN
 export const viewOf = ({ dice: _, ...shown }: State): View => shown
 
 /** Shows only the moves. */
-export const movesOnly: Rules = { View: Names, view: ({ moves }: State) => moves }
+export const movesOnly: Definition = { View: Names, view: ({ moves }: State) => moves }
 
 /** The game for a mode, with some members replaced. A later `version` has a migration from each earlier one. */
-export const rulesFor = (mode: Mode, changes: Rules = {}): AnyGame => {
+export const rulesFor = (mode: Mode, changes: Definition = {}): AnyGame => {
   const { version = 1 } = changes
   const migrate = (old: State): State => ({ ...old, version: old.version + 1 })
-  const definition: Rules = {
+  const definition: Definition = {
     name: "ledger",
     tickRate: 5,
     ordering: mode.ordering ?? "tick",

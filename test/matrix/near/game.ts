@@ -84,7 +84,7 @@ export const lanesMatch = (players: number): typeof lanes =>
   game({ ...definition, players: { min: players, max: players } }) as typeof lanes
 
 /** Its `step` searches a list of its own, and only then moves the things to their places. */
-export const movingInPlace: typeof lanes = game({
+export const movingInPlace = game({
   ...definition,
   step: withoutDraft((state: State, inputs: Inputs) => {
     const next = nextOf(state, inputs)
@@ -93,4 +93,4 @@ export const movingInPlace: typeof lanes = game({
     things.forEach((thing, at) => thing.x = next.things[at]!.x)
     return { ...next, things }
   })
-})
+}) as typeof lanes

@@ -2,10 +2,10 @@
 import { Effect, Layer } from "effect"
 import { withSource } from "../../../src/core/host/faults/Revision.ts"
 import type { AnyGame } from "../../../src/entries/games.ts"
-import { wrapRules } from "../../../src/games/Mutations.ts"
 import { DevRooms } from "../../../src/layers/http/inspection/DevRooms.ts"
 import * as InspectorCalls from "../../../src/layers/http/inspection/InspectorCalls.ts"
 import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
+import { following } from "../../../src/programs/rules/Reloading.ts"
 import type { ControlAnswer, ControlName, ControlRequest, Inspection } from "../../../src/protocol/Inspection.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
 import { Rooms } from "../../../src/services/clients/Rooms.ts"
@@ -58,12 +58,10 @@ export const devStory = (
   seed = 1
 ): Promise<void> =>
   story("LAN", first, null, async (_, world, logs) => {
-    let [now, edits] = [first, 0]
-    const latest = (name: string) => (...given: Array<unknown>) => Reflect.get(now, name)(...given)
-    const game = withSource(
-      { ...wrapRules(first, latest), initial: latest("initial") },
-      () => ({ digest: `${edits}`, State: now.State })
-    )
+    let edits = 0
+    const signed = (rules: AnyGame, digest = `${edits}`): AnyGame => withSource(rules, () => ({ digest }))
+    let now = signed(first)
+    const game = following(first, () => now, (message) => new Error(message))
     const [cuts, devs] = [new Cuts(), new Map<string, DevRooms>()]
     const processes = new Processes(world, await promise(world, VirtualLan.make({ latencyMs: 2 })), cuts)
     const start = processes.start.bind(processes)
@@ -84,7 +82,8 @@ export const devStory = (
     await running.start("A", "B", ...first.ordering === "committed" ? ["C"] : [])
     await running.settle()
     await tell(new Inspector(running, world, devs), async (next) => {
-      ;[now, edits] = [next, edits + 1]
+      edits++
+      now = signed(next)
       const reruns = await promise(world, Effect.forEach(running.nodes, (node) => devs.get(node)!.rerun))
       await world.sleep(250)
       return reruns.flat().find(({ room }) => room === roomName)?.notice ?? ""

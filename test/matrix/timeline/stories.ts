@@ -4,7 +4,7 @@ import assert from "node:assert/strict"
 import type { Room } from "../../../src/browser/client/index.ts"
 import { type AnyGame, type Draft, game, move, type PlayerContext } from "../../../src/entries/games.ts"
 import type { Play } from "../../mutation/Mutant.ts"
-import type { Rules } from "../ledger/game.ts"
+import type { Definition } from "../../setup/definition.ts"
 import { devStory } from "./devServer.ts"
 
 const State = Schema.Struct({ log: Schema.Array(Schema.String), seats: Schema.Array(Schema.Int) })
@@ -21,15 +21,15 @@ const note: NoteRule = (state, text, ctx) => {
 }
 
 /** The game's `moves`, with this rule for `note`. */
-export const noting = (rule = note, Text: Schema.Schema.AnyNoContext = Schema.String): Rules => ({
+export const noting = (rule = note, Text: Schema.Schema.AnyNoContext = Schema.String): Definition => ({
   moves: { note: move(Text, rule) }
 })
 
 /** A move as the inspector takes and shows it. */
 export const sent = (arg: unknown) => ({ move: "note", arg })
 
-export const notesWith = (changes: Rules = {}): AnyGame => {
-  const definition: Rules = {
+export const notesWith = (changes: Definition = {}): AnyGame => {
+  const definition: Definition = {
     name: "notes",
     tickRate: 10,
     players: { max: 3 },
@@ -90,7 +90,7 @@ export const stories = {
       assert.match(refusal, /paused in the inspector/)
       await control("step", { by: -1, unit: "move" })
       await assert.rejects(control("act", { seat: 1, action: sent("no") }), /refused: Not that/)
-      await assert.rejects(control("act", { seat: 1, action: sent("bug") }), /failed: onAction.*planted/)
+      await assert.rejects(control("act", { seat: 1, action: sent("bug") }), /failed: moves.note.*planted/)
       await assert.rejects(control("act", { seat: 1, action: sent(7) }), /invalid: action/)
       await assert.rejects(control("act", { seat: 9, action: sent("a") }), /invalid: seat/)
       await assert.rejects(control("seek", { at: current + 1 }), /invalid: at/)
@@ -107,7 +107,7 @@ export const stories = {
       await world.sleep(300)
       shows([ada], "1@ 1a 1c 1j due 1i")
       const { players, rules } = await control("measure")
-      assert.equal(rules.find(({ rule }) => rule === "onDeadline")?.calls, 1)
+      assert.equal(rules.find(({ rule }) => rule === "timers.due")?.calls, 1)
       assert.ok(players.every(({ bytes, bytesPerSecond }) => bytes > 0 && bytesPerSecond > 0))
     }),
 
@@ -202,7 +202,7 @@ export const stories = {
       await sendAll(bo, "abc")
       const { file } = await control("save")
       assert.equal(await edit(notes), "")
-      assert.match(await edit(withField("round", (state) => Reflect.get(state, "typo").x)), /Cannot rerun.*onAction/)
+      assert.match(await edit(withField("round", (state) => Reflect.get(state, "typo").x)), /Cannot rerun.*moves.note/)
       const strict = withField(
         "round",
         (state, text, ctx) => text === "b" ? ctx.refuse("No b.") : note(state, text.replace("no", "yes"), ctx)

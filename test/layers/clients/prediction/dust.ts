@@ -7,7 +7,7 @@ import {
   type PlayerContext,
   type SeatInput
 } from "../../../../src/entries/games.ts"
-import type { Rules } from "../../../matrix/ledger/game.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
 export const State = Schema.Struct({ grains: Schema.Array(Schema.Int), moves: Schema.Int })
 export type Dusty = Draft<typeof State.Type>
@@ -26,11 +26,11 @@ export const say = (state: Dusty, word: string, ctx: PlayerContext): void => {
 }
 
 /** The game's `moves`, with this rule for `say`. */
-export const saying = (rule: typeof say): Rules => ({ moves: { say: move(Schema.String, rule) } })
+export const saying = (rule: typeof say): Definition => ({ moves: { say: move(Schema.String, rule) } })
 
 /** Every rule changes the whole state, so any difference takes over a kilobyte. */
-export const dustWith = (changes: Rules = {}): AnyGame => {
-  const definition: Rules = {
+export const dustWith = (changes: Definition = {}): AnyGame => {
+  const definition: Definition = {
     name: "dust",
     prediction: { publicActions: true },
     State,

@@ -7,7 +7,7 @@ import {
   type SeatInput,
   Wire
 } from "../../../../src/entries/games.ts"
-import type { Rules } from "../../../matrix/ledger/game.ts"
+import type { Definition } from "../../../setup/definition.ts"
 
 const Place = Schema.Number.annotations(Wire.fixed({ min: -1_000, max: 1_000, step: 1 }))
 const Direction = Schema.Literal(-1, 0, 1)
@@ -77,7 +77,8 @@ const definition = {
 /** Skaters on a line. Every input counts as a turn, so a lost or doubled one shows in the state. */
 export const Skaters = game(definition)
 
-export const skatersWith = (changes: Rules): typeof Skaters => game({ ...definition, ...changes } as never) as never
+export const skatersWith = (changes: Definition): typeof Skaters =>
+  game({ ...definition, ...changes } as never) as never
 
 export const track = ({ skaters }: typeof State.Type) =>
   Object.fromEntries(Object.entries(skaters).map(([seat, { x }]) => [seat, [x]]))

@@ -121,7 +121,7 @@ export const stories = {
   "the node repeats no step, and seldom looks for the difference": () => {
     let [steps, looks] = [0, 0]
     // A difference reads the previous state, and so does each step's search for undefined fields. The checksum does not.
-    const counted = withoutDraft((state: Dusty, inputs: Parameters<typeof stepDust>[1]) => {
+    const counted = withoutDraft((state: typeof State.Type, inputs: Parameters<typeof stepDust>[1]) => {
       const next = { ...state } as Dusty
       stepDust(next, inputs)
       const { grains, moves } = next

@@ -42,7 +42,8 @@ interface Seat {
   lastInput: number
   inputHash: number
   waiting: Map<number, unknown>
-  bot: unknown
+  /** A bot's memory. */
+  readonly bot: Record<string, unknown> | undefined
 }
 
 interface Room {
@@ -176,8 +177,8 @@ export class MemoryGame {
     const inputs: Array<readonly [seat: SeatId, number: number, input: unknown]> = []
     for (const seat of [...room.seats.values()].sort((a, b) => a.seat - b.seat)) {
       if (seat.bot !== undefined && game.bot !== undefined) {
-        const thought = game.bot.think(viewOf(game, room.snapshot).game, seat.seat, seat.bot, random)
-        seat.bot = thought.memory
+        const { game: view } = viewOf(game, room.snapshot)
+        const thought = game.bot({ view, privateView: null, seat: seat.seat, memory: seat.bot, random })
         if (thought.input !== null) seat.waiting.set(seat.lastInput + 1, thought.input)
       }
       for (let applied = 0; applied < 4 && seat.waiting.has(seat.lastInput + 1); applied++) {
@@ -253,7 +254,7 @@ export class MemoryGame {
       lastInput: 0,
       inputHash: 0,
       waiting: new Map(),
-      bot: bot ? game.bot?.start : undefined
+      bot: bot ? {} : undefined
     }
     room.seats.set(seat.seat, seat)
     this.log(room, { _tag: "seated", seat: seat.seat, tokenHash, profile, node })

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { type AnyGame, type Draft, game, move, withoutDraft } from "../../../../src/entries/games.ts"
-import type { Rules } from "../../../matrix/ledger/game.ts"
+import type { Definition } from "../../../setup/definition.ts"
 import { Browser } from "../evenings/Browser.ts"
 import { type Internet, internetIn } from "../evenings/Tab.ts"
 import { World } from "../evenings/World.ts"
@@ -16,7 +16,7 @@ export const write = (ledger: Draft<Ledger>, { note }: { readonly note: number }
 export const Note = Schema.Struct({ note: Schema.Int })
 
 /** Writes down every move, so that a lost, repeated or reordered one shows. */
-export const ledgerWith = (changes: Rules = {}) =>
+export const ledgerWith = (changes: Definition = {}) =>
   game({
     name: "ledger",
     tickRate: 10,
@@ -33,7 +33,7 @@ export const ledgerGame = ledgerWith()
 export const steplessGame = ledgerWith({ step: undefined })
 
 /** Returns a new state on every tick, so that the replicas never rest. */
-export const restless: Rules = { step: withoutDraft((ledger: Ledger) => ({ ...ledger })) }
+export const restless: Definition = { step: withoutDraft((ledger: Ledger) => ({ ...ledger })) }
 
 export class Classroom<G extends AnyGame = typeof ledgerGame> {
   /** Everybody who has ever opened the link, in that order. */

@@ -10,7 +10,7 @@ import {
   moveForEveryone,
   type PlayerContext
 } from "../../../../src/entries/games.ts"
-import type { Rules } from "../../../matrix/ledger/game.ts"
+import type { Definition } from "../../../setup/definition.ts"
 import { type Classroom, Note } from "./Classroom.ts"
 import type { Pupil } from "./Pupil.ts"
 
@@ -20,8 +20,8 @@ type State = Draft<typeof State.Type>
 
 const go = (state: State, { seat }: PlayerContext): void => void state.gone.push(seat)
 
-export const witness = (changes: Rules = {}): AnyGame => {
-  const definition: Rules = {
+export const witness = (changes: Definition = {}): AnyGame => {
+  const definition: Definition = {
     name: "witness",
     tickRate: 10,
     players: { max: 32 },
@@ -46,9 +46,9 @@ export const witness = (changes: Rules = {}): AnyGame => {
   return game({ ...definition, ...changes } as never)
 }
 
-export const stepless: Rules = { step: undefined, Input: undefined, bot: undefined }
+export const stepless: Definition = { step: undefined, Input: undefined, bot: undefined }
 
-export const matchOf = (players: number): Rules => (
+export const matchOf = (players: number): Definition => (
   { players: { min: players, max: players }, absence: "forfeit", pauseWhenAway: true }
 )
 

@@ -7,6 +7,7 @@ import { join, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { WebSocket } from "ws"
 import { connect } from "../src/browser/client/connect.ts"
+import type { ContextGame } from "../src/entries/games.ts"
 import * as ExitCode from "../src/programs/cli/ExitCode.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
@@ -31,15 +32,13 @@ const options = {
 }
 
 const counter = `
-import { Schema } from "effect"
-const same = (state) => state
-export default {
-  name: "counter", version: 1, tickRate: 10, ordering: "tick", seats: { min: 1, max: 8 }, lifetime: { roomMs: 86_400_000 },
-  State: Schema.Struct({ count: Schema.Int }), Input: Schema.Null, Action: Schema.Int,
-  initial: () => ({ count: 0 }), join: same, leave: same, step: same, view: same,
-  onAction: ({ count }, more) => ({ count: count + more }),
-  outcome: () => ({ standings: [], winner: null, over: false })
-}
+import { game, move, Schema } from "hostless/games"
+export default game({
+  name: "counter", tickRate: 10, lifetime: { roomMs: 86_400_000 },
+  State: Schema.Struct({ count: Schema.Int }),
+  setup: () => ({ count: 0 }),
+  moves: { add: move(Schema.Int, (state, more) => void (state.count += more)) }
+})
 `
 
 const temporary = Effect.orDie(
@@ -104,12 +103,12 @@ const start = Effect.fnUntraced(function*({ program }: Against.Build, storage: s
   const { page } = cluster.nodes()[Math.max(0, all.findIndex((status) => status!.role === "host"))]!
   const room = yield* Effect.acquireRelease(
     Effect.promise(async () => {
-      const { default: game } = await import(pathToFileURL(file).href)
+      const { default: game }: { default: ContextGame } = await import(pathToFileURL(file).href)
       return connect({ game, url: page, name: "Ada", room: "table", WebSocket: WebSocket as never })
     }),
     (open) => Effect.sync(() => open.close())
   )
-  const round = timesOf(() => room.send(1 as never))
+  const round = timesOf(() => room.moves["add"]!(1))
   return yield* Effect.as(round, { round })
 })
 

@@ -32,14 +32,12 @@ const options = {
 const sources = {
   "server.mjs": "export default { onAuth: ({ token }) => ({ id: token }) }",
   "game.mjs": `
-import { Schema } from "effect"
-const same = (state) => state
-export default {
-  name: "idle", version: 1, tickRate: 1, ordering: "tick", seats: { min: 1, max: 2 }, lifetime: { roomMs: 86_400_000 },
-  State: Schema.Struct({ board: Schema.String }), Input: Schema.Null,
-  initial: () => ({ board: ".".repeat(64) }), join: same, leave: same, step: same, view: same,
-  outcome: () => ({ standings: [], winner: null, over: false })
-}`
+import { game, Schema } from "hostless/games"
+export default game({
+  name: "idle", tickRate: 1, players: { max: 2 }, lifetime: { roomMs: 86_400_000 },
+  State: Schema.Struct({ board: Schema.String }),
+  setup: () => ({ board: ".".repeat(64) })
+})`
 }
 
 const makeProject = Effect.gen(function*() {

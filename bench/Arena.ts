@@ -2,17 +2,14 @@
 import { Command, Options } from "@effect/cli"
 import { FileSystem } from "@effect/platform"
 import { Effect } from "effect"
-import { join, resolve } from "node:path"
-import { pathToFileURL } from "node:url"
+import { join } from "node:path"
 import { viewCodec } from "../src/core/client/session/ViewCodec.ts"
-import type { AnyGame } from "../src/games/Game.ts"
 import * as ExitCode from "../src/programs/cli/ExitCode.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
-import * as ProjectVite from "../src/tools/vite/ProjectVite.ts"
-import { writeForNode } from "../src/tools/vite/Rules.ts"
 import * as Hosting from "./arena/Hosting.ts"
 import * as Players from "./arena/Players.ts"
+import * as Template from "./arena/Template.ts"
 
 const clients = 16
 const warmUpMs = 12_000
@@ -21,47 +18,30 @@ const measuredMs = 20_000
 /** Served in place of the game. It measures `step` and the whole process with one clock, and logs both every second. */
 const timedGame = `
 import { appendFileSync } from "node:fs"
-import game from "./game.js"
+import { game, withoutDraft } from "hostless/games"
+import definition from "./game.js"
 const cpuMicros = ({ system, user } = process.cpuUsage()) => system + user
 let [ticks, stepMicros] = [0, 0]
 const step = (state, ...rest) => {
   const before = cpuMicros()
-  const next = game.step(state, ...rest)
+  const next = definition.step(state, ...rest)
   const hostMicros = cpuMicros()
   stepMicros += hostMicros - before
-  if (++ticks % game.tickRate === 0) {
-    const totals = { ticks, stepMicros, hostMicros, ships: Object.keys(game.view(state).ships).length }
+  if (++ticks % definition.tickRate === 0) {
+    const totals = { ticks, stepMicros, hostMicros, ships: Object.keys(state.ships).length }
     appendFileSync(new URL("totals.jsonl", import.meta.url), JSON.stringify(totals) + "\\n")
   }
   return next
 }
-export default { ...game, step }
+export default game({ ...definition, step: withoutDraft(step) })
 `
 
 type Totals = Readonly<Record<"ticks" | "stepMicros" | "hostMicros" | "ships", number>>
 
-/** Copies the template into a temporary project that uses this clone. */
-const project = Effect.gen(function*() {
+const served = Effect.fnUntraced(function*(directory: string, definition: Template.Definition) {
   const files = yield* FileSystem.FileSystem
-  const directory = join(yield* files.makeTempDirectoryScoped({ prefix: "hostless-arena-" }), "arena")
-  yield* files.copy(resolve("program/templates/arena"), directory)
-  yield* files.makeDirectory(join(directory, "node_modules"))
-  yield* files.symlink(resolve("."), join(directory, "node_modules/hostless"))
-  yield* files.symlink(resolve("node_modules/effect"), join(directory, "node_modules/effect"))
-  yield* files.writeFileString(join(directory, "package.json"), JSON.stringify({ type: "module" }))
-  yield* files.remove(join(directory, "vite.config.ts"))
-  yield* Effect.promise(async () => {
-    const file = join(directory, "game.ts")
-    const output = join(directory, "game.js")
-    const found = { ...ProjectVite.find(resolve("package.json")), directory }
-    await ProjectVite.using(found, (vite, config) => writeForNode(vite, config, file, output, "portable"))
-  })
-  yield* files.writeFileString(join(directory, "timed.js"), timedGame)
-  return directory
-}).pipe(Effect.orDie)
-
-const served = Effect.fnUntraced(function*(directory: string, game: AnyGame) {
-  const files = yield* FileSystem.FileSystem
+  const game = Template.gameOf(definition)
+  yield* Effect.orDie(files.writeFileString(join(directory, "timed.js"), timedGame))
   const cluster = yield* BenchCluster.make(1, {
     command: ["serve", "--game", join(directory, "timed.js")],
     isSettled: () => true
@@ -70,7 +50,7 @@ const served = Effect.fnUntraced(function*(directory: string, game: AnyGame) {
   const codec = viewCodec(game)
   const traffic = { bytes: 0, inputs: 0 }
   for (let index = 0; index < clients; index++) {
-    yield* Players.start(cluster.nodes()[0]!.page, game, codec, index, traffic)
+    yield* Players.start(cluster.nodes()[0]!.page, definition, codec, index, traffic)
   }
   const look = Effect.map(
     Effect.orDie(files.readFileString(join(directory, "totals.jsonl"))),
@@ -93,11 +73,8 @@ const served = Effect.fnUntraced(function*(directory: string, game: AnyGame) {
 }, Effect.scoped)
 
 const study = Effect.gen(function*() {
-  const directory = yield* project
-  const { default: game }: { readonly default: AnyGame } = yield* Effect.promise(() =>
-    import(pathToFileURL(join(directory, "game.js")).href)
-  )
-  return { server: yield* served(directory, game), withoutSockets: Hosting.measure(game, clients, 20) }
+  const { definition, directory } = yield* Template.load
+  return { server: yield* served(directory, definition), withoutSockets: Hosting.measure(definition, clients, 20) }
 })
 
 const rows = (figures: Readonly<Record<string, number>>): string =>

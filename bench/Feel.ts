@@ -3,6 +3,7 @@ import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as Template from "./arena/Template.ts"
 import * as Match from "./feel/Match.ts"
 import { methods } from "./feel/Rules.ts"
 
@@ -45,10 +46,11 @@ const options = {
 
 export const command = Command.make("feel", options, (given) =>
   Effect.gen(function*() {
+    const { definition } = yield* Effect.scoped(Template.load)
     const reports: Array<Match.Report> = []
     for (const path of paths) {
       for (const method of methods) {
-        reports.push(yield* Effect.promise(() => Match.play(method, path, given)))
+        reports.push(yield* Effect.promise(() => Match.play(definition, method, path, given)))
         Figures.progress(reports.length, paths.length * methods.length, "matches")
         // Yield between matches, so that Ctrl+C is handled.
         yield* Effect.sleep(1)

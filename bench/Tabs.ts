@@ -22,7 +22,11 @@ const options = {
   tabs: OptionChecks.count("tabs", 2, 30, 3, "the number of tabs"),
   rate: OptionChecks.count("rate", 0, 60, 60, "ticks per second; with 0, nothing happens in the game and no tab ends"),
   replicas: OptionChecks.optional(OptionChecks.integer("replicas", 1, 30), "N", "how many tabs are replicas"),
-  beside: OptionChecks.optional(Options.text("beside"), "DIR", "another built clone of hostless to compare with"),
+  beside: OptionChecks.optional(
+    Options.text("beside"),
+    "DIR",
+    "another built clone of hostless to compare with, from 0.6.0 on"
+  ),
   warmUp: OptionChecks.count("warm-up", 0, 600, 5, "the seconds between the last join and the measurement"),
   rounds: OptionChecks.count("rounds", 0, 80, 10, "how often the hosting tab ends in each way"),
   trysteroRounds: OptionChecks.count("trystero-rounds", 0, 100, 3, "the same for a tab of Trystero"),

@@ -3,15 +3,15 @@ import { RoomFeed } from "../../src/core/client/session/RoomFeed.ts"
 import { type ViewCodec, viewCodec } from "../../src/core/client/session/ViewCodec.ts"
 import { ViewSender } from "../../src/core/client/session/ViewSender.ts"
 import * as Room from "../../src/core/room/Room.ts"
-import type { AnyGame } from "../../src/games/Game.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { history } from "../../src/tools/simulation/BotMatch.ts"
+import { type Definition, gameOf } from "./Template.ts"
 
 const rounds = 7
 
 /** Returns the milliseconds spent in each part, and the bytes sent. `step` is a part of `apply`. */
-const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: ReadonlyArray<Room.Event>) => {
+const host = (rules: Definition, codec: ViewCodec, opened: Room.RoomState, events: ReadonlyArray<Room.Event>) => {
   const ms = { step: 0, apply: 0, validate: 0, hash: 0, view: 0, encode: 0 }
   const timed = <A>(part: keyof typeof ms, work: () => A): A => {
     const startMs = performance.now()
@@ -19,7 +19,7 @@ const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: 
     ms[part] += performance.now() - startMs
     return result
   }
-  const game: AnyGame = { ...rules, step: (...given) => timed("step", () => rules.step(...given)) }
+  const game = gameOf({ ...rules, step: (...given) => timed("step", () => rules.step(...given)) })
   const isInput = guard(game.Input)
   const feed = new RoomFeed(codec, game.tickRate, { encoded: 0 })
   const senders = new Map<number, ViewSender>()
@@ -47,13 +47,14 @@ const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: 
 }
 
 /** Reports the round with the median ratio, after one round of warm-up. */
-export const measure = (game: AnyGame, clients: number, seconds: number) => {
+export const measure = (rules: Definition, clients: number, seconds: number) => {
+  const game = gameOf(rules)
   const ticks = seconds * game.tickRate
   const played = [...history(game, clients, ticks)]
   const codec = viewCodec(game)
   const events = played.map(({ event }) => event)
   const all = Array.from({ length: rounds + 1 }, () => {
-    const { bytes, ms: { apply, step, ...others } } = host(game, codec, played[0]!.before, events)
+    const { bytes, ms: { apply, step, ...others } } = host(rules, codec, played[0]!.before, events)
     const parts = { step, apply: apply - step, ...others }
     return { bytes, parts, ratio: Object.values(parts).reduce((sum, ms) => sum + ms) / step }
   }).slice(1).sort((a, b) => a.ratio - b.ratio)

@@ -1,18 +1,19 @@
 /** A client that connects as a page does, and is played by the game's bot. */
 import { Effect } from "effect"
 import { WebSocket } from "ws"
+import type { View } from "../../program/templates/arena/schemas.ts"
 import { PieceReader } from "../../src/core/client/session/PieceReader.ts"
 import * as Session from "../../src/core/client/session/State.ts"
 import { step } from "../../src/core/client/session/Step.ts"
 import type { ViewCodec } from "../../src/core/client/session/ViewCodec.ts"
 import type { ReceivedView } from "../../src/core/client/session/Views.ts"
 import { source } from "../../src/core/data/Random.ts"
-import type { AnyGame } from "../../src/games/Game.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { RoomView } from "../../src/protocol/View.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
+import { type Definition, inputOf } from "./Template.ts"
 
 const isView = guard(RoomView)
 
@@ -23,7 +24,7 @@ export interface Traffic {
 }
 
 /** Plays until the scope closes. */
-export const start = (page: string, game: AnyGame, codec: ViewCodec, index: number, traffic: Traffic) => {
+export const start = (page: string, definition: Definition, codec: ViewCodec, index: number, traffic: Traffic) => {
   const { hash, host } = new URL(page)
   const open = (): WebSocket => {
     const socket = new WebSocket(`ws://${host}/session`, { headers: { "hostless-key": hash.slice(5) } })
@@ -32,16 +33,14 @@ export const start = (page: string, game: AnyGame, codec: ViewCodec, index: numb
     const token = `${index}`.padStart(32, "a") as SeatToken
     const pieces = new PieceReader()
     let session = Session.initial({ sender: token, isView, foresees: true })
-    let memory: unknown = game.bot!.start
     let number = 0
     const play = ({ epoch, view }: ReceivedView): void => {
       const seat = Session.seatIn(session, view)
       if (seat === null) return
-      const thought = game.bot!.think(view.game, seat, memory, chance)
-      memory = thought.memory
-      if (thought.input === null) return
+      const input = inputOf(definition, view.game as View, seat, chance)
+      if (input === null) return
       traffic.inputs++
-      send({ _tag: "inputs", epoch, inputs: [[++number, thought.input]] })
+      send({ _tag: "inputs", epoch, inputs: [[++number, input]] })
     }
     const put = (input: Session.Input): void => {
       const { outputs, state } = step(session, input, performance.now())

@@ -2,6 +2,7 @@
 import { BitWriter, readAll } from "../../src/core/data/codec/Bits.ts"
 import { type Codec, compile } from "../../src/core/data/codec/Codec.ts"
 import * as Delta from "../../src/core/data/Delta.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import { Gather, Pong } from "../../src/entries/games.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
@@ -82,6 +83,6 @@ export const waysOf = ({ ahead, codec }: Subject): ReadonlyArray<Way> => {
 
 /** Has the game's bots play for the given time, and returns every `every`th view. */
 export const viewsOf = ({ game, players }: Subject, seconds: number, every: number): ReadonlyArray<View> =>
-  Played.play(game, players, seconds).states.filter((_, tick) => tick % every === 0).map((state) =>
-    game.view(state) as View
-  )
+  Played.play(game, players, seconds).entries.filter(Played.isPlay).filter((_, tick) => tick % every === 0).map((
+    { state }
+  ) => Room.view(game, state).game as View)

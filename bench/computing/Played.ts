@@ -1,49 +1,23 @@
 /** A game played by its bots and recorded tick by tick, as the workload for every architecture. */
-import { source } from "../../src/core/data/Random.ts"
 import * as StateHash from "../../src/core/data/StateHash.ts"
-import type { AnyGame, SeatInput } from "../../src/games/Game.ts"
-import { SeatId } from "../../src/protocol/Ids.ts"
+import type { AppliedEntry } from "../../src/core/replication/replica/CheckedStates.ts"
+import * as Room from "../../src/core/room/Room.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import { history } from "../../src/tools/simulation/BotMatch.ts"
 
 export interface Played {
   readonly game: AnyGame
-  readonly players: number
-  readonly inputs: ReadonlyArray<ReadonlyArray<SeatInput<unknown>>>
-  readonly states: ReadonlyArray<unknown>
-}
-
-const seed = 7
-
-export const begin = (game: AnyGame, players: number): unknown => {
-  const options = game.match === undefined ? undefined : { ...(game.match.defaults as object), seats: players }
-  return Array.from({ length: players }, (_, i) => SeatId.make(i + 1)).reduce<unknown>(
-    (state, seat) => game.join(state, seat, { name: `p${seat}`, color: "#102030" }),
-    game.initial(seed, options)
-  )
+  readonly entries: ReadonlyArray<AppliedEntry>
 }
 
 /** Plays for the given number of seconds. */
-export const play = (game: AnyGame, players: number, seconds: number): Played => {
-  const chance = source(seed)
-  const bot = game.bot!
-  const memories = Array.from({ length: players }, (): unknown => bot.start)
-  let state = begin(game, players)
-  const inputs: Array<ReadonlyArray<SeatInput<unknown>>> = []
-  const states: Array<unknown> = []
-  for (let tick = 0; tick < seconds * game.tickRate; tick++) {
-    const view: unknown = game.view(state)
-    const now: Array<SeatInput<unknown>> = []
-    memories.forEach((memory, i) => {
-      const seat = SeatId.make(i + 1)
-      const thought = bot.think(view, seat, memory, chance)
-      memories[i] = thought.memory
-      if (thought.input !== null) now.push({ seat, input: thought.input })
-    })
-    state = game.outcome(state).over ? begin(game, players) : game.step(state, now)
-    inputs.push(now)
-    states.push(state)
-  }
-  return { game, players, inputs, states }
-}
+export const play = (game: AnyGame, players: number, seconds: number): Played => (
+  { game, entries: [...history(game, players, seconds * game.tickRate)] }
+)
+
+/** Whether the entry is a tick of play, rather than one of a lobby or a countdown. */
+export const isPlay = ({ before, event }: AppliedEntry): boolean =>
+  event._tag === "tick" && (before.match?.stage ?? "playing") === "playing"
 
 /** Perturbs the first number in a state whose key does not mark it as an integer. */
 const nudged = (value: unknown, by: number): unknown => {
@@ -62,25 +36,23 @@ const nudged = (value: unknown, by: number): unknown => {
  * Injects one error of 10^-9 on one node, as another engine's `Math.sin` might. Returns how many of the remaining ticks
  * differ, whether the final scores differ, and when a state hash every `digestEvery` ticks detects it.
  */
-export const divergence = ({ game, inputs, states }: Played, digestEvery: number) => {
-  const start = Math.floor(inputs.length / 10)
-  let state = nudged(states[start], 1e-9)
+export const divergence = ({ entries, game }: Played, digestEvery: number) => {
+  const start = entries.findIndex((entry, at) => at >= entries.length / 10 && isPlay(entry))
+  let real = entries[start]!.state
+  let state = { ...real, game: nudged(real.game, 1e-9) }
+  let ticks = 0
   let differing = 0
   let foundAfter: number | null = null
-  let last = start
-  for (let tick = start + 1; tick < inputs.length; tick++) {
-    if (game.outcome(state).over || game.outcome(states[tick - 1]).over) break
-    state = game.step(state, inputs[tick]!)
-    last = tick
-    if (StateHash.hash(state) === StateHash.hash(states[tick])) continue
+  for (const entry of entries.slice(start + 1)) {
+    if ([state, real].some(({ match }) => match?.stage === "over")) break
+    state = Room.apply(game, state, entry.event, state.reign) as Room.RoomState
+    real = entry.state
+    if (entry.event._tag !== "tick") continue
+    ticks += 1
+    if (StateHash.hash(state.game) === StateHash.hash(real.game)) continue
     differing += 1
-    if (foundAfter === null && tick % digestEvery === 0) foundAfter = tick - start
+    if (foundAfter === null && real.seq % digestEvery === 0) foundAfter = ticks
   }
-  const scores = (of: unknown) => JSON.stringify(game.outcome(of).standings)
-  return {
-    ticks: last - start,
-    differing,
-    scoresDiffer: scores(state) !== scores(states[last]),
-    foundAfterTicks: foundAfter
-  }
+  const scores = (of: Room.RoomState) => JSON.stringify(game.outcome(of.game).standings)
+  return { ticks, differing, scoresDiffer: scores(state) !== scores(real), foundAfterTicks: foundAfter }
 }

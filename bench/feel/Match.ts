@@ -1,8 +1,8 @@
 /** One match of the arena on a real node in virtual time, and how the players' frames differed from the host's ticks. */
 import { Context, Effect, Layer, Scope } from "effect"
+import type { View } from "../../program/templates/arena/schemas.ts"
 import type { Endpoint } from "../../src/browser/client/Transport.ts"
 import { sourceOf } from "../../src/core/network/admission/Source.ts"
-import type { AnyGame } from "../../src/games/Game.ts"
 import * as NodeIdentityFixed from "../../src/layers/network/identity/NodeIdentityFixed.ts"
 import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
@@ -11,7 +11,7 @@ import { type InputNumber, mainRoom, type SeatToken } from "../../src/protocol/I
 import { GameClient } from "../../src/services/clients/GameClient.ts"
 import { Sessions, type SessionsService } from "../../src/services/clients/Sessions.ts"
 import { Thread, World } from "../../test/layers/tab/evenings/World.ts"
-import type { View } from "./arena/schemas.ts"
+import { type Definition, inputOf } from "../arena/Template.ts"
 import * as Player from "./Player.ts"
 import { gameOf, type Method, motion } from "./Rules.ts"
 
@@ -33,7 +33,8 @@ interface Truth {
   readonly ticks: Map<string, number>
 }
 
-const serve = Effect.fnUntraced(function*(game: AnyGame, truth: Truth) {
+const serve = Effect.fnUntraced(function*(arena: Definition, method: Method, truth: Truth) {
+  const game = gameOf(arena, method)
   const identity = NodeIdentityFixed.layer({ peerId: VirtualNode.peerIdOf(1) })
   const services = yield* Layer.build(VirtualNode.serverLayerOf(yield* VirtualLan.make(), { identity, game }))
   const client = Context.get(services, GameClient)
@@ -50,7 +51,7 @@ const serve = Effect.fnUntraced(function*(game: AnyGame, truth: Truth) {
     const held = yield* client.take(mainRoom, { token, profile: { name: `Bot ${index}`, color: "#d84a63" } })
     let number = 0
     yield* client.follow(mainRoom, ({ view }) => {
-      const { input } = game.bot!.think(view.game, held.seat, null, Math.random)
+      const input = inputOf(arena, view.game as View, held.seat, Math.random)
       if (input !== null) Effect.runSync(held.input([[++number as InputNumber, input]]))
     })
   }
@@ -126,6 +127,7 @@ export interface Report {
 }
 
 export const play = (
+  arena: Definition,
   method: Method,
   path: Path,
   { seconds, seed }: { seconds: number; seed: number }
@@ -135,10 +137,10 @@ export const play = (
   const conditions = { delay: (path.roundTripMs - path.jitterMs) / 2, jitter: path.jitterMs, loss: path.lossPercent }
   return world.run(async () => {
     const screens = await new Promise<SessionsService>((resolve, reject) => {
-      const served = Effect.flatMap(Scope.make(), (scope) => Scope.extend(serve(gameOf(method), truth), scope))
+      const served = Effect.flatMap(Scope.make(), (scope) => Scope.extend(serve(arena, method, truth), scope))
       world.fork(Effect.matchCause(served, { onSuccess: resolve, onFailure: reject }))
     })
-    const join = () => Player.join(method, endpointOf(world, screens), conditions, new Thread(world).clock)
+    const join = () => Player.join(arena, method, endpointOf(world, screens), conditions, new Thread(world).clock)
     const players = await Promise.all(Array.from({ length: measured }, join))
     const takeRecordings = () =>
       players.map((player) => {

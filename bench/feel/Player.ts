@@ -1,11 +1,11 @@
 /** A bot behind the real client. It draws 60 frames a second, acts on what it sees, and records both. */
+import type { Input, View } from "../../program/templates/arena/schemas.ts"
 import { connectIn } from "../../src/browser/client/connect.ts"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import { type NetworkConditions, simulateNetwork } from "../../src/browser/client/NetworkSimulator.ts"
 import type { Endpoint } from "../../src/browser/client/Transport.ts"
 import { type Clock, repeat } from "../../src/browser/webrtc/Clock.ts"
-import type { SeatId } from "../../src/protocol/Ids.ts"
-import type { Input, View } from "./arena/schemas.ts"
+import { type Definition, inputOf } from "../arena/Template.ts"
 import { gameOf, type Method, motion } from "./Rules.ts"
 
 /** `tick` is the one for which the input was first predicted, and `shownAfterMs` is when a frame first moved towards it. */
@@ -28,7 +28,13 @@ export class Recording {
 const cpuMicros = ({ system, user } = process.cpuUsage()): number => system + user
 
 /** Replace `recording` to start a new one. */
-export const join = async (method: Method, endpoint: Endpoint, conditions: NetworkConditions, clock: Clock) => {
+export const join = async (
+  arena: Definition,
+  method: Method,
+  endpoint: Endpoint,
+  conditions: NetworkConditions,
+  clock: Clock
+) => {
   const player = { recording: new Recording() }
   let isPredicting = false
   let unshown = [] as ReadonlyArray<Press>
@@ -46,7 +52,7 @@ export const join = async (method: Method, endpoint: Endpoint, conditions: Netwo
   }
 
   const firstTicks = new WeakMap<Input, number>()
-  const game = gameOf(method, (tick, inputs, compute) => {
+  const game = gameOf(arena, method, (tick, inputs, compute) => {
     for (const input of inputs) if (!firstTicks.has(input)) firstTicks.set(input, tick)
     return isPredicting ? timed("rules", compute) : compute()
   })
@@ -75,7 +81,7 @@ export const join = async (method: Method, endpoint: Endpoint, conditions: Netwo
   // A person's keys are in step with neither ticks nor frames.
   const think = (): void => {
     clock.after((0.75 + clock.random() / 2) * 1_000 / game.tickRate, think)
-    const { input } = game.bot!.think(seen, room.seat as SeatId, null, clock.random)
+    const input = inputOf(arena, seen, room.seat!, clock.random)
     if (input === null) return
     predicting(() => room.setInput(input))
     const [number, sent] = play.ledger!.pending.at(-1)!

@@ -1,9 +1,11 @@
 /** A typical game loop: a fixed frame rate, with each frame blocking the thread for a while. */
 import { source } from "../../src/core/data/Random.ts"
+import * as Room from "../../src/core/room/Room.ts"
+import type { AppliedInput } from "../../src/protocol/Event.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
-import type { Profile, SeatId } from "../../src/protocol/Ids.ts"
+import type { InputNumber } from "../../src/protocol/Ids.ts"
 import { Gather } from "../../src/showcase/games/gather/Gather.ts"
-import type { GatherInput } from "../../src/showcase/games/gather/Schemas.ts"
+import { history } from "../../src/tools/simulation/BotMatch.ts"
 
 const players = 16
 /** Timers have millisecond resolution, so they cannot handle shorter waits. */
@@ -12,10 +14,7 @@ const spinMs = 1.2
 export class GameLoop {
   private readonly periodMs: number
   private readonly chance = source(7)
-  private state = Array.from({ length: players }, (_, i) => i + 1).reduce(
-    (state, seat) => Gather.join(state, seat as SeatId, { name: `p${seat}`, color: "#3f9bdc" } as Profile),
-    Gather.initial(7)
-  )
+  private state = [...history(Gather, players, 0)].at(-1)!.state
   private nextMs = performance.now()
   private lastMs: number | null = null
   private offMs: Array<number> | null = null
@@ -57,12 +56,15 @@ export class GameLoop {
   /** Computes a tick and its view, then repeats that for the rest of the frame to simulate rendering. */
   private work(beganMs: number): void {
     do {
-      const inputs = Array.from({ length: players }, (_, i) => ({
-        seat: i + 1 as SeatId,
-        input: { dx: Math.floor(this.chance() * 3) - 1, dy: Math.floor(this.chance() * 3) - 1 } as GatherInput
-      }))
-      this.state = Gather.step(this.state, inputs)
-      encodeBody(Gather.view(this.state), "msgpack")
+      const { reign, seats } = this.state
+      const inputs = seats.map(({ lastInput, seat }): AppliedInput => [
+        seat,
+        lastInput + 1 as InputNumber,
+        { dx: Math.floor(this.chance() * 3) - 1, dy: Math.floor(this.chance() * 3) - 1 }
+      ])
+      const tick = Room.numbered({ _tag: "tick", inputs }, this.state)
+      this.state = Room.apply(Gather, this.state, tick, reign) as Room.RoomState
+      encodeBody(Room.view(Gather, this.state).game, "msgpack")
     } while (performance.now() - beganMs < this.frameMs)
   }
 }

@@ -90,7 +90,7 @@ const play = async (number) => {
     ...players.map(async (room) => {
       room.setReady()
       await untilPlaying(room)
-      await room.send(1)
+      await room.moves.finish()
     })
   ])
   // One player leaves, and the other just closes the page.

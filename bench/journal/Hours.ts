@@ -5,6 +5,8 @@ import { diff } from "../../src/core/diagnosis/replay/Diff.ts"
 import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { ReplayCursor } from "../../src/core/diagnosis/replay/ReplayCursor.ts"
 import { verify } from "../../src/core/diagnosis/replay/Verify.ts"
+import type { AppliedEntry } from "../../src/core/replication/replica/CheckedStates.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { MemoryDisk } from "../../src/layers/storage/journal/JournalMemory.ts"
 import * as JournalOver from "../../src/layers/storage/journal/JournalOver.ts"
@@ -62,11 +64,26 @@ export const anHour = (out: string | null) => {
   }
 }
 
+/** The same events, with the states that rules would reach if they ignored all inputs. */
+function* withoutInputs(entries: Iterable<AppliedEntry>): Generator<AppliedEntry> {
+  let state: Room.RoomState | undefined
+  for (const entry of entries) {
+    const { event } = entry
+    const before = state ?? entry.before
+    state = Room.apply(
+      Gather,
+      before,
+      event._tag === "tick" ? { ...event, inputs: [] } : event,
+      before.reign
+    ) as Room.RoomState
+    yield { before, event, state }
+  }
+}
+
 /** The two replays diverge in their last seconds. */
 export const aMillion = () => {
   const replay = Replay.of(Gather, history(Gather, 4, 1_000_000))
-  const deaf: AnyGame = { ...Gather, step: (state) => Gather.step(state, []) }
-  const end = Replay.of(Gather, Replay.applied(deaf, replay.segments.slice(-1)))
+  const end = Replay.of(Gather, withoutInputs(Replay.applied(Gather, replay.segments.slice(-1))))
   const files = [replay, { ...end, segments: [...replay.segments.slice(0, -1), ...end.segments] }].map((one) =>
     Replay.encode(Gather, one)
   )

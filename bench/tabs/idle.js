@@ -1,16 +1,10 @@
-/** A game of actions, in which nobody acts. */
-import { Schema } from "effect"
-import { define } from "hostless/games"
+/** A game of moves, in which nobody moves. */
+import { game, Schema } from "hostless/games"
 
-export default define({
+export default game({
   name: "idle",
-  version: 1,
-  // `--beside` may name 0.4.0, which has no defaults for these two.
-  tickRate: 20,
-  ordering: "tick",
-  seats: { min: 1, max: 256 },
+  players: { max: 256 },
   State: Schema.Struct({ tick: Schema.Int }),
-  Action: Schema.Null,
-  initial: () => ({ tick: 0 }),
-  onAction: ({ tick }) => ({ tick: tick + 1 })
+  setup: () => ({ tick: 0 }),
+  moves: { count: (state) => void state.tick++ }
 })

@@ -44,7 +44,7 @@ const hostlessRooms = async () => {
       room.subscribe(() => room.connection.status === "connected" || onTrouble(`a player is ${room.connection.status}`))
     )
     return {
-      move: (cell) => players[0].send({ cell }),
+      move: (cell) => players[0].moves.mark(cell),
       park: () => {
         for (const stop of watching) stop()
         for (const socket of sockets) if (socket.readyState === socket.OPEN) socket.park(onTrouble)
@@ -52,7 +52,7 @@ const hostlessRooms = async () => {
       },
       close: async () => {
         for (const stop of watching) stop()
-        await players[0].send({ cell: null })
+        await players[0].moves.close()
         for (const room of players) room.close()
       }
     }

@@ -1,5 +1,5 @@
 /** The world as a game for hostless. */
-import { define, Schema, Spatial } from "hostless/games"
+import { game, Schema, Spatial, withoutDraft } from "hostless/games"
 import { range, rulesOf, tickRate } from "./rules.mjs"
 
 const Position = Schema.Int.pipe(Schema.between(0, 65_535))
@@ -25,27 +25,27 @@ const withinRange = {
 
 export const gameOf = (row) => {
   const { advance, initial, spawn, walk } = rulesOf(row)
-  return define({
+  return game({
     name: "world",
     tickRate,
-    seats: { min: 1, max: 128 },
+    players: { max: 128 },
     State: Schema.Struct({ tick: Schema.Int, joins: Schema.Int, ...visible }),
     Input: Schema.Struct({ dx: Direction, dy: Direction }),
-    initial: () => ({ tick: 0, joins: 0, players: [], things: initial() }),
-    join: (state, seat) => ({
-      ...state,
-      joins: state.joins + 1,
-      players: [...state.players, { id: seat, ...spawn(state.joins) }]
-    }),
-    leave: (state, seat) => ({ ...state, players: state.players.filter(({ id }) => id !== seat) }),
-    step: ({ joins, players, things, tick }, inputs) => {
+    setup: () => ({ tick: 0, joins: 0, players: [], things: initial() }),
+    join: (state, { seat }) => {
+      state.players.push({ id: seat, ...spawn(state.joins++) })
+    },
+    leave: (state, { seat }) => {
+      state.players = state.players.filter(({ id }) => id !== seat)
+    },
+    step: withoutDraft(({ joins, players, things, tick }, inputs) => {
       const turns = new Map(inputs.map(({ input, seat }) => [seat, input]))
       const walked = (player) => {
         const { dx, dy } = turns.get(player.id) ?? player
         return { id: player.id, x: walk(player.x, dx), y: walk(player.y, dy), dx, dy }
       }
       return { tick: tick + 1, joins, players: players.map(walked), things: advance(things, tick) }
-    },
+    }),
     ...row.hasRange ? withinRange : everything
   })
 }

@@ -77,7 +77,7 @@ describe("the packages", () => {
     }
   })
 
-  it.each(["all", "arena", "blank", "cards", "duel", "party", "swarm"])(
+  it.each(["arena", "blank", "cards", "duel", "party", "swarm", "tick"])(
     "scaffold a new game with the versions that they are tested with: %s",
     (name) => {
       const { dependencies, devDependencies } = JSON.parse(read(`program/templates/${name}/package.json`))

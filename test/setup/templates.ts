@@ -1,4 +1,4 @@
-/** The rules of the app templates. A template is a package of its own, with no hostless installed. */
+/** The rules of the templates. A template is a package of its own, with no hostless installed. */
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -7,7 +7,7 @@ import type { AnyGame } from "../../src/games/Game.ts"
 
 const at = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 
-export const templates = readdirSync(at("program/templates")).filter((name) => name !== "all")
+export const templates = readdirSync(at("program/templates"))
 
 type Edit = (source: string) => string
 

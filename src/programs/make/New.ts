@@ -20,15 +20,13 @@ const templates = {
   duel: "a Vite app with rollback, sound and touch: a fighting game for two at 60 Hz",
   swarm: "a Vite app with a camera, a leaderboard and bots: an .io game for 100 players",
   party: "a React app for a TV and phones, with room codes and optional accounts: draw and guess",
-  tick: "real time, players join and leave freely: collect coins",
-  match: "rounds with a lobby, a countdown and a winner: push each other off the ice",
-  committed: "turn-based, moves are never lost: four in a row"
+  tick: "plain JavaScript without an app, drawn by a scene in the built-in page: collect coins"
 }
 type Template = keyof typeof templates
 const kinds = Object.keys(templates) as Array<Template>
 
-/** These bring their own web app. The others are scenes in the built-in page, and share the files in `all`. */
-const isApp = (template: Template): boolean => ["blank", "cards", "arena", "duel", "swarm", "party"].includes(template)
+/** Whether it brings its own web app, rather than a scene for the built-in page. */
+const isApp = (template: Template): boolean => template !== "tick"
 
 /** The game's name in the templates. */
 const placeholder = "my-game"
@@ -77,14 +75,12 @@ const copyTemplate = (directory: string, template: Template): Effect.Effect<void
       for (const folder of [isApp(template) ? "src" : "scene", "vendor"]) {
         mkdirSync(join(directory, folder), { recursive: true })
       }
-      for (const part of isApp(template) ? [template] : ["all", template]) {
-        const source = ownFile(`templates/${part}`)
-        for (const file of readdirSync(source, { recursive: true, encoding: "utf8" })) {
-          if (statSync(join(source, file)).isDirectory()) continue
-          const text = readFileSync(join(source, file), "utf8").replaceAll(placeholder, basename(directory))
-          // npm leaves .gitignore out of packages, so the template calls it _gitignore.
-          writeFileSync(join(directory, file.replace(/^_/, ".")), text)
-        }
+      const source = ownFile(`templates/${template}`)
+      for (const file of readdirSync(source, { recursive: true, encoding: "utf8" })) {
+        if (statSync(join(source, file)).isDirectory()) continue
+        const text = readFileSync(join(source, file), "utf8").replaceAll(placeholder, basename(directory))
+        // npm leaves .gitignore out of packages, so the template calls it _gitignore.
+        writeFileSync(join(directory, file.replace(/^_/, ".")), text)
       }
     },
     catch: failure(`Cannot write ${directory}`)

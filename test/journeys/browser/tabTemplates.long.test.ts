@@ -5,15 +5,17 @@ import { join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { installScripted } from "./scriptedTemplates.ts"
 import { sitDown } from "./templatePages.ts"
-import { installTemplate } from "./templateProject.ts"
+import { installTemplate, makeCommitted } from "./templateProject.ts"
 import { inThreeTabs } from "./templateSites.ts"
 
 describe.skipIf(findChromium() === null)("a template as a static site (skipped without Chromium)", () => {
-  test.each(["tick", "match", "committed"])("%s draws its scene, and outlives its host", async (template) => {
-    const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(await installTemplate(template))
+  test.each(["tick", "committed"])("a scene is drawn, and outlives its host (%s)", async (ordering) => {
+    const project = await installTemplate("tick")
+    if (ordering === "committed") makeCommitted(project)
+    const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(project)
     await join(bo, "Bo")
     await bo.locator("canvas").first().waitFor()
-    if (template === "committed") await until(bo, ({ log }) => log?.voters === 3)
+    if (ordering === "committed") await until(bo, ({ log }) => log?.voters === 3)
     const epoch = await known(bo, ({ epoch }) => epoch!)
     await ada.close()
     await join(cleo, "Cleo")

@@ -151,13 +151,13 @@ describe.skipIf(findChromium() === null)("the shell's corner (skipped without Ch
     async (name) => apps[name]!(await siteOf(copyTemplate(name), "./game.ts"))
   )
 
-  test.each(["tick", "match", "committed"])("covers nothing of %s", async (name) => {
-    const project = await installTemplate(name)
+  test("covers nothing of tick", async () => {
+    const project = await installTemplate("tick")
     const page = await (await siteOf(project, "./game.js"))()
     await startGame(page)
     await page.locator(".lobby").waitFor()
-    await check(page, `${name}-join`)
+    await check(page, "tick-join")
     await join(page, "Ada")
-    await check(page, name)
+    await check(page, "tick")
   })
 })

@@ -45,3 +45,7 @@ export const startDevServer = async (template: string): Promise<string> => {
   onTestFinished(() => crash(vite))
   return eventually("Vite's address", async () => /http:\S+/.exec(vite.stdout)?.[0] ?? null)
 }
+
+/** Makes the rules of the `tick` template a committed game, in which every input moves the players. */
+export const makeCommitted = (project: string): void =>
+  edit(join(project, "game.js"), "tickRate: 10,", "tickRate: 10, ordering: \"committed\",")

@@ -3,16 +3,10 @@ import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, onTestFinished, test } from "vitest"
-import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
+import { browsing, comes, join as take, known } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
 import { complete, pack, quietly, root, sharedDirectory } from "./commands.ts"
 import { Lan } from "./nodes.ts"
-
-const templates = [
-  { template: "tick", key: "ArrowUp", rule: "hasIt ? 1", changed: "hasIt ? 3" },
-  { template: "match", key: "ArrowUp", rule: "glide: 0.96", changed: "glide: 0.95" },
-  { template: "committed", key: "4", rule: "[seat] + 1", changed: "[seat] + 2" }
-]
 
 describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)", () => {
   const { open } = browsing()
@@ -22,9 +16,9 @@ describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)"
     await complete(directory, "npm", ...quietly, "--prefix=.", ...packed)
   })
 
-  test.each(templates)("$template", async ({ changed, key, rule, template }) => {
-    const game = join(directory, template)
-    await complete(directory, "npm", "create", "--offline", "hostless", template, "--", "--template", template)
+  test("can be played and tested", async () => {
+    const game = join(directory, "coins")
+    await complete(directory, "npm", "create", "--offline", "hostless", "coins", "--", "--template", "tick")
     assert.ok(existsSync(join(game, ".gitignore")))
     await complete(game, "npm", ...quietly)
     const launcher = ["setsid", "npm", "start", "--silent", "--prefix", game, "--"] as const
@@ -32,23 +26,22 @@ describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)"
     onTestFinished(() => void process.kill(-node.child.pid!, "SIGKILL"))
     const { errors, page } = await open((await node.up()).page)
     const seat = await take(page)
-    if (template === "match") {
-      await page.getByRole("button", { name: /ready/i }).click()
-      await until(page, ({ view }) => view?.match?.stage === "playing")
-    }
     await comes("its keys to be heard", async () => {
-      await page.keyboard.press(key, { delay: 300 })
+      await page.keyboard.press("ArrowUp", { delay: 300 })
       return known(page, ({ view }, seat) => view!.acks[seat]![0] > 3, seat)
     })
     const isPainted = await page.locator("canvas").first().evaluate((canvas: HTMLCanvasElement) =>
       canvas.getContext("2d")!.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean)
     )
-    await page.screenshot({ path: join(root, "test-results", `template-${template}.png`) })
+    await page.screenshot({ path: join(root, "test-results", "template-tick.png") })
     assert.deepEqual([isPainted, errors, node.stderr], [true, [], ""])
     await page.close()
 
     await complete(game, "npm", "test")
-    writeFileSync(join(game, "game.js"), readFileSync(join(game, "game.js"), "utf8").replace(rule, changed))
+    writeFileSync(
+      join(game, "game.js"),
+      readFileSync(join(game, "game.js"), "utf8").replace("score += 1", "score += 3")
+    )
     await assert.rejects(complete(game, "node", "replay.test.js"), /At tick \d+.* Raise the version/)
   })
 })

@@ -30,7 +30,7 @@ test("a new game passes its tests, and can be played from its file alone", async
     ({ game, players }) => game === "coins" && players.some(({ score }) => score > 0)
   )
   const rules = readFileSync(join(game, "game.js"), "utf8")
-  writeFileSync(join(game, "game.js"), rules.replace("hasIt ? 1 : 0", "hasIt ? 100 : 0"))
+  writeFileSync(join(game, "game.js"), rules.replace("score += 1", "score += 100"))
   const [{ clock }] = await untilAll(
     "a coin to be worth more, by rules that were changed while they were played",
     nodes,

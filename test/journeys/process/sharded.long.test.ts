@@ -8,6 +8,7 @@ import type { Report } from "../../../src/programs/measure/bench/Cluster.ts"
 import { soaked } from "../../setup/soak.ts"
 import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
+import { makeCommitted } from "../browser/templateProject.ts"
 import { complete, has, root } from "./commands.ts"
 import { agreed, Lan, program, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
@@ -79,9 +80,10 @@ describe.skipIf(findChromium() === null || !has("nats-server"))(
 
     test.each(["tick", "committed"])(
       "%s: is played on a LAN, through a broker, and on a cluster whose runner dies",
-      async (template) => {
+      async (ordering) => {
         const project = join(temporaryDirectory(), "mine")
-        await run(["new", project, "--template", template])
+        await run(["new", project, "--template", "tick"])
+        if (ordering === "committed") makeCommitted(project)
         mkdirSync(join(project, "node_modules"))
         symlinkSync(root, join(project, "node_modules/hostless"))
         symlinkSync(join(root, "node_modules/effect"), join(project, "node_modules/effect"))
@@ -97,7 +99,7 @@ describe.skipIf(findChromium() === null || !has("nats-server"))(
             nodes,
             (status, all) => agreed(status, all) && status.players[1]?.lastInput > 0
           )
-          assert.equal(election.by, template === "tick" ? "bully" : "raft")
+          assert.equal(election.by, ordering === "tick" ? "bully" : "raft")
           for (const node of nodes) await node.kill()
         }
 
@@ -119,7 +121,7 @@ describe.skipIf(findChromium() === null || !has("nats-server"))(
         const seat = await take(page)
         const play = (inputs: number) =>
           comes("its keys to be heard", async () => {
-            await page.keyboard.press(template === "tick" ? "ArrowUp" : "4", { delay: 300 })
+            await page.keyboard.press("ArrowUp", { delay: 300 })
             return await known(page, ({ view }, seat) => view!.acks[seat]![0], seat) > inputs
           })
         await play(2)
@@ -131,7 +133,7 @@ describe.skipIf(findChromium() === null || !has("nats-server"))(
         await owner.kill()
         await until(page, ({ view }, before) => view!.lineage.at(-1)!.reign.epoch > before, reigns)
         await play(6)
-        await page.screenshot({ path: join(root, "test-results", `gateway-${template}.png`) })
+        await page.screenshot({ path: join(root, "test-results", `gateway-${ordering}.png`) })
         assert.deepEqual(errors, [])
         assert.deepInclude((await gateway.status()).counters, { lossesTold: 0, inputsDisputed: 0 })
       }

@@ -61,7 +61,7 @@ const measureWay = (
     newsPercent: Math.round(messages.filter(({ bytes }) => bytes > 0).length / pairs.length * 100),
     writeUs: each((at) => write(pairs[at]!.view, pairs[at]!.base)),
     readUs: each((at) => read(messages[at]!.message, messages[at]!.base)),
-    garbageBytes: garbageOf((at) => write(pairs[at]!.view, pairs[at]!.base))
+    garbageBytes: garbageOf((at) => write(pairs[at % pairs.length]!.view, pairs[at % pairs.length]!.base))
   }
 }
 

@@ -1,12 +1,13 @@
 /** The game rules that the other servers share with hostless, so that only the hosting differs. */
-import { games } from "../../dist/entries/games.js"
+import { gatherPlay } from "../../dist/showcase/games/gather/Rules.js"
+import { pongPlay } from "../../dist/showcase/games/pong/Rules.js"
 
-const game = games[process.argv[2]]
+const game = { gather: gatherPlay, pong: pongPlay }[process.argv[2]]
 const seats = Number(process.argv[3])
 export const hz = Number(process.argv[4])
 
 export class Match {
-  state = game.initial(1, game.name === "pong" ? { seats, points: 99 } : undefined)
+  state = game.initial(1, game === pongPlay ? { seats, points: 99 } : undefined)
   /** The last input number of each seat. */
   applied = new Map()
   #inputs = []

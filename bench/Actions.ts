@@ -1,4 +1,4 @@
-/** `npm run bench -- actions`: what syncing adds to an action's latency, compared with a build that does not wait for it. */
+/** `npm run bench -- actions`: the latency of a move on three servers, beside that of one sync of their disk. */
 import { Command, Options } from "@effect/cli"
 import { FileSystem } from "@effect/platform"
 import { Effect, Option, Random } from "effect"
@@ -16,8 +16,6 @@ import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
 import * as NodeProcess from "../src/programs/measure/bench/NodeProcess.ts"
 import type { Status } from "../src/protocol/Status.ts"
 
-/** Release 0.4.0 acknowledges an action before it is synced. */
-const unsynced = "34e5f65"
 const actionsPerRound = 50
 
 const options = {
@@ -124,7 +122,7 @@ const diskTimes = (path: string) =>
   )
 
 const run = Effect.fnUntraced(function*({ against, rounds, storage }: Command.Command.ParseConfig<typeof options>) {
-  const builds = yield* Against.builds(Option.orElseSome(against, () => unsynced))
+  const builds = yield* Against.builds(against)
   const players = yield* Effect.forEach(
     builds,
     (build) => start(build, Option.getOrNull(storage))
@@ -132,7 +130,7 @@ const run = Effect.fnUntraced(function*({ against, rounds, storage }: Command.Co
   const [own, other] = yield* Against.interleave(builds, rounds, (build) => players[builds.indexOf(build)]!.round)
   return {
     actionMs: Figures.distribution(own!.flat()),
-    against: Against.compare(builds[1]!.name, own!, other!),
+    against: other && Against.compare(builds[1]!.name, own!, other),
     syncMs: Figures.distribution(yield* diskTimes(join(yield* temporary, "probe")))
   }
 })
@@ -141,7 +139,7 @@ const describe = ({ actionMs, against, syncMs }: Effect.Effect.Success<ReturnTyp
   Figures.table([
     Figures.titles("ms from send to its result"),
     Figures.row("this build", actionMs),
-    ...Against.rows(against),
+    ...against === undefined ? [] : Against.rows(against),
     Figures.row("one sync of the disk in TMPDIR", syncMs)
   ])
 
@@ -149,4 +147,4 @@ export const command = Command.make("actions", options, (given) =>
   Effect.scoped(run(given)).pipe(
     Effect.flatMap(Figures.printReport(given, describe, () => true)),
     Effect.catchAll(ExitCode.complain)
-  )).pipe(Command.withDescription("Measures an action's latency on three servers, by default beside release 0.4.0."))
+  )).pipe(Command.withDescription("Measures a move's latency on three servers, beside one sync of the disk."))

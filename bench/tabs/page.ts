@@ -6,7 +6,6 @@ import { rate } from "./rate.js"
 
 let isLight = false
 
-// Releases up to 0.4.0 report no role.
 void host({ game, onStatus: (status) => isLight = Reflect.get(status, "role") === "light" }).then((room) => {
   const probe: Probe = {
     link: room.link,

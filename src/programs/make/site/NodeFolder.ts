@@ -88,7 +88,7 @@ const importing = (engine: string | null): string => engine === null ? "" : `, (
 const ownEntry = ({ name }: AnyGame, worker: string, rules: string, engine: string | null): string =>
   `import { runNode } from "${worker}"
 
-const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof value.step === "function"
+const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof value.run === "function"
 runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].find(isGame))${importing(engine)})
 `
 

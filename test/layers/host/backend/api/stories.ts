@@ -2,6 +2,7 @@
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import { Effect, Logger } from "effect"
 import assert from "node:assert/strict"
+import { rulesOf } from "../../../../../src/core/host/RulesId.ts"
 import { listingOf } from "../../../../../src/core/host/sequencer/Sleep.ts"
 import * as Room from "../../../../../src/core/room/Room.ts"
 import { Gather } from "../../../../../src/entries/games.ts"
@@ -118,7 +119,7 @@ export const stories = {
   }),
 
   "a file is imported exactly, migrated or refused": Effect.gen(function*() {
-    const snapshot = { ...roomWith("a", "ada"), game: [Infinity, new Uint8Array([7])] }
+    const snapshot = { ...roomWith("a", "ada"), rules: rulesOf(Gather), game: [Infinity, new Uint8Array([7])] }
     const { changes, rooms } = over([snapshot, roomWith("b", "ada")])
     const file = yield* rooms.export("a")
     const edits = [

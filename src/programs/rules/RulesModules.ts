@@ -103,7 +103,7 @@ const sourceOf = (found: ReadonlyMap<string, Found>, isReloaded: boolean): Rules
 
 /** Lets the page load the game's rules as they are now. `isReloaded` is whether the node follows later changes. */
 export const attach = async (game: AnyGame, file: string, isReloaded: boolean): Promise<AnyGame> =>
-  !RulesFiles.shapesViews(game) ? game : RulesFiles.withSource(
+  RulesFiles.withSource(
     game,
     await collect(file).then(
       (found) => sourceOf(found, isReloaded),

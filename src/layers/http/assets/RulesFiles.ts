@@ -34,10 +34,6 @@ const source = Symbol.for("hostless/RulesSource")
 /** Attaches the source to a game that was loaded from a file. Copies of the game keep it. */
 export const withSource = (game: AnyGame, given: Source): AnyGame => Object.assign({ ...game }, { [source]: given })
 
-/** Whether the rules would make the game's views smaller. Otherwise they are not served. */
-export const shapesViews = ({ ahead, predict, PrivateView, View }: AnyGame): boolean =>
-  [ahead, predict, PrivateView, View].some((part) => part !== undefined)
-
 export interface RulesFiles {
   /** Where the page finds the rules, or why it cannot use them. Null if there are none to serve. */
   readonly offer: Effect.Effect<{ readonly path: string } | Unusable | null>

@@ -11,7 +11,6 @@ import * as HashedNames from "../../../layers/http/assets/HashedNames.ts"
 import * as Html from "../../../layers/http/assets/Html.ts"
 import * as PageFiles from "../../../layers/http/assets/PageFiles.ts"
 import * as PublicFiles from "../../../layers/http/assets/PublicFiles.ts"
-import { shapesViews } from "../../../layers/http/assets/RulesFiles.ts"
 import * as ProjectVite from "../../../tools/vite/ProjectVite.ts"
 import * as AppBuild from "./AppBuild.ts"
 import * as NodeFolder from "./NodeFolder.ts"
@@ -172,7 +171,7 @@ const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.Nod
   const about = {
     scene: scene !== undefined,
     input: Option.getOrNull(Option.liftThrowable(() => JSONSchema.make(game.Input))()),
-    ...(node.rules !== null && shapesViews(game) && { rules: { path: `${node.name}/${node.rules}` } })
+    ...(node.rules !== null && { rules: { path: `${node.name}/${node.rules}` } })
   }
   Fs.writeFileSync(join(site, "game.json"), JSON.stringify(about))
 }

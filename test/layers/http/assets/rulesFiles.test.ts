@@ -1,9 +1,8 @@
 /** Which of a game's modules the page serves. */
 import { assert, describe, it } from "@effect/vitest"
-import { Effect, Struct } from "effect"
+import { Effect } from "effect"
 import { mkdirSync, utimesSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
-import type { AnyGame } from "../../../../src/games/Game.ts"
 import * as RulesModules from "../../../../src/programs/rules/RulesModules.ts"
 import { Gather } from "../../../../src/showcase/games/gather/Gather.ts"
 import { get, house } from "../page/gatewayHouse.ts"
@@ -17,14 +16,14 @@ const project = {
   "tab/node/shell.js": ""
 }
 
-const serve = (files: Record<string, string>, { game = Gather as AnyGame, isApp = false, isReloaded = true } = {}) =>
+const serve = (files: Record<string, string>, { isApp = false, isReloaded = true } = {}) =>
   Effect.gen(function*() {
     const directory = yield* shelf
     for (const [name, text] of Object.entries(files)) {
       mkdirSync(dirname(join(directory, name)), { recursive: true })
       writeFileSync(join(directory, name), text)
     }
-    const attached = yield* Effect.promise(() => RulesModules.attach(game, join(directory, "game.js"), isReloaded))
+    const attached = yield* Effect.promise(() => RulesModules.attach(Gather, join(directory, "game.js"), isReloaded))
     const { port } = yield* house({ game: attached }, {
       webRoot: join(directory, "web"),
       app: isApp ? directory : undefined
@@ -62,10 +61,8 @@ describe("a game's rules", () => {
       assert.strictEqual((yield* ask(path, { ...away, cookie })).status, 200)
     }))
 
-  it.scoped("are not served if the page has no use for them", () =>
+  it.scoped("are not served beside an app, which bundles them itself", () =>
     Effect.gen(function*() {
-      const game = Struct.omit(Gather, "View", "ahead", "predict")
-      assert.isUndefined(yield* (yield* serve(project, { game })).offer)
       const app = yield* serve({ ...project, "rules/help.txt": "help" }, { isApp: true })
       assert.isUndefined(yield* app.offer)
       assert.strictEqual((yield* app.ask("rules/help.txt")).body, "help")

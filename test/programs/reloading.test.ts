@@ -27,21 +27,31 @@ const reloaded = (before: Definition, after: Definition) =>
 
 it.each<[string, Definition, Definition]>([
   ["lifetime", { lifetime: { roomMs: 1_000 } }, { lifetime: { roomMs: 2_000 } }],
-  ["onDeadline", {}, { timers: { turn: same } }],
+  ["timers", {}, { timers: { turn: same } }],
   ["onWake", { onWake: same }, {}],
-  ["onSpectatorAction", { moves: { cheer: move(Schema.Int, same) } }, {
+  ["moves", { moves: { cheer: move(Schema.Int, same) } }, {
     moves: { cheer: moveForEveryone(Schema.Int, same) }
   }],
-  ["match", lobby, { ...lobby, pauseWhenAway: false }],
-  ["match", lobby, { ...lobby, Options: Schema.Struct({ size: Schema.optional(Schema.Int) }) }],
+  ["pauseWhenAway, step", lobby, { ...lobby, pauseWhenAway: false }],
+  ["Options", lobby, { ...lobby, Options: Schema.Struct({ size: Schema.optional(Schema.Int) }) }],
   ["Input, tickRate", {}, { tickRate: 7, Input: Schema.Literal("other") }]
 ])("a change of %s needs a restart (%#)", async (names, before, after) => {
   assert.equal((await reloaded(before, after)).said, `game.js has changed ${names}. Restart to apply that.`)
 })
 
 it("a running game gets the new rules of its matches, and may gain away and back", async () => {
-  const before = { ...lobby, players: () => ({ min: 1, max: 2 }), away: undefined as never, back: undefined as never }
-  const { game, said } = await reloaded(before, { ...lobby, players: () => ({ min: 2, max: 2 }), absence: "forfeit" })
+  const before = {
+    ...lobby,
+    players: () => ({ min: 1, max: 2 }),
+    absence: () => "bot" as const,
+    away: undefined,
+    back: undefined
+  }
+  const { game, said } = await reloaded(before, {
+    ...lobby,
+    players: () => ({ min: 2, max: 2 }),
+    absence: () => "forfeit"
+  })
   assert.match(said, /^Reloaded game.js/)
   assert.deepEqual([game.match!.players({}).min, game.match!.absence({})], [2, "forfeit"])
 })

@@ -1,15 +1,21 @@
 /** The names that `--set` accepts. */
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
+import { game } from "../../src/entries/games.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as RoomSet from "../../src/programs/rules/RoomSet.ts"
 import type { RoomOptions } from "../../src/protocol/Match.ts"
 import { Pong } from "../../src/showcase/games/pong/Pong.ts"
 
-const gameWith = (Options: Schema.Schema.AnyNoContext): AnyGame => ({
-  ...Pong,
-  match: { Options, defaults: { goal: 3 }, players: () => ({ min: 1, max: 2 }), absence: () => "bot" }
-})
+const gameWith = (Options: Schema.Schema.AnyNoContext): AnyGame =>
+  game({
+    name: "pong",
+    State: Schema.Struct({}),
+    setup: () => ({}),
+    players: { min: 1, max: 2 },
+    Options,
+    defaults: { goal: 3 }
+  })
 const accepted = (game: AnyGame, given: RoomOptions): RoomOptions | null => Effect.runSync(RoomSet.check(game, given))
 const refusal = (game: AnyGame, given: RoomOptions): string =>
   Effect.runSync(Effect.flip(RoomSet.check(game, given))).detail

@@ -103,7 +103,7 @@ describe("a painting", () => {
     for (const seats of [2, 3, 4]) {
       let state = pongPlay.initial(1, { seats, points: 5, absence: "bot" })
       for (let seat = 1; seat <= seats; seat++) {
-        state = pongPlay.join(state, seat as never, { name: `P${seat}`, color: "#4a63d8" } as never)
+        state = pongPlay.join(state, seat as never)
       }
       const scene = sceneOf(Pong)!
       const view = pongPlay.view(state)

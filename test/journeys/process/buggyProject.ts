@@ -135,7 +135,7 @@ export const survivesLoop = async (
   await ready().then(play)
   assert.equal(result, "refused")
   assert.deepEqual(bo.view, waits.map((_, at) => `${at}`))
-  assert.include(lines(/^onError.*/gm), "onError a onAction suspended RuleTimeout")
+  assert.include(lines(/^onError.*/gm), "onError a moves.play suspended RuleTimeout")
   assert.isTrue(nodes().every(({ running }) => running))
   assert.lengthOf(lines(/^onError.*/gm), 1, lines(/^onError.*|room held back/gm).join())
 

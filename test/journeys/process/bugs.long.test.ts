@@ -30,7 +30,7 @@ test.each(["bully", "runners"] as const)(
     await until("their next sleep", areAsleep)
     assert.sameMembers(
       lines(/^onError.*/gm),
-      rooms.map((room) => `onError ${room} onDeadline suspended ReferenceError`)
+      rooms.map((room) => `onError ${room} timers.turn suspended ReferenceError`)
     )
 
     await deployFix()

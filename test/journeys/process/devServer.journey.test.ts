@@ -18,7 +18,7 @@ test("a room survives a throw, a typo, a new field and a restart, and each line 
   expect(dev.sent.at(-1)).toMatchObject({ err: { loc: { line: 14 } } })
   expect(dev.errors).toHaveLength(1)
   expect(dev.errors[0]).toMatch(
-    /no bugs\nonAction failed in room main.*\nMove: seat 2 sent .*'bug'[^]*14 \| +if \(word/
+    /no bugs\nmoves\.play failed in room main.*\nMove: seat 2 sent .*'bug'[^]*14 \| +if \(word/
   )
   expect(dev.lines("the rules schema")).toHaveLength(1)
 
@@ -37,8 +37,8 @@ test("a room survives a throw, a typo, a new field and a restart, and each line 
   await soon("the move", () => ada.view.words.length === 3)
   expect([ada.seat, ada.view, rollbacks]).toEqual([1, { words: ["1a", "2b", "2c"], round: 1 }, []])
   await soon("the last line", () => dev.lines("played c").length)
-  expect(dev.lines("onAction: played").map((line) => line.replace(/\d+/, "N"))).toEqual(
-    ["a", "bug", "b", "c"].map((word) => `[hostless] room main, tick N, onAction: played ${word}`)
+  expect(dev.lines("moves.play: played").map((line) => line.replace(/\d+/, "N"))).toEqual(
+    ["a", "bug", "b", "c"].map((word) => `[hostless] room main, tick N, moves.play: played ${word}`)
   )
   expect(dev.errors).toHaveLength(3)
 })

@@ -35,7 +35,7 @@ test("simulate finds a throw that needs three moves in a game without a bot, and
     project
   ])
   assert.equal(code, 1, stdout + stderr)
-  assert.match(stdout, /onAction threw Error: planted, at .*game\.mjs:9:/)
+  assert.match(stdout, /moves\.sell threw Error: planted, at .*game\.mjs:9:/)
   assert.deepEqual(
     [...stdout.match(/(?<=^ {2}\d+\. ).*/gm)!],
     ["buy", "wear", "sell"].map((name) => `seat 1 sends {"move":"${name}","arg":37}`)

@@ -101,7 +101,7 @@ test("a generated move that throws fails a game with a bot, unless the search is
   assert.equal((await run([...args, "--moves", "0"])).code, 0)
   const { code, stdout } = await run([...args, "--recordings", join(file, "..")])
   assert.equal(code, 1)
-  assert.match(stdout, /onAction threw Error: illegal/)
+  assert.match(stdout, /moves\.cheat threw Error: illegal/)
 })
 
 test("bench failover explains that it needs a bot", async () => {

@@ -23,7 +23,7 @@ const recordedDuel = (): string => {
 }
 
 type Recorded = View & { readonly moves: Readonly<Record<number, ReadonlyArray<number>>> }
-type Duel = Game<Recorded, Input, Recorded>
+type Duel = Game<never, Input, Recorded>
 
 /** Longer than a failover takes with the default timeouts. After that much silence the picture may stop. */
 const bridgedMs = 400

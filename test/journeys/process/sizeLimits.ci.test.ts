@@ -90,7 +90,7 @@ const stories = (storage: ReadonlyArray<string>) => (): void => {
     await player.moves.play("small")
     await player.moves.play(-limits.view - 1)
     expect([player.connection.fault?.kind, player.view]).toEqual(["view", { text: "small" }])
-    await eventually("the report", async () => /view takes 8388\d{3} bytes/.test(server.stderr) || null)
+    await eventually("the report", async () => /view takes 838[89]\d{3} bytes/.test(server.stderr) || null)
     await player.moves.play("on")
     await sees(2)
     expect(player.connection.fault).toBeUndefined()

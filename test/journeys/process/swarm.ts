@@ -46,14 +46,14 @@ const playerIn = (room: Room<Swarm>, { bot }: Swarm, faults: Array<string>) => {
     if (JSON.stringify(view).includes(`"x"`)) report("a position in the shared view")
     for (const object of outOfRange(seen)) report(`${JSON.stringify(object)} seen by ${JSON.stringify(seen.me)}`)
   })
+  const memory = {}
   let isActing = false
   const timer = setInterval(() => {
-    const { action, input } = bot!.think(room.view, seat as never, null, random, room.privateView!)
+    const { action, input } = bot!({ view: room.view, privateView: room.privateView, seat, random, memory })
     if (input !== null) room.setInput(input)
     if (action === undefined || isActing) return
     isActing = true
-    const { arg, move } = action as { readonly move: string; readonly arg?: unknown }
-    Object(room.moves)[move](arg).catch(({ message, reason }: ClientError) => reason === "refused" || report(message))
+    room.moves[action.move]().catch(({ message, reason }: ClientError) => reason === "refused" || report(message))
       .finally(() => isActing = false)
   }, tickMs)
   onTestFinished(() => {

@@ -9,6 +9,7 @@ import { Pong } from "../../../src/showcase/games/pong/Pong.ts"
 import * as ShardedSimulation from "../../../src/tools/simulation/sharded/ShardedSimulation.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { slow } from "../../setup/slow.ts"
+import { tallyOf, tallyStep } from "../node/mesh/tally.ts"
 import { bot, fleet, game, raftOf, settle, until } from "./fleet.ts"
 
 const test = (
@@ -115,10 +116,10 @@ test(
 test(
   "rules that throw suspend their room but do not stop the runner",
   Effect.fnUntraced(function*({ gateway, runner }) {
-    const failing: typeof game = {
-      ...game,
-      step: (state, inputs) => state.ticks === 20 ? assert.fail("a mistake") : game.step(state, inputs)
-    }
+    const failing = tallyOf({
+      tickRate: game.tickRate,
+      step: (state, inputs) => state.ticks === 20 ? assert.fail("a mistake") : tallyStep(state, inputs)
+    })
     const [runners, door] = [yield* Effect.replicateEffect(runner(failing), 2), yield* gateway(failing)]
     yield* Effect.fork(door.run(bot("north")))
     yield* until(door.status, ({ rooms }) => rooms[0]?.suspended?.rule === "step")

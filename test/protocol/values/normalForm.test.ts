@@ -103,7 +103,8 @@ it("a field that only a later member of a union names is kept", () => {
 })
 
 it("a room gets only the options that the game names", () => {
-  const of = (Options: Schema.Schema.AnyNoContext, given: object) => Boundary.options({ match: { Options } }, given)
+  const of = (Options: Schema.Schema.AnyNoContext, given: object) =>
+    Boundary.options({ match: { Options } as never }, given)
   assert.deepEqual(of(Move, { dx: 1, say: "\ud800", lives: 99 }), { dx: 1, say: "\ufffd" })
   assert.deepEqual(of(Schema.Struct({}), { lives: 99 }), {})
   assert.isNull(of(Move, { dx: "far" }))

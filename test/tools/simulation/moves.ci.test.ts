@@ -45,10 +45,10 @@ const byInputs: Definition = {
 }
 
 const bugs: Record<string, readonly [rule: string, moves: number, game: Definition]> = {
-  "one combination in a million": ["onAction", 3, { moves: { dial: move(Digit, dial) } }],
+  "one combination in a million": ["moves.dial", 3, { moves: { dial: move(Digit, dial) } }],
   "three inputs": ["step", 3, byInputs],
   "three inputs of a committed game": ["step", 3, { ...byInputs, ordering: "committed" }],
-  "turns in a match": ["onAction", 3, {
+  "turns in a match": ["moves.dial", 3, {
     players: { min: 2, max: 4 },
     setup: () => ({ turn: 1, count: 0 }),
     moves: {
@@ -59,7 +59,7 @@ const bugs: Record<string, readonly [rule: string, moves: number, game: Definiti
       })
     }
   }],
-  "the last three of many moves": ["onAction", 3, {
+  "the last three of many moves": ["moves.add", 3, {
     setup: () => [],
     moves: {
       add: move(Schema.Int.pipe(Schema.between(0, 11)), (all, number) => {
@@ -81,14 +81,14 @@ const bugs: Record<string, readonly [rule: string, moves: number, game: Definiti
     PrivateView: Schema.Array(Schema.String),
     privateView: (hand) => hand.length === 0 ? planted() : hand
   }],
-  "constants in the rules": ["onAction", 1, {
+  "constants in the rules": ["moves.buy", 1, {
     moves: {
       buy: move(Schema.Struct({ item: Schema.String, price: Schema.Number }), (_state, { item, price }) => {
         if (item === "sword" && price === 4711) planted()
       })
     }
   }],
-  "a bidder who leaves before the timer": ["onDeadline", 3, {
+  "a bidder who leaves before the timer": ["timers.sell", 3, {
     setup: () => ({ bidder: 0 }),
     moves: {
       bid: (state, ctx) => {

@@ -12,9 +12,6 @@ export interface Sum {
   sum: number
 }
 
-/** Rooms begin with different sums, so that one cannot be taken for another of its name. */
-export const firstSumMax = 2 ** 30
-
 /** What the game has in common with its versions. */
 export const summing = {
   name: "sums",
@@ -34,7 +31,7 @@ export const sumsOf = (ordering: "tick" | "committed", hasEffects: boolean): Any
     ordering,
     State: Schema.Struct({ sum: Schema.Int }),
     ...hasEffects && { Effect: Schema.Int },
-    setup: ({ random }) => ({ sum: random.die(firstSumMax) }),
+    setup: ({ seed }) => ({ sum: seed | 0 }),
     step: (state, inputs, ctx) => {
       for (const { input } of inputs) if (hasEffects && input % 3 === 0) ctx.emit(state.sum)
       state.sum = mixed(state.sum, inputs)

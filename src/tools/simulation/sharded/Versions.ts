@@ -4,7 +4,7 @@ import type { Context } from "../../../games/form/Context.ts"
 import { game } from "../../../games/form/Game.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Draft } from "../../../games/twin/Twin.ts"
-import { firstSumMax, mixed, summing } from "./Sums.ts"
+import { mixed, summing } from "./Sums.ts"
 
 export interface Versioned {
   readonly version: number
@@ -57,7 +57,7 @@ export const versionOf = (
     players: { max: 64 },
     State: Schema.Struct({ version: Schema.Literal(version), sum: Int, carried: Int, armed: Int, fired: Int }),
     migrations: Object.fromEntries(migrations),
-    setup: ({ random }) => ({ version, sum: random.die(firstSumMax), carried: 0, armed: 0, fired: 0 }),
+    setup: ({ seed }) => ({ version, sum: seed | 0, carried: 0, armed: 0, fired: 0 }),
     step: (state, inputs) => {
       state.sum = mixed(sumOf(state), inputs)
     },

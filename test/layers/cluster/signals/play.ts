@@ -125,7 +125,7 @@ export const scenarios = {
   }),
 
   "a working storage that rejects a room's rows": Effect.fnUntraced(function*() {
-    const letters = lettersOf(1, { migrations: undefined as never })
+    const letters = lettersOf(1, { migrations: undefined })
     // By default, every move waits for its write anyway.
     const { faults, gateway, runner } = yield* onDatabase(1, letters, Effect.void, 100)
     const { held } = yield* gateway.run(stay("table", "Ada", 1))

@@ -24,6 +24,7 @@ import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
 import { Replica } from "../../../../src/services/host/Replica.ts"
 import { idOf } from "../../../../src/tools/transportkit/LinkNodes.ts"
 import { children } from "../../../setup/children.ts"
+import { varied } from "../../../setup/definition.ts"
 import { slow } from "../../../setup/slow.ts"
 import { inDirectory } from "../raft/inDirectory.ts"
 
@@ -244,7 +245,7 @@ describe("a log that another history replaces", () => {
     Fs.rmSync(join(directory, "group.json"))
     assert.isNull(await using(directory, ({ last }) => last))
     const [listed] = await Effect.runPromise(AsideRetention.list(directory))
-    const later = { ...taps(2, 1), migrations: { 1: (total: number) => total } }
+    const later = varied(taps(2, 1), { migrations: { 1: (old) => old } })
     assert.deepStrictEqual([listed!.path, AsideRetention.isMigratable(later, listed!)], [place, false])
     await Effect.runPromise(Effect.scoped(AsideRetention.retain(directory, { bytes: 1 }, later)))
     assert.isEmpty(Fs.readdirSync(join(directory, "aside")))

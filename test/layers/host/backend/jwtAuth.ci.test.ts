@@ -4,7 +4,7 @@ import { once } from "node:events"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import { assert, expect, it, onTestFinished, vi } from "vitest"
-import { reasonOf } from "../../../../src/core/room/Rules.ts"
+import { reasonOf } from "../../../../src/core/data/Refusal.ts"
 import { jwtAuth, type JwtOptions, refuse, type SignedIn } from "../../../../src/server/index.ts"
 import { groundsIn } from "../../../../src/services/backend/Grounds.ts"
 

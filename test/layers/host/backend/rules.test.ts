@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import * as QuickMatch from "../../../../src/core/room/QuickMatch.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { type AnyGame, type ContextGame, type LobbyContext, Pong, refuse } from "../../../../src/entries/games.ts"
+import { type AnyGame, type ContextGame, type LobbyContext, Pong } from "../../../../src/entries/games.ts"
 import type { RoomId } from "../../../../src/protocol/Ids.ts"
 import type { MatchRequest } from "../../../../src/protocol/QuickMatch.ts"
 import { defineServer } from "../../../../src/server/index.ts"

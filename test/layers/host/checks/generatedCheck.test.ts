@@ -6,6 +6,7 @@ import { findNotPlain } from "../../../../src/core/data/Plain.ts"
 import { games } from "../../../../src/entries/games.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { stateGuard } from "../../../../src/protocol/Validation.ts"
+import { history } from "../../../../src/tools/simulation/BotMatch.ts"
 import { fc } from "../../../setup/chance.ts"
 
 const depthMax = 60
@@ -89,11 +90,8 @@ it.each(Object.entries(schemas))("%s", (_, schema) => {
 
 it.each(["gather", "pong"])("confirms each tick of %s", (name) => {
   const game = games[name]!
-  let state = game.join(game.join(game.initial(1, name === "pong" ? { seats: 2, points: 9 } : undefined), 1), 2)
-  for (let tick = 0; tick < 300; tick++) {
-    const before = state
-    state = game.step(before, [])
-    assert.isNotNaN(checkOf(game.State!)(state, before))
+  for (const { before, state } of history(game, 2, 300)) {
+    if (before.game !== null) assert.isNotNaN(checkOf(game.State)(state.game, before.game))
   }
 })
 

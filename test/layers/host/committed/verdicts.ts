@@ -175,7 +175,7 @@ export const scenarios = {
     log.settle()
     agree(nodes, "x")
     assert.equal(loops, 1, "spread: another node has run the loop")
-    assert.equal(nodes[0].state()!.suspended?.rule, "onSpectatorAction")
+    assert.equal(nodes[0].state()!.suspended?.rule, "moves.say")
   },
 
   "a leader that holds a room back for a follower's loop accepts its suspension": () => {
@@ -190,7 +190,7 @@ export const scenarios = {
     uninstall()
     log.commit(follower.say("loop"))
     log.settle()
-    assert.equal(leader.state()!.suspended?.rule, "onSpectatorAction", "stuck: the room is not suspended")
+    assert.equal(leader.state()!.suspended?.rule, "moves.say", "stuck: the room is not suspended")
   },
 
   "a stored room that cannot be read is kept, while the others play": () => {

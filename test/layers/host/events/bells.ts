@@ -35,4 +35,4 @@ export const bellsWith = (changes: Definition) =>
 export const Bells = bellsWith({})
 
 /** Without secrets, the events of single seats travel in the shared view. */
-export const PredictedBells = bellsWith({ prediction: true, ahead: undefined as never })
+export const PredictedBells = bellsWith({ prediction: true, ahead: undefined })

@@ -3,7 +3,7 @@
  * a move, to everyone and to single seats.
  */
 import { Schema } from "effect"
-import { announce, type AnyGame, game, refuse, Wire } from "../../../../src/entries/games.ts"
+import { type AnyGame, game, Wire } from "../../../../src/entries/games.ts"
 import type { Definition } from "../../../setup/definition.ts"
 
 /** Views round it, but the state of a game with `prediction` must arrive exactly. */

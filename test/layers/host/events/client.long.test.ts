@@ -93,7 +93,7 @@ story("a new room of the same name begins with a gap", Bells, async (table, worl
 
 story("with secrets, a seat's event is never on another client's wire", Bells, async (table, world) => {
   // With another schema than its node's, a client gets MessagePack, in which a text can be found.
-  const game = bellsWith({ ahead: undefined as never })
+  const game = bellsWith({ ahead: undefined })
   const clients = [await table.join(0, { game }), await table.join(1, { game })]
   clients.push(await table.join(2, { game, spectate: true }))
   await ring(clients[1]!.room, "for the first", clients[0]!.room.seat!)

@@ -5,7 +5,7 @@ import { BitWriter, readAll } from "../../../../src/core/data/codec/Bits.ts"
 import { diff } from "../../../../src/core/data/Delta.ts"
 import { kept } from "../../../../src/core/room/Announcing.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { announce, game } from "../../../../src/entries/games.ts"
+import { game } from "../../../../src/entries/games.ts"
 import { migrate } from "../../../../src/games/Migrate.ts"
 import { RoomSnapshot } from "../../../../src/protocol/Event.ts"
 import { decodeBody, encodeBody } from "../../../../src/protocol/Frame.ts"
@@ -40,7 +40,7 @@ describe("announce", () => {
 
   const welcome = { type: "welcome" }
   it.each<[Definition, RegExp]>([
-    [{ Event: undefined as never }, /A game that uses announce needs an Event schema/],
+    [{ Event: undefined }, /A game that uses ctx\.announce needs an Event schema/],
     [{ join: (_, ctx) => ctx.announce({ type: "boom" }) }, /The event does not match the game's Event schema/],
     [{ join: (_, ctx) => ctx.announce({ type: "ring", number: 1, text: "x".repeat(2_000) }) }, /the limit is 1024/],
     [{ join: (_, ctx) => ctx.announce(welcome, 1 as never) }, /must be an object with only to/],
@@ -89,6 +89,6 @@ describe("a room's recent events", () => {
     assert.deepInclude(migrate(bellsWith(next), 1, state), {
       events: { first: 2, last: 1, forgottenUpTo: 4 as never, pages: {} }
     })
-    assert.notProperty(migrate(bellsWith({ ...next, Event: undefined as never }), 1, state), "events")
+    assert.notProperty(migrate(bellsWith({ ...next, Event: undefined }), 1, state), "events")
   })
 })

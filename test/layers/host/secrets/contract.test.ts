@@ -48,7 +48,7 @@ describe("SecretRandom", () => {
 
 describe("a game with secrets", () => {
   it("is refused if its private view has no shared view beside it", () => {
-    assert.throws(() => showdown("tick", { view: undefined as never }), /privateView requires view/)
+    assert.throws(() => showdown("tick", { view: undefined }), /privateView requires view/)
   })
 
   it("sends no view with a field that its schema lacks", () => {

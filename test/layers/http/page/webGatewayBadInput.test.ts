@@ -2,10 +2,10 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect, Metric, MetricState, TestClock } from "effect"
 import { subscribe, unsubscribe } from "node:diagnostics_channel"
 import type { Socket } from "node:net"
-import type { AnyGame } from "../../../../src/games/Game.ts"
 import { invalidMessagesMax, slowAfterMs } from "../../../../src/layers/clients/sessions/ClientSession.ts"
 import { decodeBody } from "../../../../src/protocol/Frame.ts"
 import { Gather } from "../../../../src/showcase/games/gather/Gather.ts"
+import { varied } from "../../../setup/definition.ts"
 import { ScreenClient } from "../../clients/sessions/sessionClient.ts"
 import { eventually, eventuallyEffect, gone, house, ticks, token } from "./gatewayHouse.ts"
 
@@ -100,8 +100,13 @@ describe("WebGateway: bad input", () => {
     () =>
       Effect.gen(function*() {
         // Every view is larger than `busyBytes`.
-        const big = { ...Gather, view: (state: unknown) => ({ state, ballast: String(Math.random()).repeat(8_000) }) }
-        const { game, gateway, open } = yield* house({ game: big as unknown as AnyGame })
+        const big = varied(Gather, {
+          View: undefined,
+          ahead: undefined,
+          predict: undefined,
+          view: (state) => ({ state, ballast: String(Math.random()).repeat(8_000) })
+        })
+        const { game, gateway, open } = yield* house({ game: big })
         const [lazy, toLazy] = yield* withServerSocket(open)
         const brisk = yield* open
         lazy.join("main")

@@ -3,7 +3,7 @@
  * order.
  */
 import { Schema } from "effect"
-import { type AnyGame, type Context, type Draft, game, type SeatInput } from "../../../../src/entries/games.ts"
+import { type AnyGame, type Draft, game, type SeatInput } from "../../../../src/entries/games.ts"
 import type { Definition } from "../../../setup/definition.ts"
 
 export interface TallyState {
@@ -29,7 +29,7 @@ const fields = {
 
 const mix = (mark: number, value: number): number => (Math.imul(mark ^ value, 0x01000193) + 0x9e3779b9) | 0
 
-const setup = ({ seed }: Context): TallyState => ({ mark: seed | 0, ticks: 0, seats: {} })
+const setup = ({ seed }: { readonly seed: number }): TallyState => ({ mark: seed | 0, ticks: 0, seats: {} })
 
 export const tallyStep = (state: Draft<TallyState>, inputs: ReadonlyArray<SeatInput<TallyInput>>): void => {
   state.mark = mix(state.mark, inputs.length)

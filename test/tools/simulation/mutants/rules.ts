@@ -18,6 +18,7 @@ import type { Reign } from "../../../../src/protocol/Reign.ts"
 import { Gather } from "../../../../src/showcase/games/gather/Gather.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, idOf, makeCluster } from "../../../layers/node/mesh/cluster.ts"
+import { varied } from "../../../setup/definition.ts"
 import type { Rule } from "./scenario.ts"
 
 type Nodes = ReadonlyArray<PeerId>
@@ -142,7 +143,7 @@ export const rules: Record<Rule["rule"], () => string | null> = {
     const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, isTried: true }, null)
     const state = Room.apply(Gather, null, opened, reignOf(1, three)) as Room.RoomState
     const events = [Room.numbered({ _tag: "tick", inputs: [] }, state)]
-    const applied = new Reapplying().apply({ ...Gather, step: () => JSON.parse("") }, state, events)
+    const applied = new Reapplying().apply(varied(Gather, { step: () => JSON.parse("") }), state, events)
     return applied.at(-1)?.state.ended ? "lost: edited rules end a stored match" : null
   },
 

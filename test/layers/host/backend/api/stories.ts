@@ -15,6 +15,7 @@ import { RoomPort, type RoomPortService } from "../../../../../src/services/clie
 import { RoomsError } from "../../../../../src/services/clients/RoomsError.ts"
 import { CurrentGame } from "../../../../../src/services/host/CurrentGame.ts"
 import type { Play } from "../../../../mutation/Mutant.ts"
+import { varied } from "../../../../setup/definition.ts"
 
 const roomWith = (room: string, ...accounts: ReadonlyArray<string>): Room.RoomState =>
   [
@@ -135,11 +136,11 @@ export const stories = {
     }
     yield* rooms.import(`\ufeff${file.replaceAll("\n", "\r\n")}`)
     assert.deepEqual(changes, [{ _tag: "import", snapshot }])
-    const next = over([], {}, {
-      ...Gather,
-      version: Gather.version + 1,
-      migrations: { [Gather.version]: (old) => old }
-    })
+    const next = over(
+      [],
+      {},
+      varied(Gather, { version: Gather.version + 1, migrations: { [Gather.version]: (old) => old } })
+    )
     yield* next.rooms.import(yield* rooms.export("b"))
     assert.equal(Object(next.changes[0]).snapshot.migrated.from, Gather.version)
   }),

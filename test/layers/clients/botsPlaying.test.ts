@@ -1,6 +1,6 @@
 import { Effect, Logger, LogLevel, Stream, TestClock, TestContext } from "effect"
 import { assert, it } from "vitest"
-import { Pong } from "../../../src/entries/games.ts"
+import { game, Pong, Schema } from "../../../src/entries/games.ts"
 import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { GameClient, SeatError } from "../../../src/services/clients/GameClient.ts"
@@ -32,18 +32,24 @@ it("a bot resends an unacknowledged input after its match has stopped", async ()
     take: () => Effect.succeed(seat),
     follow: (_room: string, listener: typeof show) => Effect.sync(() => show = listener)
   } as unknown as GameClient["Type"]
-  const game = { ...Pong, bot: { start: null, think: () => ({ input: { move: 1 }, memory: null }) } }
+  const paddles = game({
+    State: Schema.Struct({}),
+    Input: Schema.Struct({ move: Schema.Int }),
+    setup: () => ({}),
+    step: () => {},
+    bot: () => ({ input: { move: 1 } })
+  })
   const lineage = [{ reign: { epoch: 1, host: "a" }, seq: 0, clock: 0 }]
   await Effect.gen(function*() {
     yield* Effect.fork(BotsPlaying.play({ room: mainRoom, profile: { name: "Ada", color: "#3f9bdc" } }))
     for (const [seq, stage] of ["playing", "paused"].entries()) {
       yield* TestClock.adjust(1_000)
-      show({ epoch: 1, view: { seq, clock: seq, lineage, acks: { 1: [0, 0] }, match: { stage } } })
+      show({ epoch: 1, view: { seq, clock: seq, lineage, game: {}, acks: { 1: [0, 0] }, match: { stage } } })
     }
     yield* TestClock.adjust(1_000)
   }).pipe(
     Effect.provideService(GameClient, client),
-    Effect.provideService(CurrentGame, game as never),
+    Effect.provideService(CurrentGame, paddles),
     Effect.provide(TestContext.TestContext),
     Effect.runPromise
   )

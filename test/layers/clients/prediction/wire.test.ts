@@ -17,7 +17,7 @@ describe("game", () => {
     [{ ahead: (view: unknown) => view }, "remove predict and ahead"],
     [{ prediction: "yes" }, "prediction must be true, false or an object"],
     [{ prediction: null }, "prediction must be true, false or an object"],
-    [{ prediction: { inputDelay: 2 } }, "prediction has inputDelayTicks and publicActions, but no inputDelay"],
+    [{ prediction: { inputDelay: 2 } }, `prediction has no member "inputDelay"`],
     [{ prediction: { publicActions: "false" } }, "publicActions must be true or false"],
     [{ prediction: { inputDelayTicks: 1.5 } }, "inputDelayTicks is 1.5, but must be an integer from 0 to 30"],
     [{ prediction: { inputDelayTicks: -1 } }, "inputDelayTicks is -1"],

@@ -13,7 +13,7 @@ import { PeerId } from "../../../../src/protocol/Ids.ts"
 import type { RoomOptions } from "../../../../src/protocol/Match.ts"
 import type { HostChanged, Lost, NodeView } from "../../../../src/protocol/Session.ts"
 import type { Status } from "../../../../src/protocol/Status.ts"
-import type { RoomView, SeatView } from "../../../../src/protocol/View.ts"
+import { hasSecrets, type OwnView, type RoomView, type SeatView } from "../../../../src/protocol/View.ts"
 import {
   type ClusterView,
   type GameClient,
@@ -107,6 +107,7 @@ export class MemoryGame {
     this.host = nodes[0]!
     this.self = options.self ?? nodes[0]!.peerId
     this.pages = options.pages ?? []
+    if (hasSecrets(options.game)) this.client = { ...this.client, viewer: (token) => this.viewerOf(token) }
     for (const room of options.rooms ?? ["main"]) this.open(room as RoomId)
   }
 
@@ -216,17 +217,29 @@ export class MemoryGame {
       acks[seat.seat] = [seat.lastInput, seat.inputHash]
     }
     const view = {
-      room: room.room,
+      ...viewOf(this.options.game, room.snapshot),
       seq: room.seq,
       clock: room.clock,
       lineage: [{ reign: { epoch: this.line, host: this.self }, seq: 1, clock: 0 }],
       seats,
       acks,
-      match: this.match,
-      ended: false,
-      game: viewOf(this.options.game, room.snapshot).game
+      match: this.match
     }
     return { epoch: this.epoch, view: view as unknown as RoomView } as ShownView
+  }
+
+  /** The games that run here have no private views. An unchanged part keeps its identity. */
+  private viewerOf(token: string): (shown: ShownView) => OwnView | null {
+    const tokenHash = hash(token)
+    let last: OwnView | null = null
+    return ({ view }) => {
+      const seats = [...this.rooms.get(view.room)?.seats.values() ?? []]
+      const seat = seats.find((one) => one.tokenHash === tokenHash)?.seat
+      const ack = seat && view.acks[seat]
+      if (!seat || !ack) return null
+      if (last?.seat !== seat || last.ack[0] !== ack[0]) last = { seat, ack, privateView: null }
+      return last
+    }
   }
 
   seat(
@@ -454,7 +467,7 @@ export class MemoryGame {
             inputNow: () => false,
             action: () => Effect.void,
             relay: () => Effect.void,
-            own: () => null,
+            own: this.client.viewer?.(token) ?? (() => null),
             privateView: () => null,
             name: () => undefined,
             grant: () => undefined,

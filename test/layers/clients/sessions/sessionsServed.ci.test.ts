@@ -21,6 +21,15 @@ const inputs = (epoch: number, ...numbers: ReadonlyArray<number>) =>
   ({ _tag: "inputs", epoch, inputs: numbers.map((number) => [number, right]) }) as const
 const views = (screen: DeskScreen) => screen.all("snapshot", "delta")
 
+/** Only a game with `prediction` has no secrets, so that acks travel beside the shared view. */
+const predicted = gameOf({
+  prediction: true,
+  State: Schema.Struct({ ticks: Schema.Int }),
+  Input: Gather.Input,
+  setup: () => ({ ticks: 0 }),
+  step: (state) => state.ticks++
+})
+
 describe("Sessions: pongs", () => {
   inTime("are sent at once, unless the client lets them wait or wants none", () =>
     Effect.gen(function*() {
@@ -109,7 +118,7 @@ describe("Sessions: views", () => {
         (view, { patch }) => apply<unknown>(view, patch as Patch),
         screen.last("snapshot")!.view as unknown
       )
-      assert.deepStrictEqual(shown, game.shown(game.rooms.get("main")!).view)
+      assert.deepStrictEqual(shown, { ...game.shown(game.rooms.get("main")!).view, acks: {} })
       const last = views(screen).length
       yield* screen.say({ _tag: "resync" })
       yield* screen.join("main")
@@ -121,8 +130,8 @@ describe("Sessions: views", () => {
     "are bit-packed for clients that support it, and identical except for each client's own acks",
     () =>
       Effect.gen(function*() {
-        const { game, open, tick } = yield* house()
-        const codec = viewCodec(Gather)
+        const { game, open, tick } = yield* house({ game: predicted })
+        const codec = viewCodec(predicted)
         const screen = open()
         yield* screen.say({ ...joining("main", token(1)), views: codec.hash })
         game.seat(game.rooms.get("main")!, token(2), { name: "Bo", color: "#123456" })
@@ -546,10 +555,13 @@ inTime(
   "a player who moves from another node gets acks before this node has the seat",
   () =>
     Effect.gen(function*() {
-      const { game, open } = yield* house({ client: (client) => ({ ...client, take: () => Effect.never }) })
+      const { game, open } = yield* house({
+        game: predicted,
+        client: (client) => ({ ...client, take: () => Effect.never })
+      })
       const { seat } = game.seat(game.rooms.get("main")!, token(1), { name: "Ada", color: "#3355aa" })!
       const screen = open()
-      yield* screen.say({ ...joining("main", token(1)), views: viewCodec(Gather).hash, had: seat })
+      yield* screen.say({ ...joining("main", token(1)), views: viewCodec(predicted).hash, had: seat })
       assert.deepStrictEqual<unknown>(screen.last("view")?.ack, { seat, at: [0, 0] })
     })
 )

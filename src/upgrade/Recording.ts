@@ -1,5 +1,6 @@
 /** Upgrades a recording or a saved position in memory. Its file is never rewritten. */
-import type { RecordedGame } from "../core/room/Recorded.ts"
+import { writerOf, formerRulesAdvice } from "./FormerRules.ts"
+import { type RecordedGame, after } from "../core/room/Recorded.ts"
 import { decodeState, encodeState } from "../core/room/StateRecords.ts"
 import type { Event } from "../protocol/Event.ts"
 import type { Recording } from "../protocol/Recording.ts"
@@ -18,6 +19,12 @@ const upgradePosition = (event: Event, game: RecordedGame): Event => {
 export const openRecordingFile = (game: RecordedGame, text: string): Recording | string => {
   const recording = readRecording(text)
   if (typeof recording === "string") return recording
-  const from = recording.from && upgradeRoom(recording.from, game, null)
-  return { ...recording, from, events: recording.events.map((event) => upgradePosition(event, game)) }
+  const { events, from, version } = recording
+  const writer = from === null ? game : writerOf(game, from, version)
+  if (from === null || writer === game || events.every(({ _tag }) => _tag !== "actions")) {
+    return { ...recording, from: from && upgradeRoom(from, game, null), events: events.map((event) => upgradePosition(event, game)) }
+  }
+  // Only rules from `define` understand their actions, so the recording begins after its events.
+  if (writer === null) return `The recording has actions of rules from define(). ${formerRulesAdvice(version)}.`
+  return { ...recording, from: upgradeRoom(events.reduce((state, event) => after(writer, state, event), from), game, null), events: [] }
 }

@@ -50,7 +50,7 @@ const continues = async (
   const shown = () => until(`${added} in ${id}`, () => added.every((line) => ada.view.lines.includes(line)))
   await shown()
   if (listing.stage !== "over") {
-    await bo.send("say more")
+    await bo.moves["act"]!("say more")
     added.push(`${bo.seat}: say more`)
     await shown()
   }

@@ -37,7 +37,7 @@ export const testRehearsals = (): void => {
       const game = await deploy(head, story, storage, "open")
       const rehearse = rehearser(story.ordering)
       await game.start(1)
-      await (await game.enter("Bo", { room: "main" })).send("say again")
+      await (await game.enter("Bo", { room: "main" })).moves["act"]!("say again")
 
       const good = await rehearse("rules.js", ...where)
       assert.match(good.stdout, /\d rooms would be updated\n {2}0 rooms would fail/, good.stdout + good.stderr)

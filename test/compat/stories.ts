@@ -17,7 +17,7 @@ type Table = readonly [Room, Room]
 
 const move = async ([ada, bo]: Table, ...actions: ReadonlyArray<string>): Promise<void> => {
   for (const action of actions) {
-    await bo.send(action)
+    await bo.moves["act"]!(action)
     const line = action === "order stamp" ? "stamp delivered" : `${bo.seat}: ${action}`
     await until(`Ada to see "${line}"`, () => ada.view.lines.includes(line))
   }
@@ -48,7 +48,7 @@ const fillLog = async ([ada]: Table, entries: number): Promise<void> => {
   // A game that ticks acknowledges only at its tick rate, but a runner stores four times as often.
   const delaysMs = ada.match === null ? [0] : [0, 30, 60, 90, 120, 150, 180, 210]
   for (let count = 0; count < entries; count += delaysMs.length) {
-    await Promise.all(delaysMs.map((ms) => sleep(ms).then(() => ada.send("count"))))
+    await Promise.all(delaysMs.map((ms) => sleep(ms).then(() => ada.moves["act"]!("count"))))
   }
 }
 
@@ -101,7 +101,7 @@ const crash = (logEntries: number) => async (game: Deployment): Promise<Promised
   await move(jammed, "order jam")
   await until("the room to be suspended", () => jammed[0].connection.status === "suspended")
   const late = await play(game, { room: "late" }, "order card")
-  await expect(late[1].send("throw")).rejects.toMatchObject({ reason: "refused" })
+  await expect(late[1].moves["act"]!("throw")).rejects.toMatchObject({ reason: "refused" })
   await move(main, "say last")
   const promised = await promisesOf(game, [main, quick, coded, jammed, late, ...timed], isTicking ? 4 : 3)
   await game.stop("SIGKILL")

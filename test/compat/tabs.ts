@@ -44,7 +44,7 @@ const essentialsBySeat = async (pages: ReadonlyArray<Page>) =>
 const score = (page: Page, points: number): Promise<void> =>
   page.evaluate(async (more) => {
     const room = await joined
-    await room.send({ _tag: "add", points: more })
+    await room.moves["add"]!(more)
     while (!(room.view.scores[room.seat!] >= more)) await new Promise((done) => setTimeout(done, 20))
   }, points)
 

@@ -2,19 +2,14 @@
  * The game that GOLDEN_GAME names. A built-in one has unchanged rules and stored data. Only its standings differ, so that
  * they do not depend on when they are read: they include players who are away, as all are after a restart.
  */
-import { Gather, Raftian } from "hostless/games"
+import { game, Gather, Raftian, withoutDraft } from "hostless/games"
 import tally from "./tally.js"
 
 /** @typedef {import("hostless/games").AnyGame} AnyGame */
 
 /** @param {Record<string, { gamesWon: number, score?: number, hp?: number }>} bySeat */
-const outcomeOf = (bySeat) => ({
-  standings: Object.entries(bySeat).map(([seat, { gamesWon, hp, score }]) => (
-    { seat: /** @type {never} */ (Number(seat)), score: score ?? hp ?? 0, gamesWon }
-  )),
-  winner: null,
-  over: false
-})
+const standingsOf = (bySeat) =>
+  Object.entries(bySeat).map(([seat, { gamesWon, hp, score }]) => ({ seat: Number(seat), score: score ?? hp ?? 0, gamesWon }))
 
 /** Players keep moving, and may score, until the node notices that they are gone. @type {WeakMap<object, never>} */
 const scoresAtLastInput = new WeakMap()
@@ -28,27 +23,37 @@ const withScoresOf = (from, next) => {
   return next
 }
 
-/** @type {typeof Gather} */
-const gather = {
-  ...Gather,
-  step: (state, inputs, ...rest) => {
-    const next = Gather.step(state, inputs, ...rest)
-    return inputs.length > 0 ? next : withScoresOf(state, next)
-  },
-  away: (state, ...rest) => withScoresOf(state, Gather.away?.(state, ...rest) ?? state),
-  outcome: (state) => outcomeOf(scoresOf(state))
+/** @type {any} */
+const [former] = Gather.definition.formerRules ?? []
+
+/** @param {import("hostless/games").GatherState} state @param {ReadonlyArray<unknown>} inputs */
+const step = (state, inputs) => {
+  const next = former.step(state, inputs)
+  return inputs.length > 0 ? next : withScoresOf(state, next)
 }
 
-/** Its bots do not pause between moves, or a snapshot would take half an hour. @type {AnyGame} */
-const raftian = {
-  ...Raftian,
-  outcome: (state) => outcomeOf(state.cities),
-  bot: {
-    start: null,
-    think: (view, seat, _, random) =>
-      Raftian.bot?.think(view, seat, { waits: 0, phase: view.phase.name }, random) ?? { input: null, memory: null }
-  }
-}
+/** @param {import("hostless/games").GatherState} state @param {number} seat */
+const away = (state, seat) => withScoresOf(state, former.away(state, seat))
+
+const vary = /** @type {(definition: Record<string, any>) => AnyGame} */ (game)
+
+const gather = vary({
+  ...Gather.definition,
+  step: withoutDraft(step),
+  away: withoutDraft((/** @type {any} */ state, /** @type {any} */ { seat }) => away(state, seat)),
+  scores: (/** @type {any} */ state) => standingsOf(scoresOf(state)),
+  roundWinner: undefined,
+  formerRules: [{ ...former, step, away }]
+})
+
+/** Its bots do not pause between moves, or a snapshot would take half an hour. */
+const raftian = vary({
+  ...Raftian.definition,
+  scores: (/** @type {any} */ state) => standingsOf(state.cities),
+  roundWinner: undefined,
+  bot: (/** @type {import("hostless/games").BotContext} */ ctx) =>
+    Raftian.definition.bot?.({ ...ctx, memory: { last: { waits: 0, phase: ctx.view.phase.name } } })
+})
 
 /** @type {Record<string, AnyGame>} */
 const games = { gather, raftian, tally }

@@ -1,9 +1,6 @@
-/**
- * A game with accounts, effects, events and a migration, and, unless it is committed, with matches, deadlines and a
- * lifetime. Frozen data was written with these rules and schemas, so never change them.
- */
-import { Schema } from "effect"
-import { announce, define, emit, setDeadline } from "hostless/games"
+/** `former.js` as its developer would port it: with the same versions and states, and the deadline as a timer. */
+import { game, move, Schema } from "hostless/games"
+import { letters as former } from "./former.js"
 
 const dayMs = 86_400_000
 
@@ -17,60 +14,62 @@ export const letters = (version, ordering, bug) => {
   const Line = bug === "state" ? Schema.String.pipe(Schema.filter((line) => !line.endsWith("spoil"))) : Schema.String
   const field = version === 1 ? "moves" : "history"
   /** @param {any} state @param {string} line */
-  const note = (state, line) => ({ ...state, [field]: [...state[field], line] })
+  const note = (state, line) => void state[field].push(line)
 
-  /** @param {any} state @param {string} action @param {number} seat */
-  const onAction = (state, action, seat) => {
+  /** @param {any} state @param {string} action @param {import("hostless/games").PlayerContext} ctx */
+  const act = (state, action, ctx) => {
     const [verb, word = ""] = action.split(" ")
-    if (verb === "count") return { ...state, count: state.count + 1 }
+    if (verb === "count") return void state.count++
     if (verb === "throw") throw new Error("A mistake in the rules.")
-    const next = note(state, `${seat}: ${action}`)
-    if (verb === "order") return emit(next, word)
-    if (verb === "wait") return setDeadline(next, Number(word) * dayMs)
-    return verb === "win" ? { ...next, winner: seat } : announce(next, word)
+    note(state, `${ctx.seat}: ${action}`)
+    if (verb === "order") return ctx.emit(word)
+    if (verb === "wait") return ctx.after(Number(word) * dayMs, "deadline")
+    if (verb !== "win") return ctx.announce(word)
+    state.winner = ctx.seat
+    ctx.end({ winner: ctx.seat })
   }
 
-  return define({
+  /** @type {any} */
+  const ticking = {
+    players: { min: 1, max: 4 },
+    lifetime: { roomMs: 90 * dayMs },
+    Options: Schema.Struct({ language: Schema.String }),
+    defaults: { language: "en" },
+    lateJoin: true,
+    timers: {
+      /** @param {any} state @param {import("hostless/games").Context} ctx */
+      deadline: (state, ctx) => {
+        note(state, "time is up")
+        ctx.emit("reminder")
+      }
+    }
+  }
+
+  return game({
     name: "letters",
     version,
     tickRate: 10,
     ordering,
-    seats: { min: 1, max: 4 },
-    State: Schema.Struct({
-      [field]: Schema.Array(Line),
-      count: Schema.Int,
-      winner: Schema.NullOr(Schema.Int)
-    }),
-    Input: Schema.Null,
-    Action: Schema.String,
+    players: { max: 4 },
+    State: Schema.Struct({ [field]: Schema.Array(Line), count: Schema.Int, winner: Schema.NullOr(Schema.Int) }),
     Event: Schema.String,
     Effect: Schema.String,
     Answer: Schema.String,
-    /** @returns {any} */
-    initial: () => ({ [field]: [], count: 0, winner: null }),
-    join: (state, seat, _profile, account) => note(state, `${seat}: is ${account?.id} of ${account?.data}`),
-    leave: (state, seat) => note(state, `${seat}: has left`),
-    step: (state) => state,
-    onAction,
+    setup: () => ({ [field]: [], count: 0, winner: null }),
+    /** @param {any} state @param {import("hostless/games").PlayerContext} ctx */
+    join: (state, { account, seat }) => note(state, `${seat}: is ${account(seat)?.id} of ${account(seat)?.data}`),
+    /** @param {any} state @param {import("hostless/games").PlayerContext} ctx */
+    leave: (state, { seat }) => note(state, `${seat}: has left`),
+    moves: { act: move(Schema.String, act) },
+    /** @param {any} state @param {string} effect @param {import("hostless/games").Answer<string>} answer */
     onAnswer: (state, effect, answer) => {
       if (bug === "answer" && effect === "jam") throw new Error("A mistake in the rules.")
-      return note(state, answer.ok ? answer.value : answer.reason)
+      note(state, answer.ok ? answer.value : answer.reason)
     },
-    view: (state) => ({ lines: state[field], count: state.count }),
-    outcome: ({ winner }) => ({ standings: [], winner, over: winner !== null }),
+    view: (/** @type {any} */ state) => ({ lines: state[field], count: state.count }),
     ...(version > 1 && { migrations: { 1: (/** @type {any} */ { moves, ...rest }) => ({ ...rest, history: moves }) } }),
-    ...(ordering === "tick" && {
-      lifetime: { roomMs: 90 * dayMs },
-      onDeadline: (/** @type {any} */ state) => emit(note(state, "time is up"), "reminder"),
-      match: {
-        Options: Schema.Struct({ language: Schema.String }),
-        defaults: { language: "en" },
-        players: () => ({ min: 1, max: 4 }),
-        absence: () => /** @type {const} */ ("forfeit"),
-        pauseWhenAway: false,
-        lateJoin: true
-      }
-    })
+    ...(ordering === "tick" && ticking),
+    formerRules: [1, 2].slice(0, version).map((one) => former(one, ordering, bug))
   })
 }
 

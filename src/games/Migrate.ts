@@ -161,7 +161,7 @@ export const migrate = (game: AnyGame, from: number, old: RoomState): RoomState 
     const state = copyOf(orThrow(attempt(() => converted(game, from, copyOf(old)))))
     const fault = attempt(() => faultOf(game, state))
     const bytes = sizeOf(state)
-    if (fault !== null) throw new Unfit(`view, privateView or outcome threw ${fault.thrown}`)
+    if (fault !== null) throw new Unfit(`view, privateView or scores threw ${fault.thrown}`)
     if (bytes > snapshotBytesMax) throw new Unfit(`the new state has ${againstLimit(bytes)}`)
     return state
   } catch (thrown) {

@@ -4,19 +4,21 @@ import * as Room from "../../src/core/room/Room.ts"
 import type { CommittedRequest } from "../../src/protocol/Committed.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { CommittedRooms } from "../../src/upgrade/committed/CommittedRooms.ts"
-import { reignOf, rules as tally } from "./logs.ts"
+import { tallyOf } from "../layers/node/mesh/tally.ts"
+import { reignOf } from "./logs.ts"
 
-const step: typeof tally.step = (state, inputs) => {
-  if (inputs.length > 0) throw new Error("no rule for that")
-  return tally.step(state, inputs)
-}
+const failing = tallyOf({
+  step: (_: unknown, inputs: ReadonlyArray<unknown>) => {
+    if (inputs.length > 0) throw new Error("no rule for that")
+  }
+})
 
 const fold = (rooms: CommittedRooms, ...wishes: ReadonlyArray<unknown>) =>
   rooms.apply({ node: reignOf(1).host, wishes: wishes as ReadonlyArray<CommittedRequest> })
 
 const make = () => {
   const ended: Array<string> = []
-  const rooms = new CommittedRooms({ ...tally, step }, () => true, {
+  const rooms = new CommittedRooms(failing, () => true, {
     applied: () => {},
     reigned: () => {},
     ended: ({ why }) => ended.push(why)

@@ -1,44 +1,36 @@
-import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { source } from "../../src/core/data/Random.ts"
 import { Playback } from "../../src/core/diagnosis/replay/Playback.ts"
 import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { isClearlyLonger } from "../../src/core/replication/ColdStart.ts"
 import { idlesNow } from "../../src/core/room/Stepless.ts"
-import { setDeadline } from "../../src/entries/games.ts"
-import { defaults } from "../../src/games/Defaults.ts"
+import type { Context } from "../../src/entries/games.ts"
 import { wrapRules } from "../../src/games/Mutations.ts"
 import { following } from "../../src/programs/rules/Reloading.ts"
 import { fail, gameWith, Host, note, type Notes, seated } from "./faults/supervised.ts"
 
-const { step } = defaults
-const plain = { onAction: note("action") }
+const step = undefined
+const plain = { act: note("action") }
 const deadlines = {
-  onAction: (notes: Notes, ms: string) => setDeadline(notes, Number(ms)),
-  onDeadline: note("deadline"),
+  act: (_: Notes, ms: string, ctx: Context) => ctx.after(Number(ms), "deadline"),
+  deadline: note("deadline"),
   onWake: note("woken")
 }
-const match = {
-  Options: Schema.Struct({}),
-  defaults: {},
-  players: () => ({ min: 2, max: 2 }),
-  absence: () => "forfeit",
-  pauseAllowanceMs: 7_300
-}
+const match = { players: { min: 2, max: 2 }, pauseWhenAway: true }
 const lifetime = { roomMs: 21_700, seatMs: 13_100 }
 
 const games = {
   "no timers": plain,
   "deadlines": deadlines,
-  "matches": { ...plain, match },
-  "pauses": { ...deadlines, match },
+  "matches": { ...plain, ...match },
+  "pauses": { ...deadlines, ...match, pauseAllowanceMs: 7_300 },
   "a lifetime": { ...deadlines, lifetime },
-  "long matches": { ...deadlines, lifetime, match }
+  "long matches": { ...deadlines, lifetime, ...match, pauseWhenAway: false }
 }
 
 /** What players can notice. */
-const outlineOf = ({ state: { clock, closing, ended, game, match, seats } }: Host): string =>
-  JSON.stringify([closing, ended, game, match, seats, match?.until && Math.ceil((match.until - clock) / 10)])
+const outlineOf = ({ notes, state: { clock, closing, ended, match, seats } }: Host): string =>
+  JSON.stringify([closing, ended, notes, match, seats, match?.until && Math.ceil((match.until - clock) / 10)])
 
 const moves: ReadonlyArray<(host: Host, seat: number, ms: number) => unknown> = [
   (host, _, ms) => host.act(String(ms)),
@@ -84,12 +76,12 @@ it("logs nothing in ten minutes, or one event a minute if the room keeps time", 
 })
 
 it("suspends an idle room whose deadline fails, and fires it after a fix", () => {
-  const host = seated({ ...deadlines, step, onDeadline: fail }).tick()
+  const host = seated({ ...deadlines, step, deadline: fail }).tick()
   host.act("30000")
   const { seq, suspended } = host.tick(302).state
-  assert.deepEqual([suspended?.rule, host.tick(100).state.seq], ["onDeadline", seq])
+  assert.deepEqual([suspended?.rule, host.tick(100).state.seq], ["timers.deadline", seq])
   const fixed = new Host(gameWith({ ...deadlines, step }), host).tick(3)
-  assert.deepEqual(fixed.state.game, ["join 1", "deadline"])
+  assert.deepEqual(fixed.notes, ["join 1", "deadline"])
 })
 
 it("stops idling when reloaded rules have a step", () => {

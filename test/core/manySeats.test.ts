@@ -2,7 +2,7 @@ import { Schema } from "effect"
 import { assert, it } from "vitest"
 import * as Match from "../../src/core/room/Match.ts"
 import { indexOfSeat } from "../../src/core/room/Seats.ts"
-import { define, seatsMax } from "../../src/entries/games.ts"
+import { game, seatsMax } from "../../src/entries/games.ts"
 import { seatsMax as storable } from "../../src/protocol/Event.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 import { Match as MatchRecord } from "../../src/protocol/Match.ts"
@@ -12,7 +12,7 @@ const all = Array.from({ length: storable }, (_, at) => at + 1 as SeatId)
 
 it("a room has no more seats than can be stored", () => {
   const limitOf = (max: number) =>
-    seatsMax(define({ State: Schema.Int, initial: () => 0, seats: { min: 1, max } }), null)
+    seatsMax(game({ State: Schema.Struct({}), setup: () => ({}), players: { max } }), null)
   assert.deepEqual([100, 1_000].map(limitOf), [100, storable])
 })
 

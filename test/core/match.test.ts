@@ -1,4 +1,6 @@
 /** The lifecycle of a match: lobby, play, end and rematch. */
+import { game, Schema } from "../../src/entries/games.ts"
+import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { assert, describe, it } from "vitest"
 import * as Match from "../../src/core/room/Match.ts"
 import * as Room from "../../src/core/room/Room.ts"
@@ -7,36 +9,31 @@ import type { Seq } from "../../src/protocol/Ids.ts"
 import { fc } from "../setup/chance.ts"
 import { reignOf, room } from "./logs.ts"
 
-interface Race {
-  readonly seed: number
-  readonly goal: number
-  readonly players: ReadonlyArray<number>
-  readonly ticks: number
+const Race = Schema.Struct({
+  seed: Schema.Int,
+  players: Schema.Array(Schema.Int),
+  ticks: Schema.Int,
   /** The seats that pushed, in order. */
-  readonly pushed: ReadonlyArray<number>
-}
+  pushed: Schema.Array(Schema.Int)
+})
+type Race = typeof Race.Type
 
-/** The first player to reach the target number of pushes wins. The game ends with fewer than two players. */
-const rules: Room.AnyRules = {
+/** The match ends at the target number of pushes, or with fewer than two players. */
+const rules = game({
   tickRate: 10,
-  match: { players: () => ({ min: 2, max: 3 }) },
-  initial: (seed, options): Race => ({
-    seed,
-    goal: (options as { goal: number }).goal,
-    players: [],
-    ticks: 0,
-    pushed: []
-  }),
-  join: (state: Race, seat) => ({ ...state, players: [...state.players, seat] }),
-  leave: (state: Race, seat) => ({ ...state, players: state.players.filter((one) => one !== seat) }),
-  step: (state: Race, inputs) => ({
-    ...state,
-    ticks: state.ticks + 1,
-    pushed: [...state.pushed, ...inputs.map(({ seat }) => seat)]
-  }),
-  outcome: (state: Race) => ({ over: state.pushed.length >= state.goal || state.players.length < 2 }),
-  view: (state) => state
-}
+  players: { min: 2, max: 3 },
+  State: Race,
+  Options: Schema.Struct({ goal: Schema.Int }),
+  defaults: { goal: 3 },
+  setup: ({ seed }) => ({ seed, players: [], ticks: 0, pushed: [] }),
+  join: (state, { seat }) => state.players.push(seat),
+  leave: (state, { seat }) => state.players = state.players.filter((one) => one !== seat),
+  step: (state, inputs, ctx) => {
+    state.ticks++
+    state.pushed.push(...inputs.map(({ seat }) => seat))
+    if (state.pushed.length >= ctx.options.goal) ctx.end()
+  }
+})
 
 type Draft = Event extends infer E ? E extends Event ? Omit<E, "seq"> : never : never
 
@@ -120,7 +117,7 @@ class Log {
   }
 
   get game() {
-    return this.state.game as Race
+    return (ownState(this.state.game) ?? { ticks: 0 }) as Race
   }
 }
 

@@ -1,19 +1,18 @@
-import { Schema } from "effect"
 import { assert, it } from "vitest"
-import { setDeadline } from "../../src/entries/games.ts"
+import type { Context } from "../../src/entries/games.ts"
 import { note, type Notes, seated } from "./faults/supervised.ts"
 
 /** A match of two, whose deadline is 5 s away. */
 const playing = () => {
   const host = seated({
-    match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 2, max: 2 }), absence: () => "forfeit" },
-    onAction: (notes: Notes) => setDeadline(notes, 5_000),
-    onDeadline: note("deadline")
+    players: { min: 2, max: 2 },
+    act: (_: Notes, __: string, ctx: Context) => ctx.after(5_000, "deadline"),
+    deadline: note("deadline")
   }, 2).tick()
   for (const act of ["ready", "vote"]) for (const seat of [1, 2]) host.request({ _tag: "act", seat, act, ballot: 1 })
   host.tick(31).act("move")
   const away = (seat: number) => host.request({ _tag: "quit-seat", seat, for: "away" })
-  return { host, away, hasFired: () => (host.state.game as Notes).includes("deadline") }
+  return { host, away, hasFired: () => host.notes.includes("deadline") }
 }
 
 it("holds a deadline through ticks and skipped time", () => {

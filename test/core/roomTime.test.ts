@@ -172,7 +172,7 @@ it.each<[object, RegExp]>([
   [{ migrations: { 1: () => 0 } }, /none from version 2/],
   [{ migrations: { 2: { State: () => 0 } } }, /migrations\[2\] has no member "State"/],
   [{ lifetime: { roomMs: 30 } }, /from a second to a year/],
-  [{ lifetime: { roomMs: dayMs, seatsMs: 1 } }, /no seatsMs/],
+  [{ lifetime: { roomMs: dayMs, seatsMs: 1 } }, /no member "seatsMs"/],
   [{ lifetime: { roomMs: dayMs, seatMs: 2 * dayMs } }, /from a second to roomMs/],
   [{ lifetime: { roomMs: dayMs }, ordering: "committed" }, /lifetime cannot be used with ordering: "committed"/],
   [{ lifetime: { roomMs: dayMs }, ...matches, pauseWhenAway: true }, /pauseWhenAway: false/]

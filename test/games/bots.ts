@@ -1,6 +1,7 @@
 /** Runs games with a bot in each seat. Inputs arrive some time after the view they respond to, as on a network. */
+import type { Bot } from "../../src/showcase/games/Bots.ts"
 import * as Random from "../../src/core/data/Random.ts"
-import type { Game, SeatInput } from "../../src/entries/games.ts"
+import type { Outcome, SeatInput } from "../../src/entries/games.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 
 export interface Playing<State, Input> {
@@ -13,12 +14,17 @@ export interface Playing<State, Input> {
 
 /** Plays until the game ends or time runs out. */
 export const botsPlay = <State, Input, View>(
-  game: Game<State, Input, View>,
+  game: {
+    readonly step: (state: State, inputs: ReadonlyArray<SeatInput<Input>>) => State
+    readonly view: (state: State) => View
+    readonly outcome: (state: State) => Outcome
+    readonly bot: Bot<Input, View, any>
+  },
   seats: (state: State) => ReadonlyArray<string>,
   start: State,
   { lag, seed, seen, ticksMax }: Playing<State, Input>
 ): { readonly state: State; readonly ticks: number } => {
-  const { start: memoryAtStart, think } = game.bot!
+  const { start: memoryAtStart, think } = game.bot
   const memories = new Map<string, unknown>()
   let chance = Random.make(seed)
   const random = (): number => {

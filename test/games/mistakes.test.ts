@@ -1,9 +1,10 @@
 /** Mistakes in a game's rules are reported with their field, value or line. */
+import { withOwnState } from "../../src/core/room/context/OwnState.ts"
 import { Effect, Either, Logger, Option, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { type Development, withDevelopment } from "../../src/core/host/faults/Development.ts"
 import type { RoomState } from "../../src/core/room/Room.ts"
-import { type AnyGame, define, games, setDeadline } from "../../src/entries/games.ts"
+import { type AnyGame, game as gameOf, games, withoutDraft } from "../../src/entries/games.ts"
 import { contentCheck } from "../../src/games/StateProblems.ts"
 import * as StateAudit from "../../src/layers/host/ticking/StateAudit.ts"
 import { watching } from "../../src/programs/rules/MutationWatch.ts"
@@ -11,26 +12,26 @@ import * as Simulation from "../../src/tools/simulation/Simulation.ts"
 import * as VirtualTime from "../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, makeCluster } from "../layers/node/mesh/cluster.ts"
 
-const tally: AnyGame = define({
-  name: "tally",
-  State: Schema.Struct({ mark: Schema.Int, ticks: Schema.NonNegativeInt }),
-  initial: () => ({ mark: 0, ticks: 0 }),
-  step: (state) => ({ ...state, ticks: state.ticks + 1 }),
-  bot: { start: null, think: () => ({ input: null, memory: null }) }
-})
+const tallyWith = (changes: object = {}): AnyGame =>
+  gameOf({
+    name: "tally",
+    State: Schema.Struct({ mark: Schema.Int, ticks: Schema.NonNegativeInt }),
+    setup: () => ({ mark: 0, ticks: 0 }),
+    step: (state) => state.ticks++,
+    bot: () => null,
+    ...changes
+  })
+const tally = tallyWith()
 
-const holding = (field: Schema.Schema.AnyNoContext, value: unknown): AnyGame => ({
-  ...tally,
-  State: Schema.Struct({ bag: Schema.Struct({ field }) }),
-  initial: () => ({ bag: { field: value } })
-})
+const holding = (field: Schema.Schema.AnyNoContext, value: unknown): AnyGame =>
+  tallyWith({ State: Schema.Struct({ bag: Schema.Struct({ field }) }), setup: () => ({ bag: { field: value } }) })
 
 const logTo = (lines: Array<string>) =>
   Effect.provide(Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => void lines.push(String(message)))))
 
 class Point extends Schema.Class<Point>("Point")({ x: Schema.Int }) {}
 
-describe("define", () => {
+describe("game", () => {
   it.each<[string, Schema.Schema.AnyNoContext, unknown]>([
     [" to be an instance of Map", Schema.MapFromSelf({ key: Schema.String, value: Schema.Int }), new Map()],
     [" to be an instance of Set", Schema.Set(Schema.Int), new Set()],
@@ -42,7 +43,7 @@ describe("define", () => {
     [" to be undefined", Schema.Undefined, undefined],
     [".1 to be a bigint", Schema.Tuple(Schema.Int, Schema.BigInt), [1, 1n]]
   ])("refuses a schema that requires field%s", (text, field, value) => {
-    assert.throws(() => define(holding(field, value)), TypeError, `requires state.bag.field${text}`)
+    assert.throws(() => holding(field, value), TypeError, new RegExp(`state.bag.field${text.replace(" to be", " (is|to be)")}`))
   })
 
   it.each<[string, Schema.Schema.AnyNoContext, unknown]>([
@@ -53,7 +54,7 @@ describe("define", () => {
     ["a declaration of plain data", Schema.declare(Array.isArray), []],
     ["anything", Schema.Unknown, {}]
   ])("accepts %s", (_, field, value) => {
-    assert.doesNotThrow(() => define(holding(field, value)))
+    assert.doesNotThrow(() => holding(field, value))
   })
 })
 
@@ -74,7 +75,7 @@ describe("the check of a state", () => {
   })
 
   it("accepts the built-in games", () => {
-    for (const game of Object.values(games)) assert.isNull(contentCheck(game)(game.initial(1, game.match?.defaults)))
+    for (const game of Object.values(games)) assert.isNull(contentCheck(game)(game.initial(1, undefined)))
   })
 })
 
@@ -133,9 +134,8 @@ it("a follower logs once why it refuses a snapshot", () => {
   const lines: Array<string> = []
   VirtualTime.runSync(
     Effect.gen(function*() {
-      const upTo = (ticksMax: number): AnyGame => (
-        { ...tally, State: tally.State.pipe(Schema.filter(({ ticks }) => ticks <= ticksMax || "too many ticks")) }
-      )
+      const upTo = (ticksMax: number): AnyGame => 
+        tallyWith({ State: (tally.definition.State as Schema.Schema<any>).pipe(Schema.filter(({ ticks }) => ticks <= ticksMax || "too many ticks")) })
       const cluster = yield* makeCluster({ game: upTo(1) })
       yield* cluster.start(2, { bots: 1, rules: upTo(Infinity) })
       yield* advance(3_000)
@@ -153,13 +153,16 @@ describe("during development", () => {
   const line = ", at .*mistakes\\.test\\.ts:\\d+"
 
   type Mutate = (state: ReturnType<typeof fresh>) => unknown
-  const mutating = (mutate: Mutate): AnyGame => ({
-    ...tally,
-    step: (state) => {
+  const inPlace = (mutate: Mutate) =>
+    withoutDraft((state: any) => {
       mutate(state)
       return state
-    }
-  })
+    })
+  const mutating = (mutate: Mutate, more: object = {}): AnyGame =>
+    tallyWith({ State: Schema.Any, setup: fresh, step: inPlace(mutate), ...more })
+  const enveloped = (state: object) => withOwnState(tally.initial(1, undefined), state)
+  const room = { clock: 0, match: null, seats: [] } as never
+  const step = (game: AnyGame, state = enveloped(fresh())) => game.run(state, ["step", []], room)
   const writes: ReadonlyArray<[string, Mutate]> = [
     ["ship.x", (state) => state.ship.x += 1],
     ["ship.x", (state) => delete (state.ship as { x?: number }).x],
@@ -172,45 +175,45 @@ describe("during development", () => {
   const topFrame = /^.*\n +at .*mistakes\.test\.ts:\d+/
 
   it.each(writes)("a write to %s throws with its field and line (%#)", (field, mutate) => {
-    const { message, stack } = errorOf(() => watching(mutating(mutate), () => 0).step(fresh(), []))
+    const { message, stack } = errorOf(() => step(watching(mutating(mutate), () => 0)))
     assert.match(message, new RegExp(`^step mutated state.${field} in place${line}`))
     assert.match(stack!, topFrame)
   })
 
   it.each(writes)("a write to %s also throws if there is no time to compare states (%#)", (_, mutate) => {
     let nowMs = 0
-    const game = watching({ ...mutating(mutate), view: () => nowMs += 1_000 }, () => nowMs)
-    const state = fresh()
+    const game = watching(mutating(mutate, { view: () => nowMs += 1_000 }), () => nowMs)
+    const state = enveloped(fresh())
     game.view(state)
-    const { message, stack } = errorOf(() => game.step(state, []))
+    const { message, stack } = errorOf(() => step(game, state))
     assert.match(message, new RegExp(`^step mutated the state in place .*${line}`))
     assert.match(stack!, topFrame)
-    assert.deepEqual(state, fresh())
+    assert.deepEqual(state, enveloped(fresh()))
   })
 
   it.each<[string, Mutate]>([
     ["bytes", (state) => state.bytes[0]! += 1],
     ["ship.x", (state) => Reflect.set(state.ship, "x", 1)]
   ])("a write to %s that freezing cannot catch throws with its field", (field, mutate) => {
-    assert.throws(() => watching(mutating(mutate), () => 0).step(fresh(), []), `step mutated state.${field} in place. `)
+    assert.throws(() => step(watching(mutating(mutate), () => 0)), `step mutated state.${field} in place. `)
   })
 
-  it.each(["onDeadline", "onWake"] as const)("a write in %s throws too", (name) => {
-    const game = watching({ ...tally, [name]: mutating((state) => state.ship.x++).step }, () => 0)
-    assert.throws(() => game[name]!(fresh(), 1_000), `${name} mutated state.ship.x in place`)
+  it("a write in another rule throws too", () => {
+    const game = watching(mutating(() => {}, { onWake: inPlace((state) => state.ship.x++) }), () => 0)
+    assert.throws(() => game.run(enveloped(fresh()), ["onWake", 1_000], room), "onWake mutated state.ship.x in place")
   })
 
   it("other errors pass unchanged", () => {
     const error = new TypeError("broken")
-    const step = () => {
+    const fail = () => {
       throw error
     }
-    assert.strictEqual(errorOf(() => watching({ ...tally, step }).step(fresh(), [])), error)
+    assert.strictEqual(errorOf(() => step(watching(mutating(fail)))), error)
   })
 })
 
 describe("a simulation that checks the rules", () => {
-  const violationOf = (step: AnyGame["step"], more: Partial<AnyGame> = {}) =>
+  const violationOf = (changes: object = {}) =>
     Simulation.run({
       ...Simulation.defaults,
       seed: 1n,
@@ -219,28 +222,31 @@ describe("a simulation that checks the rules", () => {
       kinds: [],
       mode: "safety",
       checkRules: true,
-      game: { ...tally, step, ...more }
+      game: tallyWith(changes)
     }).violation
 
-  it("passes correct rules", () => assert.isNull(violationOf(tally.step)))
+  it("passes correct rules", () => assert.isNull(violationOf()))
 
-  it("finds a deadline that is not deterministic", () => {
-    const violation = violationOf(tally.step, {
-      join: (...given) => setDeadline(tally.join(...given), 100),
-      onDeadline: (state) => ({ ...state, mark: Math.floor(Math.random() * 1e9) })
+  let calls = 0
+
+  it("finds a timer that is not deterministic", () => {
+    const violation = violationOf({
+      step: undefined,
+      join: (_, ctx) => ctx.after(100, "mark"),
+      timers: { mark: (state) => state.mark = calls++ }
     })
-    assert.match(violation?.detail ?? "", /onDeadline gave two different values of state.mark/)
+    assert.match(violation?.detail ?? "", /timers.mark gave two different values of state.mark/)
   })
 
-  it.each<[RegExp, AnyGame["step"]]>([
-    [/step mutated state.ticks/, (state) => Object.assign(state, { ticks: state.ticks + 1 })],
-    [/two different values of state.mark/, (state) => ({ ...state, mark: Math.floor(Math.random() * 1e9) })],
-    [/two different values of state.mark/, (state) => ({ ...state, mark: Date.now() })],
-    [/after step, .*mark: Expected an integer/, (state) => ({ ...state, mark: 0.5 })],
-    [/after step, the state is too large/, (state) => ({ ...state, map: new Uint8Array(5e6) })],
+  it.each<[RegExp, (state: any) => unknown]>([
+    [/step mutated state.ticks/, withoutDraft((state: any) => Object.assign(state, { ticks: state.ticks + 1 }))],
+    [/two different values of state.mark/, (state) => state.mark = calls++],
+    [/two different values of state.mark/, (state) => state.mark = Math.round(performance.now())],
+    [/after step, .*mark: Expected an integer/, (state) => state.mark = 0.5],
+    [/after step, the state is too large/, (state) => state.map = new Uint8Array(5e6)],
     [/step threw TypeError.*mistakes\.test\.ts:\d+/, (state) => state.missing.field]
   ])("finds %s", (detail, step) => {
-    const violation = violationOf(step)
+    const violation = violationOf({ step })
     assert.equal(violation?.promise, "rules")
     assert.match(violation!.detail, detail)
   })

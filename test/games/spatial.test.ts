@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
-import { stateOf } from "../../src/core/room/Commands.ts"
-import { announce, define, Random, Schema, Spatial } from "../../src/entries/games.ts"
+import { ruleReturns } from "../../src/core/room/RuleReturns.ts"
+import { Random, Spatial } from "../../src/entries/games.ts"
 import { fc } from "../setup/chance.ts"
 
 const origin = { x: 0, y: 0 }
@@ -63,7 +63,7 @@ describe("Spatial", () => {
       reads.count = 0
       let found = 0
       for (let at = 1; at <= 100; at++) found += near(things, things[at * 197]!, 400).length
-      stateOf(things)
+      ruleReturns.count++
       return [reads.count, found] as const
     }
     const [[first], , [later, found]] = [tick(), tick(), tick()]
@@ -74,12 +74,10 @@ describe("Spatial", () => {
   it("agrees with a restored copy after a rule has changed a collection that it had searched", () => {
     const [list, record] = [scattered(500), { ...scattered(500) } as Record<number, Spatial.Position>]
     Spatial.near(list, origin, 1)
-    const result = announce(list, "moved")
-    Spatial.near(list, origin, 1)
     Spatial.near(record, origin, 1)
     Object.assign(list[7]!, origin)
     record[900] = origin
-    stateOf(result)
+    ruleReturns.count++
     assert.deepEqual(Spatial.near(list, origin, 1), [origin])
     assert.deepEqual(Spatial.near(record, origin, 1), { 900: origin })
   })
@@ -106,13 +104,4 @@ describe("Spatial", () => {
     }
     for (const [message, search] of [...Object.entries(cases), ...Object.entries(cases)]) assert.throws(search, message)
   })
-})
-
-it("define refuses a predictPrivate that could never run", () => {
-  const game = { State: Schema.Int, initial: () => 0, View: Schema.Int, view: () => 0, predictPrivate: () => 0 }
-  assert.throws(() => define(game), "predictPrivate requires privateView")
-  assert.throws(
-    () => define({ ...game, PrivateView: Schema.Int, privateView: () => 0, ordering: "committed" }),
-    "predictPrivate runs ahead of a clock"
-  )
 })

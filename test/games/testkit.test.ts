@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, expect, it } from "vitest"
-import { define, Gather, setDeadline, withoutDraft } from "../../src/entries/games.ts"
+import { game, Gather, move, withoutDraft } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { notebook, type Notes, scribbling } from "../layers/host/actions/notebook.ts"
 
@@ -49,40 +49,34 @@ it("throws at the mistakes of a test or of the rules", () => {
 
 const dayMs = 86_400_000
 const Diary = Schema.Array(Schema.String)
-const diary = define({
+const diary = game({
   name: "diary",
   version: 3,
   tickRate: 30,
-  ordering: "tick",
-  seats: { min: 1, max: 2 },
+  players: { min: 1, max: 2 },
   State: Schema.Struct({ lines: Diary }),
-  Input: Schema.Null,
-  Action: Schema.Number,
   Effect: Schema.Struct({ to: Schema.String }),
-  match: {
-    Options: Schema.Struct({ lines: Schema.Int }),
-    defaults: { lines: 6 },
-    players: () => ({ min: 1, max: 2 }),
-    absence: () => "forfeit"
-  },
+  Options: Schema.Struct({ lines: Schema.Int }),
+  defaults: { lines: 6 },
   migrations: {
     1: (text) => text.split(" "),
     2: { state: (lines) => ({ lines }), effect: (to) => ({ to }) }
   },
-  initial: () => ({ lines: [] }),
-  join: (state) => state,
-  leave: (state) => state,
-  step: (state) => state,
-  onAction: (state, ms) => setDeadline(state, ms),
-  onWake: ({ lines }, sleptMs) => ({ lines: [...lines, `slept ${sleptMs / dayMs}`] }),
-  onDeadline: ({ lines }) => setDeadline({ lines: [...lines, "deadline"] }, dayMs),
-  view: ({ lines }) => lines.map((line) => line[0]!.toUpperCase() + line.slice(1)),
-  outcome: ({ lines }) => ({ standings: [], winner: null, over: lines.length >= 6 })
+  setup: () => ({ lines: [] }),
+  moves: { wait: move(Schema.Number, (_, ms, ctx) => ctx.after(ms, "deadline")) },
+  onWake: ({ lines }, sleptMs, ctx) => lines.push(`slept ${sleptMs / dayMs}`) >= 6 && ctx.end(),
+  timers: {
+    deadline: ({ lines }, ctx) => {
+      lines.push("deadline")
+      ctx.after(dayMs, "deadline")
+    }
+  },
+  view: ({ lines }) => lines.map((line) => line[0]!.toUpperCase() + line.slice(1))
 })
 
 it("wakes at each deadline while it sleeps, until the match is over", () => {
   const room = testRoom(diary, { players })
-  room.send(1, 2 * dayMs)
+  room.moves(1).wait(2 * dayMs)
   room.sleep(3.5 * dayMs)
   assert.deepEqual(room.view, ["Slept 2", "Deadline", "Slept 1", "Deadline", "Slept 0.5"])
   assert.equal(room.deadlineInMs, dayMs / 2)
@@ -92,27 +86,26 @@ it("wakes at each deadline while it sleeps, until the match is over", () => {
 
 it("reaches a near deadline in ticks, and refuses impossible times", () => {
   const room = testRoom(diary, { players })
-  room.send(1, 1_000)
+  room.moves(1).wait(1_000)
   room.tick(29)
   assert.deepEqual(room.view, [])
   room.tick()
-  room.send(1, 0)
+  room.moves(1).wait(0)
   room.sleep(900)
   assert.deepEqual(room.view, ["Deadline", "Deadline"])
-  expect(() => room.send(1, -1)).toThrow("setDeadline takes null or up to a year")
+  expect(() => room.moves(1).wait(-1)).toThrow("ctx.after takes up to a year")
   expect(() => room.sleep(NaN)).toThrow("but got NaN")
-  expect(() => testRoom(Gather).sleep(1)).toThrow("defines no lifetime")
 })
 
 it("continues a saved match through its migrations, with a node's checks", () => {
   const room = testRoom(diary, { players, saved: { version: 1, state: "dear diary", effects: ["Ada"] } })
   assert.deepEqual([room.view, room.seats, room.effects], [["Dear", "Diary"], [1, 2], [{ to: "Ada" }]])
-  assert.equal(room.send(2, 5), null)
+  assert.equal(room.moves(2).wait(5), null)
   for (
     const [saved, problem] of [
       [{ version: 1, state: 7 }, "migrations[1] threw TypeError"],
       [{ version: 2, state: ["a", 7] }, "lines.1"],
-      [{ version: 2, state: [""] }, "view, privateView or outcome threw"],
+      [{ version: 2, state: [""] }, "view, privateView or scores threw"],
       [{ version: 2, state: [], options: { lines: "many" } }, "options do not match"],
       [{ version: 2, state: [], effects: [7] }, "waiting effect"],
       [{ version: 3, state: [] }, "no migration from version 3"]

@@ -1,15 +1,17 @@
 /** A field that is `undefined` counts as missing, and nodes, `testRoom` and `simulate` agree on which states are valid. */
+import type { RoomState } from "../../src/core/room/Room.ts"
+import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
 import { asStored } from "../../src/core/data/StoredForm.ts"
-import { emit } from "../../src/entries/games.ts"
+import { type Context, moveForEveryone, withoutDraft } from "../../src/entries/games.ts"
 import { load } from "../../src/games/Load.ts"
 import { migrate } from "../../src/games/Migrate.ts"
 import { checked } from "../../src/tools/simulation/oracles/Rules.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
-import { gameWith, Host, seated } from "../core/faults/supervised.ts"
+import { acting, gameWith, Host, seated } from "../core/faults/supervised.ts"
 import { dustWith, step as stirAll } from "../layers/clients/prediction/dust.ts"
-import { acting, streamOf } from "../layers/clients/prediction/streams.ts"
+import { acting as pressing, streamOf } from "../layers/clients/prediction/streams.ts"
 
 const listOf = (fields: Schema.Struct.Fields) => Schema.Array(Schema.Struct(fields))
 const optional = listOf({ a: Schema.optional(Schema.Int) })
@@ -34,33 +36,34 @@ it.each<[string, Schema.Schema.Any, unknown, unknown]>([
   ["too large a state", Schema.Array(Schema.String), "x".repeat(4 << 20), null]
 ])("all checks agree on %s", (_, State, entry, kept) => {
   vi.spyOn(console, "warn").mockImplementation(() => {})
-  const rules = { State, join: (state: unknown) => state, onAction: () => [entry], step: (state: []) => [...state] }
+  const rules = { State, join: undefined, act: withoutDraft(() => [entry]), step: withoutDraft((state: []) => [...state]) }
   const game = gameWith(rules)
   const host = seated(rules)
   const room = testRoom(game, { players: ["Ada"] })
   const findings: Array<string> = []
-  checked(game, (finding) => void findings.push(finding)).game.onAction!([], "go", 1 as never)
+  checked(game, (finding) => void findings.push(finding)).game.run(host.state.game, ["move", acting("go"), 1 as never], host.state)
   assert.deepEqual([host.act("go")!.length, findings.length], kept === null ? [1, 1] : [0, 0])
-  if (kept === null) return void assert.throws(() => room.send(1, "go"), /The state after onAction/)
-  room.send(1, "go")
+  if (kept === null) return void assert.throws(() => room.moves(1)["act"]!("go"), /The state after the move act/)
+  room.moves(1)["act"]!("go")
   room.tick()
-  assert.deepEqual([host.tick().state.game, room.state], [[kept], [kept]])
+  assert.deepEqual([host.tick().notes, room.state], [[kept], [kept]])
   assert.equal(load(game, host.state)._tag, "ready")
 })
 
 it("no rule sees the undefined field of an earlier one", () => {
   const seen = new Set<string>()
-  const names = ["join", "leave", "away", "back", "step", "onAction", "onSpectatorAction", "onAnswer"]
-  const rule = (name: string) => (state: unknown) => {
+  const names = ["join", "leave", "away", "back", "step", "act", "onAnswer"]
+  const rule = (name: string) => (state: Array<object>, ...rest: ReadonlyArray<unknown>) => {
     assert.deepEqual(state, [{}], `before ${name}`)
     seen.add(name)
-    return name === "onAction" ? emit([{ a: undefined }], "effect") : [{ a: undefined }]
+    state[0] = { a: undefined }
+    if (name === "act") (rest.at(-1) as Context).emit("effect")
   }
   const rules = Object.fromEntries(names.map((name) => [name, rule(name)]))
-  const host = seated({ ...rules, initial: () => [{ a: undefined }] }, 2).tick()
+  const host = seated({ ...rules, moves: { act: moveForEveryone(Schema.String, rule("act")) }, setup: () => [{ a: undefined }] }, 2).tick()
   host.act("one", "two")
   host.request({ _tag: "settle", key: host.state.outbox!.pending[0]!.key, answer: { ok: true, value: null } })
-  host.order({ _tag: "actions", by: "Cy", actions: ["cheer"] })
+  host.order({ _tag: "actions", by: "Cy", actions: [acting("cheer")] })
   host.order({ _tag: "away", seat: 2 }, { _tag: "back", seat: 2, node: host.state.reign.host })
   host.order({ _tag: "left", seat: 2 })
   assert.isEmpty(host.tick().failures)
@@ -69,13 +72,13 @@ it("no rule sees the undefined field of an earlier one", () => {
 
 it("testRoom warns once of a field that State does not name", () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
-  testRoom(gameWith({ State: optional, step: () => [{ typo: 1 }] })).tick(3)
+  testRoom(gameWith({ State: optional, step: (state: Array<object>) => state[0] = { typo: 1 } })).tick(3)
   assert.match(warn.mock.calls.join("\n"), /^.*State does not name.*0\.typo.*$/)
 })
 
 it("a migration may return an undefined field", () => {
   const next = gameWith({ version: 2, State: optional, migrations: { 1: () => [{ a: undefined }] } })
-  assert.deepNestedInclude(migrate(next, 1, new Host(gameWith()).state), { game: [{}] })
+  assert.deepEqual(ownState((migrate(next, 1, new Host(gameWith()).state) as RoomState).game), [{}])
 })
 
 it("a predicting client computes the node's state", () => {
@@ -87,7 +90,7 @@ it("a predicting client computes the node's state", () => {
   })
   const { play, presses, seen } = streamOf(game)
   presses(3)
-  play(acting("yes"))
+  play(pressing("yes"))
   assert.deepEqual(seen, { warnings: [], requests: 0, clock: 3 })
 })
 

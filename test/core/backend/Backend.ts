@@ -1,4 +1,5 @@
 /** One room at a host, with a backend that changes it. */
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import type { RuleRunner } from "../../../src/core/host/faults/RuleRunner.ts"
@@ -7,7 +8,7 @@ import { Sequencer } from "../../../src/core/host/sequencer/Sequencer.ts"
 import { listingOf } from "../../../src/core/host/sequencer/Sleep.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { hashToken, tokenOfAccount } from "../../../src/core/room/SeatTokens.ts"
-import { type AnyGame, closeRoom, emit, refuse, setDeadline } from "../../../src/entries/games.ts"
+import type { AnyGame, Context } from "../../../src/entries/games.ts"
 import { Event, RoomSnapshot } from "../../../src/protocol/Event.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { bodyReader } from "../../../src/protocol/Reading.ts"
@@ -21,33 +22,25 @@ export const dayMs = 86_400_000
 const reign = reignOf(1)
 const [readEvent, isSnapshot] = [bodyReader(Event), exactGuard(RoomSnapshot)]
 
-export const match = {
-  Options: Schema.Struct({ size: Schema.Int }),
-  defaults: { size: 8 },
-  players: () => ({ min: 1, max: 2 }),
-  absence: () => "forfeit",
-  pauseWhenAway: false
-}
+export const match = { players: { min: 1, max: 2 }, Options: Schema.Struct({ size: Schema.Int }), defaults: { size: 8 } }
 
-const onCommand = (notes: Notes, command: string) => {
-  if (command === "throw") return fail()
-  if (command === "spend" && !notes.includes("earn")) return refuse("No coins.")
-  const next = [...notes, command]
-  if (command === "time") return setDeadline(next, dayMs)
-  return command === "pay" ? emit(next, command) : command === "close" ? closeRoom(next) : next
+const onCommand = (notes: Notes, command: string, ctx: Context): void => {
+  if (command === "throw") fail()
+  if (command === "spend" && !notes.includes("earn")) ctx.refuse("No coins.")
+  notes.push(command)
+  if (command === "time") ctx.after(dayMs, "deadline")
+  if (command === "pay") ctx.emit(command)
+  if (command === "close" || command === "win") ctx.end({ winner: command === "win" ? 1 : null })
+  if (command === "close") ctx.close()
 }
 
 const rules = {
   lifetime: { roomMs: 30 * dayMs },
   Command: Schema.String,
   onCommand,
-  onDeadline: note("deadline"),
-  step: (notes: Notes) => notes.includes("poison") ? fail() : notes,
-  outcome: (notes: Notes) => ({
-    standings: [{ seat: 1, score: 3, gamesWon: 0 }],
-    winner: null,
-    over: notes.includes("close")
-  })
+  deadline: note("deadline"),
+  step: (notes: Notes) => notes.includes("poison") && fail(),
+  scores: () => [{ seat: 1, score: 3 }]
 }
 
 export class Backend {
@@ -72,7 +65,7 @@ export class Backend {
   }
 
   get notes() {
-    return this.state.game as Notes
+    return ownState(this.state.game) as Notes
   }
 
   get listing() {

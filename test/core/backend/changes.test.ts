@@ -1,31 +1,25 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
-import { closeRoom, define, emit, refuse } from "../../../src/entries/games.ts"
+import { game } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { scenarios } from "./scenarios.ts"
 
 for (const [title, scenario] of Object.entries(scenarios)) it(title, scenario)
 
-const shop = define({
-  name: "shop",
-  version: 1,
+const shop = game({
   tickRate: 1,
-  ordering: "tick",
-  seats: { min: 1, max: 2 },
-  State: Schema.Int,
-  Input: Schema.Null,
+  State: Schema.Struct({ total: Schema.Int }),
   Effect: Schema.Int,
   Command: Schema.Struct({ account: Schema.String, coins: Schema.Int }),
   Summary: Schema.Literal("rich", "poor"),
-  initial: () => 0,
-  join: (total) => total,
-  leave: (total) => total,
-  step: (total) => total > 9 ? closeRoom(total) : total,
-  onCommand: (total, { account, coins }, { players }) =>
-    players.some(({ id }) => id === account) ? emit(total + coins, coins) : refuse("Not here."),
-  summary: (total) => total > 0 ? "rich" : "poor",
-  view: (total) => total,
-  outcome: () => ({ standings: [], winner: null, over: false })
+  setup: () => ({ total: 0 }),
+  step: ({ total }, _, ctx) => total > 9 && ctx.close(),
+  onCommand: (state, { account, coins }, ctx) => {
+    if (!ctx.players.some(({ seat }) => ctx.account(seat)?.id === account)) ctx.refuse("Not here.")
+    state.total += coins
+    ctx.emit(coins)
+  },
+  summary: ({ total }) => total > 0 ? "rich" : "poor"
 })
 
 it("testRoom sends typed commands", () => {
@@ -38,7 +32,7 @@ it("testRoom sends typed commands", () => {
   assert.deepEqual([room.summary(seat), room.effects, room.isClosed], ["rich", [10], true])
 })
 
-it("define requires a rule for each schema", () => {
-  assert.throws(() => define({ ...shop, onCommand: undefined } as never), /onCommand must be given together/)
-  assert.throws(() => define({ ...shop, summary: undefined } as never), /Summary requires summary/)
+it("game requires a rule for each schema", () => {
+  assert.throws(() => game({ ...shop.definition, onCommand: undefined } as never), /Command requires onCommand/)
+  assert.throws(() => game({ ...shop.definition, summary: undefined } as never), /Summary requires summary/)
 })

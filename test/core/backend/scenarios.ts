@@ -1,4 +1,5 @@
 /** What a backend can rely on, whichever engine hosts the room. */
+import { withOwnState } from "../../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { deepStrictEqual as same, ok } from "node:assert"
 import * as Replay from "../../../src/core/diagnosis/replay/Replay.ts"
@@ -30,7 +31,7 @@ export const scenarios = {
     same([room.create(), room.create({ isOpen: true }), room.state.seq], ["repeat", "conflict id", 1])
   },
   "a creation that fails leaves nothing, and names its field": () => {
-    const room = new Backend({ match, join: (notes: Notes, seat: number) => seat === 2 ? fail() : notes })
+    const room = new Backend({ ...match, join: (notes: Notes, seat: number) => seat === 2 ? fail() : notes })
     const seats = (...ids: Array<string>) => room.create({ seats: ids.map((account) => ({ account })) })
     same([seats(), seats("a", "b", "c"), seats("a", "a")], [
       "invalid seats",
@@ -49,7 +50,7 @@ export const scenarios = {
     same(created({ lifetime: undefined }, { isOpen: true }).enter("cy"), "full")
   },
   "a room waits for its players": () => {
-    const room = created({ match, lifetime: undefined })
+    const room = created({ ...match, lifetime: undefined })
     room.enter("ada")
     room.request({ _tag: "act", seat: 1, act: "ready", ballot: 0 })
     const after = (minutes: number) => {
@@ -114,7 +115,7 @@ export const scenarios = {
     same(hash(room.state), hash(asInEarlierReleases))
   },
   "a match ends once": () => {
-    for (const room of [suspended({ match }), created({ match }), created({ match }, { start: true })]) {
+    for (const room of [suspended(match), created(match), created(match, { start: true })]) {
       const end = (key: string, winner: string) =>
         room.change({ _tag: "end", key, winner, scores: [{ player: 2, score: 1 }] })
       same([end("a", "cy"), end("b", "bo"), end("c", "bo"), end("d", "ada")], [
@@ -164,7 +165,7 @@ export const scenarios = {
     old.send("time")
     old.request({ _tag: "settle", key: old.pending[0]!.key, answer: { ok: true, value: null } })
     const load = (more: object = {}) => room.change({ _tag: "import", snapshot: { ...old.state, ...more } })
-    same([load({ game: 7 }), load(), load(), load({ game: [] })], [
+    same([load({ game: withOwnState(old.state.game, 7) }), load(), load(), load({ game: withOwnState(old.state.game, []) })], [
       "invalid snapshot",
       "applied",
       "repeat",
@@ -179,7 +180,7 @@ export const scenarios = {
     same(room.pending.map(({ key, seq }) => [key.slice(-3), seq]), [["1-2", 1], ["2-3", 2]])
   },
   "a room that closes itself delivers its result": () => {
-    const room = created({ match }, { start: true })
+    const room = created(match, { start: true })
     same([room.send("close"), room.send("close"), room.send("a")], ["applied", "repeat", "not-found"])
     same([room.state.ended, room.listing.waitingEffects, accountsOf(room.listing)], [false, 1, ["ada", "bo"]])
     room.request({ _tag: "settle", key: room.pending[0]!.key, answer: { ok: true, value: null } })
@@ -194,26 +195,27 @@ export const scenarios = {
   "the replay of a created or imported room verifies": () => {
     const imported = new Backend({}, 2)
     imported.change({ _tag: "import", snapshot: created().state })
-    for (const room of [created(), created({ match }, { start: true }), imported]) {
+    for (const room of [created(), created(match, { start: true }), imported]) {
       const { game, state: before } = room
       const event = room.order([{ _tag: "tick", inputs: [] }])!.events[0]!
       same(verify(game, Replay.encode(game, Replay.of(game, [{ before, event, state: room.state }]))), null)
     }
   },
   "a suspended room is over once the backend has ended it": () => {
-    for (const room of [suspended(), suspended({ match })]) {
+    for (const room of [suspended(), suspended(match)]) {
       same([room.change({ _tag: "end", key: "a", winner: "bo" }), room.listing.status], ["applied", "over"])
     }
   },
   "a game without matches keeps the winner that its rules have declared": () => {
-    const room = created({ outcome: () => ({ standings: [], winner: 1, over: true }) })
+    const room = created()
+    room.send("win")
     const answers = ["bo", null, "ada"].map((winner) => room.change({ _tag: "end", key: "a", winner }))
     same(answers, ["conflict winner", "conflict winner", "applied"])
   },
   "a room does not resume while its deadline still fails": () => {
     // The deadline comes at a tick, or during sleep.
     for (const ms of [dayMs - 250, 2 * dayMs]) {
-      const room = created({ onDeadline: (notes: Notes) => notes.includes("time") ? fail() : [...notes, "deadline"] })
+      const room = created({ deadline: (notes: Notes) => notes.includes("time") ? fail() : notes.push("deadline") })
       room.send("time")
       room.pass(ms)
       room.pass(dayMs)

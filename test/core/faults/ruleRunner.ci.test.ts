@@ -6,7 +6,7 @@ import { Failed, install } from "../../../src/core/host/faults/TimeLimit.ts"
 import { suspendedMax } from "../../../src/core/host/sequencer/Lifecycle.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { attemptOf } from "../../../src/core/room/Suspended.ts"
-import { emit, setDeadline } from "../../../src/entries/games.ts"
+import { type Context, type PlayerContext, withoutDraft } from "../../../src/entries/games.ts"
 import * as RuleTimeouts from "../../../src/layers/node/RuleTimeouts.ts"
 import { fail, gameWith, Host, note, type Notes, seated } from "./supervised.ts"
 
@@ -15,7 +15,7 @@ const loop = (): never => {
   for (;;);
 }
 
-const match = { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 1, max: 2 }), absence: () => "bot" }
+const match = { players: { min: 1, max: 2 } }
 const begin = (host: Host) => {
   for (const act of ["ready", "vote"]) host.request({ _tag: "act", seat: 1, act, ballot: host.state.match!.ballot })
 }
@@ -23,38 +23,49 @@ const begin = (host: Host) => {
 const circular: Array<unknown> = []
 circular.push(circular, circular)
 
-it.each<[string, () => unknown, RegExp]>([
+const adding = (entry: unknown) => (notes: Notes) => void notes.unshift(entry)
+
+it.each<[string, (notes: Notes, ctx: Context) => unknown, RegExp]>([
   ["throws", fail, /a typo/],
-  ["returns nothing", () => undefined, /must return/],
-  ["is async", async () => fail(), /instance of Promise/],
-  ["breaks the schema", () => ({}), /State schema/],
-  ["adds a Map", () => [new Map()], /state\.0 is an instance of Map/],
-  ["adds undefined to a list", () => [{ winners: [undefined] }], /state\.0\.winners\.0 is undefined/],
-  ["adds an inherited function", () => [{ constructor: Object }], /is a function/],
-  ["adds __proto__", () => [{ ["__proto__"]: 1 }], /reserved key/],
-  ["nests too deeply for a link", () => JSON.parse("[".repeat(61) + "]".repeat(61)), /more than 60 deep/],
-  ["adds a cycle", () => circular, /circular/],
-  ["adds too much", () => ["x".repeat(4 << 20)], /too large/],
-  ["emits an invalid effect", () => emit([], 7), /effect/]
-])("an action that %s changes nothing and emits nothing", (_, bad, cause) => {
-  const { onAction } = gameWith()
+  ["is async", async () => fail(), /returned a Promise/],
+  ["breaks the schema", adding(7), /State schema/],
+  ["adds a Map", adding(new Map()), /state\.0 is an instance of Map/],
+  ["adds undefined to a list", adding({ winners: [undefined] }), /state\.0\.winners\.0 is undefined/],
+  ["adds an inherited function", adding({ constructor: Object }), /is a function/],
+  ["adds __proto__", adding({ ["__proto__"]: 1 }), /reserved key/],
+  ["nests too deeply for a link", adding(JSON.parse("[".repeat(59) + "]".repeat(59))), /more than \d+ deep/],
+  ["adds a cycle", adding(circular), /circular/],
+  ["adds too much", adding("x".repeat(4 << 20)), /too large/],
+  ["emits an invalid effect", (_, ctx) => ctx.emit(7), /effect/]
+])("a move that %s changes nothing and emits nothing", (_, bad, cause) => {
   const host = seated({
-    onAction: (notes: Notes, action: string) => action === "bad" ? bad() : onAction!(notes, action, 1 as never)
+    State: Schema.Array(Schema.Union(Schema.String, Schema.Object)),
+    act: (notes: Notes, text: string, ctx: Context) => {
+      notes.push(text)
+      ctx.emit(text)
+      return text === "bad" ? bad(notes, ctx) : undefined
+    }
   })
   assert.deepEqual(host.act("one", "bad", "two"), [1])
-  assert.deepEqual(host.state.game, ["join 1", "one", "two"])
+  assert.deepEqual(host.notes, ["join 1", "one", "two"])
   assert.lengthOf(host.state.outbox!.pending, 2)
   assert.match(String(host.failures[0]!.thrown), cause)
 })
 
+it("a move that uses withoutDraft and returns nothing is refused", () => {
+  const host = seated({ act: withoutDraft(() => undefined as never) })
+  assert.deepEqual(host.act("one"), [0])
+  assert.match(String(host.failures[0]!.thrown), /must return/)
+})
+
 it("a state that grows in small steps stops at the limit", () => {
-  const host = seated({ onAction: (notes: Notes) => [...notes, "é".repeat(100_000)] })
+  const host = seated({ act: adding("é".repeat(100_000)) })
   while (host.act("more")!.length === 0);
-  assert.lengthOf(host.state.game as Notes, 21)
+  assert.lengthOf(host.notes, 21)
 })
 
 it("a join that fails displaces nobody", () => {
-  const host = seated({ join: (notes: Notes, seat: number) => seat === 3 ? fail() : notes }, 2)
+  const host = seated({ join: (_: Notes, { seat }: PlayerContext) => seat === 3 && fail() }, 2)
   host.order({ _tag: "away", seat: 2 })
   // Until the time to reconnect has passed, the room is full and `join` is not called.
   const { state } = host.order(...Array.from({ length: 101 }, () => ({ _tag: "tick", inputs: [] })))
@@ -62,13 +73,20 @@ it("a join that fails displaces nobody", () => {
   assert.strictEqual(host.state, state)
 })
 
-it("a lobby action is refused, and so is a move after which the outcome fails", () => {
-  const outcome = (notes: Notes) => notes.includes("mate") ? fail() : { over: false }
-  const host = seated({ match, onLobbyAction: fail, outcome })
-  assert.deepEqual(host.act("team"), [0])
+it("a lobby's move is refused, and so is a move after which the scores fail", () => {
+  const scores = (notes: Notes) => notes.includes("mate") ? fail() : {}
+  const host = seated({ ...match, lobby: { moves: { team: fail } }, scores })
+  assert.deepEqual(host.act({ move: "team" }), [0])
   begin(host)
   assert.deepEqual(host.tick(31).act("mate"), [0])
-  assert.deepEqual(host.failures.map(({ rule }) => rule), ["onLobbyAction", "outcome"])
+  assert.deepEqual(host.failures.map(({ rule }) => rule), ["lobby.moves.team", "scores"])
+})
+
+it("a failure names the move, or the timer that has run within a step", () => {
+  const host = seated({ act: (_: Notes, text: string, ctx: Context) => text === "arm" ? ctx.after(100, "deadline") : fail(), deadline: fail })
+  host.act("bad", "arm")
+  assert.equal(host.tick(3).state.suspended?.rule, "timers.deadline")
+  assert.deepEqual(host.failures.map(({ rule }) => rule), ["moves.act", "timers.deadline"])
 })
 
 describe("a suspended room", () => {
@@ -81,8 +99,7 @@ describe("a suspended room", () => {
     host.seat(3)
     assert.deepInclude(host.tick(1_000).state, { game, nextSeat: 3 })
     assert.isEmpty(host.state.outbox!.pending)
-    const { state } = new Host(gameWith(), host).tick(2)
-    assert.deepEqual(state.game, [...game as Notes, "answer buy", "away 1", "leave 2"])
+    assert.deepEqual(new Host(gameWith(), host).tick(2).notes, [...host.notes, "answer buy", "away 1", "leave 2"])
   })
 
   it("is retried once by each new process", () => {
@@ -92,21 +109,21 @@ describe("a suspended room", () => {
   })
 
   it("leaves a player as much time as they had", () => {
-    const timed = { onAction: (notes: Notes) => setDeadline(notes, 5_000), onDeadline: note("late") }
+    const timed = { act: (_: Notes, __: string, ctx: Context) => ctx.after(5_000, "deadline"), deadline: note("late") }
     const host = seated({ ...timed, leave: fail }, 2).tick()
     host.act("move")
     host.order({ _tag: "left", seat: 2 })
     host.ms += 3 * day
     const next = new Host(gameWith(timed), host.tick())
-    assert.notInclude(next.tick(48).state.game as Notes, "late")
-    assert.include(next.tick(4).state.game as Notes, "late")
+    assert.notInclude(next.tick(48).notes, "late")
+    assert.include(next.tick(4).notes, "late")
   })
 
   it("begins its match once the start has been fixed", () => {
-    const host = seated({ match, join: fail })
+    const host = seated({ ...match, join: (_: Notes, { name }: PlayerContext) => name === "P1" && fail() })
     begin(host)
     assert.equal(host.tick(100).state.suspended?.rule, "join")
-    const next = new Host(gameWith({ match }), host).tick(2)
+    const next = new Host(gameWith(match), host).tick(2)
     begin(next)
     assert.equal(next.state.match!.stage, "countdown")
   })
@@ -164,17 +181,17 @@ describe("a rule that does not return", () => {
 
   it("suspends its room, which only other rules retry", () => {
     limited()
-    const host = seated({ onAction: loop })
+    const host = seated({ act: loop })
     assert.deepEqual(host.act("draw"), [0])
-    assert.isDefined(new Host(gameWith({ onAction: loop }), host).tick(3).state.suspended)
+    assert.isDefined(new Host(gameWith({ act: loop }), host).tick(3).state.suspended)
     assert.isUndefined(new Host(gameWith(), host).tick().state.suspended)
   })
 
   it("is not run by the next host, which waits for the first one's report", () => {
     limited()
     const before = seated()
-    const next = new Host(gameWith({ onAction: loop }), before)
-    const host = new Host(gameWith({ onAction: loop }), before, {
+    const next = new Host(gameWith({ act: loop }), before)
+    const host = new Host(gameWith({ act: loop }), before, {
       reportSlow: (...notice) => next.ruleRunner.onSlow("first" as never, ...notice)
     })
     host.act("draw")

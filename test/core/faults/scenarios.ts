@@ -5,7 +5,7 @@ import { type Development, withDevelopment } from "../../../src/core/host/faults
 import { install, RuleTimeout, timedOut } from "../../../src/core/host/faults/TimeLimit.ts"
 import { numbered } from "../../../src/core/room/Room.ts"
 import type { Play } from "../../mutation/Mutant.ts"
-import { fail, gameWith, Host, note, seated } from "./supervised.ts"
+import { fail, gameWith, Host, note, type Notes, seated } from "./supervised.ts"
 
 const loop = (): never => {
   throw new RuleTimeout()
@@ -50,10 +50,10 @@ const scenarios = {
   "a room waits for broken code": () => waitsWhile("broken"),
   "a room waits until all nodes have switched": () => waitsWhile("switching"),
   "an invalid result is refused": () =>
-    seated({ State: Schema.Array(Schema.String), onAction: () => [7] }).act("move")!.length === 1,
+    seated({ State: Schema.Array(Schema.String), act: (notes: Notes) => notes.push(7) }).act("move")!.length === 1,
   "an undefined field is missing": () => {
-    const host = seated({ onAction: () => [{ banner: undefined }] })
-    return host.act("clear")!.length === 0 && !("banner" in (host.state.game as [object])[0])
+    const host = seated({ act: (notes: Notes) => notes.unshift({ banner: undefined }) })
+    return host.act("clear")!.length === 0 && !("banner" in (host.notes as [object])[0])
   },
   "a suspended room keeps its seats": () => {
     const host = seated({ away: fail })

@@ -1,4 +1,5 @@
 /** One room at a host, with a clock that the test sets. */
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import { type Dependencies, type Halt, RuleRunner } from "../../../src/core/host/faults/RuleRunner.ts"
@@ -7,13 +8,14 @@ import { LiveRoom } from "../../../src/core/host/LiveRoom.ts"
 import { rulesOf } from "../../../src/core/host/RulesId.ts"
 import { Sequencer } from "../../../src/core/host/sequencer/Sequencer.ts"
 import * as Room from "../../../src/core/room/Room.ts"
-import { type AnyGame, emit } from "../../../src/entries/games.ts"
+import { type AnyGame, type Context, game as gameOf, move, type PlayerContext } from "../../../src/entries/games.ts"
 import { RoomSnapshot } from "../../../src/protocol/Event.ts"
 import { exactGuard } from "../../../src/protocol/Validation.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { reignOf, room } from "../logs.ts"
 
 const reign = reignOf(1)
+export const acting = (arg: string) => ({ move: "act", arg })
 const isSnapshot = exactGuard(RoomSnapshot)
 
 /** By default, any failure fails the test. */
@@ -66,6 +68,10 @@ export class Host {
     this.live.state = state
   }
 
+  get notes(): Notes {
+    return ownState(this.state.game) as Notes
+  }
+
   /** Also checks that a follower gets the same, valid state from the logged events. */
   order(...drafts: ReadonlyArray<object>) {
     const verdict = this.ruleRunner.judge([{ room, state: this.state, drafts: drafts as never, reign }])[0]!
@@ -88,8 +94,9 @@ export class Host {
     return this.request({ _tag: "take-seat", tokenHash: `${number}`.repeat(64), profile, node: reign.host })
   }
 
-  /** Returns the indexes of the refused actions. */
-  act(...actions: ReadonlyArray<unknown>) {
+  /** Returns the indexes of the refused moves. A string is the argument of the move `act`. */
+  act(...moves: ReadonlyArray<unknown>) {
+    const actions = moves.map((one) => typeof one === "string" ? acting(one) : one)
     const { seq } = this.state
     this.request({ _tag: "actions", by: 1, sender: "f".repeat(64), number: seq, since: seq, actions })
     return this.state.receipts!.kept.find(({ number }) => number === seq)?.refusals.map(([index]) => index)
@@ -105,32 +112,36 @@ export class Host {
   }
 }
 
-export type Notes = ReadonlyArray<unknown>
+export type Notes = Array<unknown>
 
-export const note = (name: string) => (notes: Notes, seat?: number) => [...notes, `${name} ${seat ?? ""}`.trim()]
+/** A rule that notes its name, and its player's seat if it has one. */
+export const note = (name: string) => (notes: Notes, ...rest: ReadonlyArray<unknown>): void =>
+  void notes.push(`${name} ${(rest.at(-1) as PlayerContext).seat ?? ""}`.trim())
 export const fail = (): never => {
   throw new Error("a typo")
 }
 
-export const gameWith = (changes: object = {}): AnyGame => ({
-  name: "notes",
-  version: 1,
-  tickRate: 10,
-  ordering: "tick",
-  seats: { min: 1, max: 2 },
-  State: Schema.Array(Schema.Unknown),
-  Input: Schema.Null,
-  Action: Schema.String,
-  Effect: Schema.String,
-  initial: () => [],
-  ...Object.fromEntries(["join", "leave", "away", "back"].map((name) => [name, note(name)])),
-  step: (notes: Notes) => notes,
-  onAction: (notes: Notes, action: string) => emit([...notes, action], action),
-  onAnswer: note("answer"),
-  view: (notes: Notes) => notes,
-  outcome: () => ({ standings: [], winner: null, over: false }),
-  ...changes
-} as never)
+const noteAndEmit = (notes: Notes, text: string, ctx: Context): void => {
+  notes.push(text)
+  ctx.emit(text)
+}
+
+/** `act` is the rule of the only move, and `deadline` that of the only timer. */
+export const gameWith = ({ act = noteAndEmit, deadline, ...changes }: Record<string, any> = {}): AnyGame =>
+  gameOf({
+    name: "notes",
+    tickRate: 10,
+    players: { max: 2 },
+    State: Schema.Array(Schema.Unknown),
+    Effect: Schema.String,
+    setup: () => [],
+    ...Object.fromEntries(["join", "leave", "away", "back"].map((name) => [name, note(name)])),
+    step: () => {},
+    moves: { act: move(Schema.String, act) },
+    ...deadline && { timers: { deadline } },
+    onAnswer: (notes: Notes, effect: string) => notes.push(`answer ${effect}`),
+    ...changes
+  })
 
 export const seated = (changes?: object, count = 1) => {
   const host = new Host(gameWith(changes))

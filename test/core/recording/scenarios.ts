@@ -1,5 +1,5 @@
 /** The recorder's promises. Each scenario throws if its promise is broken. */
-import { Schema } from "effect"
+import { withOwnState } from "../../../src/core/room/context/OwnState.ts"
 import { strict as assert } from "node:assert"
 import { weightOf } from "../../../src/core/data/codec/Weight.ts"
 import { RuleTimeout } from "../../../src/core/host/faults/TimeLimit.ts"
@@ -13,12 +13,12 @@ import { fail, gameWith, Host, type Notes, seated } from "../faults/supervised.t
 
 export const textOf = (found: Parameters<typeof fileOf>[0]): string => (fileOf(found) as { file: string }).file
 
-export const onAction = (notes: Notes, action: string): Notes => [...notes, action]
-const step = (notes: Notes): Notes => notes.includes("arm") ? fail() : notes
+export const act = (notes: Notes, text: string) => notes.push(text)
+const step = (notes: Notes) => notes.includes("arm") && fail()
 
 export const scenarios = {
   "a recording is bounded, and ends at the room's state": () => {
-    const rules = { State: Schema.Unknown, onAction: (notes: Notes) => [Number(notes[0]) + 1 || 1] }
+    const rules = { act: (notes: Notes) => notes[0] = Number(notes[0]) + 1 || 1 }
     const host = seated(rules)
     const { recorder } = host.ruleRunner
     for (let move = 0; move < 300; move++) host.tick().act("move")
@@ -28,23 +28,23 @@ export const scenarios = {
   },
 
   "a state that no event has produced begins a new recording": () => {
-    const host = seated({ onAction })
-    host.state = { ...host.state, game: ["migrated"] }
+    const host = seated({ act })
+    host.state = { ...host.state, game: withOwnState(host.state.game, ["migrated"]) }
     host.act("move")
     const recording = textOf(host.ruleRunner.recorder.recent(host.state))
-    assert.deepEqual(testRoom(gameWith({ onAction }), { recording }).state, ["migrated", "move"])
+    assert.deepEqual(testRoom(gameWith({ act }), { recording }).state, ["migrated", "move"])
   },
 
   "a retry keeps the moves that have led to the failure": () => {
-    const host = seated({ onAction, step })
+    const host = seated({ act, step })
     host.act("arm")
-    const next = new Host(gameWith({ onAction, step }), host.tick(3)).tick(3)
+    const next = new Host(gameWith({ act, step }), host.tick(3)).tick(3)
     assert.equal(next.failures.length, 1)
     assert.equal((savedWith(next.state) as PackedRecording).from, null)
   },
 
   "the largest room still fits into a message with its failure": () => {
-    const rules = { initial: () => ["x".repeat(4_100_000)], onAction, step }
+    const rules = { setup: () => ["x".repeat(4_100_000)], act, step }
     const host = new Host(gameWith(rules), seated(rules))
     host.act("arm")
     const recording = textOf(savedWith(host.tick().state))
@@ -54,7 +54,7 @@ export const scenarios = {
   },
 
   "a recording that cannot be read is listed with the reason": () => {
-    const host = seated({ onAction, step })
+    const host = seated({ act, step })
     host.act("arm")
     const { state } = host.tick()
     const damaged = { ...state, suspended: { ...state.suspended!, recording: Uint8Array.of(1, 2, 3) } }
@@ -67,7 +67,7 @@ export const scenarios = {
   },
 
   "rooms that fail in the same tick do not overflow its message": () => {
-    const { state: first, ruleRunner } = seated({ initial: () => ["x".repeat(100_000)], step: fail })
+    const { state: first, ruleRunner } = seated({ setup: () => ["x".repeat(100_000)], step: fail })
     let states = Array.from(
       { length: 50 },
       (_, at) => ({ ...first, room: `r${at}`, lineage: [...first.lineage] }) as never as RoomState
@@ -85,7 +85,7 @@ export const scenarios = {
 
   "a player's errors neither fill the memory nor displace others": () => {
     const host = seated({
-      onAction: (_: Notes, action: string) => {
+      act: (_: Notes, action: string) => {
         throw Object.assign(new Error(action), { stack: `    at ${action.split(" ")[0]}` })
       }
     })
@@ -101,7 +101,7 @@ export const scenarios = {
 
   "the next host saves the move at which a rule has looped": () => {
     const rules = {
-      onAction: () => {
+      act: () => {
         throw new RuleTimeout()
       }
     }

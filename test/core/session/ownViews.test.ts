@@ -4,7 +4,7 @@ import { viewCodec } from "../../../src/core/client/session/ViewCodec.ts"
 import * as Views from "../../../src/core/client/session/Views.ts"
 import { ViewSender } from "../../../src/core/client/session/ViewSender.ts"
 import { viewAround } from "../../../src/core/room/RoomViews.ts"
-import { define, Schema } from "../../../src/entries/games.ts"
+import { game as gameOf, Schema } from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { guard } from "../../../src/protocol/Validation.ts"
 import { RoomView } from "../../../src/protocol/View.ts"
@@ -12,14 +12,14 @@ import { basesMax, readFromNode, type ViewBits } from "../../../src/protocol/Vie
 import { Host } from "../faults/supervised.ts"
 
 const seat = 1 as SeatId
-const game = define({
-  State: Schema.Int,
-  initial: () => 0,
-  step: (state) => state + 1,
+const game = gameOf({
+  State: Schema.Struct({ ticks: Schema.Int }),
+  setup: () => ({ ticks: 0 }),
+  step: (state) => state.ticks++,
   View: Schema.Null,
   view: () => null,
   PrivateView: Schema.Int,
-  privateView: (state) => state
+  privateView: ({ ticks }) => ticks
 })
 
 it("private views decode on a lossy transport, however late the confirmations are", () => {

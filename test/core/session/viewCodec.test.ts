@@ -5,7 +5,7 @@ import { viewCodec } from "../../../src/core/client/session/ViewCodec.ts"
 import * as Views from "../../../src/core/client/session/Views.ts"
 import { BitWriter, readAll } from "../../../src/core/data/codec/Bits.ts"
 import * as Room from "../../../src/core/room/Room.ts"
-import { define, Gather, Pong, Wire } from "../../../src/entries/games.ts"
+import { game as gameOf, Gather, Pong, Wire } from "../../../src/entries/games.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { RoomView, type SharedView } from "../../../src/protocol/View.ts"
@@ -73,25 +73,17 @@ const Slope = Schema.Struct({
   x: Schema.Number.annotations(Wire.fixed({ min: 0, max: 1_000, step: 1 / 8 })),
   speed: Schema.Number
 })
-const slope = define({
+const slope = gameOf({
   name: "slope",
-  version: 1,
   tickRate: 60,
-  ordering: "tick",
-  seats: { min: 1, max: 4 },
   State: Slope,
   Input: Schema.Struct({ push: Schema.Int.pipe(Schema.between(0, 9)) }),
-  initial: () => ({ x: 0, speed: 0.01 }),
-  join: (state) => state,
-  leave: (state) => state,
-  step: ({ speed, x }, inputs) => ({
-    x: x > 900 ? 0 : x + speed,
-    speed: inputs.reduce((sum, { input }) => sum + input.push / 70, speed) % 1
-  }),
-  view: (state) => state,
-  View: Slope,
-  ahead: ({ speed, x }) => ({ x: x + speed, speed }),
-  outcome: () => ({ standings: [], winner: null, over: false })
+  setup: () => ({ x: 0, speed: 0.01 }),
+  step: (state, inputs) => {
+    state.x = state.x > 900 ? 0 : state.x + state.speed
+    state.speed = inputs.reduce((sum, { input }) => sum + input.push / 70, state.speed) % 1
+  },
+  ahead: ({ speed, x }) => ({ x: x + speed, speed })
 })
 
 describe("bit-packed views", () => {

@@ -1,18 +1,48 @@
+import { SecretRandom } from "../../../src/entries/games.ts"
+import { partsOf, reasonOf } from "../../../src/upgrade/Define.ts"
 import { assert, describe, it } from "vitest"
-import { type TestRoom, testRoom } from "../../../src/tools/testkit/index.ts"
+import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { newCards, oldCards } from "./cardsUpdate.ts"
 
 const players = ["Ada", "Bo", "Cleo"]
 
+/** The old rules at play. They are plain functions of the state. */
+class OldMatch {
+  state: any
+
+  constructor(pointsToWin: number) {
+    const first = oldCards.initial(1, { pointsToWin }, SecretRandom.forTest(1))
+    this.state = players.reduce((state, name, at) => partsOf(oldCards.join(state, at + 1, { name }))[0], first)
+  }
+
+  get view() {
+    return oldCards.view(this.state)
+  }
+
+  privateView(seat: number) {
+    return oldCards.privateView(this.state, seat)
+  }
+
+  send(seat: number, action: object): void {
+    const result = oldCards.onAction(this.state, action, seat)
+    assert.isNull(reasonOf(result))
+    this.state = partsOf(result)[0]
+  }
+
+  tick(count: number): void {
+    for (let left = count; left > 0; left--) this.state = partsOf(oldCards.step(this.state, []))[0]
+  }
+}
+
 /** Ada has chatted, and is on turn with these cards. */
 const begun = (hand: Array<string>, pointsToWin = 15) => {
-  const room = testRoom(oldCards, { players, options: { pointsToWin } })
+  const room = new OldMatch(pointsToWin)
   room.state = { ...room.state, top: "7♥", pile: ["7♥"], hands: { 1: hand, 2: ["3♣", "4♣"], 3: ["5♣"] } }
-  assert.isNull(room.send(1, { _tag: "chat", text: "Good luck" }))
+  room.send(1, { _tag: "chat", text: "Good luck" })
   return room
 }
 
-const updated = ({ state }: TestRoom<typeof oldCards>) =>
+const updated = ({ state }: OldMatch) =>
   testRoom(newCards, { players, saved: { version: 1, state, options: { pointsToWin: state.pointsToWin } } })
 
 describe("a match of the cards template of 0.5.0", () => {

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as v from "valibot"
 import { z } from "zod"
-import { define, game, move, Schema } from "../../../src/entries/games.ts"
+import { game, move, Schema } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 
 const base = { State: z.object({ n: z.int() }), setup: () => ({ n: 0 }) }
@@ -29,9 +29,26 @@ it.each([
   [{ State: z.int(), setup: () => 0 }, "which is an object or an array"],
   [{ setup: (ctx) => ({ n: ctx.players[0].seat }) }, "starting it threw TypeError"],
   [{ View: z.object({}), view: (state) => state }, "the result of view does not match the View schema"],
+  [{ name: "Pong 2" }, "name must be"],
+  [{ name: "p".repeat(49) }, "name must be"],
+  [{ version: 0 }, "version is 0"],
+  [{ tickRate: 0.5 }, "tickRate is 0.5"],
+  [{ tickRate: 241 }, "tickRate is 241"],
+  [{ players: { min: 0, max: 4 } }, "players is 0 to 4"],
+  [{ players: { max: Infinity } }, "players is 1 to Infinity"],
+  [{ players: { min: 2 }, ordering: "committed" }, "a lobby needs a clock"],
+  [{ setup: undefined }, "State and setup are required"],
+  [{ lobbyView: nothing }, "lobbyView requires players.min"],
+  [{ predictPrivate: nothing }, "predictPrivate requires privateView"],
+  [{ view: nothing, privateView: nothing, predictPrivate: nothing, ordering: "committed" }, "predictPrivate cannot be used"],
   [{ version: 2, migrations: { 1: { stat: nothing } } }, `Did you mean "state"?`]
 ])("refuses %o", (members, message) => {
   assert.throws(() => game({ ...base, ...members } as never), TypeError, message)
+})
+
+it("has defaults for all but State and setup, and accepts the limits", () => {
+  assert.deepInclude(game(base), { name: "game", version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 } })
+  for (const limit of [{ tickRate: 1 }, { tickRate: 240 }, { players: { max: 1 } }]) assert.isDefined(game({ ...base, ...limit }))
 })
 
 describe.each([
@@ -39,20 +56,14 @@ describe.each([
   ["Zod", z.object({ n: z.int() }), z.int().refine((n) => n % 2 === 0)],
   ["Valibot", v.object({ n: v.number() }), v.pipe(v.number(), v.check((n) => n % 2 === 0))]
 ])("with %s", (_, State, Even) => {
-  it("a refinement decides, in both forms", () => {
+  it("a refinement decides", () => {
     const players = ["Ada"]
     const room = testRoom(game({ ...base, State, moves: { set: move(Even, (state, n) => state.n = n) } }), {
       players
     })
-    const old = testRoom(
-      define({ State, Action: Even, initial: base.setup, onAction: (_state, n) => ({ n }) } as never),
-      { players }
-    )
     room.moves(1).set(2)
-    old.send(1, 2)
     assert.throws(() => room.moves(1).set(3), /does not match/)
-    assert.throws(() => old.send(1, 3), /does not match/)
-    assert.deepEqual([room.view, old.view], [{ n: 2 }, { n: 2 }])
+    assert.deepEqual(room.view, { n: 2 })
   })
 
   it("a view with a field that its schema lacks is refused", () => {

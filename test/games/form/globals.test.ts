@@ -60,7 +60,7 @@ it.each([
 it("gives a predicting client the date and the numbers that the host will get", () => {
   const step = (state) => void state.seen.push([Date.now(), Math.random()])
   const rules = rulesWith(() => null, { prediction: true, step })
-  const predicted = rules.step(structuredClone(played(rules, { dateMs: noon }, tick).game), [])
+  const predicted = rules.run(structuredClone(played(rules, { dateMs: noon }, tick).game), ["step", []]).state
   assert.deepEqual(predicted.$state.seen, seenIn(played(rules, { dateMs: noon }, tick, tick)))
   assert.equal(predicted.$state.seen[1][0], noon + 100)
 })

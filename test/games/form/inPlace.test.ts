@@ -88,7 +88,7 @@ it("does not let a rule change the logged argument of its move", () => {
     "$state": { kept: [] },
     seats: [1]
   }
-  const next = Reflect.apply(Keeping.onAction!, null, [envelope, action, 1, { match: null, seats: [] }])
+  const next = Keeping.run(envelope, ["move", action, 1 as never], { match: null, seats: [] } as never).state
   assert.deepEqual([Keeping.view(next), action.arg], [{ kept: [1, 0] }, [1]])
 })
 

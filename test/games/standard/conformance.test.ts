@@ -98,7 +98,7 @@ describe.each(Object.entries<Library>(libraries))("%s", (name, library) => {
 
   it("extra options are refused, or dropped by a node", () => {
     const rules = keeping(number, { Options: Point, defaults: point, PlayerOptions: Point, playerDefaults: point })
-    assert.match(check("set of options", leak, rules.context.options.Options) as string, /secret: is unexpected/)
+    assert.match(check("set of options", leak, rules.options.Options) as string, /secret: is unexpected/)
     assert.deepEqual(Boundary.options(rules, leak), point)
     assert.match(playerOptionsProblem(rules, leak)!, /secret: is unexpected/)
     assert.isNull(playerOptionsProblem(rules, point))

@@ -1,4 +1,5 @@
 /** Fixtures for the Pong tests. */
+import { pongBot } from "../../../src/showcase/games/pong/Bot.ts"
 import {
   Pong,
   type PongBall,
@@ -62,7 +63,7 @@ export const playBots = (
   lag: number,
   seed: number,
   seen?: (state: PongState, before: PongState, inputs: Inputs) => void
-) => botsPlay(Pong, ({ paddles }) => Object.keys(paddles), start, { ticksMax, lag, seed, ...(seen && { seen }) })
+) => botsPlay({ ...pongPlay, bot: pongBot }, ({ paddles }) => Object.keys(paddles), start, { ticksMax, lag, seed, ...(seen && { seen }) })
 
 // --- arbitraries -----------------------------------------------------------------------------------------------------
 

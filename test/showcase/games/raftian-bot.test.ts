@@ -27,7 +27,7 @@ describe("RaftianBot", () => {
     for (const many of [2, 4, 8]) {
       for (const lag of [0, 10]) {
         const start = joined(...Array.from({ length: many }, (_, index) => index + 1))
-        const { state } = botsPlay(Raftian, seats, start, { ticksMax: 60 * 240, lag, seed: many })
+        const { state } = botsPlay({ ...raftianPlay, view: (state) => state, bot: raftianBot }, seats, start, { ticksMax: 60 * 240, lag, seed: many })
         assert.isAtLeast(state.round, 3, `${many} bots, lag ${lag}`)
       }
     }
@@ -36,7 +36,7 @@ describe("RaftianBot", () => {
   it("sends only valid inputs, and hits its target given a fresh view", () => {
     const isInput = Schema.is(Raftian.Input)
     let hits = 0
-    botsPlay(Raftian, seats, joined(1, 2, 3, 4), {
+    botsPlay({ ...raftianPlay, view: (state) => state, bot: raftianBot }, seats, joined(1, 2, 3, 4), {
       ticksMax: 60 * 120,
       lag: 0,
       seed: 3,

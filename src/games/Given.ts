@@ -13,7 +13,7 @@ export const isDefined = (value: unknown): value is { readonly name: string } =>
 
 export const definedProblem = ({ name }: { readonly name: string }): string =>
   `The game "${name}" is written with define(), which hostless 0.7.0 no longer runs. Rewrite it with game(), as `
-  + `"Move from define to game" in docs/formats.md shows. Its stored matches then continue.`
+  + `node_modules/hostless/docs/define.md shows. Its stored matches then continue.`
 
 /** Why `caller` cannot use this value as its game, or null. */
 export const gameProblem = (caller: string, value: unknown): string | null =>

@@ -5,7 +5,7 @@ export interface RecordingInfo {
   readonly key: string
   /** The room's UUID if it has one, and otherwise its name. */
   readonly id: string
-  /** Such as `onAction` or `step`. */
+  /** Such as `moves.bid` or `step`. */
   readonly rule: string
   readonly message: string
   /** The frames, one on each line. */

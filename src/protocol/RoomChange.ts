@@ -39,7 +39,7 @@ export const Remove = Schema.TaggedStruct("remove", { player: PlayerRef })
 /** Like `Remove`, but the game's `onErase` and the room itself then forget the account. */
 export const Erase = Schema.TaggedStruct("erase", { account: Account.fields.id })
 
-/** The game's `outcome` supplies whatever is missing. `key` is random, and the same in each retry of one call. */
+/** The game's `scores` supply whatever is missing. `key` is random, and the same in each retry of one call. */
 export const End = Schema.TaggedStruct("end", {
   key: ChangeKey,
   winner: optional(Schema.NullOr(PlayerRef)),

@@ -1,4 +1,4 @@
-/** A room's record of real time. Only games with a `lifetime`, `onDeadline` or `onWake` have one. */
+/** A room's record of real time. Only games with a `lifetime`, timers or `onWake` have one. */
 import { Schema } from "effect"
 import { SeatId } from "./Ids.ts"
 import { optional } from "./Optional.ts"

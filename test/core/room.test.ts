@@ -1,4 +1,5 @@
 /** Applying a room's log. */
+import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
@@ -114,7 +115,7 @@ describe("inputs", () => {
           }
         }
         const state = foldAll(events)
-        const { seats } = state.game as { seats: Record<string, { count: number; sum: number }> }
+        const { seats } = ownState(state.game) as { seats: Record<string, { count: number; sum: number }> }
         assert.deepStrictEqual(
           state.seats.map((
             { inputHash, lastInput, seat }
@@ -129,13 +130,13 @@ describe("inputs", () => {
   it("within a tick are applied in the tick's order, including several from one seat", () => {
     const state = foldAll([opened, seated(1, 2), tick(3, [1, 1, 10], [1, 2, 20], [1, 2, 99], [1, 4, 99], [1, 3, 30])])
     assert.strictEqual(state.seats[0]!.lastInput, 3)
-    assert.deepInclude(state.game as object, { ticks: 1, seats: { 1: { sum: 60, count: 3, away: false } } })
+    assert.deepInclude(ownState(state.game) as object, { ticks: 1, seats: { 1: { sum: 60, count: 3, away: false } } })
   })
 
   it("from an unknown or departed seat change nothing", () => {
     const nobody = foldAll([opened, tick(2, [5, 1, 1])])
     assert.strictEqual(Room.hash(nobody), Room.hash(foldAll([opened, tick(2)])))
-    assert.deepStrictEqual((nobody.game as { seats: object }).seats, {})
+    assert.deepStrictEqual((ownState(nobody.game) as { seats: object }).seats, {})
   })
 })
 

@@ -35,15 +35,16 @@ test.each([["2♥", 4], ["Q♥", 2]])("after %s the next player is skipped, and 
   expect(room.view).toMatchObject({ turn: 3, handSizes: { [bo]: size } })
 })
 
-test("a card that is shown at once looks as it does when the host has applied it", () => {
-  for (const action of [{ move: "play", arg: "7♠" }, { move: "claim", arg: { card: "9♦", suit: "♣" } }] as const) {
+test.each([["play", "7♠"], ["claim", { card: "9♦", suit: "♣" }]] as const)(
+  "a card that is shown at once looks as it does when the host has applied it: %s",
+  (move, arg) => {
     const room = table("7♠", "9♦")
-    const { privateView, view } = game.predictAction!(room.view, action, ada, room.privateView(ada))
-    room.send(ada, action)
-    expect(room.view).toMatchObject({ top: view?.top, faceDown: view?.faceDown, handSizes: view?.handSizes })
+    const { privateView, view } = room.predicted(ada)[move](arg as never)
+    room.moves(ada)[move](arg as never)
+    expect(room.view).toMatchObject({ top: view.top, faceDown: view.faceDown, handSizes: view.handSizes })
     expect(room.privateView(ada)).toEqual(privateView)
   }
-})
+)
 
 test("a bluff looks exactly like a real eight", () => {
   const [real, bluff] = [claimed("8♦"), claimed("K♣")]

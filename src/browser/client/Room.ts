@@ -48,7 +48,7 @@ export interface Match {
   readonly secondsLeft: number | null
   /** The last value given to `setReady`. It is reset when a match begins. */
   readonly ready: boolean
-  /** The options of the current or next match. Unless the game has `onLobbyAction`, they may arrive after the first view. */
+  /** The options of the current or next match. */
   readonly options?: RoomOptions | undefined
 }
 
@@ -218,7 +218,7 @@ export interface JoinOptions<G extends AnyGame = AnyGame> {
 /** The values of a room. Each keeps its identity until it changes. */
 export interface RoomState<G extends AnyGame = AnyGame> {
   readonly id: string
-  /** The latest view that the host has confirmed. With the game's `predictAction`, it also shows the pending actions. */
+  /** The latest view that the host has confirmed. With the game's `predictMoves`, it also shows the pending moves. */
   readonly view: ViewOf<G>
   /** The local seat's private view, or null. */
   readonly privateView: PrivateViewOf<G> | null

@@ -1,4 +1,5 @@
 /** Connects an app to a room. */
+import { gameProblem } from "../../games/Given.ts"
 import type { Download } from "../../core/client/session/PieceReader.ts"
 import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -149,9 +150,8 @@ export const connect: {
   <G extends ContextGame>(options: ConnectOptions<G>): Promise<GameRoom<G>>
   <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>>
 } = async (options: ConnectOptions): Promise<never> => {
-  if (typeof options.game?.view !== "function") {
-    throw new ClientError("invalid", "connect() needs the game from game() or define().")
-  }
+  const gameMistake = gameProblem("connect()", options.game)
+  if (gameMistake !== null) throw new ClientError("invalid", gameMistake)
   warnOfUnknown(options)
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
   if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return await connectInFrame(options) as never

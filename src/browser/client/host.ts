@@ -1,4 +1,5 @@
 /** Runs a node in this browser tab, and connects to it. */
+import { gameProblem } from "../../games/Given.ts"
 import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
@@ -23,9 +24,8 @@ export const host: {
   <G extends ContextGame>(options: HostOptions<G>): Promise<GameRoom<G> & TabRoom<G>>
   <G extends AnyGame>(options: HostOptions<G>): Promise<TabRoom<G>>
 } = async (options: HostOptions): Promise<never> => {
-  if (typeof options.game?.view !== "function") {
-    throw new ClientError("invalid", "host() needs the game from game() or define().")
-  }
+  const gameMistake = gameProblem("host()", options.game)
+  if (gameMistake !== null) throw new ClientError("invalid", gameMistake)
   if (globalThis.document === undefined) {
     throw new ClientError("invalid", "host() needs a browser. In Node, use LanNode or connect().")
   }

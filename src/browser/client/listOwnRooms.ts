@@ -1,4 +1,5 @@
 /** Lists a signed-in player's rooms without entering one. */
+import { gameProblem } from "../../games/Given.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Stage } from "../../protocol/Match.ts"
 import { compareOwnRooms, cursorOf, ownRoomsMax } from "../../protocol/OwnRoomOrder.ts"
@@ -57,7 +58,8 @@ export const listOwnRooms = <G extends AnyGame = AnyGame>(
 
 /** Lists with this clock. */
 export const listIn = async (options: ListOptions, clock: Clock): Promise<ReadonlyArray<OwnRoom>> => {
-  if (typeof options.game?.view !== "function") invalid("listOwnRooms() needs the game from define().")
+  const gameMistake = gameProblem("listOwnRooms()", options.game)
+  if (gameMistake !== null) invalid(gameMistake)
   if (options.url === undefined && options.transport === undefined && siteFolder() !== null) {
     invalid("Listing a player's rooms needs a server with accounts, but this game runs between tabs.")
   }

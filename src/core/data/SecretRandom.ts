@@ -31,7 +31,7 @@ export const derive = (secret: string, round: number): SecretRandom => ({
 })
 
 /**
- * Creates a predictable generator from the low 32 bits of a seed, for calling `initial` in tests.
+ * Creates a predictable generator from the low 32 bits of a seed, for tests and for games with `prediction`.
  * @example
  * ```ts
  * import { SecretRandom } from "hostless/games"

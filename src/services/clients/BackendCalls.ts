@@ -106,7 +106,7 @@ export interface SendOptions {
   readonly key: string
 }
 
-/** The game's `outcome` supplies whatever is missing. */
+/** The game's `scores` supply whatever is missing. */
 export interface EndOptions {
   /** Null is a draw. */
   readonly winner?: Player | null | undefined

@@ -4,7 +4,7 @@ import { Context, type Effect } from "effect"
 /** A rule has thrown, has returned a state that cannot be stored, or has not returned. */
 export interface RuleFailure {
   readonly room: string
-  /** Such as `onAction` or `step`. */
+  /** Such as `moves.bid` or `step`. */
   readonly rule: string
   /** The event that the rule was applying, such as `{ _tag: "actions", by: 1, actions: ["Qh9"] }`. Null for a view or a bot. */
   readonly event: { readonly _tag: string; readonly [field: string]: unknown } | null

@@ -219,10 +219,24 @@ class LocalRoom {
     return movesOf(this.game, (action) => this.send(from, action))
   }
 
-  private send(from: number | string, given: unknown): string | null {
+  predicted(seat: number): Readonly<Record<string, (arg?: unknown) => unknown>> {
+    const { game } = this
+    if (game.predictMove === undefined) throw new TypeError("This game defines no predictMoves.")
+    return movesOf(game, (action) => {
+      const own = game.privateView ? this.privateView(seat) : null
+      const { privateView, view } = game.predictMove!(this.view, this.parsed(action), this.taken(seat).seat, own)
+      return { view, privateView }
+    })
+  }
+
+  private parsed(given: unknown): unknown {
     const checked = this.game.Action === undefined ? "This game has no moves." : sendable(given, this.game)
     if (typeof checked === "string") throw new TypeError(checked)
-    const action = parsed(this.game, checked.action)
+    return parsed(this.game, checked.action)
+  }
+
+  private send(from: number | string, given: unknown): string | null {
+    const action = this.parsed(given)
     if (this.isClosed) return "The room is closed."
     const by = typeof from === "string" ? from : this.taken(from).seat
     if (typeof by === "string" && !this.game.has.spectatorMoves) {

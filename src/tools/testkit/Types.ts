@@ -6,6 +6,7 @@ import type { Draft } from "../../games/twin/Twin.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { SavedMatch } from "./Saved.ts"
 
+type ViewOf<G extends AnyGame> = NonNullable<ReturnType<G["view"]>>
 type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
 type EventOf<G extends AnyGame> = NonNullable<G["Event"]>["Type"]
 
@@ -37,7 +38,7 @@ export interface TestRoom<G extends AnyGame> {
   get state(): Draft<G["~types"]["state"]>
   set state(state: G["~types"]["state"])
   /** What every client sees. It is null before the first match. */
-  readonly view: NonNullable<ReturnType<G["view"]>>
+  readonly view: ViewOf<G>
   readonly lobby: G["~types"]["lobby"]
   readonly options: G["~types"]["options"]
   readonly stage: Stage
@@ -45,6 +46,8 @@ export interface TestRoom<G extends AnyGame> {
   readonly result: MatchEnd | null
   /** The moves of a seat, or of a spectator with this name. Each returns the reason for a refusal, or null. */
   moves(from: number | string): MoveCalls<ActionOf<G>, string | null>
+  /** What `predictMoves` would show this seat's player for each move. The room does not change. */
+  predicted(seat: number): MoveCalls<ActionOf<G>, { readonly view: ViewOf<G>; readonly privateView: NonNullable<G["PrivateView"]>["Type"] }>
   /** In milliseconds, or null if the timer is not running. */
   timeLeft(timer: G["~types"]["timer"], key?: string | number | null): number | null
   /** Returns the player's seat. */

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { assert, describe, it } from "vitest"
-import { begin, play } from "../../../bench/computing/Played.ts"
+import { play } from "../../../bench/computing/Played.ts"
 import { BitWriter, readAll, Unreadable } from "../../../src/core/data/codec/Bits.ts"
 import { type Codec, compile } from "../../../src/core/data/codec/Codec.ts"
 import { games } from "../../../src/entries/games.ts"
@@ -249,16 +249,16 @@ describe("a codec's hash", () => {
 })
 
 describe("the built-in games", () => {
-  const views: { readonly [name: string]: Schema.Schema.AnyNoContext } = { gather: GatherView, pong: PongView }
-
   for (const [name, game] of Object.entries(games)) {
     it(`${name}: states, views and inputs round-trip against a recent or an old base`, () => {
-      const { inputs, states } = play(game, 4, 10)
+      const { entries } = play(game, 4, 10)
+      const states = entries.map(({ state }) => state.game)
+      const inputs = entries.flatMap(({ event }) => event._tag === "tick" ? event.inputs : [])
       for (
         const [schema, values] of [
-          [game.State, [begin(game, 4), ...states]],
-          [views[name] ?? game.State, states.map((state) => game.view(state))],
-          [game.Input, inputs.flat().map(({ input }) => input)]
+          [game.State, states],
+          [game.View, states.map((state) => game.view(state))],
+          [game.Input, inputs.map(([, , input]) => input)]
         ] as const
       ) {
         const codec = compile(schema)
@@ -297,7 +297,7 @@ describe("the built-in games", () => {
   })
 
   it("Gather takes a tenth of its MessagePack size", () => {
-    const { states } = play(games["gather"]!, 8, 20)
+    const states = play(games["gather"]!, 8, 20).entries.map(({ state }) => state.game)
     const codec = compile(GatherView)
     let bytes = 0
     const shown = states.map((state) => games["gather"]!.view(state) as GatherView)

@@ -1,4 +1,5 @@
 /** Lists the matches that this browser can continue. */
+import { gameProblem } from "../../../games/Given.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { ClientError } from "../ClientError.ts"
 import type { WebOptions } from "../WebTransport.ts"
@@ -59,9 +60,8 @@ export const savedIn = (index: MatchIndex): Promise<ReadonlyArray<SavedMatch>> =
  * ```
  */
 export const listSavedMatches = async ({ game, url }: SavedMatchOptions): Promise<ReadonlyArray<SavedMatch>> => {
-  if (typeof game?.view !== "function") {
-    throw new ClientError("invalid", "listSavedMatches() needs the game from define().")
-  }
+  const gameMistake = gameProblem("listSavedMatches()", game)
+  if (gameMistake !== null) throw new ClientError("invalid", gameMistake)
   const browser = profileOrNone()
   if (browser === null) return []
   Reflect.set(globalThis, listedKey, true)

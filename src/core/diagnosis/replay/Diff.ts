@@ -2,6 +2,7 @@
  * Finds where two replays of one room diverge, or where a node diverged from its host. Only the events near that point
  * are applied.
  */
+import { ownState, differencesOf } from "../../room/context/OwnState.ts"
 import type { Event } from "../../../protocol/Event.ts"
 import type { Desync } from "../../../protocol/Journal.ts"
 import { type Difference, firstDifferences, isContainer, own } from "../../data/StateHash.ts"
@@ -25,20 +26,20 @@ export interface Parting {
   readonly fields: ReadonlyArray<Difference>
   readonly fieldsAt: number
   /**
-   * The game's `random` field before the event, and on each side at `fieldsAt`. Undefined if the state has no such
-   * field.
+   * The generator before the event, and on each side at `fieldsAt`: the state's `random` field, or else that of `ctx.random`.
    */
   readonly generator: { readonly before: unknown; readonly after: Both<unknown> }
 }
 
 const fieldsMax = 8
 
-const generatorOf = ({ game }: RoomState): unknown => isContainer(game) ? own(game, "random") : undefined
+const generatorOf = ({ game }: RoomState): unknown =>
+  [ownState(game), game].map((state) => isContainer(state) ? own(state, "random") : undefined).find(Boolean)
 
 const partingOf = (before: RoomState, events: Both<Event>, [a, b]: Both<RoomState>): Parting => ({
   tick: before.clock + ticksOf(events[0]),
   events,
-  fields: firstDifferences(a, b, fieldsMax),
+  fields: differencesOf(a, b, fieldsMax),
   fieldsAt: a.clock,
   generator: { before: generatorOf(before), after: [generatorOf(a), generatorOf(b)] }
 })

@@ -1,4 +1,6 @@
 /** Hides the envelope from those who read or replace a game's state. */
+import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
+import { firstDifferences, type Difference } from "../../data/StateHash.ts"
 import { isRecord } from "../../../protocol/Records.ts"
 import type { Envelope } from "../../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../../protocol/StateKey.ts"
@@ -10,3 +12,7 @@ export const ownState = (game: unknown): unknown => isEnvelope(game) ? game[stat
 
 export const withOwnState = (game: unknown, state: unknown): unknown =>
   isEnvelope(game) ? { ...game, [stateKey]: state } : state
+
+/** The first differences between two rooms. A path into the game's own state is `/game/FIELD`. */
+export const differencesOf = (a: RoomState, b: RoomState, count: number): ReadonlyArray<Difference> =>
+  firstDifferences(a, b, count).map((one) => ({ ...one, path: one.path.replace(`/game/${stateKey}`, () => "/game") }))

@@ -112,7 +112,7 @@ export class Vetting {
   private readonly trial: Trial
   private readonly renewals: Renewals
   private readonly isInput: (input: unknown) => boolean
-  /** The revision under which `initial` has looped for a room. */
+  /** The revision under which `setup` has looped for a room. */
   private readonly unopenable = new Map<RoomId, string>()
   private readonly awayTimes = new AwayTimes()
 

@@ -2,8 +2,8 @@
  * Handles a follower whose state differs from its host's: finds the first differing event, writes a report and warns
  * the user.
  */
+import { differencesOf } from "../../../core/room/context/OwnState.ts"
 import { Effect } from "effect"
-import { firstDifferences } from "../../../core/data/StateHash.ts"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import { type AppliedEntry, CheckedStates } from "../../../core/replication/replica/CheckedStates.ts"
 import type { HeldRooms } from "../../../core/replication/RoomStore.ts"
@@ -37,7 +37,7 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
 
   const report = Effect.fnUntraced(function*(upToIt: ReadonlyArray<AppliedEntry>, theirs: Room.RoomState) {
     const { state } = upToIt.at(-1)!
-    const fields = readable(firstDifferences(state, theirs, 5).map(({ path }) => path).join(", "))
+    const fields = readable(differencesOf(state, theirs, 5).map(({ path }) => path).join(", "))
     reportedAtMs = nowMs()
     detail = `Room ${state.room} differed from its host's at tick ${state.clock}, in ${fields}.`
     const file = yield* reports.keep(

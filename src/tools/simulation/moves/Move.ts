@@ -80,7 +80,8 @@ export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, opene
     }
     if (now().time !== undefined) yield { _tag: "timed", atMs: openedAtMs }
     for (let count = 0; count < players; count++) yield* joining(game, now())
-    return yield* game.Action === undefined ? starting(now) : []
+    // Otherwise the search chooses when to start.
+    return yield* game.definition.lobby?.moves === undefined ? starting(now) : []
   }
   const state = now()
   const record = "seat" in move ? state.seats.find(({ seat }) => seat === move.seat) : undefined

@@ -1,4 +1,5 @@
 /** Searches for moves at which a rule fails. It needs no nodes, so it tries far more of them than a simulated cluster. */
+import { ownState } from "../../../core/room/context/OwnState.ts"
 import { source } from "../../../core/data/Random.ts"
 import { isContainer, own } from "../../../core/data/StateHash.ts"
 import { Memories } from "../../../core/host/Bot.ts"
@@ -29,7 +30,7 @@ class Corpus {
   add(position: Position, before: Position | null): void {
     const { game, match, seats } = position.state
     this.note("room", `${match?.stage} ${seats.length}`, position)
-    this.visit("state", game, before?.state.game, position)
+    this.visit("state", ownState(game), ownState(before?.state.game), position)
   }
 
   /** Every field has the same chance, however many values it has. */

@@ -1,9 +1,9 @@
 /** The lifecycle of a match: lobby, play, end and rematch. */
-import { game, Schema } from "../../src/entries/games.ts"
-import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { assert, describe, it } from "vitest"
+import { ownState } from "../../src/core/room/context/OwnState.ts"
 import * as Match from "../../src/core/room/Match.ts"
 import * as Room from "../../src/core/room/Room.ts"
+import { game, Schema } from "../../src/entries/games.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { Seq } from "../../src/protocol/Ids.ts"
 import { fc } from "../setup/chance.ts"
@@ -288,13 +288,7 @@ describe("inputs", () => {
 describe("a player who leaves", () => {
   it("does not affect a match that the player is not in", () => {
     let asked = 0
-    const leaving = {
-      ...rules,
-      leave: (state: Race) => {
-        asked++
-        return state
-      }
-    }
+    const leaving = game({ ...rules.definition, leave: () => asked++ } as never)
     const leave = (log: Log, seat: number) =>
       Room.apply(leaving, log.state, { _tag: "left", seq: log.state.seq + 1 as Seq, seat: seat as never }, reignOf(1))
     leave(new Log(3), 1)

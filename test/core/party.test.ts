@@ -10,6 +10,7 @@ import type { Signpost, Standing } from "../../src/protocol/Party.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
 import { Pong } from "../../src/showcase/games/pong/Pong.ts"
 import { pongPlay } from "../../src/showcase/games/pong/Rules.ts"
+import { PongState } from "../../src/showcase/games/pong/Schemas.ts"
 
 describe("the matches of a link", () => {
   const own = (standing: Standing): Own => ({ standing, hasHost: standing !== "waiting", players: [] })
@@ -135,7 +136,7 @@ describe("taking turns", () => {
       Math.min(4, count),
       "serving"
     ])
-    assert.isNull(schemaProblem(Pong.State, state, true))
+    assert.isNull(schemaProblem(PongState, state, true))
     const started = pongPlay.step(state, [])
     assert.equal(pongPlay.join(started, 9 as never, null!), started)
   })

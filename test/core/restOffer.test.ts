@@ -3,7 +3,8 @@ import { restingOf } from "../../src/core/client/session/RestOffer.ts"
 import { game, games, Schema } from "../../src/entries/games.ts"
 
 const match = { players: { min: 2, max: 2 }, pauseWhenAway: true }
-const turns = (more: object) => game({ State: Schema.Struct({}), setup: () => ({}), moves: { pass: () => {} }, ...more })
+const turns = (more: object) =>
+  game({ State: Schema.Struct({}), setup: () => ({}), moves: { pass: () => {} }, ...more })
 
 it("a node offers a rest only where nothing depends on quick keepalives", () => {
   assert.deepEqual(restingOf(turns({}), 500, 15_000), { restMs: 3_000, pauses: false })

@@ -1,8 +1,8 @@
 /** Applying a room's log. */
-import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
+import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { chainInput } from "../../src/core/room/InputLedger.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import type { RoomState } from "../../src/core/room/Room.ts"

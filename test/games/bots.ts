@@ -1,8 +1,8 @@
 /** Runs games with a bot in each seat. Inputs arrive some time after the view they respond to, as on a network. */
-import type { Bot } from "../../src/showcase/games/Bots.ts"
 import * as Random from "../../src/core/data/Random.ts"
 import type { Outcome, SeatInput } from "../../src/entries/games.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
+import type { Bot } from "../../src/showcase/games/Bots.ts"
 
 export interface Playing<State, Input> {
   readonly ticksMax: number

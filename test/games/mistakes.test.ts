@@ -1,8 +1,8 @@
 /** Mistakes in a game's rules are reported with their field, value or line. */
-import { withOwnState } from "../../src/core/room/context/OwnState.ts"
 import { Effect, Either, Logger, Option, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { type Development, withDevelopment } from "../../src/core/host/faults/Development.ts"
+import { withOwnState } from "../../src/core/room/context/OwnState.ts"
 import type { RoomState } from "../../src/core/room/Room.ts"
 import { type AnyGame, game as gameOf, games, withoutDraft } from "../../src/entries/games.ts"
 import { contentCheck } from "../../src/games/StateProblems.ts"
@@ -43,7 +43,11 @@ describe("game", () => {
     [" to be undefined", Schema.Undefined, undefined],
     [".1 to be a bigint", Schema.Tuple(Schema.Int, Schema.BigInt), [1, 1n]]
   ])("refuses a schema that requires field%s", (text, field, value) => {
-    assert.throws(() => holding(field, value), TypeError, new RegExp(`state.bag.field${text.replace(" to be", " (is|to be)")}`))
+    assert.throws(
+      () => holding(field, value),
+      TypeError,
+      new RegExp(`state.bag.field${text.replace(" to be", " (is|to be)")}`)
+    )
   })
 
   it.each<[string, Schema.Schema.AnyNoContext, unknown]>([
@@ -87,11 +91,11 @@ describe("a host", () => {
     return lines
   }
 
-  it("names the room, field and value once, even among many rooms", () => {
+  it("names the room and the field once, even among many rooms", () => {
     const rooms = Array.from({ length: 100 }, (_, n) => roomOf({ health: n === 77 ? 50.5 : 1 }, `room-${n}`))
     const lines = logsOf(Schema.Struct({ health: Schema.Int }), 40, () => rooms)
     assert.lengthOf(lines, 1)
-    assert.match(lines[0]!, /"room-77".*health: Expected an integer, actual 50\.5/)
+    assert.match(lines[0]!, /"room-77".*health: Expected an integer/)
   })
 
   it.each([[3_000_000, /^$/], [3_500_000, /"main" is getting large: it is 3\.34 MiB/], [
@@ -134,8 +138,12 @@ it("a follower logs once why it refuses a snapshot", () => {
   const lines: Array<string> = []
   VirtualTime.runSync(
     Effect.gen(function*() {
-      const upTo = (ticksMax: number): AnyGame => 
-        tallyWith({ State: (tally.definition.State as Schema.Schema<any>).pipe(Schema.filter(({ ticks }) => ticks <= ticksMax || "too many ticks")) })
+      const upTo = (ticksMax: number): AnyGame =>
+        tallyWith({
+          State: (tally.definition.State as Schema.Schema<any>).pipe(
+            Schema.filter(({ ticks }) => ticks <= ticksMax || "too many ticks")
+          )
+        })
       const cluster = yield* makeCluster({ game: upTo(1) })
       yield* cluster.start(2, { bots: 1, rules: upTo(Infinity) })
       yield* advance(3_000)

@@ -1,9 +1,9 @@
 /** A field that is `undefined` counts as missing, and nodes, `testRoom` and `simulate` agree on which states are valid. */
-import type { RoomState } from "../../src/core/room/Room.ts"
-import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
 import { asStored } from "../../src/core/data/StoredForm.ts"
+import { ownState } from "../../src/core/room/context/OwnState.ts"
+import type { RoomState } from "../../src/core/room/Room.ts"
 import { type Context, moveForEveryone, withoutDraft } from "../../src/entries/games.ts"
 import { load } from "../../src/games/Load.ts"
 import { migrate } from "../../src/games/Migrate.ts"
@@ -36,12 +36,21 @@ it.each<[string, Schema.Schema.Any, unknown, unknown]>([
   ["too large a state", Schema.Array(Schema.String), "x".repeat(4 << 20), null]
 ])("all checks agree on %s", (_, State, entry, kept) => {
   vi.spyOn(console, "warn").mockImplementation(() => {})
-  const rules = { State, join: undefined, act: withoutDraft(() => [entry]), step: withoutDraft((state: []) => [...state]) }
+  const rules = {
+    State,
+    join: undefined,
+    act: withoutDraft(() => [entry]),
+    step: withoutDraft((state: []) => [...state])
+  }
   const game = gameWith(rules)
   const host = seated(rules)
   const room = testRoom(game, { players: ["Ada"] })
   const findings: Array<string> = []
-  checked(game, (finding) => void findings.push(finding)).game.run(host.state.game, ["move", acting("go"), 1 as never], host.state)
+  checked(game, (finding) => void findings.push(finding)).game.run(
+    host.state.game,
+    ["move", acting("go"), 1 as never],
+    host.state
+  )
   assert.deepEqual([host.act("go")!.length, findings.length], kept === null ? [1, 1] : [0, 0])
   if (kept === null) return void assert.throws(() => room.moves(1)["act"]!("go"), /The state after the move act/)
   room.moves(1)["act"]!("go")
@@ -60,7 +69,11 @@ it("no rule sees the undefined field of an earlier one", () => {
     if (name === "act") (rest.at(-1) as Context).emit("effect")
   }
   const rules = Object.fromEntries(names.map((name) => [name, rule(name)]))
-  const host = seated({ ...rules, moves: { act: moveForEveryone(Schema.String, rule("act")) }, setup: () => [{ a: undefined }] }, 2).tick()
+  const host = seated({
+    ...rules,
+    moves: { act: moveForEveryone(Schema.String, rule("act")) },
+    setup: () => [{ a: undefined }]
+  }, 2).tick()
   host.act("one", "two")
   host.request({ _tag: "settle", key: host.state.outbox!.pending[0]!.key, answer: { ok: true, value: null } })
   host.order({ _tag: "actions", by: "Cy", actions: [acting("cheer")] })

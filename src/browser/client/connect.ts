@@ -1,8 +1,8 @@
 /** Connects an app to a room. */
-import { gameProblem } from "../../games/Given.ts"
 import type { Download } from "../../core/client/session/PieceReader.ts"
 import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { gameProblem } from "../../games/Given.ts"
 import { prepare } from "../../games/Prepare.ts"
 import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { Alarm, type Clock, systemClock } from "../webrtc/Clock.ts"

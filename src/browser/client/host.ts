@@ -1,7 +1,7 @@
 /** Runs a node in this browser tab, and connects to it. */
-import { gameProblem } from "../../games/Given.ts"
 import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { gameProblem } from "../../games/Given.ts"
 import { ClientError } from "./ClientError.ts"
 import { connectInFrame } from "./connect.ts"
 import type { GameRoom } from "./Context.ts"

@@ -1,6 +1,6 @@
 /** Lists a signed-in player's rooms without entering one. */
-import { gameProblem } from "../../games/Given.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { gameProblem } from "../../games/Given.ts"
 import type { Stage } from "../../protocol/Match.ts"
 import { compareOwnRooms, cursorOf, ownRoomsMax } from "../../protocol/OwnRoomOrder.ts"
 import { codeOfRoom } from "../../protocol/Unlisted.ts"

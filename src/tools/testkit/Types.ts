@@ -47,7 +47,9 @@ export interface TestRoom<G extends AnyGame> {
   /** The moves of a seat, or of a spectator with this name. Each returns the reason for a refusal, or null. */
   moves(from: number | string): MoveCalls<ActionOf<G>, string | null>
   /** What `predictMoves` would show this seat's player for each move. The room does not change. */
-  predicted(seat: number): MoveCalls<ActionOf<G>, { readonly view: ViewOf<G>; readonly privateView: NonNullable<G["PrivateView"]>["Type"] }>
+  predicted(
+    seat: number
+  ): MoveCalls<ActionOf<G>, { readonly view: ViewOf<G>; readonly privateView: NonNullable<G["PrivateView"]>["Type"] }>
   /** In milliseconds, or null if the timer is not running. */
   timeLeft(timer: G["~types"]["timer"], key?: string | number | null): number | null
   /** Returns the player's seat. */

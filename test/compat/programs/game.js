@@ -9,7 +9,11 @@ import tally from "./tally.js"
 
 /** @param {Record<string, { gamesWon: number, score?: number, hp?: number }>} bySeat */
 const standingsOf = (bySeat) =>
-  Object.entries(bySeat).map(([seat, { gamesWon, hp, score }]) => ({ seat: Number(seat), score: score ?? hp ?? 0, gamesWon }))
+  Object.entries(bySeat).map(([seat, { gamesWon, hp, score }]) => ({
+    seat: Number(seat),
+    score: score ?? hp ?? 0,
+    gamesWon
+  }))
 
 /** Players keep moving, and may score, until the node notices that they are gone. @type {WeakMap<object, never>} */
 const scoresAtLastInput = new WeakMap()

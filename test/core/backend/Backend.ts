@@ -1,11 +1,11 @@
 /** One room at a host, with a backend that changes it. */
-import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import type { RuleRunner } from "../../../src/core/host/faults/RuleRunner.ts"
 import { LiveRoom } from "../../../src/core/host/LiveRoom.ts"
 import { Sequencer } from "../../../src/core/host/sequencer/Sequencer.ts"
 import { listingOf } from "../../../src/core/host/sequencer/Sleep.ts"
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { hashToken, tokenOfAccount } from "../../../src/core/room/SeatTokens.ts"
 import type { AnyGame, Context } from "../../../src/entries/games.ts"
@@ -22,7 +22,11 @@ export const dayMs = 86_400_000
 const reign = reignOf(1)
 const [readEvent, isSnapshot] = [bodyReader(Event), exactGuard(RoomSnapshot)]
 
-export const match = { players: { min: 1, max: 2 }, Options: Schema.Struct({ size: Schema.Int }), defaults: { size: 8 } }
+export const match = {
+  players: { min: 1, max: 2 },
+  Options: Schema.Struct({ size: Schema.Int }),
+  defaults: { size: 8 }
+}
 
 const onCommand = (notes: Notes, command: string, ctx: Context): void => {
   if (command === "throw") fail()
@@ -92,7 +96,10 @@ export class Backend {
   /** Returns "applied", "repeat", or the reason and field of a rejection. */
   change(change: RoomChange): string {
     const { expired, seed, state } = this
-    const plan = this.sequencer.change(state ?? { room, seeds: { seed, salt: `${seed}`.repeat(32) }, expired }, change)
+    const plan = this.sequencer.change(
+      state ?? { room, seeds: { seed, salt: `${seed}`.repeat(32), secret: `${seed}`.repeat(32) }, expired },
+      change
+    )
     const answer = plan.answer(this.order(plan.drafts))
     if (answer === null) return this.change(change)
     if (answer._tag === "applied") return answer.isRepeat ? "repeat" : "applied"

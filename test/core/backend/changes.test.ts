@@ -28,8 +28,9 @@ it("testRoom sends typed commands", () => {
   assert.deepEqual(["bo", "ada"].map((account) => room.command({ account, coins: 10 })), ["Not here.", null])
   // @ts-expect-error -- The schema requires a number.
   assert.throws(() => room.command({ account: "ada", coins: "ten" }), /Command schema.*coins/)
+  assert.equal(room.summary(seat), "rich")
   room.tick()
-  assert.deepEqual([room.summary(seat), room.effects, room.isClosed], ["rich", [10], true])
+  assert.deepEqual([room.effects, room.isClosed], [[10], true])
 })
 
 it("game requires a rule for each schema", () => {

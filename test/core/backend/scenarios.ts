@@ -1,5 +1,4 @@
 /** What a backend can rely on, whichever engine hosts the room. */
-import { withOwnState } from "../../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { deepStrictEqual as same, ok } from "node:assert"
 import * as Replay from "../../../src/core/diagnosis/replay/Replay.ts"
@@ -8,7 +7,9 @@ import { RuleTimeout } from "../../../src/core/host/faults/TimeLimit.ts"
 import { isEmpty } from "../../../src/core/host/sequencer/Lifecycle.ts"
 import { ownRoom } from "../../../src/core/host/sequencer/Sleep.ts"
 import * as CommandKeys from "../../../src/core/room/CommandKeys.ts"
+import { withOwnState } from "../../../src/core/room/context/OwnState.ts"
 import { hash } from "../../../src/core/room/Room.ts"
+import type { PlayerContext } from "../../../src/entries/games.ts"
 import { migrate } from "../../../src/games/Migrate.ts"
 import type { KeyPage } from "../../../src/protocol/BackendRecord.ts"
 import { accountsOf } from "../../../src/protocol/Listing.ts"
@@ -31,7 +32,7 @@ export const scenarios = {
     same([room.create(), room.create({ isOpen: true }), room.state.seq], ["repeat", "conflict id", 1])
   },
   "a creation that fails leaves nothing, and names its field": () => {
-    const room = new Backend({ ...match, join: (notes: Notes, seat: number) => seat === 2 ? fail() : notes })
+    const room = new Backend({ ...match, join: (_: Notes, { seat }: PlayerContext) => seat === 2 && fail() })
     const seats = (...ids: Array<string>) => room.create({ seats: ids.map((account) => ({ account })) })
     same([seats(), seats("a", "b", "c"), seats("a", "a")], [
       "invalid seats",
@@ -43,10 +44,10 @@ export const scenarios = {
     same(new Backend({ AccountData: Schema.Int }).create(), "invalid seats.0.data")
   },
   "only its accounts get seats": () => {
-    const room = created({ seats: { min: 1, max: 3 } })
+    const room = created({ players: { max: 3 } })
     same(["cy", "bo", "ada"].map((id) => room.enter(id)), ["locked", null, null])
     same(room.state.seats.map(({ awaySince, profile }) => [awaySince, profile.name]), [[null, "ADA"], [null, "Bo"]])
-    same(created({ seats: { min: 1, max: 3 } }, { isOpen: true }).enter("cy"), null)
+    same(created({ players: { max: 3 } }, { isOpen: true }).enter("cy"), null)
     same(created({ lifetime: undefined }, { isOpen: true }).enter("cy"), "full")
   },
   "a room waits for its players": () => {
@@ -58,7 +59,7 @@ export const scenarios = {
       room.pass()
       return [room.state.seats.length, room.state.match!.stage]
     }
-    same([after(59), after(61), room.notes], [[2, "lobby"], [1, "starting"], []])
+    same([after(59), after(61), room.notes], [[2, "lobby"], [1, "starting"], null])
     const open = created({}, { seats: [], isOpen: true })
     ok(!isEmpty(open.game, open.state))
   },
@@ -165,7 +166,12 @@ export const scenarios = {
     old.send("time")
     old.request({ _tag: "settle", key: old.pending[0]!.key, answer: { ok: true, value: null } })
     const load = (more: object = {}) => room.change({ _tag: "import", snapshot: { ...old.state, ...more } })
-    same([load({ game: withOwnState(old.state.game, 7) }), load(), load(), load({ game: withOwnState(old.state.game, []) })], [
+    same([
+      load({ game: withOwnState(old.state.game, 7) }),
+      load(),
+      load(),
+      load({ game: withOwnState(old.state.game, []) })
+    ], [
       "invalid snapshot",
       "applied",
       "repeat",

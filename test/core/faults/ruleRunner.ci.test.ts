@@ -83,7 +83,10 @@ it("a lobby's move is refused, and so is a move after which the scores fail", ()
 })
 
 it("a failure names the move, or the timer that has run within a step", () => {
-  const host = seated({ act: (_: Notes, text: string, ctx: Context) => text === "arm" ? ctx.after(100, "deadline") : fail(), deadline: fail })
+  const host = seated({
+    act: (_: Notes, text: string, ctx: Context) => text === "arm" ? ctx.after(100, "deadline") : fail(),
+    deadline: fail
+  })
   host.act("bad", "arm")
   assert.equal(host.tick(3).state.suspended?.rule, "timers.deadline")
   assert.deepEqual(host.failures.map(({ rule }) => rule), ["moves.act", "timers.deadline"])

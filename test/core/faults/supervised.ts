@@ -1,5 +1,4 @@
 /** One room at a host, with a clock that the test sets. */
-import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import { type Dependencies, type Halt, RuleRunner } from "../../../src/core/host/faults/RuleRunner.ts"
@@ -7,6 +6,7 @@ import type { Failure } from "../../../src/core/host/faults/Trial.ts"
 import { LiveRoom } from "../../../src/core/host/LiveRoom.ts"
 import { rulesOf } from "../../../src/core/host/RulesId.ts"
 import { Sequencer } from "../../../src/core/host/sequencer/Sequencer.ts"
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { type AnyGame, type Context, game as gameOf, move, type PlayerContext } from "../../../src/entries/games.ts"
 import { RoomSnapshot } from "../../../src/protocol/Event.ts"

@@ -1,8 +1,8 @@
-import { move } from "../../../src/entries/games.ts"
-import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { Cursor } from "../../../src/core/host/recording/Cursor.ts"
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
+import { move } from "../../../src/entries/games.ts"
 import type { Recording } from "../../../src/protocol/Recording.ts"
 import { readRecording, writeRecording } from "../../../src/protocol/RecordingFile.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
@@ -19,7 +19,9 @@ it("the cursor gives the state after any event, in any order, and stops where ot
   const host = seated(rules).tick(100)
   const recording = readRecording(textOf(host.ruleRunner.recorder.recent(host.state))) as Recording
   const cursor = new Cursor(gameWith(rules), recording)
-  for (const count of [70, 3, 102, 33, 34, 1]) assert.lengthOf(ownState(cursor.at(count).state!.game) as Notes, count - 1)
+  for (const count of [70, 3, 102, 33, 34, 1]) {
+    assert.lengthOf(ownState(cursor.at(count).state!.game) as Notes, count - 1)
+  }
   const other = new Cursor(gameWith({ step: (notes: Notes) => notes.length < 40 ? notes.push(0) : fail() }), recording)
   assert.deepEqual([99, 41, 42].map((count) => other.at(count)).map(({ count, failure }) => [count, failure?.rule]), [
     [41, "step"],

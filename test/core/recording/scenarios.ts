@@ -1,9 +1,9 @@
 /** The recorder's promises. Each scenario throws if its promise is broken. */
-import { withOwnState } from "../../../src/core/room/context/OwnState.ts"
 import { strict as assert } from "node:assert"
 import { weightOf } from "../../../src/core/data/codec/Weight.ts"
 import { RuleTimeout } from "../../../src/core/host/faults/TimeLimit.ts"
 import { fileOf, savedWith, suspensionOf, whyUnreadable } from "../../../src/core/host/recording/Finding.ts"
+import { withOwnState } from "../../../src/core/room/context/OwnState.ts"
 import type { RoomState } from "../../../src/core/room/Room.ts"
 import { bodyBytesMax, encodeBody } from "../../../src/protocol/Frame.ts"
 import type { PackedRecording } from "../../../src/protocol/Recording.ts"

@@ -8,7 +8,7 @@ import { ViewSender } from "../../../src/core/client/session/ViewSender.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { mainRoom, type SeatId } from "../../../src/protocol/Ids.ts"
-import { RoomView } from "../../../src/protocol/View.ts"
+import { type OwnView, RoomView } from "../../../src/protocol/View.ts"
 import { readFromNode, type ViewBits } from "../../../src/protocol/ViewBits.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
 import type { GatherInput } from "../../../src/showcase/games/gather/Schemas.ts"
@@ -19,10 +19,18 @@ const reign = { epoch: 1, host: idOf(1) } as Room.RoomState["reign"]
 const seat = 1 as SeatId
 const isView = Schema.is(RoomView)
 
+/** A game with secrets sends each seat's ack in its own part of a view. */
+const ownOf = (seat: SeatId) => {
+  let own: OwnView | null = null
+  return ({ view: { acks: { [seat]: ack } } }: { view: RoomView }) =>
+    own = ack === undefined || ack[0] === own?.ack[0] ? own : { seat, ack, privateView: null }
+}
+
 /** One player's room and client. `theirs` is the game as the client computes it. */
 const roomOf = (game: AnyGame, { foresees = true, isLossy = false, theirs = game } = {}) => {
   const feed = new RoomFeed(viewCodec(game), game.tickRate, { encoded: 0 })
   const sender = Object.assign(new ViewSender(isLossy), { readsBits: true, foresees })
+  sender.own.viewer = ownOf(seat)
   const reader = { codec: viewCodec(theirs), isView }
   const applied = new Map<number, RoomView>()
   let state: Room.RoomState | null = null
@@ -110,6 +118,7 @@ describe("in a room of several predicting clients", () => {
     }
     const clients = seats.map((seat) => {
       const sender = Object.assign(new ViewSender(false), { readsBits: true, foresees: true })
+      sender.own.viewer = ownOf(seat)
       const client = { clocks: [] as Array<number>, inputs: 0, views: Views.none }
       feed.watchers.add({
         viewed: () => {

@@ -1,7 +1,7 @@
-import { SecretRandom } from "../../../src/entries/games.ts"
-import { partsOf, reasonOf } from "../../../src/upgrade/Define.ts"
 import { assert, describe, it } from "vitest"
+import { SecretRandom } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
+import { partsOf, reasonOf } from "../../../src/upgrade/Define.ts"
 import { newCards, oldCards } from "./cardsUpdate.ts"
 
 const players = ["Ada", "Bo", "Cleo"]

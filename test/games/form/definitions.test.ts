@@ -40,15 +40,26 @@ it.each([
   [{ setup: undefined }, "State and setup are required"],
   [{ lobbyView: nothing }, "lobbyView requires players.min"],
   [{ predictPrivate: nothing }, "predictPrivate requires privateView"],
-  [{ view: nothing, privateView: nothing, predictPrivate: nothing, ordering: "committed" }, "predictPrivate cannot be used"],
+  [
+    { view: nothing, privateView: nothing, predictPrivate: nothing, ordering: "committed" },
+    "predictPrivate cannot be used"
+  ],
   [{ version: 2, migrations: { 1: { stat: nothing } } }, `Did you mean "state"?`]
 ])("refuses %o", (members, message) => {
   assert.throws(() => game({ ...base, ...members } as never), TypeError, message)
 })
 
 it("has defaults for all but State and setup, and accepts the limits", () => {
-  assert.deepInclude(game(base), { name: "game", version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 } })
-  for (const limit of [{ tickRate: 1 }, { tickRate: 240 }, { players: { max: 1 } }]) assert.isDefined(game({ ...base, ...limit }))
+  assert.deepInclude(game(base), {
+    name: "game",
+    version: 1,
+    tickRate: 20,
+    ordering: "tick",
+    seats: { min: 1, max: 8 }
+  })
+  for (const limit of [{ tickRate: 1 }, { tickRate: 240 }, { players: { max: 1 } }]) {
+    assert.isDefined(game({ ...base, ...limit }))
+  }
 })
 
 describe.each([

@@ -15,7 +15,12 @@ const playBots = (
   lag: number,
   seen?: (state: GatherState, before: GatherState, inputs: Inputs) => void
 ): GatherState =>
-  botsPlay({ ...gatherPlay, bot: gatherBot }, ({ players }) => Object.keys(players), start, { ticksMax, lag, seed: 99, ...(seen && { seen }) })
+  botsPlay({ ...gatherPlay, bot: gatherBot }, ({ players }) => Object.keys(players), start, {
+    ticksMax,
+    lag,
+    seed: 99,
+    ...(seen && { seen })
+  })
     .state
 
 describe("GatherBot", () => {

@@ -1,5 +1,4 @@
 /** Fixtures for the Pong tests. */
-import { pongBot } from "../../../src/showcase/games/pong/Bot.ts"
 import {
   Pong,
   type PongBall,
@@ -11,6 +10,7 @@ import {
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import { boardOf, guardsOf, rangeOf, type Side, sides } from "../../../src/showcase/games/pong/Board.ts"
+import { pongBot } from "../../../src/showcase/games/pong/Bot.ts"
 import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
 import { botsPlay } from "../../games/bots.ts"
 import { fc } from "../../setup/chance.ts"
@@ -63,7 +63,13 @@ export const playBots = (
   lag: number,
   seed: number,
   seen?: (state: PongState, before: PongState, inputs: Inputs) => void
-) => botsPlay({ ...pongPlay, bot: pongBot }, ({ paddles }) => Object.keys(paddles), start, { ticksMax, lag, seed, ...(seen && { seen }) })
+) =>
+  botsPlay({ ...pongPlay, bot: pongBot }, ({ paddles }) => Object.keys(paddles), start, {
+    ticksMax,
+    lag,
+    seed,
+    ...(seen && { seen })
+  })
 
 // --- arbitraries -----------------------------------------------------------------------------------------------------
 

@@ -27,7 +27,11 @@ describe("RaftianBot", () => {
     for (const many of [2, 4, 8]) {
       for (const lag of [0, 10]) {
         const start = joined(...Array.from({ length: many }, (_, index) => index + 1))
-        const { state } = botsPlay({ ...raftianPlay, view: (state) => state, bot: raftianBot }, seats, start, { ticksMax: 60 * 240, lag, seed: many })
+        const { state } = botsPlay({ ...raftianPlay, view: (state) => state, bot: raftianBot }, seats, start, {
+          ticksMax: 60 * 240,
+          lag,
+          seed: many
+        })
         assert.isAtLeast(state.round, 3, `${many} bots, lag ${lag}`)
       }
     }

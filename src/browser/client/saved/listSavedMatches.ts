@@ -1,6 +1,6 @@
 /** Lists the matches that this browser can continue. */
-import { gameProblem } from "../../../games/Given.ts"
 import type { AnyGame } from "../../../games/Game.ts"
+import { gameProblem } from "../../../games/Given.ts"
 import { ClientError } from "../ClientError.ts"
 import type { WebOptions } from "../WebTransport.ts"
 import { erase, profileOrNone } from "./BrowserProfile.ts"

@@ -2,10 +2,10 @@
  * Finds where two replays of one room diverge, or where a node diverged from its host. Only the events near that point
  * are applied.
  */
-import { ownState, differencesOf } from "../../room/context/OwnState.ts"
 import type { Event } from "../../../protocol/Event.ts"
 import type { Desync } from "../../../protocol/Journal.ts"
 import { type Difference, firstDifferences, isContainer, own } from "../../data/StateHash.ts"
+import { differencesOf, ownState } from "../../room/context/OwnState.ts"
 import { hashOf, printOf, type RecordedGame } from "../../room/Recorded.ts"
 import type { RoomState } from "../../room/Room.ts"
 import { ticksOf } from "../../room/Stepless.ts"

@@ -1,9 +1,9 @@
 /** Hides the envelope from those who read or replace a game's state. */
 import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
-import { firstDifferences, type Difference } from "../../data/StateHash.ts"
 import { isRecord } from "../../../protocol/Records.ts"
 import type { Envelope } from "../../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../../protocol/StateKey.ts"
+import { type Difference, firstDifferences } from "../../data/StateHash.ts"
 
 export const isEnvelope = (game: unknown): game is Envelope => isRecord(game) && stateKey in game && "format" in game
 

@@ -2,11 +2,11 @@
  * Handles a follower whose state differs from its host's: finds the first differing event, writes a report and warns
  * the user.
  */
-import { differencesOf } from "../../../core/room/context/OwnState.ts"
 import { Effect } from "effect"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import { type AppliedEntry, CheckedStates } from "../../../core/replication/replica/CheckedStates.ts"
 import type { HeldRooms } from "../../../core/replication/RoomStore.ts"
+import { differencesOf } from "../../../core/room/context/OwnState.ts"
 import * as Room from "../../../core/room/Room.ts"
 import { readable } from "../../../protocol/Ids.ts"
 import type { Trouble } from "../../../protocol/Journal.ts"

@@ -1,8 +1,8 @@
 /** Searches for moves at which a rule fails. It needs no nodes, so it tries far more of them than a simulated cluster. */
-import { ownState } from "../../../core/room/context/OwnState.ts"
 import { source } from "../../../core/data/Random.ts"
 import { isContainer, own } from "../../../core/data/StateHash.ts"
 import { Memories } from "../../../core/host/Bot.ts"
+import { ownState } from "../../../core/room/context/OwnState.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"

@@ -1,24 +1,17 @@
 import { describe, expect, it } from "vitest"
-import { setDeadline } from "../../../../src/core/room/Commands.ts"
-import { type AnyGame, define } from "../../../../src/games/Game.ts"
+import { type AnyGame, type Context, move, Schema } from "../../../../src/entries/games.ts"
 import { slow } from "../../../setup/slow.ts"
 import { census, type Rates } from "./Census.ts"
-import { type Classroom, inClassroom, type Ledger, ledgerGame, type Setting } from "./Classroom.ts"
+import { type Classroom, inClassroom, type Ledger, ledgerGame, ledgerWith, type Setting } from "./Classroom.ts"
 
-const { step: _, ...actions } = ledgerGame
-const match = {
-  Options: actions.Input,
-  defaults: {},
-  players: () => ({ min: 2, max: 8 }),
-  absence: () => "forfeit" as const
-}
 const games = {
   "a step that changes nothing": ledgerGame,
-  "no step": define({ ...actions, tickRate: 60 }),
-  "a lobby": define({ ...ledgerGame, tickRate: 30, match }),
-  "a committed game": define({ ...actions, ordering: "committed" })
+  "no step": ledgerWith({ step: undefined, tickRate: 60 }),
+  "a lobby": ledgerWith({ tickRate: 30, players: { min: 2, max: 8 } }),
+  "a committed game": ledgerWith({ step: undefined, ordering: "committed" })
 }
-const moving = define({ ...ledgerGame, tickRate: 60, step: ({ notes }) => ({ notes: [(notes[0] ?? 0) + 1] }) })
+const advance = (ledger: { notes: Array<number> }) => void (ledger.notes = [(ledger.notes[0] ?? 0) + 1])
+const moving = ledgerWith({ tickRate: 60, step: advance })
 
 interface Party {
   readonly c: Classroom<AnyGame>
@@ -47,11 +40,11 @@ const failoverMs = async (c: Party["c"], how: "close" | "crash") => {
 }
 
 for (const [name, game] of Object.entries<AnyGame>(games)) {
-  const define = (title: string, story: () => Promise<void>) =>
-    (game === ledgerGame ? it : slow(it))(`idle tabs with ${name} ${title}`, story)
+  const story = (title: string, play: () => Promise<void>) =>
+    (game === ledgerGame ? it : slow(it))(`idle tabs with ${name} ${title}`, play)
   const isCommitted = game.ordering === "committed"
 
-  define("send little, and rarely wake", () =>
+  story("send little, and rarely wake", () =>
     inParty(4, { game }, async ({ alarms, c, count }) => {
       const rate = await count(10)
       expect(alarms).toEqual([])
@@ -62,7 +55,7 @@ for (const [name, game] of Object.entries<AnyGame>(games)) {
       expect(rate(/wake-up/)).toBeLessThan(100)
     }))
 
-  define(
+  story(
     "suspect nobody when they wake, and replace a silent host in about a second",
     () =>
       inParty(3, { game }, async ({ alarms, c }) => {
@@ -77,19 +70,19 @@ for (const [name, game] of Object.entries<AnyGame>(games)) {
       })
   )
 
-  define(
+  story(
     "replace a closed host at once",
     () => inParty(3, { game }, async ({ c }) => expect(await failoverMs(c, "close")).toBeLessThan(400))
   )
 }
 
 describe("idle tabs", () => {
-  it.each([["with", ledgerGame], ["without", actions]])("keep a deadline's time %s a step", (_name, rules) => {
-    const game = define({
-      ...rules,
+  it.each([["with", () => {}], ["without", undefined]])("keep a timer's time %s a step", (_name, step) => {
+    const game = ledgerWith({
+      step,
       tickRate: 20,
-      onAction: (ledger: Ledger) => setDeadline(ledger, 7_130),
-      onDeadline: () => ({ notes: [1] })
+      moves: { note: move(Schema.Unknown, (_ledger, _note, ctx: Context) => ctx.after(7_130, "ring")) },
+      timers: { ring: advance }
     })
     return inParty(1, { game }, async ({ c }) => {
       await c.world.sleep(330)
@@ -102,13 +95,27 @@ describe("idle tabs", () => {
   })
 
   it("resume every tick when an input sets the game in motion", () => {
-    const step = (ledger: Ledger, { length }: ReadonlyArray<unknown>) =>
-      length + ledger.notes.length === 0 ? ledger : moving.step(ledger, [])
-    return inParty(2, { game: define({ ...moving, step }) }, async ({ c }) => {
+    const step = (ledger: { notes: Array<number> }, { length }: ReadonlyArray<unknown>) =>
+      length + ledger.notes.length > 0 && advance(ledger)
+    return inParty(2, { game: ledgerWith({ tickRate: 60, Input: Schema.Struct({}), step }) }, async ({ c }) => {
       const room = c.pupils[1]!.room!
       room.setInput({})
       await c.world.sleep(1_000)
       expect((room.view as Ledger).notes[0]).toBeGreaterThan(55)
+    })
+  })
+
+  it.each([
+    ["ctx.tick", ({ tick }: Context) => tick],
+    ["ctx.now", ({ now }: Context) => now],
+    ["Date.now()", () => Date.now()]
+  ])("run every tick of a step that waits for %s", (_name, clockOf) => {
+    const seen = new Set<number>()
+    const step = (_ledger: unknown, _inputs: unknown, ctx: Context) => seen.add(clockOf(ctx))
+    return inParty(1, { game: ledgerWith({ step }) }, async ({ c }) => {
+      seen.clear()
+      await c.world.sleep(5_000)
+      expect(seen.size).toBeGreaterThanOrEqual(49)
     })
   })
 

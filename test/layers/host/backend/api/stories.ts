@@ -11,6 +11,7 @@ import * as BackendRoutes from "../../../../../src/layers/http/rooms/BackendRout
 import * as RoomsOverPort from "../../../../../src/layers/http/rooms/RoomsOverPort.ts"
 import { noNode } from "../../../../../src/protocol/BackendRecord.ts"
 import type { RoomChange } from "../../../../../src/protocol/RoomChange.ts"
+import { stateKey } from "../../../../../src/protocol/StateKey.ts"
 import { RoomPort, type RoomPortService } from "../../../../../src/services/clients/RoomPort.ts"
 import { RoomsError } from "../../../../../src/services/clients/RoomsError.ts"
 import { CurrentGame } from "../../../../../src/services/host/CurrentGame.ts"
@@ -120,7 +121,9 @@ export const stories = {
   }),
 
   "a file is imported exactly, migrated or refused": Effect.gen(function*() {
-    const snapshot = { ...roomWith("a", "ada"), rules: rulesOf(Gather), game: [Infinity, new Uint8Array([7])] }
+    const room = roomWith("a", "ada")
+    const game = { ...Object(room.game), [stateKey]: [Infinity, new Uint8Array([7])] }
+    const snapshot = { ...room, rules: rulesOf(Gather), game }
     const { changes, rooms } = over([snapshot, roomWith("b", "ada")])
     const file = yield* rooms.export("a")
     const edits = [

@@ -120,7 +120,7 @@ const bugs: Record<string, readonly [rule: string, moves: number, game: Definiti
 for (const [what, [rule, moves, members]] of Object.entries(bugs)) {
   it.each(seeds)(`finds a bug that needs ${what}, seed %i`, (seed) => {
     const game = gameOf(members)
-    const finding = found(game, seed) ?? assert.fail(`seed ${seed} found nothing`)
+    const finding = found(game, seed, 600_000) ?? assert.fail(`seed ${seed} found nothing`)
     assert.equal(finding.rule, rule)
     assert.isAtMost(
       finding.moves.slice(1).filter((one) => !isIdle(one)).length,

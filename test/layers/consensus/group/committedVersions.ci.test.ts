@@ -209,7 +209,14 @@ describe("the stored log of a committed game", () => {
 })
 
 it("a newer entry or snapshot from a peer stops the node instead of being skipped", () => {
-  const layer = Layer.provide(Rooms.layer, CurrentGame.layer(taps(1, 1)))
+  const former = {
+    name: "taps",
+    ordering: "committed",
+    State: Schema.Int,
+    Input: Schema.Literal("tap"),
+    initial: () => 0
+  }
+  const layer = Layer.provide(Rooms.layer, CurrentGame.layer(varied(taps(1, 1), { formerRules: [former] })))
   const machine = Effect.runSync(Effect.provide(Rooms.Rooms, layer)).machine()
   const newer = encodeBody({ format: 6 }, "msgpack")
   assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 6/)

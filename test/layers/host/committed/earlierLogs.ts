@@ -21,7 +21,7 @@ const node = idOf(1)
 const reign = { epoch: 1 as Epoch, host: node }
 const wishes = [
   { _tag: "reigns", reign, cause: "start" },
-  { _tag: "open", room: "main", seed: 1, secret: "0".repeat(32) },
+  { _tag: "open", room: "main", seed: 1 },
   { _tag: "take", room: "main", tokenHash: digest("a".repeat(32)), profile: { name: "Ada", color: "#3f9bdc" } },
   { _tag: "inputs", room: "main", inputs: [[1, 1, "tap"]] }
 ]
@@ -30,7 +30,7 @@ const logOf = (version: number, command: Uint8Array, hasTip: boolean): ReadonlyA
   const rules = rulesOf(counting(version))
   const [root, machine] = [
     `raft/counting/${version}/${rules.shape}/`,
-    new RoomsMachine(counting(version), rules, { rules })
+    new RoomsMachine(counting(version, { hasFormerRules: true }), rules, { rules })
   ]
   machine.apply(command)
   const note = ReignNotes.bodyOf({ reign: { ...reign, members: [node], root: reign }, cause: "start", over: [] })

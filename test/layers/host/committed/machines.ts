@@ -20,24 +20,31 @@ type Bug = (words: Words, word: string) => unknown
 const idOf = (n: number) => `0000000${n}-0000-4000-8000-000000000000` as PeerId
 const ignore = (): void => {}
 
-/** Collects words. A word for which `bug` holds makes the rules throw. */
-const gameWith = (bug: Bug, changes: Definition): AnyGame =>
-  gameOf({
+/** Collects words. A word for which `bug` holds makes the rules throw. Only version 1 can apply an earlier release's entries. */
+const gameWith = (bug: Bug, changes: Definition): AnyGame => {
+  const said = (words: Words, word: string): string => {
+    if (bug(words, word)) throw new Error("no rule for that")
+    return word === "long" ? "x".repeat(40_000) : word === "invalid" ? 7 as never : word
+  }
+  const shared = {
     name: "words",
     ordering: "committed",
     State: Schema.Array(Schema.String),
     Input: Schema.String,
+    view: () => null
+  } as const
+  const onAction = (words: Words, { arg }: { readonly arg: string }): Words => [...words, said(words, arg)]
+  const Action = Schema.Struct({ move: Schema.Literal("say"), arg: Schema.String })
+  const former = { ...shared, version: 1, Action, initial: () => [], onAction, onSpectatorAction: onAction }
+  return gameOf({
+    ...shared,
     setup: () => [],
     step: () => {},
-    moves: {
-      say: moveForEveryone(Schema.String, (words, word) => {
-        if (bug(words, word)) throw new Error("no rule for that")
-        words.push(word === "long" ? "x".repeat(40_000) : word === "invalid" ? 7 as never : word)
-      })
-    },
-    view: () => null,
+    moves: { say: moveForEveryone(Schema.String, (words, word) => void words.push(said(words, word))) },
+    formerRules: changes.version === undefined ? [former] : [],
     ...changes as {}
   })
+}
 
 /** Node 1 leads at first. */
 export const nodeOf = (n: number, bug: Bug = ignore, changes: Definition = {}, origin?: Origin) => {
@@ -66,8 +73,12 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Definition = {}, o
     }
 
     override get mustWait(): boolean {
-      const { hasRules, inForce, isClosed, problem } = rooms.log()!
-      return isClosed ? super.mustWait : (inForce === null && !group.isLeader) || !hasRules || problem !== null
+      const { inForce, isClosed, problem } = rooms.log()!
+      return isClosed ? super.mustWait : (inForce === null && !group.isLeader) || problem !== null
+    }
+
+    override allows(request: CommittedRequest): boolean {
+      return !rooms.log()!.isClosed || super.allows(request)
     }
 
     override command(wishes: ReadonlyArray<CommittedRequest>): Command {

@@ -86,9 +86,9 @@ describe("in a tab", () => {
     assert.deepStrictEqual([v2, v3, undoing].map((game) => inTab(store, game)), [after(2, 2), after(3, 2, 3), after(2)])
   })
 
-  it("a log without a tip waits until its own version has opened it", () => {
+  it("a log without a tip waits until its own rules have opened it", () => {
     const store = storeOf040("no tip")
-    assert.include(String(inTab(store, v2)), "Start the game that saved it once")
+    assert.include(String(inTab(store, v2)), "Add the rules of version 1")
     inTab(store, v1)
     assert.deepStrictEqual(inTab(store, v2), after(3, 2))
   })

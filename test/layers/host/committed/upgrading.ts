@@ -11,10 +11,17 @@ export interface Count {
   readonly pad: string
 }
 
+interface Options {
+  /** Whether it can apply the entries that an earlier release wrote for this version. */
+  readonly hasFormerRules?: boolean
+  readonly migrations?: Definition["migrations"]
+  readonly padBytes?: number
+}
+
 /** Each version keeps its count under its own key, so no other version's rules can use its state. */
 export const counting = (
   version: number,
-  { migrations, padBytes = 0 }: { readonly migrations?: Definition["migrations"]; readonly padBytes?: number } = {}
+  { hasFormerRules = version === 1, migrations, padBytes = 0 }: Options = {}
 ): AnyGame => {
   const key = `v${version}`
   const step = (from: number) => (old: Record<string, Count>) => {
@@ -22,17 +29,29 @@ export const counting = (
     return { [`v${from + 1}`]: { ...count, steps: [...count.steps, from + 1] } }
   }
   const Count = Schema.Struct({ taps: Schema.Int, steps: Schema.Array(Schema.Int), pad: Schema.String })
-  return game({
+  const shared = {
     name: "counting",
     version,
     ordering: "committed",
     State: Schema.Struct({ [key]: Count }),
     Input: Schema.Literal("tap"),
+    view: (state: Record<string, Count>) => state[key]!.taps
+  } as const
+  const setup = () => ({ [key]: { taps: 0, steps: [], pad: "x".repeat(padBytes) } })
+  const former = {
+    ...shared,
+    initial: setup,
+    step: (state: Record<string, Count>, inputs: ReadonlyArray<unknown>) => (
+      { [key]: { ...state[key]!, taps: state[key]!.taps + inputs.length } }
+    )
+  }
+  return game({
+    ...shared,
+    formerRules: hasFormerRules ? [former] : [],
     migrations: migrations ??
       Object.fromEntries(Array.from({ length: version - 1 }, (_, at) => [at + 1, step(at + 1)])),
-    setup: () => ({ [key]: { taps: 0, steps: [], pad: "x".repeat(padBytes) } }),
-    step: (state, inputs) => void (state[key]!.taps += inputs.length),
-    view: (state) => state[key]!.taps
+    setup,
+    step: (state, inputs) => void (state[key]!.taps += inputs.length)
   })
 }
 

@@ -1,7 +1,9 @@
 /** A committed log means the same on every node, whatever its rules are and wherever they fail. */
 import { strict as assert } from "node:assert"
 import { install, RuleTimeout } from "../../../../src/core/host/faults/TimeLimit.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { decodeBody, encodeBody } from "../../../../src/protocol/Frame.ts"
+import type { RoomId } from "../../../../src/protocol/Ids.ts"
 import { formatOfBody } from "../../../../src/protocol/StoredFormat.ts"
 import { logOf, type Node, nodeOf } from "./machines.ts"
 
@@ -12,6 +14,19 @@ const agree = (nodes: ReadonlyArray<Node>, words: string): void => {
     assert.equal(node.words(), words, "diverged: the words differ")
     assert.deepEqual(node.state(), nodes[0]!.state(), "diverged: the states differ")
   }
+}
+
+/** No node shows a room of an earlier release until a leader has logged its rules. */
+const heldWords = ({ rooms }: Node, room = "a"): string | undefined =>
+  (ownState(rooms.log()!.all.rooms.get(room as RoomId)?.game) as ReadonlyArray<string> | undefined)?.join(" ")
+
+const hold = (nodes: ReadonlyArray<Node>, words: string): void => {
+  for (const node of nodes) assert.equal(heldWords(node), words, "diverged: the words differ")
+  assert.deepEqual(
+    nodes.at(-1)!.rooms.log()!.all.rooms,
+    nodes[0]!.rooms.log()!.all.rooms,
+    "diverged: the states differ"
+  )
 }
 
 const restoredFrom = ({ machine }: Node, node: Node): Node => {
@@ -144,9 +159,9 @@ export const scenarios = {
     log.commit(early, nodes[0].propose())
     const base = nodes[0].propose()
     log.commit(late)
-    agree(nodes, "x")
+    hold(nodes, "x")
     log.commit(base)
-    agree(nodes, "x")
+    hold(nodes, "x")
   },
 
   "other rules take an earlier release's rooms only from the tip of the same commands": () => {
@@ -154,14 +169,14 @@ export const scenarios = {
     const log = logOf([old], false)
     log.commit(old.say("x"))
     const origin = { rules: old.rooms.rules, tip: { steps: [...log.entries], state: old.machine.snapshot() } }
-    agree([log.replayedBy(nodeOf(2, always, {}, origin))], "x")
+    hold([log.replayedBy(nodeOf(2, always, {}, origin))], "x")
     assert.equal(log.replayedBy(nodeOf(2, undefined, second, origin)).rooms.awaiting(), null)
     log.commit(old.say("y"))
     const behind = log.replayedBy(nodeOf(2, undefined, second, origin))
     assert.ok(behind.rooms.awaiting(), "diverged: other rules have applied a move")
-    agree([restoredFrom(behind, nodeOf(3))], "x y")
+    hold([restoredFrom(behind, nodeOf(3))], "x y")
     log.entries.splice(-2, 1)
-    agree([log.replayedBy(nodeOf(2, undefined, {}, origin))], "y")
+    hold([log.replayedBy(nodeOf(2, undefined, {}, origin))], "y")
   },
 
   "a loop reaches no other node, although the log has moved on": () => {
@@ -215,7 +230,7 @@ export const scenarios = {
     const node = nodeOf(1, repeats)
     const log = logOf([node], false)
     log.commit(node.say("x"), node.say("x"), node.say("invalid", "b"))
-    assert.deepEqual([node.words(), node.words("b")], [undefined, "7"], "early: the log has switched")
+    assert.deepEqual([heldWords(node), heldWords(node, "b")], [undefined, "7"], "early: the log has switched")
     node.group.isSupported = true
     log.settle()
     for (const { rooms } of [node, log.replayedBy(nodeOf(2, repeats)), restoredFrom(node, nodeOf(2))]) {

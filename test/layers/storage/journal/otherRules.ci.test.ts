@@ -11,7 +11,19 @@ import { tagOf } from "../../../../src/layers/storage/journal/Owner.ts"
 import { RoomId, type Seq } from "../../../../src/protocol/Ids.ts"
 import { tallyAt, tallyOf } from "../../node/mesh/tally.ts"
 import { copyOf, matchOf } from "./disks.ts"
-import { away, changeOf, diskWith, edition, legacyLog, playing, run, tick, ticks } from "./starts.ts"
+import {
+  asDefined,
+  away,
+  changeOf,
+  diskWith,
+  edition,
+  legacyLog,
+  playing,
+  run,
+  tallyWithFormerRules,
+  tick,
+  ticks
+} from "./starts.ts"
 
 const [v1, v2, v3] = [edition(tallyOf(), "first"), tallyAt(2), tallyAt(3)]
 const forgot = tallyAt(2, undefined, { migrations: {} })
@@ -160,18 +172,22 @@ describe("the journal of release 0.4.0", () => {
     assert.equal(summary(run(disk, v2)), "side +0 v1")
   })
 
-  it("blocks the rooms of a crashed version until that has run again", () => {
-    const disk = diskWith({ [aside]: legacyLog(v1, [side], [away]), "2.log": legacyLog(v2, []) })
+  it("blocks the rooms of a crashed version until its rules have run again", () => {
+    const disk = diskWith({ [aside]: legacyLog(v1, [asDefined(side)], [away]), "2.log": legacyLog(v2, []) })
     assert.match(
       run(disk, v2, { keep: { bytes: 1 } }).warnings,
       /"side" cannot be continued: version 1 did not stop cleanly/
     )
-    assert.deepEqual([v2, v1, v2].map((game) => summary(run(disk, game))), ["", "side +1 v1", "side +1 v1"])
+    assert.deepEqual([v2, tallyWithFormerRules(), v2].map((game) => summary(run(disk, game))), [
+      "",
+      "side +1 v1",
+      "side +1 v1"
+    ])
   })
 
   it("ends a room whose rules throw, as that release did", () => {
-    const throwing = edition(tallyOf({ step: () => JSON.parse("") }), "first")
-    const { ends } = run(diskWith({ "1.log": legacyLog(v1, [side], [tick]) }), throwing)
+    const throwing = tallyWithFormerRules(() => JSON.parse(""))
+    const { ends } = run(diskWith({ "1.log": legacyLog(v1, [asDefined(side)], [tick]) }), throwing)
     assert.deepEqual(ends.map(({ why }) => why), ["rules"])
   })
 })

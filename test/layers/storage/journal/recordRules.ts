@@ -10,7 +10,18 @@ import { RoomId } from "../../../../src/protocol/Ids.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
 import { tallyAt, tallyOf } from "../../node/mesh/tally.ts"
 import { copyOf, matchOf } from "./disks.ts"
-import { away, diskWith, edition, legacyLog, playing, run, tick, ticks } from "./starts.ts"
+import {
+  asDefined,
+  away,
+  diskWith,
+  edition,
+  legacyLog,
+  playing,
+  run,
+  tallyWithFormerRules,
+  tick,
+  ticks
+} from "./starts.ts"
 
 const v1 = edition(tallyOf(), "first")
 const main = matchOf(v1, 2).at(-1)!.state
@@ -64,7 +75,7 @@ export const recordRules = {
   },
 
   "other rules refuse the crashed log of an earlier release": () => {
-    const disk = diskWith({ "1.log": legacyLog(v1, [main], [away]), whole: "" })
+    const disk = diskWith({ "1.log": legacyLog(v1, [asDefined(main)], [away]), whole: "" })
     const before = copyOf(disk)
     const refusal = (): string => {
       try {
@@ -73,9 +84,9 @@ export const recordRules = {
         return String(error)
       }
     }
-    assert.match(refusal(), /did not stop cleanly. Run the old game once/, "lost: the start was not refused")
+    assert.match(refusal(), /did not stop cleanly. Add the rules of version 1/, "lost: the start was not refused")
     assert.deepEqual(disk.files, before.files)
-    assert.equal(eventsFound(run(disk, v1).killed, tallyAt(2)), 1)
+    assert.equal(eventsFound(run(disk, tallyWithFormerRules()).killed, tallyAt(2)), 1)
   }
 }
 

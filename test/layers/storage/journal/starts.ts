@@ -2,6 +2,7 @@
 import { Effect, Layer, Logger, LogLevel } from "effect"
 import { withSource } from "../../../../src/core/host/faults/Revision.ts"
 import { rulesOf } from "../../../../src/core/host/RulesId.ts"
+import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import { after } from "../../../../src/core/room/Recorded.ts"
 import { type Draft, numbered, type RoomState } from "../../../../src/core/room/Room.ts"
 import { FrameWriter } from "../../../../src/core/storage/journal/Frames.ts"
@@ -16,6 +17,7 @@ import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import type { JournalService } from "../../../../src/services/storage/Journal.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
+import { tallyOf } from "../../node/mesh/tally.ts"
 import { copyOf } from "./disks.ts"
 
 export const edition = (game: AnyGame, fingerprint: string): AnyGame =>
@@ -114,4 +116,16 @@ export const legacyLog = (
     }))
   ]
   return new FrameWriter().write(records.map((record) => Records.frameOf(game, record)))
+}
+
+/** A room as rules from `define` left it. */
+export const asDefined = ({ dated: _d, game, secret: _s, ...state }: RoomState): RoomState => (
+  { ...state, game: ownState(game) }
+)
+
+/** Version 1 of the tally, with the rules that can apply the events of a room from `asDefined`. */
+export const tallyWithFormerRules = (step: (state: unknown) => unknown = (state) => state): AnyGame => {
+  const { Input, State } = tallyOf().definition
+  const initial = () => ({ mark: 0, ticks: 0, seats: {} })
+  return edition(tallyOf({ formerRules: [{ name: "tally", version: 1, State, Input, initial, step }] }), "first")
 }

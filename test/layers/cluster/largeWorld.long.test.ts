@@ -16,21 +16,22 @@ const State = Schema.Struct({
 
 /**
  * The landmark never changes, so only a pass over the whole state reads it. Copies of the state lose the getter, so it is
- * inserted by a rule whose result is not copied.
+ * inserted by a rule whose result is not copied. Only the owner gets it, because it runs the first tick before any other node.
  */
-const worldOf = (onRead: () => void) =>
-  gameOf({
+const worldOf = (onRead: () => void) => {
+  const counting = [{
+    get x() {
+      onRead()
+      return 0
+    }
+  }]
+  return gameOf({
     name: "world",
     players: { max: 100 },
     State,
     setup: () => ({ ticks: 0, landmark: { x: 0 }, objects: Array.from({ length: 20_000 }, (_, id) => ({ id, x: 0 })) }),
     step: withoutDraft(({ landmark, objects, ticks }) => ({
-      landmark: ticks > 0 ? landmark : {
-        get x() {
-          onRead()
-          return 0
-        }
-      },
+      landmark: counting.pop() ?? landmark,
       ticks: ticks + 1,
       objects: [
         ...objects.slice(1).map((one) => one.id % 10 === ticks % 10 ? { id: one.id, x: one.x + 1 } : one),
@@ -39,6 +40,7 @@ const worldOf = (onRead: () => void) =>
     })),
     view: ({ ticks }) => ticks
   })
+}
 
 it("an owner of 20,000 objects and 100 players reads them all only for a snapshot each second and for each digest", () => {
   let passes = 0

@@ -37,15 +37,16 @@ describe("WebGateway: sessions", () => {
     }))
 
   it.scoped(
-    "two clients get identical bytes, and their views match the game's",
+    "two spectators get identical bytes, and their views match the game's",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house()
+        const player = yield* open
         const first = yield* open
         const second = yield* open
-        first.join("main", token(1))
-        yield* Effect.promise(() => first.message("seated"))
-        second.join("main")
+        player.join("main", token(1))
+        yield* Effect.promise(() => player.message("seated"))
+        for (const screen of [first, second]) screen.join("main")
         yield* Effect.promise(() => Promise.all([first.message("snapshot"), second.message("snapshot")]))
         const room = game.rooms.get("main")!
         room.seats.get(1)!.waiting.set(1, { dx: 1, dy: 1 })

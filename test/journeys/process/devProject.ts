@@ -21,7 +21,7 @@ const say = (state, word: Word, seat) => void state.words.push(seat + word)
 const playing = (rule, Arg = Schema.String) => ({ play: move(Arg, rule) })
 const base = {
   name: "notes", tickRate: 10, State: Schema.Struct({ words }), setup: () => ({ words: [] }), step: () => {},
-  moves: playing((s, word, { seat }) => say(s, word, seat))
+  view: (s) => s, moves: playing((s, word, { seat }) => say(s, word, seat))
 }
 export default game({ ...base,
 ${members}

@@ -65,7 +65,9 @@ describe("WebGateway: sessions", () => {
           screen.frames.filter((_, index) => screen.messages[index]!._tag === "delta").slice(-20).map(String)
         assert.strictEqual(deltas(first).length, 20)
         assert.deepStrictEqual(deltas(first), deltas(second))
-        for (const screen of [first, second]) assert.deepStrictEqual(screen.receiver.shown?.view, game.shown(room).view)
+        // Only a seat's own client gets its acknowledgements.
+        const expected = { ...game.shown(room).view, acks: {} }
+        for (const screen of [first, second]) assert.deepStrictEqual(screen.receiver.shown?.view, expected)
       })
   )
 

@@ -50,14 +50,10 @@ test("the reference names every member of a game and of its context", () => {
   assert.includeMembers([...namedIn("docs/reference.md")], [...members, ...context])
 })
 
-test("the page on define names every further member of the contract, and every function that wraps a state", () => {
-  const members = ["src/games/Game.ts", "src/core/room/Rules.ts"].flatMap((path) =>
-    read(path).match(/(?<=readonly )\w+(?=\??:)/g)!
-  )
-  const wrappers = read("src/core/room/Commands.ts").match(/\w+(?= = <const Given)/g)!
-  assert.includeMembers([...members, ...wrappers], ["onWake", "lateJoin", "think", "emit"])
-  const named = new Set([...namedIn("docs/reference.md"), ...namedIn("docs/define.md")])
-  assert.deepEqual([...members, ...wrappers].filter((name) => !named.has(name)), [])
+test("the page on define says what replaces each function that old rules import", () => {
+  const functions = read("src/upgrade/Define.ts").match(/(?<=export const )\w+(?= = \(state)/g)!
+  assert.includeMembers(functions, ["emit", "setDeadline"])
+  assert.includeMembers([...namedIn("docs/define.md")], functions)
 })
 
 test("the README's game has at most six members", () => {

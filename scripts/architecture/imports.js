@@ -117,6 +117,7 @@ const openersOf = {
     "core/diagnosis/replay/Replay.ts",
     "core/diagnosis/replay/Verify.ts",
     "layers/cluster/runner/Namesakes.ts",
+    "programs/look/replay/Checking.ts",
     "programs/look/replay/Files.ts",
     "programs/rules/OwnGame.ts"
   ],

@@ -155,3 +155,14 @@ const readers = new WeakMap<object, AnyGame>()
 /** These rules as a game that can apply its own logs and show their views. It must not host a room. */
 export const readerOf = (definition: object): AnyGame =>
   readers.get(definition) ?? readers.set(definition, make(definition)).get(definition)!
+
+/** The room's game after the reader's migrations, as far as a replay's hashes cover it. Null if it has none from that version. */
+export const migratedBy = ({ definition, version }: AnyGame, from: number, room: RoomState): RoomState | null => {
+  let game = structuredClone(room.game)
+  for (let at = from; at < version; at++) {
+    const step = (definition as Defined).migrations?.[at]
+    if (step === undefined) return null
+    game = (step.state ?? step)(game)
+  }
+  return { ...room, game: asStored(game), match: room.match && { ...room.match, held: [] } }
+}

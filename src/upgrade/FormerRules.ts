@@ -4,9 +4,9 @@ import type { RecordedGame } from "../core/room/Recorded.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { isDefined } from "../games/Given.ts"
 import type { RoomSnapshot as RoomState } from "../protocol/Event.ts"
-import { isReader, readerOf } from "./DefinedRules.ts"
+import { isReader, migratedBy, readerOf } from "./DefinedRules.ts"
 
-export { isDefined, readerOf }
+export { isDefined, isReader, migratedBy, readerOf }
 
 const formersOf = (game: object): ReadonlyArray<AnyGame> =>
   (game as Partial<AnyGame>).definition?.formerRules?.map(readerOf) ?? []

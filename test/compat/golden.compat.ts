@@ -9,8 +9,8 @@ import { readTrace } from "../../src/protocol/Trace.ts"
 import { run } from "../journeys/process/nodes.ts"
 import { hasPostgres } from "../journeys/process/postgres.ts"
 import { bothVersions } from "./deployment.ts"
-import { open, programsFor, restore, scenarios, storesIn } from "./golden.ts"
-import { frozen, frozenJson, head, releases } from "./releases.ts"
+import { foundBy, open, programsFor, restore, scenarios, storesIn } from "./golden.ts"
+import { frozen, head, releases } from "./releases.ts"
 
 const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> => {
   const client = new pg.Client(url)
@@ -57,7 +57,7 @@ const hasReplays = (release: string): boolean => existsSync(frozen(release, "dat
 
 describe.each(releases())("data stored by %s", (release) => {
   const data = (name: string): string => frozen(release, "data", name)
-  const json = (name: string): Record<string, unknown> => frozenJson(release, "data", name)
+  const json = (name: string): Record<string, unknown> => foundBy(release, "data", name)
 
   for (const { file, title } of storesIn(release, "data")) {
     const scenario = scenarios[title]!

@@ -7,7 +7,7 @@ import { succeed } from "../journeys/process/commands.ts"
 import { Lan, node, Run, temporaryDirectory } from "../journeys/process/nodes.ts"
 import { postgres, session } from "../journeys/process/postgres.ts"
 import { filesIn, install } from "./project.ts"
-import { commandOf, frozen, frozenIn, printed, whileRunning } from "./releases.ts"
+import { commandOf, frozenJson, frozen, frozenIn, printed, whileRunning } from "./releases.ts"
 
 export interface Scenario {
   readonly game: "gather" | "raftian"
@@ -87,13 +87,17 @@ export const start = async (root: string, scenario: Scenario, storage: string, b
   }
 }
 
+/** What a release has found, without the hashes of inputs, which the status of a game with secrets no longer shows. */
+export const foundBy = <A>(...path: Parameters<typeof frozenJson>): A =>
+  JSON.parse(JSON.stringify(frozenJson(...path), (key, value) => key === "inputHash" ? undefined : value))
+
 /** What must survive a restart. */
 export const essentials = ({ election, peerId, players, rooms }: Status) => ({
   peerId,
   group: election.group,
   rooms: rooms.map(({ room }) => room),
-  players: players.map(({ gamesWon, inputHash, lastInput, name, room, score, seat }) => (
-    { room, seat, name, score, gamesWon, lastInput, inputHash }
+  players: players.map(({ gamesWon, lastInput, name, room, score, seat }) => (
+    { room, seat, name, score, gamesWon, lastInput }
   ))
 })
 
@@ -102,7 +106,7 @@ export const open = async (root: string, scenario: Scenario, storage: string) =>
   const running = await start(root, scenario, storage, 0)
   const status = await running.until(
     "a hosted room whose players are away",
-    ({ players, role, rooms }) => role === "host" && rooms.length > 0 && players.every(({ away }) => away)
+    ({ players, role }) => role === "host" && players.length > 0 && players.every(({ away }) => away)
   )
   await running.kill()
   return essentials(status)

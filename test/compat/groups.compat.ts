@@ -1,9 +1,9 @@
 /** The data directories of a release's clusters open together in the built package. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
-import { restore, storesIn } from "./golden.ts"
+import { foundBy, restore, storesIn } from "./golden.ts"
 import { groups } from "./groups.ts"
-import { frozenJson, head, releases } from "./releases.ts"
+import { head, releases } from "./releases.ts"
 
 /** Before 0.4.0, `--quorum` nodes had no Raft group. They must all have formed the same one. */
 const inOneGroup = (expected: unknown, found: unknown) => {
@@ -19,7 +19,7 @@ for (const release of releases()) {
   for (const { file, title } of storesIn(release, "groups")) {
     test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
       const found = await groups[title]!.open(head, await restore(file))
-      const expected = frozenJson(release, "groups", `${title}.json`)
+      const expected = foundBy<any>(release, "groups", `${title}.json`)
       assert.deepEqual(found, title === "quorum" ? inOneGroup(expected, found) : expected)
     })
   }

@@ -10,9 +10,10 @@ import { frozen, head } from "./releases.ts"
 import { stories } from "./stories.ts"
 
 /** The migration fails in the main room alone. */
-const faulty = `import game from "./rules.js"
-const migrate = (old) => old.moves.includes("2: say one") ? old : game.migrations[1](old)
-export default { ...game, migrations: { 1: migrate } }`
+const faulty = `import { game } from "hostless/games"
+import letters from "./rules.js"
+const migrate = (old) => old.moves.includes("2: say one") ? old : letters.definition.migrations[1](old)
+export default game({ ...letters.definition, migrations: { 1: migrate } })`
 
 const rehearser = (ordering = "tick") => {
   const project = join(programsFor(head), "letters")

@@ -51,7 +51,7 @@ export const scenarios = {
     same(created({ lifetime: undefined }, { isOpen: true }).enter("cy"), "full")
   },
   "a room waits for its players": () => {
-    const room = created({ ...match, lifetime: undefined })
+    const room = created({ ...match, lifetime: undefined, deadline: undefined })
     room.enter("ada")
     room.request({ _tag: "act", seat: 1, act: "ready", ballot: 0 })
     const after = (minutes: number) => {

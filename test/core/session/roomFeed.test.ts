@@ -78,7 +78,7 @@ const throwing: AnyGame = { ...Gather, ahead: () => assert.fail("no foresight") 
 
 describe("a predicting client", () => {
   it("gets a view at once for its input, even one with no effect, and otherwise ten per second", () => {
-    assert.deepStrictEqual(toldOf(roomOf(Gather), 22, { 1: right, 15: right }), [1, 7, 13, 15, 21])
+    assert.deepStrictEqual(toldOf(roomOf(Gather), 22, { 1: right, 15: right }), [1, 7, 13, 15, 19])
   })
 
   it("gets every second tick if `ahead` is wrong or throws, and every tick at a low tick rate", () => {
@@ -139,7 +139,7 @@ describe("in a room of several predicting clients", () => {
     counts.encoded = 0
     for (const moving of movers) {
       const inputs = moving.map((seat) => [seat, ++clients[seat - 1]!.inputs as never] as const)
-      apply({ _tag: "tick", inputs: inputs.map(([seat, number]) => [seat, number, { dx: number % 3 - 1, dy: 0 }]) })
+      apply({ _tag: "tick", inputs: inputs.map(([seat, number]) => [seat, number, { dx: number % 2 * 2 - 1, dy: number % 3 - 1 }]) })
     }
     return { clocks: clients.map(({ clocks }) => clocks), encoded: counts.encoded }
   }

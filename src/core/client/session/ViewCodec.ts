@@ -70,7 +70,7 @@ export interface ViewReader extends Codec<SharedView> {
 
 export interface ViewCodec extends ViewReader {
   /** The schemas that views must match exactly. Set only for a game with secrets. */
-  readonly schemas?: Pick<Viewed, "PrivateView" | "View">
+  readonly schemas?: Pick<Viewed, "Event" | "PrivateView" | "View">
   /** Whether the encoded view includes all seats' acks. Otherwise each client gets its own separately. */
   readonly tellsAcks: boolean
   /** Extrapolates a view by one tick, assuming no new inputs. Null if the game cannot. Throws if the game does. */

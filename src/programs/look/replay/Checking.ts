@@ -1,4 +1,6 @@
 /** `hostless replay verify` and `diff`. Both exit with code 1 if they find a difference. */
+import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
+import { isReader, migratedBy } from "../../../upgrade/FormerRules.ts"
 import { Args, Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import { gameFor } from "../../../core/diagnosis/replay/Changes.ts"
@@ -47,14 +49,23 @@ const ticksIn = (bytes: Uint8Array): readonly [from: number, to: number] | null 
 const endOf = (game: AnyGame, { segments }: Replay.Replay): RoomState =>
   [...Replay.applied(game, segments.slice(segments.findLastIndex(({ from }) => from !== null)))].at(-1)!.state
 
-const migrationFlaw = (game: AnyGame, { state: last, version }: End, first: RoomState): Verify.Flaw | null => {
+/** The state with which the game continues from the end of the part before, or why it cannot. */
+const continued = (game: AnyGame, { state: last, version }: End, first: RoomState): RoomState | string => {
+  const missing = `Version ${game.version} has no migration from version ${version}.`
+  if (isReader(game)) {
+    const state = attempt(() => migratedBy(game, version, last))
+    return state instanceof Failed ? `The migration from version ${version} threw ${state.thrown}` : state ?? missing
+  }
   // A room from `define` may have gained its secret from tokens, which replays leave out.
   const state = upgradeRoom({ ...first.secret && { secret: first.secret }, ...last }, game, null)
+  if (version === game.version) return state
   // A migration derives the room's generator from its place in the log, which moves on while the room waits for a correction.
-  const seq = first.migrated?.seq ?? state.seq
-  const next = version === game.version ? state : migratesFrom(game, version)
-    ? migrate(game, version, { ...state, seq })
-    : `Version ${game.version} has no migration from version ${version}.`
+  return migratesFrom(game, version) ? migrate(game, version, { ...state, seq: first.migrated?.seq ?? state.seq }) : missing
+}
+
+const migrationFlaw = (game: AnyGame, end: End, first: RoomState): Verify.Flaw | null => {
+  const { version } = end
+  const next = continued(game, end, first)
   if (typeof next !== "string" && hashOf(next) === hashOf(first)) return null
   const detail = typeof next === "string"
     ? next

@@ -1,14 +1,14 @@
 /** Upgrades a recording or a saved position in memory. Its file is never rewritten. */
-import type { Epoch } from "../protocol/Ids.ts"
-import { noNode } from "../protocol/BackendRecord.ts"
-import { applyUntried } from "../core/room/Room.ts"
 import { isSame, rulesOf } from "../core/host/RulesId.ts"
 import type { RecordedGame } from "../core/room/Recorded.ts"
+import { applyUntried } from "../core/room/Room.ts"
 import { decodeState, encodeState } from "../core/room/StateRecords.ts"
+import { noNode } from "../protocol/BackendRecord.ts"
 import type { Event } from "../protocol/Event.ts"
+import type { Epoch } from "../protocol/Ids.ts"
 import type { Recording } from "../protocol/Recording.ts"
 import { readRecording } from "../protocol/RecordingFile.ts"
-import { formerRulesAdvice, writerOf, formerRulesOf } from "./FormerRules.ts"
+import { formerRulesAdvice, formerRulesOf, writerOf } from "./FormerRules.ts"
 import { upgradeRoom } from "./Room.ts"
 
 /** A position that cannot be decoded stays, so that applying its event reports it. */

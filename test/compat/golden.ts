@@ -7,7 +7,7 @@ import { succeed } from "../journeys/process/commands.ts"
 import { Lan, node, Run, temporaryDirectory } from "../journeys/process/nodes.ts"
 import { postgres, session } from "../journeys/process/postgres.ts"
 import { filesIn, install } from "./project.ts"
-import { commandOf, frozenJson, frozen, frozenIn, printed, whileRunning } from "./releases.ts"
+import { commandOf, frozen, frozenIn, frozenJson, printed, whileRunning } from "./releases.ts"
 
 export interface Scenario {
   readonly game: "gather" | "raftian"

@@ -7,9 +7,9 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
   [
     "removing undefined fields",
     "an undefined field is missing",
-    "room/Commands",
-    "asStored(returned, before)",
-    "returned"
+    "room/Applying",
+    "asStored(result.state, before)",
+    "result.state"
   ],
   [
     "reporting a slow trial",

@@ -139,7 +139,10 @@ describe("in a room of several predicting clients", () => {
     counts.encoded = 0
     for (const moving of movers) {
       const inputs = moving.map((seat) => [seat, ++clients[seat - 1]!.inputs as never] as const)
-      apply({ _tag: "tick", inputs: inputs.map(([seat, number]) => [seat, number, { dx: number % 2 * 2 - 1, dy: number % 3 - 1 }]) })
+      apply({
+        _tag: "tick",
+        inputs: inputs.map(([seat, number]) => [seat, number, { dx: number % 2 * 2 - 1, dy: number % 3 - 1 }])
+      })
     }
     return { clocks: clients.map(({ clocks }) => clocks), encoded: counts.encoded }
   }

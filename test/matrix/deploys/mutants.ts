@@ -45,7 +45,13 @@ const rules: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "restoring the state from before the migration",
-    edits: [edit(change, "{ ...point, seats,", "{ ...point, game: { ...old.game, version: game.version }, seats,")],
+    edits: [
+      edit(
+        change,
+        "{ ...upgradeRoom(point, game, null), seats,",
+        "{ ...point, game: { ...old.game, $state: { ...old.game.$state, version: game.version } }, seats,"
+      )
+    ],
     scenario: { way: "Raft", kind: "undo" },
     caughtBy: /^not undone:/
   },

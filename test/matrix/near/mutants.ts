@@ -25,7 +25,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "checking an index after its rule has returned",
-    edits: [edit("core/room/Commands.ts", "ruleReturns.count++", "")],
+    edits: [edit("core/room/Applying.ts", "ruleReturns.count++", "")],
     scenario: { way: "servers", title: "views see what step has moved in place after a search" },
     caughtBy: /^range/
   }

@@ -112,7 +112,8 @@ export class RoomFeed {
     const whole = standIn === null ? shown.view : { ...shown.view, ...standIn }
     const view = this.codec.own === undefined ? whole : { ...whole, acks: noAcks }
     this.head = { number: ++this.number, shown, view, writer: null, encoded: null }
-    const isForAll = eager.size === watchers.size || this.newsNumber === this.number || shown.view.acks !== before?.shown.view.acks
+    const isForAll = eager.size === watchers.size || this.newsNumber === this.number ||
+      shown.view.acks !== before?.shown.view.acks
     for (const watcher of isForAll ? watchers : eager) watcher.viewed()
   }
 

@@ -180,7 +180,8 @@ export class ViewSender {
   /** Whether views can be due that are neither news nor acknowledge an input. */
   isEager({ codec }: RoomFeed): boolean {
     // Without these schemas, a client's own part changes only with its ack.
-    return !this.foresees || this.readsBits !== true || (codec.schemas?.PrivateView ?? codec.schemas?.Event) !== undefined
+    return !this.foresees || this.readsBits !== true ||
+      (codec.schemas?.PrivateView ?? codec.schemas?.Event) !== undefined
   }
 
   /** Whether the feed has a view that this client needs. */

@@ -1,6 +1,4 @@
 /** `hostless replay verify` and `diff`. Both exit with code 1 if they find a difference. */
-import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
-import { isReader, migratedBy } from "../../../upgrade/FormerRules.ts"
 import { Args, Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import { gameFor } from "../../../core/diagnosis/replay/Changes.ts"
@@ -8,6 +6,7 @@ import * as Diff from "../../../core/diagnosis/replay/Diff.ts"
 import type { Part } from "../../../core/diagnosis/replay/Parts.ts"
 import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import * as Verify from "../../../core/diagnosis/replay/Verify.ts"
+import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { isSame, rulesOf } from "../../../core/host/RulesId.ts"
 import { hashOf } from "../../../core/room/Recorded.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -17,6 +16,7 @@ import type { AnyGame } from "../../../games/Game.ts"
 import { migrate, migratesFrom } from "../../../games/Migrate.ts"
 import type { Event } from "../../../protocol/Event.ts"
 import { readable } from "../../../protocol/Ids.ts"
+import { isReader, migratedBy } from "../../../upgrade/FormerRules.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Figures from "../../cli/Figures.ts"
@@ -60,7 +60,9 @@ const continued = (game: AnyGame, { state: last, version }: End, first: RoomStat
   const state = upgradeRoom({ ...first.secret && { secret: first.secret }, ...last }, game, null)
   if (version === game.version) return state
   // A migration derives the room's generator from its place in the log, which moves on while the room waits for a correction.
-  return migratesFrom(game, version) ? migrate(game, version, { ...state, seq: first.migrated?.seq ?? state.seq }) : missing
+  return migratesFrom(game, version)
+    ? migrate(game, version, { ...state, seq: first.migrated?.seq ?? state.seq })
+    : missing
 }
 
 const migrationFlaw = (game: AnyGame, end: End, first: RoomState): Verify.Flaw | null => {

@@ -17,7 +17,9 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "withholding actions by default",
-    edits: [edit("core/room/Trail.ts", "isAllowed && ", "")],
+    edits: [
+      edit("core/room/Trail.ts", "typeof prediction === \"object\" && prediction.publicActions === true && ", "")
+    ],
     scenario: "clients get only the result of an action, unless the game has publicActions",
     caughtBy: /^revealed/
   },

@@ -49,7 +49,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "leaving stored ticks to their own rules",
     "edited rules drop the last second of ticks rather than apply them",
-    ofRunner("Namesakes", "&& mayRun(rules, state)", "")
+    ofRunner("Namesakes", " && mayRun(writer === game ? rules : rulesOf(writer), state)", "")
   ),
   inStory(
     "a second search for a new name",

@@ -66,7 +66,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "leaving an earlier release's moves to their own rules",
     tip,
     /^diverged/,
-    edit(earlier, "isSame(this.own, this.origin.rules)", "true")
+    edit(earlier, "this.former !== null && ", "")
   ),
   mutant(
     "the check that a tip belongs to the log",

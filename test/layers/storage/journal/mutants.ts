@@ -29,7 +29,7 @@ export const mutants: ReadonlyArray<Mutant<keyof typeof recordRules>> = [
   },
   {
     lacks: "refusing an update after an earlier release has crashed",
-    edits: [edit("upgrade/Journal.ts", "isFinal(file) && (hasQuorum", "(hasQuorum")],
+    edits: [edit("upgrade/Journal.ts", "isFinal(file) && (version", "(version")],
     scenario: "other rules refuse the crashed log of an earlier release",
     caughtBy: /^lost:/
   }

@@ -51,6 +51,13 @@ describe("a bot's account", () => {
     assert.strictEqual(BotAccounts.compare(account, player(2, hashOf("a", "a"))).doubled, 1)
   })
 
+  it("relies on the bot's own checks where the status has no hash", () => {
+    const sent = [seated(1), input(1, 1, "a"), input(1, 2, "b")]
+    const doubled = (verdict: string, lastInput: number) =>
+      BotAccounts.compare(accountOf([...sent, acknowledged(1, 2, verdict)])!, player(lastInput, 0)).doubled
+    assert.deepStrictEqual([doubled("ok", 2), doubled("disputed", 2), doubled("ok", 3)], [0, 1, 1])
+  })
+
   it("rebases on another lineage, and reports what that rolled back", () => {
     const account = accountOf([
       seated(1),

@@ -36,9 +36,9 @@ test("play throws at the line that mutates the state", async () => {
   await logs(play(gameWith(mutating)), /step mutated state\.n in place, at .*game\.mjs:8:/)
 })
 
-test("in production a mutation does not throw, and the host names a value outside the schema", async () => {
+test("in production a mutation does not throw, and the host names a field outside the schema", async () => {
   const node = play(gameWith(mutating), { NODE_ENV: "production" })
-  await logs(node, /n: Expected an integer, actual 3\.5/)
+  await logs(node, /the state does not match the State schema: n: Expected an integer/)
   assert.doesNotMatch(node.stderr, /step mutated/)
 })
 

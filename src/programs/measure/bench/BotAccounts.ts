@@ -70,11 +70,18 @@ export interface Verdict {
   readonly doubled: number
 }
 
+/**
+ * The status of a game with secrets has no hashes. Only the bot gets them there, with each acknowledgement, and it disputes a
+ * wrong one.
+ */
+const isAsSent = ({ chain }: Account, { inputHash, lastInput }: Player): boolean =>
+  inputHash === 0 ? lastInput < chain.length : chain[lastInput] === inputHash
+
 /** Compares one bot's account with the state of its seat. */
 export const compare = (account: Account, player: Player): Verdict => ({
   checked: account.acknowledged,
   lost: Math.max(0, account.acknowledged - player.lastInput),
-  doubled: account.disputed + (account.chain[player.lastInput] === player.inputHash ? 0 : 1)
+  doubled: account.disputed + (isAsSent(account, player) ? 0 : 1)
 })
 
 /**

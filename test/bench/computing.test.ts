@@ -39,7 +39,7 @@ describe("the architecture comparison", () => {
 
   it("keeps playing after a match ends, and counts bytes for all three architectures", () => {
     const played = Played.play(games["pong"]!, 4, 10)
-    assert.lengthOf(played.states, 600)
+    assert.lengthOf(played.entries.filter(({ event }) => event._tag === "tick"), 600)
     const { lockstep, ordered, views } = bytes(played.game, 4, 10)
     for (const { busiest, down } of [lockstep, ordered, views]) assert.isAtLeast(busiest, down)
   })

@@ -1,7 +1,8 @@
-/** A published game moves from `define` to `game` while people play it. */
+/** A published game moves from `define` to `game` in mid-play. Nodes that run the reader stand in for those of 0.6.0. */
 import { assert, describe, it } from "vitest"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom, Room } from "../../src/browser/client/index.ts"
+import { readerOf } from "../../src/upgrade/DefinedRules.ts"
 import { newCards, oldCards } from "../games/form/cardsUpdate.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Running } from "./harness/Running.ts"
@@ -41,6 +42,12 @@ const playHand = async (rooms: Array<Room>, world: World): Promise<void> => {
   }
 }
 
+/** Nodes of two releases do not link, so all restart together. */
+const upgrade = (running: Running): Promise<unknown> => {
+  running.release = { ...running.release, game: newCards }
+  return running.restart(...running.nodes)
+}
+
 /** Tabs have reloaded with their nodes. */
 const reload = async (way: Way, running: Running, world: World): Promise<Array<GameRoom<typeof newCards>>> => {
   const rooms = await Promise.all(names.map((name) => way === "tabs" ? running.roomOf(name) : running.join(name)))
@@ -53,13 +60,13 @@ const pointsIn = ({ view }: Room) =>
 
 describe.each(["servers", "runners", "tabs"] as const)("a match of the cards template of 0.5.0: %s", (way) => {
   it("continues in mid-turn", () =>
-    story(way, oldCards, null, async (running, world) => {
+    story(way, readerOf(oldCards), null, async (running, world) => {
       const old = await begin(running, world)
       await world.sleep(3_000)
       const hands = old.map(({ privateView }) => privateView)
       const { chat, seconds, top, turn } = old[0]!.view
       const fromMs = world.nowMs
-      await running.update(newCards)
+      await upgrade(running)
       const rooms = await reload(way, running, world)
       const leftMs = rooms[0]!.timeLeft("turn")!
       assert.isAtMost(leftMs, seconds * 1_000)
@@ -76,14 +83,12 @@ describe.each(["servers", "runners", "tabs"] as const)("a match of the cards tem
     }, { limitMs: 90_000 }))
 
   it("continues between hands", () =>
-    story(way, oldCards, null, async (running, world) => {
+    story(way, readerOf(oldCards), null, async (running, world) => {
       const old = await begin(running, world)
       await playHand(old, world)
       const points = pointsIn(old[0]!)
       const { chat } = old[0]!.view
-      // A rolling update would take longer than the pause.
-      running.release = { ...running.release, game: newCards }
-      await running.restart(...running.nodes)
+      await upgrade(running)
       const rooms = await reload(way, running, world)
       assert.isNull(rooms[0]!.view.turn)
       assert.isAtMost(rooms[0]!.timeLeft("nextHand")!, 4_000)

@@ -5,7 +5,9 @@ import { z } from "zod"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
 import { Draws } from "../../src/core/data/SecretRandom.ts"
-import { define, game, move, Schema, setDeadline } from "../../src/entries/games.ts"
+import { game, move, Schema } from "../../src/entries/games.ts"
+import { setDeadline } from "../../src/upgrade/Define.ts"
+import { readerOf } from "../../src/upgrade/DefinedRules.ts"
 import { Dice, payMs, turnMs } from "../games/form/dice.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { failureOf } from "./guests.ts"
@@ -94,12 +96,12 @@ describe.each(engines)("%s", (way) => {
 
   it("a room from define, without secrets, continues with its deadline as a timer", () => {
     const State = Schema.Struct({ n: Schema.Int })
-    const before = define({
+    const before = readerOf({
       State,
       Action: Schema.Null,
       initial: () => ({ n: 0 }),
-      onAction: ({ n }) => setDeadline({ n: n + 1 }, 60_000),
-      onDeadline: (state) => state
+      onAction: ({ n }: typeof State.Type) => setDeadline({ n: n + 1 }, 60_000),
+      onDeadline: (state: unknown) => state
     })
     const after = game({
       version: 2,
@@ -119,7 +121,8 @@ describe.each(engines)("%s", (way) => {
       await (await running.join("Ada") as ConnectedRoom).sendMove(null)
       const dueMs = world.nowMs + 60_000
       await running.settle()
-      await running.update(after)
+      running.release = { ...running.release, game: after }
+      await running.restart(...running.nodes)
       const ada = await running.join("Ada") as GameRoom<typeof after>
       await running.settle()
       assert.equal(ada.view.n, 2)

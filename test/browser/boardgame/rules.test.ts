@@ -177,13 +177,16 @@ describe("the clock and Math.random", () => {
     onTestFinished(install({ limitMs: 300, run }))
     const seen: Array<number> = []
     const slow = (): void => void seen.push(Date.now())
-    observed({ slow, interrupted: () => {} }, () =>
-      attempt(() =>
-        withGlobals({ dateMs: 5, random: () => 0 }, () => {
-          report()
-          slow()
-        })
-      ))
+    observed(
+      { slow, interrupted: () => {} },
+      () =>
+        attempt(() =>
+          withGlobals({ dateMs: () => 5, random: () => 0 }, () => {
+            report()
+            slow()
+          })
+        )
+    )
     assert.isAbove(seen[0]!, 5)
     assert.equal(seen[1], 5)
   })

@@ -67,7 +67,7 @@ describe("GatherBot", () => {
   })
 
   it("has a human reaction time of 150 to 350 ms", () => {
-    const { start: memoryAtStart, think } = Gather.bot!
+    const { start: memoryAtStart, think } = gatherBot
     const waited = new Set<number>()
     for (let draw = 0; draw < 1; draw += 0.01) {
       const view = gatherPlay.view(scene({ 1: { x: 300, y: 200 } }, []))
@@ -109,7 +109,7 @@ describe("GatherBot", () => {
   })
 
   it("stops when there is nothing to gather, idles while away, and resends an input that had no effect", () => {
-    const { start: memoryAtStart, think } = Gather.bot!
+    const { start: memoryAtStart, think } = gatherBot
     const start = scene({ 1: { x: 300, y: 200 } }, [{ x: 500, y: 200 }])
     let memory: unknown = memoryAtStart
     const asks: Array<number> = []

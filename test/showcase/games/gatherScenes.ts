@@ -122,7 +122,7 @@ export const play = (
       for (let tick = 0; tick < event.count; tick++) {
         go(gatherPlay.step(state, tick === 0 ? sorted : []), tick === 0 ? sorted : [])
       }
-    } else go(Gather[event.kind]!(state, seatOf(event.seat)), [])
+    } else go(gatherPlay[event.kind](state, seatOf(event.seat)), [])
   }
   return state
 }

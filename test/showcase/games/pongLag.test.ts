@@ -3,11 +3,12 @@ import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { gameShape } from "../../../src/core/data/Shape.ts"
 import { Pong, PongState } from "../../../src/entries/games.ts"
-import { define } from "../../../src/games/Game.ts"
+import { game } from "../../../src/games/form/Game.ts"
 import * as RoomSet from "../../../src/programs/rules/RoomSet.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
 import { PongState } from "../../../src/showcase/games/pong/Schemas.ts"
+import { formerRulesOf } from "../../../src/upgrade/FormerRules.ts"
 
 const [left, right] = [1, 2] as [SeatId, SeatId]
 const isState = Schema.is(PongState)
@@ -71,7 +72,7 @@ describe("Pong with lagMs", () => {
   it("leaves the states of other rooms, and all views, as they were", () => {
     assert.notProperty(rally({}, 250, 6, [[19, 1]], 3), "late")
     assert.notProperty(pongPlay.view(rally({ lagMs: 100 }, 250, 6, [], 0)), "late")
-    assert.strictEqual(gameShape(Pong), 4_174_796_312, "Released nodes and their stored logs expect this shape.")
+    assert.strictEqual(gameShape(formerRulesOf(Pong, 1)!), 4_174_796_312, "Stored logs name this shape.")
     assert.throws(() => pongPlay.initial(1, { lagMs: 251 }), /lagMs/)
   })
 
@@ -81,7 +82,6 @@ describe("Pong with lagMs", () => {
       Effect.runSync(Effect.flip(RoomSet.check(Pong, { lagMs: 999 }))).detail,
       "It also takes lagMs, seatsMax."
     )
-    const match = { ...Pong.match!, internetDefaults: { lagMs: 999 } }
-    assert.throws(() => define({ ...Pong, match }), /internetDefaults/)
+    assert.throws(() => game({ ...Pong.definition, internetDefaults: { lagMs: 999 } } as never), /internetDefaults/)
   })
 })

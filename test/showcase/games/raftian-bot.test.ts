@@ -15,7 +15,7 @@ const firstInput = (state: RaftianState, asked: number, seed = 1): RaftianInput 
   const random = Random.source(seed)
   let memory: unknown = raftianBot.start
   for (let i = 0; i < asked; i++) {
-    const thought = raftianBot.think(Raftian.view(state), seatOf(1), memory, random)
+    const thought = raftianBot.think(state, seatOf(1), memory, random)
     memory = thought.memory
     if (thought.input !== null) return thought.input
   }

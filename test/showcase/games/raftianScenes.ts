@@ -73,7 +73,7 @@ export const logs = fc.array(entry, { maxLength: 60, size: "max" })
 export const fold = (state: RaftianState, entry: Entry): RaftianState => {
   if (entry.kind === "commands") return raftianPlay.step(state, entry.commands)
   if (entry.kind === "join") return raftianPlay.join(state, seatOf(entry.seat), profileOf(entry.seat))
-  return Raftian[entry.kind]!(state, seatOf(entry.seat))
+  return raftianPlay[entry.kind](state, seatOf(entry.seat))
 }
 
 /** Applies a log. `seen` gets every state with the one before. */

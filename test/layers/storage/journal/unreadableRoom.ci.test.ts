@@ -114,7 +114,7 @@ const test = (name: string, body: () => Generator<YieldWrap<Effect.Effect<unknow
 
 describe("the other rooms keep their matches", () => {
   const faults: Record<string, unknown> = {
-    "is nested too deeply to be read": { text: "", pad: nested(61) },
+    "is nested too deeply to be read": { text: "", pad: nested(60) },
     "has the key __proto__": { text: "", pad: JSON.parse("{\"__proto__\":1}") }
   }
   for (const [what, input] of Object.entries(faults)) {

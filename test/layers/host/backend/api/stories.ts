@@ -4,6 +4,7 @@ import { Effect, Logger } from "effect"
 import assert from "node:assert/strict"
 import { rulesOf } from "../../../../../src/core/host/RulesId.ts"
 import { listingOf } from "../../../../../src/core/host/sequencer/Sleep.ts"
+import { ownState } from "../../../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../../../src/core/room/Room.ts"
 import { Gather } from "../../../../../src/entries/games.ts"
 import type { AnyGame } from "../../../../../src/games/Game.ts"
@@ -116,8 +117,8 @@ export const stories = {
     assert.deepEqual([first, second].map((page) => page.rooms.map(({ id }) => id)), [["a", "b"], ["c"]])
     assert.equal(second.next, null)
     const { state } = yield* rooms.read("a")
-    assert.deepEqual(state, states[0]!.game)
-    assert.notEqual(state, states[0]!.game)
+    assert.deepEqual(state, ownState(states[0]!.game))
+    assert.notEqual(state, ownState(states[0]!.game))
   }),
 
   "a file is imported exactly, migrated or refused": Effect.gen(function*() {

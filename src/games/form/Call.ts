@@ -52,12 +52,10 @@ const diceOf = (random: SecretRandom): { readonly dice: Dice; readonly drawn: ()
   return { dice, drawn: () => draws.next }
 }
 
-/** The circumstances of a call. A predicting client has no `room`. */
+/** The circumstances of a call. */
 export interface Occasion {
   /** The rule's name for messages, such as `moves.bid`. */
   readonly rule: string
-  readonly facts: Facts
-  readonly room: RoomState | undefined
   /** Predicting clients repeat such a rule, so it must not learn what they do not know. */
   readonly isRepeatable?: boolean
   readonly kind?: "move" | "lobby move" | "command" | "migration"
@@ -94,7 +92,14 @@ export class Call {
   private playing: ReadonlyArray<Player> | null = null
   private ownLobby: { value: unknown } | null = null
 
-  constructor(private readonly plan: Plan, private readonly before: Envelope, private readonly occasion: Occasion) {
+  /** A predicting client has no `room`. */
+  constructor(
+    private readonly plan: Plan,
+    private readonly before: Envelope,
+    private readonly occasion: Occasion,
+    private readonly facts: Facts,
+    private readonly room: RoomState | undefined
+  ) {
     this.timers = before.timers
     this.result = before.result
   }
@@ -111,17 +116,24 @@ export class Call {
     const isUnchanged = state === before[stateKey] && generator === null && lobby === before.lobby
       && timers === before.timers && result === before.result
     if (isUnchanged) return before
-    return { ...before, [stateKey]: state, lobby, random: generator?.drawn() ?? before.random, timers, result }
+    // V8 gives the result of each spread a hidden class of its own, which would slow down every reader of an envelope.
+    const next: { -readonly [Field in keyof Envelope]: Envelope[Field] } = Object.assign({}, before)
+    next[stateKey] = state
+    next.lobby = lobby
+    next.random = generator?.drawn() ?? before.random
+    next.timers = timers
+    next.result = result
+    return next
   }
 
   /** False in the part of a log that 0.6.0 or earlier wrote, whose rules must give the results that they gave then. */
   get isDated(): boolean {
-    return this.occasion.facts.originMs !== undefined
+    return this.facts.originMs !== undefined
   }
 
   /** Runs the game's own code, with the room's date and generator as `Date` and `Math.random`. */
   within<A>(run: () => A): A {
-    const { originMs } = this.occasion.facts
+    const { originMs } = this.facts
     if (originMs === undefined) return run()
     const dateMs = this.plan.isCommitted ? null : () => originMs + this.now
     return withGlobals({ dateMs, random: () => this.random.float() }, run)
@@ -163,7 +175,7 @@ export class Call {
   }
 
   account(seat: number): unknown {
-    const { isRepeatable, room, rule } = this.occasion
+    const { occasion: { isRepeatable, rule }, room } = this
     if (room === undefined || (isRepeatable === true && this.plan.predicts)) {
       throw new TypeError(`With prediction, clients run ${rule}, so it cannot read an account. Do that in join.`)
     }
@@ -172,7 +184,7 @@ export class Call {
   }
 
   get options(): RoomOptions {
-    return { ...this.occasion.facts.options }
+    return { ...this.facts.options }
   }
 
   get lobby(): unknown {
@@ -181,13 +193,13 @@ export class Call {
   }
 
   get stage(): Stage {
-    return this.plan.hasLobby || this.before.result === null ? this.occasion.facts.stage : "over"
+    return this.plan.hasLobby || this.before.result === null ? this.facts.stage : "over"
   }
 
   get tick(): number {
     this.needClock("tick")
     this.hasReadClock = true
-    return this.occasion.facts.tick + (this.occasion.ticksAhead ?? 0)
+    return this.facts.tick + (this.occasion.ticksAhead ?? 0)
   }
 
   get now(): number {
@@ -196,13 +208,13 @@ export class Call {
   }
 
   get dateMs(): number {
-    const time = this.occasion.room?.time
+    const time = this.room?.time
     this.hasReadClock = true
     return Math.round((time?.originMs ?? 0) + (time?.elapsedMs ?? 0))
   }
 
   get seed(): number {
-    const { room, rule } = this.occasion
+    const { occasion: { rule }, room } = this
     if (room === undefined || rule !== "setup") throw new TypeError(`Only setup can read ctx.seed, not ${rule}.`)
     return seedOf(room, roundOf(room))
   }
@@ -286,7 +298,7 @@ export class Call {
     this.needLobby("start")
     const isChosen = ({ ready, seat }: Player): boolean => seats?.includes(seat) ?? (ready || seat === this.seat)
     const chosen = this.everybody.filter((player) => !player.away && isChosen(player))
-    const { min } = this.plan.playersFor(this.occasion.facts.options)
+    const { min } = this.plan.playersFor(this.facts.options)
     if (chosen.length < min) {
       this.refuse(`At least ${min} players must be ${seats === undefined ? "ready" : "present"}.`)
     }
@@ -295,17 +307,17 @@ export class Call {
 
   /** Copies, because a rule may put them into its state and change them there. */
   private get everybody(): ReadonlyArray<Player> {
-    this.seated ??= this.occasion.facts.players.map((player) => ({ ...player, options: { ...player.options } }))
+    this.seated ??= this.facts.players.map((player) => ({ ...player, options: { ...player.options } }))
     return this.seated
   }
 
   private timeAt(tick: number): number {
-    return tick * 1_000 / this.plan.tickRate + this.occasion.facts.offsetMs
+    return tick * 1_000 / this.plan.tickRate + this.facts.offsetMs
   }
 
   /** A countdown takes no time from a timer. */
   private get timersNowMs(): number {
-    return this.timeAt(Math.max(this.tick, this.occasion.facts.startTick ?? 0))
+    return this.timeAt(Math.max(this.tick, this.facts.startTick ?? 0))
   }
 
   private ask(call: string, command: Command): void {

@@ -99,8 +99,8 @@ class Progress {
   }
 
   /** `body` returns the next state. */
-  call(occasion: Omit<Occasion, "facts" | "room">, body: (call: Call) => unknown): void {
-    const call = new Call(this.plan, this.envelope, { ...occasion, facts: this.facts, room: this.room })
+  call(occasion: Occasion, body: (call: Call) => unknown): void {
+    const call = new Call(this.plan, this.envelope, occasion, this.facts, this.room)
     this.enter?.(occasion.rule)
     try {
       const state = body(call)
@@ -117,7 +117,7 @@ class Progress {
   run(
     { isWithoutDraft, run }: Marked,
     given: ReadonlyArray<unknown>,
-    occasion: Omit<Occasion, "facts" | "room">
+    occasion: Occasion
   ): void {
     const { rule } = occasion
     const before = this.envelope[stateKey] as object

@@ -36,7 +36,7 @@ export const upgradeOf = (plan: Plan, factRules: FactRules, from: number, upgrad
       lobby: form.lobby?.setup === undefined ? null : kept ?? (isLast ? form.lobby.setup() : null)
     }
     if (before[stateKey] === null) return before
-    const call = new Call(plan, before, { rule, kind: "migration", facts: new RoomFacts(factRules, room), room })
+    const call = new Call(plan, before, { rule, kind: "migration" }, new RoomFacts(factRules, room), room)
     const next = call.within(() => state(before[stateKey], call.context))
     checkSynchronous(rule, next)
     if (isLast ? !isContainer(next) : next === undefined) throw new TypeError("It must return the new state")

@@ -7,12 +7,12 @@
  * which also name the problem.
  */
 import type { Schema, SchemaAST } from "effect"
-import { passes, rangeOf } from "../../../protocol/Filters.ts"
+import { passes } from "../../../protocol/Filters.ts"
 import { foreignOf } from "../../../protocol/ForeignMark.ts"
 import { schemaOf, typeOf } from "../../../protocol/PlainForm.ts"
 import { isRecord } from "../../../protocol/Records.ts"
-import { generated } from "../GeneratedCode.ts"
 import { changeGuard } from "./ChangeValidation.ts"
+import { CheckWriter } from "./CheckWriter.ts"
 import { fieldOf, keysToCheck, longListMin, noEntries, noFields } from "./Counterparts.ts"
 import { growthOf, headerBytes, keyBytes, numberBytes } from "./Growth.ts"
 
@@ -25,53 +25,9 @@ const isPlainRecord = (value: unknown): boolean =>
 
 const helpers = { fieldOf, isPlainRecord, isRecord, keyBytes, keysToCheck, noEntries, noFields, passes }
 
-/** Writes a function for each container in a schema. Of the schema, only quoted names and numbers enter the source. */
-class Generator {
-  private readonly constants: Record<string, unknown> = { ...helpers }
-  private readonly functions: Array<string> = []
-
+class Generator extends CheckWriter {
   build(root: SchemaAST.AST, depthMax: number): GeneratedCheck | null {
-    const source = (): string => {
-      const check = this.define(`return ${this.growth(root, "value", "before", depthMax)}`)
-      return `${this.functions.join("\n")}\nreturn ${check}`
-    }
-    return generated(source, this.constants)
-  }
-
-  private constant(value: unknown): string {
-    const name = `constant${Object.keys(this.constants).length}`
-    this.constants[name] = value
-    return name
-  }
-
-  private define(body: string): string {
-    const name = `check${this.functions.length}`
-    this.functions.push(`function ${name}(value, before) {\n${body}\n}`)
-    return name
-  }
-
-  /** A condition under which the value is valid, if the schema allows only numbers, booleans, null or undefined. */
-  private scalar(ast: SchemaAST.AST, value: string): string | null {
-    const range = rangeOf(ast)
-    if (range !== null) {
-      const isNumber = range.isWhole ? `Number.isSafeInteger(${value})` : `typeof ${value} === "number"`
-      return `(${isNumber} && ${value} >= ${Number(range.min)} && ${value} <= ${Number(range.max)})`
-    }
-    switch (ast._tag) {
-      case "BooleanKeyword":
-        return `typeof ${value} === "boolean"`
-      // An optional field allows it, but it is not plain data.
-      case "UndefinedKeyword":
-        return "false"
-      case "Literal":
-        return ["string", "bigint"].includes(typeof ast.literal) ? null : `${value} === ${this.constant(ast.literal)}`
-      case "Union": {
-        const members = ast.types.map((type) => this.scalar(type, value))
-        return members.includes(null) ? null : `(${members.join(" || ")})`
-      }
-      default:
-        return null
-    }
+    return this.link(helpers, () => `return ${this.growth(root, "value", "before", depthMax)}`)
   }
 
   /** An expression for the growth of the variable `value` over the variable `before`. */

@@ -12,6 +12,7 @@ import { fitsExactly } from "../ClientValues.ts"
 import { weightOf } from "../codec/Weight.ts"
 import { apply, diff } from "../Delta.ts"
 import { exactChangeGuard, type Passed } from "./ChangeValidation.ts"
+import { generatedViewCheck } from "./GeneratedViewCheck.ts"
 
 type AnySchema = Schema.Schema.AnyNoContext
 
@@ -33,12 +34,13 @@ export class ViewChecks {
   of(state: RoomState, seat: SeatId | null): typeof fitsExactly {
     return (schema, view) => {
       if (state !== this.state) this.turnTo(state)
+      const weight = this.isLarge ? NaN : generatedViewCheck(schema)(view)
       const known = this.previous.get(seat)
       const fits = this.isLarge && !mutated.has(schema)
         ? exactChangeGuard(schema)(view, known?.schema === schema ? known.view : undefined, this.passed)
-        : fitsExactly(schema, view)
+        : !Number.isNaN(weight) || fitsExactly(schema, view)
       if (!fits) return false
-      this.isLarge ||= (this.weight += weightOf(view)) >= largeWeightMin
+      this.isLarge ||= (this.weight += weight || weightOf(view)) >= largeWeightMin
       if (this.isLarge) this.previous.set(seat, { schema, view })
       return true
     }

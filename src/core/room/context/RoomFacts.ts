@@ -90,18 +90,24 @@ const resultIn = (outcome: AnyRules["outcome"], room: RoomState): ContextView["r
 /** Sums of tick periods are inexact. */
 const tickMargin = 0.001
 
+/** Most views show no context. One object for all of them needs no comparison. */
+const noContext: ContextView = { timers: [], result: null, lobby: null }
+
 export const contextView = (
   { shownTimers, tickRate }: FactRules,
   outcome: AnyRules["outcome"],
   room: RoomState
 ): ContextView => {
   const timers = (shownTimers.length === 0 ? [] : timersIn(room)).filter(({ name }) => shownTimers.includes(name))
+  const result = resultIn(outcome, room)
+  const { lobby } = room.game as Envelope
+  if (timers.length === 0 && result === null && lobby === null) return noContext
   return {
     timers: timers.map(({ atMs, key, name }) => {
       const ticksLeft = Math.ceil((atMs - room.time!.elapsedMs) * tickRate / 1_000 - tickMargin)
       return { name, key, dueTick: room.clock + Math.max(0, ticksLeft) }
     }),
-    result: resultIn(outcome, room),
-    lobby: (room.game as Envelope).lobby
+    result,
+    lobby
   }
 }

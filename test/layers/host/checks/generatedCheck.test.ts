@@ -1,7 +1,10 @@
-/** The generated check may doubt a good state, but must never confirm a bad one or underestimate its growth. */
+/** The generated checks may doubt a good state or view, but must never confirm a bad one or underestimate its size. */
 import { Arbitrary, Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import { generatedChecks } from "../../../../src/core/data/checks/GeneratedCheck.ts"
+import { generatedViewCheck } from "../../../../src/core/data/checks/GeneratedViewCheck.ts"
+import { fitsExactly } from "../../../../src/core/data/ClientValues.ts"
+import { weightOf } from "../../../../src/core/data/codec/Weight.ts"
 import { findNotPlain } from "../../../../src/core/data/Plain.ts"
 import { games } from "../../../../src/entries/games.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
@@ -88,10 +91,29 @@ it.each(Object.entries(schemas))("%s", (_, schema) => {
   assert.isAbove(confirmed, 0)
 })
 
+it.each(Object.entries(schemas))("a view with %s", (_, schema) => {
+  const views = Arbitrary.make(schema).map((value) => JSON.parse(JSON.stringify(value)))
+  let confirmed = 0
+  fc.assert(
+    fc.property(views, fc.array(fc.nat(2), { maxLength: 4 }), parts, (before, path, part) => {
+      for (const view of [before, changed(before, path, part)]) {
+        const weight = generatedViewCheck(schema)(view)
+        if (Number.isNaN(weight)) continue
+        confirmed++
+        assert.isTrue(fitsExactly(schema, view))
+        assert.strictEqual(weight, weightOf(view))
+      }
+    }),
+    { numRuns: 1_000 }
+  )
+  assert.isAbove(confirmed, 0)
+})
+
 it.each(["gather", "pong"])("confirms each tick of %s", (name) => {
   const game = games[name]!
   for (const { before, state } of history(game, 2, 300)) {
     if (before.game !== null) assert.isNotNaN(checkOf(game.State)(state.game, before.game))
+    assert.isNotNaN(generatedViewCheck(game.View)(game.view(state.game)))
   }
 })
 
@@ -109,4 +131,5 @@ it("confirms nothing where generated code is forbidden", () => {
     throw new EvalError("Code generation from strings disallowed for this context")
   })
   assert.isNaN(generatedChecks(depthMax)(Point)({ x: 1 }, undefined))
+  assert.isNaN(generatedViewCheck(Schema.Struct({ x: Small }))({ x: 1 }))
 })

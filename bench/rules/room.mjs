@@ -3,8 +3,9 @@
 import { readFileSync } from "node:fs"
 import { resolve } from "node:path"
 import { pathToFileURL } from "node:url"
+import { z } from "zod"
 
-const [checkout = ".", size, load] = process.argv.slice(2)
+const [checkout = ".", size, load, library = "effect"] = process.argv.slice(2)
 const count = Number(size)
 /** @param {string} path */
 const built = (path) => import(pathToFileURL(resolve(checkout, path)).href)
@@ -14,20 +15,27 @@ const { game, move, Schema } = await built(exports["./games"].default)
 const Room = await built("dist/core/room/Room.js")
 const { StateCheck, stateBytesMax } = await built("dist/core/host/faults/StateCheck.js")
 
-const Coordinate = Schema.Int.pipe(Schema.between(0, 999))
-const Unit = Schema.Struct({
-  id: Schema.Int,
-  kind: Schema.String,
-  x: Coordinate,
-  y: Coordinate,
-  hp: Schema.Int,
-  owner: Schema.Int
-})
+const effectState = () => {
+  const { Int } = Schema
+  const Coordinate = Int.pipe(Schema.between(0, 999))
+  const Unit = Schema.Struct({ id: Int, kind: Schema.String, x: Coordinate, y: Coordinate, hp: Int, owner: Int })
+  return Schema.Struct({ turn: Int, units: Schema.Array(Unit) })
+}
+
+const zodState = () => {
+  const Coordinate = z.int().min(0).max(999)
+  const Unit = z.object({ id: z.int(), kind: z.string(), x: Coordinate, y: Coordinate, hp: z.int(), owner: z.int() })
+  return z.object({ turn: z.int(), units: z.array(Unit) })
+}
+
+if (library !== "effect" && library !== "zod") throw new Error(`The library must be effect or zod, not ${library}.`)
+const State = /** @type {ReturnType<typeof effectState>} */ (library === "zod" ? zodState() : effectState())
+
 /** @param {{ x: number } | undefined} unit */
 const advance = (unit) => unit && (unit.x = (unit.x + 1) % 1_000)
 
 const rules = game({
-  State: Schema.Struct({ turn: Schema.Int, units: Schema.Array(Unit) }),
+  State,
   setup: () => ({
     turn: 0,
     units: Array.from(

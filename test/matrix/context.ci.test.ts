@@ -283,7 +283,7 @@ it("a failure is logged with its move or timer, and a suspended room's timer doe
     await world.sleep(10_000)
     near(whileSuspended[0] ?? null, 0)
     near(ada.timeLeft("fuse"), 0)
-    assert.match(logs.join(), /move=halve[^]*timer=fuse/)
+    assert.match(logs.join(), /rule=moves.halve[^]*rule=timers.fuse/)
   })
 })
 

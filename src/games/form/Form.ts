@@ -14,6 +14,9 @@ export type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | {
 /** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */
 type Result<A, Hint> = NoInfer<Frozen<A>> | NoInfer<Hint>
 
+/** `NoInfer` comes last, because it would keep `Draft` from taking a union apart. */
+type Changed<A> = NoInfer<Draft<A>>
+
 export type Rule<State, Ctx> = (state: Draft<State>, ctx: Ctx) => void
 
 /** Each of these moves as a client sends it. */
@@ -93,37 +96,37 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   /** Returns the first state: when a match starts, or without a lobby when the room opens. */
   readonly setup: (ctx: SetupContext<Types>) => Result<State, Hint>
   /** Runs on every tick, with the inputs that have arrived, sorted by seat. A turn-based game needs none. */
-  readonly step?: (state: Draft<State>, inputs: ReadonlyArray<SeatInput<Draft<Input>>>, ctx: Context<Types>) => void
+  readonly step?: (state: Changed<State>, inputs: ReadonlyArray<SeatInput<Changed<Input>>>, ctx: Context<Types>) => void
   /** Runs for each player who enters the game, also for those with whom a match starts, after `setup`. */
-  readonly join?: Rule<State, PlayerContext<Types>>
+  readonly join?: NoInfer<Rule<State, PlayerContext<Types>>>
   /** Runs when a player is gone for good. If only one player of a match remains, that player then wins. */
-  readonly leave?: Rule<State, PlayerContext<Types>>
+  readonly leave?: NoInfer<Rule<State, PlayerContext<Types>>>
   /** Runs when a player disconnects. It is followed by `back` or `leave`. */
-  readonly away?: Rule<State, PlayerContext<Types>>
-  readonly back?: Rule<State, PlayerContext<Types>>
+  readonly away?: NoInfer<Rule<State, PlayerContext<Types>>>
+  readonly back?: NoInfer<Rule<State, PlayerContext<Types>>>
   /** Runs when a guest signs in and keeps the seat. */
-  readonly onSignIn?: Rule<State, PlayerContext<Types>>
+  readonly onSignIn?: NoInfer<Rule<State, PlayerContext<Types>>>
   /** Runs when a second or more has passed without ticks: the room slept, or no host ran it. */
-  readonly onWake?: (state: Draft<State>, sleptMs: number, ctx: Context<Types>) => void
+  readonly onWake?: (state: Changed<State>, sleptMs: number, ctx: Context<Types>) => void
   /** Runs when an effect has ended, unless another match has begun since it was emitted. */
   readonly onAnswer?: (
-    state: Draft<State>,
+    state: Changed<State>,
     effect: NoInfer<Types["effect"]>,
     answer: Answer<Value>,
     ctx: Context<Types>
   ) => void
   /** Applies a command from the backend, once for each key. It may refuse. */
-  readonly onCommand?: (state: Draft<State>, command: Draft<Command>, ctx: Context<Types>) => void
+  readonly onCommand?: (state: Changed<State>, command: Changed<Command>, ctx: Context<Types>) => void
   /** Removes an erased account's data, after `leave`. With this rule, `erase` keeps the rooms that others have used. */
-  readonly onErase?: (state: Draft<State>, account: ErasedAccount, ctx: Context<Types>) => void
+  readonly onErase?: (state: Changed<State>, account: ErasedAccount, ctx: Context<Types>) => void
   /** What `listOwnRooms` tells this seat's player. At most 256 bytes. Before the first match, the summary is null. */
-  readonly summary?: (state: State, seat: number) => Result<Summary, Hint>
+  readonly summary?: (state: NoInfer<State>, seat: number) => Result<Summary, Hint>
   /** What must hold after every event. Only `simulate` checks it. Return false or a sentence if it does not hold. */
-  readonly invariant?: (state: State, seats: ReadonlyArray<number>) => boolean | string | void
+  readonly invariant?: (state: NoInfer<State>, seats: ReadonlyArray<number>) => boolean | string | void
   /** The players' scores, for results and room lists: by seat, or as a list in the order of their ranks. */
-  readonly scores?: (state: State) => Readonly<Record<string, number>> | ReadonlyArray<Standing>
+  readonly scores?: (state: NoInfer<State>) => Readonly<Record<string, number>> | ReadonlyArray<Standing>
   /** The seat whose win of a round is being shown while play continues, or null. */
-  readonly roundWinner?: (state: State) => number | null
+  readonly roundWinner?: (state: NoInfer<State>) => number | null
   /** What happens when a player stays away from a match. @default "bot" if the game has one, and otherwise "forfeit" */
   readonly absence?: "bot" | "forfeit" | ((options: NoInfer<Types["options"]>) => "bot" | "forfeit")
   /** The options of a room whose creator has chosen none. */
@@ -141,12 +144,12 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   /** Extrapolates a view by one tick without new inputs. Clients are sent only what it gets wrong. It returns a new view. */
   readonly ahead?: (view: View) => Result<View, Hint>
   /** Advances a view by one tick for this seat, so that its own inputs show at once. It returns a new view. */
-  readonly predict?: (view: View, seat: number, inputs: ReadonlyArray<Input>) => Result<View, Hint>
+  readonly predict?: (view: View, seat: number, inputs: ReadonlyArray<NoInfer<Input>>) => Result<View, Hint>
   /** Like `predict`, for a player whose own object is in the private view. */
   readonly predictPrivate?: (
     privateView: PrivateView,
     seat: number,
-    inputs: ReadonlyArray<Input>,
+    inputs: ReadonlyArray<NoInfer<Input>>,
     view: View
   ) => Result<PrivateView, Hint>
 }

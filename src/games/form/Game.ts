@@ -169,19 +169,16 @@ export const game = <
         | null
         | undefined
     }
-    // `NoInfer` around a union would keep `Draft` from taking it apart.
-    & NoInfer<
-      Rulebook<
-        State,
-        Or<Input, null>,
-        Or<View, "view" extends Members ? Shown : State>,
-        Or<PrivateView, Own>,
-        Value,
-        Command,
-        Summary,
-        Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>,
-        Hint
-      >
+    & Rulebook<
+      State,
+      Or<Input, null>,
+      NoInfer<Or<View, "view" extends Members ? Shown : State>>,
+      NoInfer<Or<PrivateView, Own>>,
+      NoInfer<Value>,
+      Command,
+      NoInfer<Summary>,
+      NoInfer<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>,
+      Hint
     >
 ): Game<
   { state: State; lobby: Lobby; options: Options; playerOptions: PlayerOptions; timer: Timer },

@@ -27,7 +27,7 @@ const length = text.pipe((line) => line.length)`
 const source = `
 import { Effect, Stream } from "effect"
 import { connect, type GameRoom } from "hostless/client"
-import { type BotContext, type Context, game, move, moveForEveryone, type PlayerContext, timer, withoutDraft } from "hostless/games"
+import { type BotContext, type Context, game, move, moveForEveryone, type PlayerContext, Schema, timer, withoutDraft } from "hostless/games"
 import { mainRoom } from "hostless/protocol"
 import { useLobby, useMoves, useSecondsLeft, useView } from "hostless/react"
 import { gameClient } from "hostless/services"
@@ -116,6 +116,19 @@ const only = game({
   predictMoves: { add: ({ view }, by: number) => view.n += by }
 })
 testRoom(only).moves(1).add("nine")
+
+const either = Schema.Union(Schema.Struct({ left: Schema.Int }), Schema.Struct({ right: Schema.Int }))
+const sideOf = (one: { left: number } | { right: number }) => "left" in one ? one.left : one.right
+export const unions = game({
+  State: either,
+  Input: either,
+  Command: either,
+  setup: () => ({ left: 0 }),
+  step: (state, inputs) => sideOf(state) + sideOf(inputs[0]!.input),
+  join: (state) => sideOf(state),
+  timers: { turn: (state) => sideOf(state) },
+  onCommand: (state, command) => sideOf(state) + sideOf(command)
+})
 `
 
 /** Each replaces a piece of the source, and must give an error on that line. */

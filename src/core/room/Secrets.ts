@@ -65,9 +65,11 @@ export const viewer = (
   threw: (room: RoomId, thrown: unknown) => void,
   compute: (state: RoomState, seat: SeatId) => unknown = (state, seat) => privateView(rules, state, seat)
 ): (state: RoomState) => OwnView | null => {
-  let last: { readonly state: RoomState; readonly own: OwnView } | null = null
+  let last: { state: RoomState; readonly own: OwnView } | null = null
+  const hasPrivateView = rules.privateView !== undefined
 
   const privateViewOf = (state: RoomState, seat: SeatId): unknown => {
+    if (!hasPrivateView) return null
     const known = last?.own.privateView ?? null
     if (last?.own.seat === seat && last.state.game === state.game && last.state.match === state.match) return known
     try {
@@ -81,6 +83,11 @@ export const viewer = (
 
   return (state) => {
     if (last?.state === state) return last.own
+    // Without a private view, most ticks change nothing for a client.
+    if (!hasPrivateView && last?.state.seats === state.seats && last.state.seatEvents === state.seatEvents) {
+      last.state = state
+      return last.own
+    }
     const record = claim.ownedAmong(state.seats)
     if (record === undefined) return null
     const { inputHash, lastInput, seat } = record

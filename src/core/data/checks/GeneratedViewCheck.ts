@@ -18,6 +18,20 @@ const helpers = { exactly, isRecord, passes, weightOf }
 
 const ifPlainRecord = "if (!isRecord(value) || value.constructor !== Object) return NaN"
 
+const knownKeysMax = 256
+
+/** A record has the same few keys in every tick, such as seats, and their filters are slow. */
+const keyCheck = (ast: SchemaAST.AST): (key: string) => number => {
+  const isKey = exactGuardOf(ast)
+  const known = new Set<string>()
+  return (key) => {
+    if (known.has(key)) return weightOf(key)
+    if (!isKey(key)) return NaN
+    if (known.size < knownKeysMax) known.add(key)
+    return weightOf(key)
+  }
+}
+
 class Generator extends CheckWriter {
   build(root: SchemaAST.AST): GeneratedViewCheck | null {
     return this.link(helpers, () => `return ${this.weight(root, "value")}`)
@@ -70,7 +84,9 @@ class Generator extends CheckWriter {
       let weight = ${weightOf({})}
       for (const key in value) {
         const part = value[key]
-        if (!(weight += ${this.weight(parameter, "key")}) || !(weight += ${this.weight(type, "part")})) return NaN
+        if (!(weight += ${this.constant(keyCheck(parameter))}(key)) || !(weight += ${
+      this.weight(type, "part")
+    })) return NaN
       }
       return weight`
   }

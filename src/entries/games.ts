@@ -23,7 +23,7 @@ export type {
   SetupContext,
   TimerContext
 } from "../games/form/Context.ts"
-export type { Standing, StateOf } from "../games/form/Form.ts"
+export type { PredictionOptions, Standing } from "../games/form/Form.ts"
 export { game } from "../games/form/Game.ts"
 export { move, moveForEveryone, timer, withoutDraft } from "../games/form/Marks.ts"
 export {
@@ -31,9 +31,9 @@ export {
   type Game,
   type Game as ContextGame,
   type Outcome,
-  type PredictionOptions,
   type SeatInput,
-  seatsMax
+  seatsMax,
+  type StateOf
 } from "../games/Game.ts"
 export { prepare } from "../games/Prepare.ts"
 export * as Random from "../games/Random.ts"

@@ -45,10 +45,11 @@ const savedBy = ({ name }: AnyGame, { room }: RoomState, version: number): strin
 /** The room under other code of its own version. */
 const refitted = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | string => {
   const loaded = load(game, old)
-  const problem = loaded._tag === "blocked" ? loaded.reason : structureProblem(game, old)
-  if (problem !== null) {
-    return `${savedBy(game, old, game.version)}, whose State has changed without a new version: ${problem}.`
+  if (loaded._tag === "blocked") {
+    return `${savedBy(game, old, game.version)}, whose State has changed without a new version: ${loaded.reason}.`
   }
+  const problem = structureProblem(game, old)
+  if (problem !== null) return `${savedBy(game, old, game.version)}, and does not fit these rules: ${problem}.`
   const lost = timersIn(old).find(({ name }) => !Object.hasOwn(game.written, `timers.${name}`))
   if (lost !== undefined) {
     return `${

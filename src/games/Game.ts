@@ -5,7 +5,7 @@ import type { Rules } from "../core/room/Rules.ts"
 import * as Seats from "../core/room/Seats.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
-import type { Form, GameTypes } from "./form/Form.ts"
+import type { Form, GameTypes, PredictionOptions } from "./form/Form.ts"
 
 export type { Outcome, SeatInput } from "../core/room/Rules.ts"
 
@@ -16,22 +16,6 @@ export interface Migration {
   readonly playerOptions?: (options: any) => RoomOptions
   readonly effect?: (effect: any) => unknown
   readonly accountData?: (data: any) => unknown
-}
-
-export interface PredictionOptions {
-  /**
-   * Every input counts at least this many ticks after it was made, also for the host's own player. Response is slower, but
-   * there are fewer corrections, and hosting is no advantage.
-   * @default 0
-   */
-  readonly inputDelayTicks?: number
-  /**
-   * Sends every client the players' accepted moves instead of the changes that they make, which saves traffic if moves
-   * are frequent. Anybody can then read those moves in full, except the ones that emit an effect. Inputs are public
-   * either way.
-   * @default false
-   */
-  readonly publicActions?: boolean
 }
 
 /** The schemas of the values that pass between a game and its server file. */
@@ -98,6 +82,9 @@ export interface Game<
   ) => { readonly view: View; readonly privateView?: PrivateView }
   readonly bot?: Bot<Input, Action>
 }
+
+/** The type of the state that a game's rules get. */
+export type StateOf<G extends Game> = G["~types"]["state"]
 
 /** A game whose types do not matter. */
 export type AnyGame = Game

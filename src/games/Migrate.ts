@@ -112,7 +112,7 @@ const seatOf = (game: AnyGame, from: number, old: SeatRecord): SeatRecord => {
 /** A difference between the room and the game that no migration can bridge. */
 export const structureProblem = (game: AnyGame, { match, secret }: RoomState): string | null =>
   (match === null) !== (game.match === undefined)
-    ? "only one of the two versions has matches"
+    ? `players.min is set ${match === null ? "now, but was not" : "no longer, but was"} when the room was opened`
     : hasSecrets(game) && secret === undefined
     ? "the room was opened without a secret generator"
     : null

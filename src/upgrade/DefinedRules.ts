@@ -112,17 +112,19 @@ const defaults: Defined = {
 }
 
 const schemas = { State: adaptedLeniently, Input: adapted, Action: adaptedForLogs, View: adapted, PrivateView: adapted }
+const settings = ["actionBytesMax", "hasSecrets", "lifetime", "name", "ordering", "prepare", "tickRate", "version"]
 const backendSchemas = ["Effect", "Answer", "AccountData", "Command"]
 const features = ["step", "away", "back", "onSignIn", "onWake", "onAnswer", "onCommand", "onErase"]
 
 const make = (definition: Defined): AnyGame => {
   const given = Object.fromEntries(Object.entries(definition).filter(([, member]) => member !== undefined))
-  const rules = { ...defaults, ...given }
-  const { actionBytesMax, hasSecrets, lifetime, match, name, ordering, prepare, tickRate, version } = rules
+  const rules: Defined = { ...defaults, ...given }
+  const { match } = rules
   const bound = (rule: string): Defined => rules[rule] && { [rule]: rules[rule].bind(rules) }
   return {
     [readerKey]: true,
-    ...{ actionBytesMax, definition, hasSecrets, lifetime, name, ordering, prepare, tickRate, version },
+    ...Object.fromEntries(settings.map((member) => [member, rules[member]])),
+    definition,
     ...Object.fromEntries(Object.entries(schemas).map(([member, adapt]) => [member, adapt(rules[member])])),
     ...Object.fromEntries(backendSchemas.map((member) => [member, adaptedLeniently(rules[member])])),
     Event: adapted(rules.Event),

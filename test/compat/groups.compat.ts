@@ -19,7 +19,7 @@ for (const release of releases()) {
   for (const { file, title } of storesIn(release, "groups")) {
     test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
       const found = await groups[title]!.open(head, await restore(file))
-      const expected = foundBy<any>(release, "groups", `${title}.json`)
+      const expected = foundBy<never>(release, "groups", `${title}.json`)
       assert.deepEqual(found, title === "quorum" ? inOneGroup(expected, found) : expected)
     })
   }

@@ -8,7 +8,6 @@ import { RefusalReason } from "../../src/protocol/Handshake.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
 import type { Signpost, Standing } from "../../src/protocol/Party.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
-import { Pong } from "../../src/showcase/games/pong/Pong.ts"
 import { pongPlay } from "../../src/showcase/games/pong/Rules.ts"
 import { PongState } from "../../src/showcase/games/pong/Schemas.ts"
 

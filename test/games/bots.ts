@@ -1,4 +1,5 @@
 /** Runs games with a bot in each seat. Inputs arrive some time after the view they respond to, as on a network. */
+// oxlint-disable typescript/no-explicit-any -- each test has its own rules and states
 import * as Random from "../../src/core/data/Random.ts"
 import type { Outcome, SeatInput } from "../../src/entries/games.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"

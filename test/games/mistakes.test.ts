@@ -1,4 +1,5 @@
 /** Mistakes in a game's rules are reported with their field, value or line. */
+// oxlint-disable typescript/no-explicit-any -- each test has its own rules and states
 import { Effect, Either, Logger, Option, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { type Development, withDevelopment } from "../../src/core/host/faults/Development.ts"

@@ -69,7 +69,8 @@ describe.each(["servers", "runners", "tabs"] as const)("a match of the cards tem
       await upgrade(running)
       const rooms = await reload(way, running, world)
       const leftMs = rooms[0]!.timeLeft("turn")!
-      assert.isAtMost(leftMs, seconds * 1_000)
+      // Tabs that all close together can lose their last second of plain ticks, in which the old rules counted down.
+      assert.isAtMost(leftMs, (way === "tabs" ? seconds + 1 : seconds) * 1_000)
       assert.isAtLeast(leftMs, (seconds - 1) * 1_000 - (world.nowMs - fromMs))
       assert.deepEqual(rooms.map(({ privateView }) => privateView), hands)
       assert.deepInclude(rooms[0]!.view, { top, turn })

@@ -5,9 +5,10 @@ import { actionBytesCeiling } from "../../core/data/ClientValues.ts"
 import type { BotContext } from "../../core/host/Bot.ts"
 import type { Lifetime } from "../../core/room/Rules.ts"
 import type { Context, PlayerContext } from "../../games/form/Context.ts"
-import type { ContextGame, Upgrade } from "../../games/form/Form.ts"
+import type { Upgrade } from "../../games/form/Form.ts"
 import { game } from "../../games/form/Game.ts"
 import { type Anyone, move, moveForEveryone, withoutDraft } from "../../games/form/Marks.ts"
+import type { Game as HostlessGame } from "../../games/Game.ts"
 import { withGlobals } from "../../games/RuleGlobals.ts"
 import { playersMax } from "../../protocol/Match.ts"
 import { engine, type ProcessedGame } from "./Engine.ts"
@@ -87,7 +88,7 @@ const Claim = Schema.Struct({ playerID: Schema.optional(Schema.String) })
 const Message = Schema.Struct({ id: Schema.String, payload: Schema.optional(Schema.Unknown) })
 
 /** The result of `fromBoardgameIO`. */
-export type BoardgameRules = ContextGame<
+export type BoardgameRules = HostlessGame<
   { state: Table; lobby: null; options: unknown; playerOptions: unknown; timer: never },
   null,
   View,

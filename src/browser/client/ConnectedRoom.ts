@@ -6,8 +6,8 @@ import type { ReceivedView } from "../../core/client/session/Views.ts"
 import { moveProblem } from "../../core/room/context/RuleNames.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import type { OwnSeat } from "../../core/tab/Joining.ts"
-import type { ContextGame } from "../../games/form/Form.ts"
 import { movesOf } from "../../games/form/Moves.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { BotLevel, Welcome } from "../../protocol/Session.ts"
@@ -117,7 +117,7 @@ export class ConnectedRoom implements Room {
   readonly updates = new Listeners<void>()
   readonly moves: ReturnType<typeof movesOf<Promise<void>>>
   private readonly countdowns: Countdowns
-  state: RoomState & Partial<ContextState<ContextGame>> | null = null
+  state: RoomState & Partial<ContextState<AnyGame>> | null = null
   private shown: ReceivedView | null = null
   /** Why reconnecting has failed so far, or why the room was closed. */
   error: ClientError | null = null

@@ -1,12 +1,12 @@
-/** What a room has in addition if its game comes from `game()`: the public part of the rules' context. */
+/** The public part of the rules' context, as a room presents it. */
 import type { ReceivedView } from "../../core/client/session/Views.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
-import type { ContextGame, MatchEnd } from "../../games/form/Form.ts"
+import type { MatchEnd } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
 import type { Room, RoomState } from "./Room.ts"
 
-export interface ContextState<G extends ContextGame> {
+export interface ContextState<G extends AnyGame> {
   /** The state of the game's `lobby`, or null if it has none. */
   readonly lobby: G["~types"]["lobby"]
   /** Null unless the match is over. */
@@ -15,7 +15,7 @@ export interface ContextState<G extends ContextGame> {
   readonly options: G["~types"]["options"]
 }
 
-export interface ContextRoom<G extends ContextGame> extends ContextState<G> {
+export interface ContextRoom<G extends AnyGame> extends ContextState<G> {
   /**
    * The milliseconds until this timer is due, or null if it is not running. It counts down between views.
    * @throws ClientError unless the game's `shownTimers` has the name.
@@ -24,11 +24,8 @@ export interface ContextRoom<G extends ContextGame> extends ContextState<G> {
   subscribe(listener: (state: RoomState<G> & ContextState<G>) => void): () => void
 }
 
-/** The additions to a room, if the game has any. */
-type ContextOf<G extends AnyGame> = G extends ContextGame ? ContextRoom<G> : unknown
-
 /** A connection to a room of this game. Use it as the type of a prop or a parameter. */
-export type GameRoom<G extends AnyGame = AnyGame> = ContextOf<G> & Room<G>
+export type GameRoom<G extends AnyGame = AnyGame> = ContextRoom<G> & Room<G>
 
 /** Counts the shown timers down from the last view. An idle room sends none for a long time. */
 export class Countdowns {

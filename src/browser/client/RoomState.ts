@@ -4,7 +4,6 @@ import { isSame } from "../../core/data/Same.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import { seenFrom } from "../../core/tab/Viewpoint.ts"
-import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
@@ -152,7 +151,7 @@ export const stateOf = (
   }
 }
 
-type Context = ContextState<ContextGame> & { readonly timers: unknown }
+type Context = ContextState<AnyGame> & { readonly timers: unknown }
 
 /** Nothing unless the game comes from `game()`. The timers are there so that their changes reach the room's listeners. */
 export const contextOf = (

@@ -1,6 +1,5 @@
 /** Connects an app to a room. */
 import type { Download } from "../../core/client/session/PieceReader.ts"
-import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { gameProblem } from "../../games/Given.ts"
 import { prepare } from "../../games/Prepare.ts"
@@ -146,10 +145,7 @@ const warnOfUnknown = (options: ConnectOptions): void => {
  * room.onView((view) => console.log(view))
  * ```
  */
-export const connect: {
-  <G extends ContextGame>(options: ConnectOptions<G>): Promise<GameRoom<G>>
-  <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>>
-} = async (options: ConnectOptions): Promise<never> => {
+export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>> => {
   const gameMistake = gameProblem("connect()", options.game)
   if (gameMistake !== null) throw new ClientError("invalid", gameMistake)
   warnOfUnknown(options)

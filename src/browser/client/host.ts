@@ -1,5 +1,4 @@
 /** Runs a node in this browser tab, and connects to it. */
-import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { gameProblem } from "../../games/Given.ts"
 import { ClientError } from "./ClientError.ts"
@@ -20,10 +19,7 @@ import { siteFolder } from "./tab/SiteFolder.ts"
  * console.log(`Invite others with ${room.link}`)
  * ```
  */
-export const host: {
-  <G extends ContextGame>(options: HostOptions<G>): Promise<GameRoom<G> & TabRoom<G>>
-  <G extends AnyGame>(options: HostOptions<G>): Promise<TabRoom<G>>
-} = async (options: HostOptions): Promise<never> => {
+export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<GameRoom<G> & TabRoom<G>> => {
   const gameMistake = gameProblem("host()", options.game)
   if (gameMistake !== null) throw new ClientError("invalid", gameMistake)
   if (globalThis.document === undefined) {

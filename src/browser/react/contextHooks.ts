@@ -1,15 +1,16 @@
-/** The hooks for games from `game()`. */
+/** The hooks for moves, the lobby, the result and timers. */
 // oxlint-disable no-restricted-globals -- A component follows the page's own clock.
 import * as React from "react"
-import type { ContextGame, MatchEnd, MoveCalls } from "../../games/form/Form.ts"
+import type { MatchEnd, MoveCalls } from "../../games/form/Form.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import type { ClientError } from "../client/ClientError.ts"
 import type { ContextRoom } from "../client/Context.ts"
 import type { ActionOf, Room } from "../client/Room.ts"
 
-type Joined<G extends ContextGame> = Room<G> & NoInfer<ContextRoom<G>>
+type Joined<G extends AnyGame> = Room<G> & NoInfer<ContextRoom<G>>
 
 /** The result of `useMoves`. */
-export interface MovesResult<G extends ContextGame> {
+export interface MovesResult<G extends AnyGame> {
   /** Each function resolves to whether its move was applied. It never rejects. */
   readonly moves: MoveCalls<ActionOf<G>, Promise<boolean>>
   /** Whether a move from this hook awaits its result. */
@@ -19,7 +20,7 @@ export interface MovesResult<G extends ContextGame> {
 }
 
 /** Makes moves, and tracks their results for display. */
-export const useMoves = <G extends ContextGame>(room: Joined<G>): MovesResult<G> => {
+export const useMoves = <G extends AnyGame>(room: Joined<G>): MovesResult<G> => {
   const [waiting, setWaiting] = React.useState(0)
   const [error, setError] = React.useState<ClientError | null>(null)
   const moves = React.useMemo(() => {
@@ -40,19 +41,19 @@ const useRead = <A>(subscribe: (listener: () => void) => () => void, read: () =>
   React.useSyncExternalStore(subscribe, read, read)
 
 /** The state of the game's lobby. */
-export const useLobby = <G extends ContextGame>(room: Joined<G>): G["~types"]["lobby"] =>
+export const useLobby = <G extends AnyGame>(room: Joined<G>): G["~types"]["lobby"] =>
   useRead(room.subscribe, () => room.lobby)
 
 /** The options of the current or next match. */
-export const useOptions = <G extends ContextGame>(room: Joined<G>): G["~types"]["options"] =>
+export const useOptions = <G extends AnyGame>(room: Joined<G>): G["~types"]["options"] =>
   useRead(room.subscribe, () => room.options)
 
 /** How the match has ended, or null unless it is over. */
-export const useResult = <G extends ContextGame>(room: Joined<G>): MatchEnd | null =>
+export const useResult = <G extends AnyGame>(room: Joined<G>): MatchEnd | null =>
   useRead(room.subscribe, () => room.result)
 
 /** The seconds left on one of the game's `shownTimers`, rounded up, or null if it is not running. */
-export const useSecondsLeft = <G extends ContextGame>(
+export const useSecondsLeft = <G extends AnyGame>(
   room: Joined<G>,
   timer: G["~types"]["timer"],
   key?: string | number | null

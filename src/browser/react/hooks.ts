@@ -1,6 +1,5 @@
 /** Each hook renders its component again only when its own value changes. */
 import * as React from "react"
-import type { ContextGame } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
@@ -37,12 +36,8 @@ const useLatest = <A>(value: A): { readonly current: A } => {
 
 /** The result of `useRoom`. Both are null while it is connecting. */
 export interface RoomResult<G extends AnyGame> {
-  readonly room: Room<G> | null
-  readonly error: ClientError | null
-}
-
-interface Connected<G extends ContextGame> extends RoomResult<G> {
   readonly room: GameRoom<G> | null
+  readonly error: ClientError | null
 }
 
 const connecting = { room: null, error: null }
@@ -51,11 +46,8 @@ const connecting = { room: null, error: null }
  * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `code`, `unlisted`, `quickMatch`, `spectate`, `key` or a `url` that is not
  * a function changes. The other options are read when it connects.
  */
-export const useRoom: {
-  <G extends ContextGame>(options: Omit<ConnectOptions<G>, "signal">): Connected<G>
-  <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G>
-} = (options: Omit<ConnectOptions, "signal">): never => {
-  const [result, setResult] = useState<RoomResult<AnyGame>>(connecting)
+export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> => {
+  const [result, setResult] = useState<RoomResult<G>>(connecting)
   const latest = useLatest(options)
   const target = JSON.stringify([
     options.url,
@@ -79,7 +71,7 @@ export const useRoom: {
       setResult(connecting)
     }
   }, [latest, options.game, target])
-  return result as never
+  return result
 }
 
 /** The result of `listSavedMatches`, which is empty at first. A match that is forgotten leaves the list. */

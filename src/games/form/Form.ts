@@ -2,7 +2,6 @@
 import type { BotContext } from "../../core/host/Bot.ts"
 import type { Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import type { Game, PredictionOptions } from "../Game.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
 import type { Context, ContextTypes, LobbyContext, PlayerContext, SetupContext, TimerContext } from "./Context.ts"
@@ -46,6 +45,22 @@ export interface Standing {
   readonly score: number
   /** @default 0 */
   readonly gamesWon?: number
+}
+
+export interface PredictionOptions {
+  /**
+   * Every input counts at least this many ticks after it was made, also for the host's own player. Response is slower, but
+   * there are fewer corrections, and hosting is no advantage.
+   * @default 0
+   */
+  readonly inputDelayTicks?: number
+  /**
+   * Sends every client the players' accepted moves instead of the changes that they make, which saves traffic if moves
+   * are frequent. Anybody can then read those moves in full, except the ones that emit an effect. Inputs are public
+   * either way.
+   * @default false
+   */
+  readonly publicActions?: boolean
 }
 
 export interface PlayerCount {
@@ -189,11 +204,6 @@ export interface GameTypes {
   readonly playerOptions: unknown
   readonly timer: string
 }
-
-export type { Game as ContextGame }
-
-/** The type of the state that a game's rules get. */
-export type StateOf<G extends Game> = G["~types"]["state"]
 
 /** How a match has ended. */
 export interface MatchEnd {

@@ -8,6 +8,10 @@ import { mutableCopy, Twin } from "../twin/Twin.ts"
 import type { Form } from "./Form.ts"
 import type { Move } from "./Transitions.ts"
 
+/** The first of a ranked list, unless the second is its equal. */
+const firstOf = ([first, second]: Outcome["standings"]): SeatId | null =>
+  first === undefined || (second?.score === first.score && second.gamesWon === first.gamesWon) ? null : first.seat
+
 const leaderOf = (standings: Outcome["standings"]): SeatId | null => {
   const best = Math.max(...standings.map(({ score }) => score))
   const leaders = standings.filter(({ score }) => score === best)
@@ -27,7 +31,7 @@ const outcomeOf = (form: Form, { [stateKey]: state, result, seats }: Envelope): 
     return { standings: scores === undefined ? [] : standingsOf(scores, seats), winner, over: false }
   }
   const standings = standingsOf(scores ?? {}, seats)
-  const { winner = scores === undefined ? null : leaderOf(standings) } = result
+  const { winner = scores === undefined ? null : (Array.isArray(scores) ? firstOf : leaderOf)(standings) } = result
   return { standings, winner, over: true }
 }
 

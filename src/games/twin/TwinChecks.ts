@@ -6,8 +6,9 @@
 import { statePath } from "../../core/data/Plain.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { replace, scoped } from "../../core/host/faults/Replacements.ts"
+import type { Transition } from "../../core/room/Rules.ts"
 import type { AnyGame } from "../Game.ts"
-import { framesOf, isFrozenWrite, type Rule, wrapRules } from "../Mutations.ts"
+import { differenceOf, framesOf, isFrozenWrite, type Rule, wrapRules } from "../Mutations.ts"
 import type { Copied } from "./Pass.ts"
 import { ruleWatch, type Watcher } from "./RuleWatch.ts"
 
@@ -158,11 +159,19 @@ export const checking = (game: AnyGame, warn: (message: string) => void): AnyGam
     }
     if (!first.hasInserted) return result
     const second = new Run()
+    let again = result
     try {
-      quietly(() => second.of(rule))
+      again = quietly(() => second.of(rule))
     } catch (thrown) {
       // Any other failure comes from a variable outside the state, and production would not have run the rule again.
       if (isFrozenWrite(thrown)) throw changedConstant(name, thrown)
+    }
+    const path = differenceOf((result as Transition).state, (again as Transition).state)
+    if (path !== null) {
+      throw new TypeError(
+        `${name} gave two different values of ${path} when it ran again, so it changes or reads a variable outside its state, `
+          + "as CARDS.pop() does. Every room would see that change. Keep such a value in the state."
+      )
     }
     if (second.alias !== null) {
       const [one, other] = second.alias

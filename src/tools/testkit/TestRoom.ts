@@ -103,7 +103,11 @@ class LocalRoom {
   }
 
   get view(): unknown {
-    return matching("The view", this.game.view(this.room.game), this.game.View)
+    return matching(
+      "The view",
+      this.game.view(this.room.game) ?? this.game.lobbyView?.(this.options) ?? null,
+      this.game.View
+    )
   }
 
   get outcome(): Outcome {
@@ -431,6 +435,7 @@ export const testRoom = <G extends AnyGame>(game: G, options: TestRoomOptions = 
   const { lobby = [], options: chosen, players = [], recording, saved } = options
   const problem = gameProblem("testRoom()", game)
   if (problem !== null) throw new TypeError(problem)
+  if (!Array.isArray(players)) throw new TypeError("players takes the names of the players, such as [\"Ada\", \"Bo\"].")
   if (recording !== undefined && ((chosen ?? saved) !== undefined || lobby.length + players.length > 0)) {
     throw new TypeError("A recording has its own players, options and state.")
   }

@@ -37,7 +37,7 @@ export interface TestRoom<G extends AnyGame> {
   /** Change it or assign to it to set up a position. It is null before the first match. */
   get state(): Draft<G["~types"]["state"]>
   set state(state: G["~types"]["state"])
-  /** What every client sees. It is null before the first match. */
+  /** What every client sees. Without `lobbyView`, it is null before the first match. */
   readonly view: ViewOf<G>
   readonly lobby: G["~types"]["lobby"]
   readonly options: G["~types"]["options"]

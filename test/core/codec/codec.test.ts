@@ -8,7 +8,6 @@ import { type Codec, compile } from "../../../src/core/data/codec/Codec.ts"
 import { games } from "../../../src/entries/games.ts"
 import * as Wire from "../../../src/protocol/Wire.ts"
 import { GatherView } from "../../../src/showcase/games/gather/Schemas.ts"
-import { PongView } from "../../../src/showcase/games/pong/Schemas.ts"
 import { FastCheck as fc } from "../../setup/chance.ts"
 
 const out = new BitWriter()

@@ -1,4 +1,5 @@
 /** One room at a host, with a clock that the test sets. */
+// oxlint-disable typescript/no-explicit-any -- each test has its own rules and states
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import { type Dependencies, type Halt, RuleRunner } from "../../../src/core/host/faults/RuleRunner.ts"

@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-explicit-any -- each test has its own rules and states
 import { assert, describe, it } from "vitest"
 import { SecretRandom } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"

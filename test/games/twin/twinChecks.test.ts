@@ -117,3 +117,16 @@ it.each([
   }
   assert.strictEqual(Array.prototype.sort, sort)
 })
+
+it("fails a rule that takes cards from a constant", () => {
+  const cards = [{ rank: 1 }, { rank: 2 }, { rank: 3 }]
+  const dealing = game({
+    State: Schema.Any,
+    setup: () => ({ hand: [] }),
+    moves: { deal: (state) => state.hand.push(cards.pop()) }
+  })
+  assert.throws(
+    () => testRoom(dealing, { players: ["Ada"] }).moves(1).deal(),
+    /moves.deal gave two different values of state.hand.0.rank/
+  )
+})

@@ -164,7 +164,7 @@ const mistakes: ReadonlyArray<readonly [from: string, to: string, message: RegEx
   ["{ floor: 3 }", `{ floor: "3" }`, /'string' is not assignable/],
   [`({ x: 0, phase: "bid" })`, `({ phase: "bid" })`, /'x' is missing/],
   [`({ x: 0, phase: "bid" })`, `({ x: 0, phase: "bdi" })`, /"bdi"/],
-  ["{ dx: -view.x }", `{ dx: "left" }`, /'string' is not assignable/],
+  ["{ dx: -view.x }", `{ dx: "left" }`, /dx: "left"/],
   ["-view.x", "-view.y", /'y' does not exist/],
   ["walk })).view.x", "walk })).view.y", /'y' does not exist/]
 ]

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import { Gather, type GatherInput, type GatherState } from "../../../src/entries/games.ts"
+import type { GatherInput, GatherState } from "../../../src/entries/games.ts"
 import { gatherBot } from "../../../src/showcase/games/gather/Bot.ts"
 import { gatherPlay } from "../../../src/showcase/games/gather/Rules.ts"
 import { botsPlay } from "../../games/bots.ts"

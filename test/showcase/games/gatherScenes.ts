@@ -1,6 +1,5 @@
 /** Fixtures for the Gather tests. */
 import {
-  Gather,
   type GatherInput,
   type GatherPlace,
   type GatherPlayer,

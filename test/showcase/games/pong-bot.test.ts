@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
-import { Pong, type PongInput, type PongState } from "../../../src/entries/games.ts"
+import type { PongInput, PongState } from "../../../src/entries/games.ts"
 import { pongBot } from "../../../src/showcase/games/pong/Bot.ts"
 import { pongPlay } from "../../../src/showcase/games/pong/Rules.ts"
 import { slow } from "../../setup/slow.ts"

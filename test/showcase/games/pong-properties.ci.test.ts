@@ -2,7 +2,6 @@ import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import * as StateHash from "../../../src/core/data/StateHash.ts"
-import { Pong, PongState } from "../../../src/entries/games.ts"
 import { fly, speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import {
   approachTo,

@@ -2,7 +2,7 @@
 import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { gameShape } from "../../../src/core/data/Shape.ts"
-import { Pong, PongState } from "../../../src/entries/games.ts"
+import { Pong } from "../../../src/entries/games.ts"
 import { game } from "../../../src/games/form/Game.ts"
 import * as RoomSet from "../../../src/programs/rules/RoomSet.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"

@@ -1,12 +1,5 @@
 /** Fixtures for the Pong tests. */
-import {
-  Pong,
-  type PongBall,
-  type PongInput,
-  type PongPaddle,
-  type PongState,
-  type SeatInput
-} from "../../../src/entries/games.ts"
+import type { PongBall, PongInput, PongPaddle, PongState, SeatInput } from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { speedAfter } from "../../../src/showcase/games/pong/Ball.ts"
 import { boardOf, guardsOf, rangeOf, type Side, sides } from "../../../src/showcase/games/pong/Board.ts"

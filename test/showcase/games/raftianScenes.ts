@@ -1,11 +1,5 @@
 /** Fixtures for the Raftian tests. */
-import {
-  Raftian,
-  type RaftianCity,
-  type RaftianInput,
-  type RaftianState,
-  type SeatInput
-} from "../../../src/entries/games.ts"
+import type { RaftianCity, RaftianInput, RaftianState, SeatInput } from "../../../src/entries/games.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
 import { raftianPlay } from "../../../src/showcase/games/raftian/Rules.ts"
 import { fc } from "../../setup/chance.ts"

@@ -5,7 +5,7 @@ import { defineScene } from "../../../src/browser/scene/Scene.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import type { Inputs } from "../../../src/protocol/Session.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
-import { gatherPlay } from "../../../src/showcase/games/gather/Rules.ts"
+import type { gatherPlay } from "../../../src/showcase/games/gather/Rules.ts"
 import type { GatherInput } from "../../../src/showcase/games/gather/Schemas.ts"
 import { MemoryGame, peer } from "../../layers/clients/sessions/memoryGame.ts"
 

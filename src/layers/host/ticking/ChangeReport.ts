@@ -16,7 +16,7 @@ export const report = (change: Change, rules: RulesId, replay: string | null): E
     ? Effect.logError(
       `${change.problem} The room is suspended until you deploy ${
         from.version === rules.version
-          ? `${describe(from)} again, or a new version with a migration`
+          ? "rules that fit it, or a new version with a migration"
           : "corrected rules"
       }.`
     )

@@ -10,6 +10,7 @@ import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { isSame, rulesOf } from "../../../core/host/RulesId.ts"
 import { hashOf } from "../../../core/room/Recorded.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
+import { shifted } from "../../../core/room/Suspended.ts"
 import { read } from "../../../core/storage/journal/Records.ts"
 import { entryAfter } from "../../../core/storage/journal/Segment.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -59,9 +60,11 @@ const continued = (game: AnyGame, { state: last, version }: End, first: RoomStat
   // A room from `define` may have gained its secret from tokens, which replays leave out.
   const state = upgradeRoom({ ...first.secret && { secret: first.secret }, ...last }, game, null)
   if (version === game.version) return state
+  // No time passes in a room that waits for a correction.
+  const time = state.time && first.time && shifted(state.time, first.time.elapsedMs - state.time.elapsedMs)
   // A migration derives the room's generator from its place in the log, which moves on while the room waits for a correction.
   return migratesFrom(game, version)
-    ? migrate(game, version, { ...state, seq: first.migrated?.seq ?? state.seq })
+    ? migrate(game, version, { ...state, ...time && { time }, seq: first.migrated?.seq ?? state.seq })
     : missing
 }
 

@@ -14,14 +14,8 @@ import type { SeatId } from "../../../protocol/Ids.ts"
 import { gatherRules, overlap } from "./Field.ts"
 import { replaceGatherables, spawnPlace } from "./Places.ts"
 import { run, runAll, steer } from "./Running.ts"
-import {
-  GatherInput,
-  type GatherPlace,
-  type GatherPlayer,
-  type GatherScore,
-  GatherState,
-  GatherView
-} from "./Schemas.ts"
+import type { GatherInput, GatherState, GatherView } from "./Schemas.ts"
+import type { GatherPlace, GatherPlayer, GatherScore } from "./Schemas.ts"
 import { changed, gather, nextRound, playing, rob, wear } from "./Scoring.ts"
 
 const step = (state: GatherState, inputs: ReadonlyArray<SeatInput<GatherInput>>): GatherState => {

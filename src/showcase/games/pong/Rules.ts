@@ -30,7 +30,8 @@ import {
   within
 } from "./Board.ts"
 import * as LateHits from "./LateHits.ts"
-import { type PongGoal, PongInput, PongOptions, type PongPaddle, PongState, PongView } from "./Schemas.ts"
+import type { PongInput, PongState, PongView } from "./Schemas.ts"
+import { type PongGoal, PongOptions, type PongPaddle } from "./Schemas.ts"
 
 // --- paddles ---------------------------------------------------------------------------------------------------------
 

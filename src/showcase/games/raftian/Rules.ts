@@ -13,15 +13,14 @@ import { Record } from "effect"
 import type { Outcome, SeatInput } from "../../../games/Game.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import { raftianPlaces, raftianRules } from "./Board.ts"
+import type { RaftianInput, RaftianState } from "./Schemas.ts"
 import {
   isInGame,
   knownIn,
   type RaftianCity,
   type RaftianEvent,
-  RaftianInput,
   type RaftianPerson,
   type RaftianPhase,
-  RaftianState,
   stands
 } from "./Schemas.ts"
 

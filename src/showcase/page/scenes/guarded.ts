@@ -14,8 +14,8 @@ export const guarded = (scene: SceneModule, fail: (error: unknown) => void): Sce
     }
   }
   // A game with a lobby may have no view until its first match.
-  const ofView = <Rest extends Array<unknown>, A>(call: (view: any, ...rest: Rest) => A, neutral: A) =>
-    safe((view: unknown, ...rest: Rest) => view === null ? neutral : call(view, ...rest), neutral)
+  const ofView = <View, Rest extends Array<unknown>, A>(call: (view: View, ...rest: Rest) => A, neutral: A) =>
+    safe((view: View, ...rest: Rest) => view === null ? neutral : call(view, ...rest), neutral)
   const { aspect, goal, keys, scoreMax, standings, track, trackPrivate, winner } = scene
   return {
     ...scene,

@@ -28,6 +28,7 @@ export { game } from "../games/form/Game.ts"
 export { move, moveForEveryone, timer, withoutDraft } from "../games/form/Marks.ts"
 export {
   type AnyGame,
+  type BackendSchemas,
   type Game,
   type Game as ContextGame,
   type Outcome,

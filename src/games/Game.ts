@@ -19,7 +19,7 @@ export interface Migration {
 }
 
 /** The schemas of the values that pass between a game and its server file. */
-export interface Backend<Effect = any, Value = any, Data = any, Command = any, Summary = any> {
+export interface BackendSchemas<Effect = any, Value = any, Data = any, Command = any, Summary = any> {
   readonly Effect?: Schema.Schema<Effect>
   readonly Answer?: Schema.Schema<Value>
   readonly AccountData?: Schema.Schema<Data>
@@ -34,7 +34,7 @@ export interface Game<
   View = any,
   Action = any,
   PrivateView = any,
-  Schemas extends Backend = Backend,
+  Schemas extends BackendSchemas = BackendSchemas,
   Event = any
 > extends Rules {
   /** It exists only for the compiler. */

@@ -1,6 +1,6 @@
 /** `game`, which infers the types of a game from its schemas. */
 import type { BotContext } from "../../core/host/Bot.ts"
-import type { Backend, Game } from "../Game.ts"
+import type { BackendSchemas, Game } from "../Game.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
 import { compile } from "./Compile.ts"
@@ -186,6 +186,6 @@ export const game = <
   Or<View, "view" extends Members ? Shown : State> | ("lobbyView" extends Members ? never : Before<Players>),
   Or<Sent<Moves> | Sent<LobbyMoves>, any>,
   Or<PrivateView, Own>,
-  Backend<Or<Effect, any>, Value, Data, Command, Summary | Before<Players>>,
+  BackendSchemas<Or<Effect, any>, Value, Data, Command, Summary | Before<Players>>,
   Or<Event, any>
 > => compile(definition as unknown as Form) as never

@@ -186,7 +186,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     // The engine that calls the rules is part of the bundled program.
     expect(frames.find(({ name }) => name === "joining"), node.stderr).toMatchObject({
       file: expect.stringContaining("/dist/program/"),
-      code: expect.stringMatching(/^return .*\(rules, state, "join", seat, profile/)
+      code: expect.stringMatching(/afterCall\S*\(rules, state, "join", seat\)/)
     })
   })
 

@@ -66,7 +66,6 @@ test("the program's package runs on its own", async () => {
 /** A game whose `join` makes the library throw. */
 const misuse = `
 import { game, Schema } from "hostless/games"
-Error.stackTraceLimit = 50
 export const misuse = () => game({})
 export default game({ name: "taps", State: Schema.Struct({}), setup: () => ({}), join: misuse })
 `
@@ -184,9 +183,9 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     const frames = framesIn(node.stderr)
     assert.deepEqual(frames.slice(0, 2).map(({ name }) => name), ["invalid", "checkForm"], node.stderr)
     // The engine that calls the rules is part of the bundled program.
-    expect(frames.find(({ name }) => name === "joining"), node.stderr).toMatchObject({
+    expect(frames.find(({ name }) => name === "withGlobals"), node.stderr).toMatchObject({
       file: expect.stringContaining("/dist/program/"),
-      code: expect.stringMatching(/afterCall\S*\(rules, state, "join", seat\)/)
+      code: expect.stringMatching(/^return scoped\S*\(/)
     })
   })
 

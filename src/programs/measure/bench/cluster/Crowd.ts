@@ -5,7 +5,7 @@
 import { Effect } from "effect"
 import { WebSocket } from "ws"
 import { PieceReader } from "../../../../core/client/session/PieceReader.ts"
-import { viewCodec } from "../../../../core/client/session/ViewCodec.ts"
+import { type ViewCodec, viewCodec } from "../../../../core/client/session/ViewCodec.ts"
 import * as InputLedger from "../../../../core/room/InputLedger.ts"
 import { protocolVersion } from "../../../../protocol/Discovery.ts"
 import { encodeBody } from "../../../../protocol/Frame.ts"
@@ -13,6 +13,7 @@ import { inputsPerMessageMax } from "../../../../protocol/Input.ts"
 import type { ClientMessage } from "../../../../protocol/Session.ts"
 import { readFromNode } from "../../../../protocol/ViewBits.ts"
 import { Gather } from "../../../../showcase/games/gather/Gather.ts"
+import { AckReader } from "../AckReader.ts"
 import type { Player } from "../hosted/Contender.ts"
 import { keepTurning } from "../hosted/Measuring.ts"
 import { BenchError } from "../NodeProcess.ts"
@@ -55,7 +56,7 @@ const connect = (
   number: number,
   witness: Witness | null,
   account: ReturnType<typeof noAccount>,
-  views: number
+  codec: ViewCodec
 ) =>
   new Promise<Player>((resolve, reject) => {
     const socket = new WebSocket(`ws://${page.host}/session`, {
@@ -65,6 +66,7 @@ const connect = (
     let ledger = InputLedger.make(inputsPerMessageMax)
     let epoch = 0
     const pieces = new PieceReader()
+    const acks = new AckReader(codec)
     const sendDue = (): void => {
       const inputs = InputLedger.due(ledger, performance.now())
       if (inputs === null) return
@@ -91,7 +93,7 @@ const connect = (
         subscription: 1,
         room,
         seat,
-        views,
+        views: codec.hash,
         ...(witness === null && { foresees: true })
       })
     }).on("message", (body: Buffer) => {
@@ -105,7 +107,8 @@ const connect = (
       witness?.saw(message.epoch)
       if (message.epoch !== epoch) ledger = InputLedger.sendAgain(ledger)
       epoch = message.epoch
-      if (message.ack !== "same" && message.ack !== null) acknowledge(message.ack.at)
+      const ack = acks.read(message)
+      if (ack !== null) acknowledge(ack)
       sendDue()
     })
   })
@@ -128,14 +131,14 @@ export type Crowd = Effect.Effect.Success<ReturnType<typeof make>>
 /** Spreads each room's players over all gateways, which is the most expensive layout. */
 export const make = Effect.fnUntraced(function*(pages: ReadonlyArray<string>, rooms: number, players: number) {
   const account = noAccount()
-  const { hash } = viewCodec(Gather)
+  const codec = viewCodec(Gather)
   const witnesses = Array.from({ length: rooms }, (_, at) => new Witness(`room-${at}`))
   yield* Effect.forEach(Array(rooms * players).keys(), (number) => {
     const room = Math.floor(number / players)
     const place = number % players
     const page = new URL(pages[(room + place) % pages.length]!)
     const witness = witnesses[room]!
-    return seat(() => connect(page, witness.room, number, place === 0 ? witness : null, account, hash))
+    return seat(() => connect(page, witness.room, number, place === 0 ? witness : null, account, codec))
   }, { concurrency: 16 })
   return { account, witnesses, forget: Effect.sync(() => witnesses.forEach((witness) => witness.forget())) }
 })

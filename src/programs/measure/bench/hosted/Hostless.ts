@@ -15,6 +15,7 @@ import { guard } from "../../../../protocol/Validation.ts"
 import { RoomView } from "../../../../protocol/View.ts"
 import { readFromNode, type ViewBits } from "../../../../protocol/ViewBits.ts"
 import { games } from "../../../../showcase/games/BuiltIn.ts"
+import { AckReader } from "../AckReader.ts"
 import * as BenchCluster from "../BenchCluster.ts"
 import * as NodeProcess from "../NodeProcess.ts"
 import type { Contender, Load } from "./Contender.ts"
@@ -35,6 +36,7 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
       }
       const pings = new Pings()
       const pieces = new PieceReader()
+      const acks = new AckReader(codec)
       let epoch = 0 as Epoch
       let seat: SeatId | null = null
       let views: Views.Views | null = Views.none
@@ -77,7 +79,8 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
           epoch = message.epoch as Epoch
           if (game === "pong") post(pings.keepAlive(performance.now(), heardEveryMs))
           views &&= untilPlay(views, message)
-          if (message.ack !== "same" && message.ack !== null) listener.applied(message.ack.at[0])
+          const ack = acks.read(message)
+          if (ack !== null) listener.applied(ack[0])
         }
       })
     })

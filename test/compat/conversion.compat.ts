@@ -69,9 +69,14 @@ const open = (disk: Disk, game: AnyGame, owner: Owner.Owner | null) =>
     Effect.runPromise
   )
 
-describe.each(releases())("a journal of %s", (release) => {
-  for (const [folder, file, directory, game] of journals) {
-    test.runIf(frozenIn(release, folder).includes(file))(`${file} survives a kill at every write`, async () => {
+describe("a journal", () => {
+  const stored = releases().flatMap((release) =>
+    journals.filter(([folder, file]) => frozenIn(release, folder).includes(file)).map((one) =>
+      [release, ...one] as const
+    )
+  )
+  for (const [release, folder, file, directory, game] of stored) {
+    test(`${file} of ${release} survives a kill at every write`, async () => {
       const disk = diskOf(frozen(release, folder, file), directory)
       const owner = Effect.runSync(Owner.read(disk))
       const remains: Array<MemoryDisk> = []

@@ -15,15 +15,19 @@ const standingsOf = (bySeat) =>
     gamesWon
   }))
 
-/** Players keep moving, and may score, until the node notices that they are gone. @type {WeakMap<object, never>} */
-const scoresAtLastInput = new WeakMap()
+/**
+ * Players keep moving, and may score, until the node notices that they are gone. The key is the state's JSON, because an
+ * update copies the state.
+ * @type {Map<string, never>}
+ */
+const scoresAtLastInput = new Map()
 
 /** @param {import("hostless/games").GatherState} state */
-const scoresOf = (state) => scoresAtLastInput.get(state) ?? state.scoreboard
+const scoresOf = (state) => scoresAtLastInput.get(JSON.stringify(state)) ?? state.scoreboard
 
 /** @param {import("hostless/games").GatherState} from @param {import("hostless/games").GatherState} next */
 const withScoresOf = (from, next) => {
-  scoresAtLastInput.set(next, /** @type {never} */ (scoresOf(from)))
+  scoresAtLastInput.set(JSON.stringify(next), /** @type {never} */ (scoresOf(from)))
   return next
 }
 

@@ -7,7 +7,7 @@ import type { Scenario } from "./stories.ts"
 const dropOneMove = edit(
   "core/room/Actions.ts",
   ": after(rules, now, by, action)",
-  ": action.move === 'Bo-2' ? now : after(rules, now, by, action)"
+  ": action.arg?.move === 'Bo-2' ? now : after(rules, now, by, action)"
 )
 
 const bursts: Scenario = { way: "LAN", title: "bursts of legal and illegal moves meet a stall and a failover" }

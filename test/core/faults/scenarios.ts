@@ -4,6 +4,7 @@ import { Applier } from "../../../src/core/host/faults/Applier.ts"
 import { type Development, withDevelopment } from "../../../src/core/host/faults/Development.ts"
 import { install, RuleTimeout, timedOut } from "../../../src/core/host/faults/TimeLimit.ts"
 import { numbered } from "../../../src/core/room/Room.ts"
+import { withoutDraft } from "../../../src/games/form/Marks.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { fail, gameWith, Host, note, type Notes, seated } from "./supervised.ts"
 
@@ -52,7 +53,7 @@ const scenarios = {
   "an invalid result is refused": () =>
     seated({ State: Schema.Array(Schema.String), act: (notes: Notes) => notes.push(7) }).act("move")!.length === 1,
   "an undefined field is missing": () => {
-    const host = seated({ act: (notes: Notes) => notes.unshift({ banner: undefined }) })
+    const host = seated({ act: withoutDraft((notes: Notes) => [{ banner: undefined }, ...notes]) })
     return host.act("clear")!.length === 0 && !("banner" in (host.notes as [object])[0])
   },
   "a suspended room keeps its seats": () => {

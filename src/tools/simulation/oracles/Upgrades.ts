@@ -44,6 +44,10 @@ const expectedAfter = (old: AnyGame, next: AnyGame, before: Room.RoomState): Pic
   return typeof room === "string" ? before : room
 }
 
+/** Who sits where, which no migration may change. */
+const seatingOf = ({ seats }: Room.RoomState): ReadonlyArray<unknown> =>
+  seats.map(({ profile, seat }) => [seat, profile])
+
 export class UpgradeOracle {
   private readonly oldStates = new BoundedMap<Room.RoomState>(rememberedMin)
   private readonly oldSeeds = new Set<number>()
@@ -147,7 +151,7 @@ export class UpgradeOracle {
     if (node.game.version === this.options.old.version) this.lastOld.set(node.disk, { node, state })
   }
 
-  /** Compares a state that has just been migrated with the old one, which the oracle converts by itself. */
+  /** Compares a state that has just been migrated with the old one, which the oracle converts again. */
   private converted({ name }: SimulatedNode, state: Room.RoomState): void {
     const { fail, next, old } = this.options
     const { seq } = state.migrated!
@@ -155,7 +159,8 @@ export class UpgradeOracle {
     const before = last && this.oldStates.get(placeOf({ reign: last.reign, seed: state.seed, seq }))
     if (before === undefined) return
     const { game, seats } = expectedAfter(old, next, before)
-    const [other] = firstDifferences({ game, seats }, { game: state.game, seats: state.seats }, 1)
+    const found = { game: state.game, seats: state.seats, seating: seatingOf(state) }
+    const [other] = firstDifferences({ game, seats, seating: seatingOf(before) }, found, 1)
     if (other !== undefined) fail("upgrade", `${name} migrated ${headOf(state)} with another value of ${other.path}`)
   }
 

@@ -147,7 +147,8 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
         "if (this.isLossy) { if (ack !== 'same') this.ack = ack;"
       )
     ],
-    scenario: lossyClients,
+    // Only a game with `prediction` sends them beside the shared view.
+    scenario: { ...lossyClients, game: "predictedChimes" },
     caughtBy: /^exact:/
   },
   {

@@ -27,15 +27,15 @@ const setsAside = edit(
 export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "applying each step of a migration once",
-    edits: [edit("games/Migrate.ts", "[value, ...room])", "[change(value), ...room])")],
+    edits: [edit("games/Migrate.ts", "[value, ...room])", "[change(value, ...room), ...room])")],
     scenario: ticking(1_000, 1_000, 1_000),
-    caughtBy: /^upgrade: .*another value of .*game/
+    caughtBy: /^upgrade: .*the step ran twice/
   },
   {
     lacks: "keeping the seats in a migration on a node",
     edits: [edit("games/Migrate.ts", "migrated: { from, seq },", "migrated: { from, seq }, seats: [],")],
     scenario: ticking(1_000, 1_000, 1_000),
-    caughtBy: /^upgrade: .*another value of .*seats/
+    caughtBy: /^upgrade: .*another value of .*seating/
   },
   {
     lacks: "hiding a room from the clients of other rules",

@@ -1,11 +1,15 @@
 /** Brings a room that any release has stored into the form that the engine knows. */
+import { hash } from "../core/data/StateHash.ts"
+import { bytesOf } from "../core/host/recording/Stored.ts"
 import { generatorFor, secretFor } from "../core/room/context/Generators.ts"
 import { isEnvelope } from "../core/room/context/OwnState.ts"
 import type { RecordedGame } from "../core/room/Recorded.ts"
 import type { RoomSnapshot } from "../protocol/Event.ts"
+import { readPacked } from "../protocol/Recording.ts"
 import { emptyEnvelope, type Envelope } from "../protocol/RuleEnvelope.ts"
 import type { RulesId } from "../protocol/RulesId.ts"
 import { stateKey } from "../protocol/StateKey.ts"
+import { recordingBytesMax } from "../protocol/Suspension.ts"
 import { hasSecrets } from "../protocol/View.ts"
 import { isReader } from "./DefinedRules.ts"
 import { formerRulesOf } from "./FormerRules.ts"
@@ -53,6 +57,22 @@ const enveloped = (old: RoomSnapshot, game: RecordedGame): RoomSnapshot => {
 }
 
 /**
+ * A recording may borrow the state of its room, which it names by a hash. The envelope changes that hash. A recording of
+ * any other state stays as it is.
+ */
+const withRecordings = (room: RoomSnapshot, old: RoomSnapshot, game: RecordedGame): RoomSnapshot => {
+  const upgraded = <Holder extends { readonly recording?: Uint8Array | undefined }>(holder: Holder): Holder => {
+    const stored = holder.recording && readPacked(holder.recording)
+    if (stored?.from == null || stored.gameHash === undefined || stored.gameHash !== hash(old.game)) return holder
+    const from = { ...enveloped({ ...stored.from, game: old.game }, game), game: null }
+    const recording = bytesOf({ ...stored, from, gameHash: hash(room.game) }, recordingBytesMax)
+    return recording === null ? holder : { ...holder, recording }
+  }
+  const { retried, suspended } = room
+  return { ...room, ...suspended && { suspended: upgraded(suspended) }, ...retried && { retried: upgraded(retried) } }
+}
+
+/**
  * Call it wherever stored bytes become a room. A room that needs no change is returned as it is, so a second call is harmless.
  *
  * `game` is the one that opens the room, and may have another version than the one that stored it.
@@ -61,5 +81,5 @@ export const upgradeRoom = (snapshot: RoomSnapshot, game: RecordedGame, writtenB
   const room = withRules(snapshot, writtenBy)
   // A deleted room has no state.
   const needsNoEnvelope = isEnvelope(room.game) || isReader(game) || (room.ended && room.game === null)
-  return needsNoEnvelope ? room : enveloped(room, game)
+  return needsNoEnvelope ? room : withRecordings(enveloped(room, game), room, game)
 }

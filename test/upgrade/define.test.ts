@@ -3,14 +3,18 @@ import { assert, describe, expect, it } from "vitest"
 import { connect } from "../../src/browser/client/index.ts"
 import * as Replay from "../../src/core/diagnosis/replay/Replay.ts"
 import { verify } from "../../src/core/diagnosis/replay/Verify.ts"
+import { fileOf } from "../../src/core/host/recording/Finding.ts"
+import { readFrom, toStore } from "../../src/core/host/recording/Stored.ts"
 import { rulesOf } from "../../src/core/host/RulesId.ts"
 import { ownState } from "../../src/core/room/context/OwnState.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import { type AnyGame, game, Schema } from "../../src/entries/games.ts"
 import { decide } from "../../src/games/Change.ts"
+import { readPacked } from "../../src/protocol/Recording.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { define, setDeadline } from "../../src/upgrade/Define.ts"
 import { readerOf } from "../../src/upgrade/DefinedRules.ts"
+import { openRecordingFile } from "../../src/upgrade/Recording.ts"
 import { upgradeRoom } from "../../src/upgrade/Room.ts"
 import { reignOf } from "../core/logs.ts"
 
@@ -77,6 +81,30 @@ describe("a stored room", () => {
   it("stays closed if the port has no timer for its deadline", () => {
     const change = opened(ported({ timers: { turn: () => {} } }), 7)
     assert.match(change._tag === "stranded" ? change.problem : "", /its timer "deadline" is running/)
+  })
+
+  it.each(["suspended", "retried"] as const)("keeps a recording that shares its state, if it is %s", (stage) => {
+    const { state } = logOf(7).at(-1)!
+    const failure = { rule: "view", event: null, message: "Oops", stack: "", result: "suspended" } as const
+    // The history is too long to be stored.
+    const events = Array<number>(5_000).fill(1)
+    const played = { game: "sums", version: 1, room: state.room, atMs: 0, from: state, events, failure }
+    const recording = toStore(played, state, 2_000)!
+    assert.property(readPacked(recording), "gameHash")
+    const suspended = after(readerOf(old), state, { _tag: "suspended", rule: "view", atMs: 0, recording }).state
+    const stored = stage === "suspended"
+      ? suspended
+      : after(readerOf(old), suspended, { _tag: "resumed", atMs: 0 }).state
+
+    const rules = ported()
+    const upgraded = upgradeRoom(stored, rules, null)
+    const changed = decide(rules, upgraded, { rules: rulesOf(rules), atMs: 0, mayUndo: () => false })!.state
+    for (const room of [upgraded, changed]) {
+      const found = fileOf(readFrom(room))
+      const opened = typeof found === "string" ? found : openRecordingFile(rules, found.file)
+      if (typeof opened === "string") assert.fail(opened)
+      assert.deepEqual([ownState(opened.from!.game), opened.failure], [{ total: 7 }, failure])
+    }
   })
 
   it("keeps the result that the former rules see in it", () => {

@@ -4,6 +4,7 @@ import type { Draft, RoomState } from "../../src/core/room/Room.ts"
 import * as Seats from "../../src/core/room/Seats.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { PeerId, Seq, TokenHash } from "../../src/protocol/Ids.ts"
+import { earlierSeating } from "../../src/upgrade/committed/EarlierSeating.ts"
 import { foldAll, reignOf, room } from "./logs.ts"
 
 const hashOf = (n: number) => `${n}`.repeat(64) as TokenHash
@@ -36,7 +37,7 @@ describe("a player with a token", () => {
     const moved = [{ _tag: "back", seat: 2, node: there }]
     assert.deepStrictEqual(Seats.back(state, taker(2, there)), [])
     // As in the stored logs of earlier releases.
-    assert.deepStrictEqual(Seats.back(state, taker(2, there), false) as unknown, moved)
+    assert.deepStrictEqual(earlierSeating(false)({} as never, state, taker(2, there)) as unknown, moved)
     const away = then(state, { _tag: "away", seat: 2 })
     assert.deepStrictEqual(Seats.back(away, taker(2)) as unknown, [{ ...moved[0], node: here }])
   })

@@ -62,13 +62,11 @@ export interface Taker {
  * The events that return a player's existing seat: none if it is already active on that node, or if it is on another
  * node and the request does not replace its current token. Null if the player has no seat.
  *
- * A repeated move finds its proof spent and the seat already there, so it changes nothing. `needsProof` is false only
- * for the stored requests of releases in which the hash was enough.
+ * A repeated move finds its proof spent and the seat already there, so it changes nothing.
  */
 export const back = (
   state: RoomState,
-  { account, next, node, profile, proof, replaces, tokenHash }: Taker,
-  needsProof = true
+  { account, next, node, profile, proof, replaces, tokenHash }: Taker
 ): ReadonlyArray<Omit<EventOf<"back">, "seq">> | null => {
   const record = state.seats.find((one) => one.tokenHash === tokenHash)
   if (record === undefined) return null
@@ -81,7 +79,7 @@ export const back = (
     ? proves(proof, record)
     : record.account.id === account?.id && replaces === record.current?.hash
   if (next !== undefined && isNew && isOwner) return [{ ...event, current: next }]
-  return (isThere ? record.awaySince === null : needsProof) ? [] : [event]
+  return isThere && record.awaySince !== null ? [event] : []
 }
 
 /** The event that gives an account the guest's seat whose token it has revealed. None if that token is out of date. */

@@ -18,6 +18,7 @@ import type {
 import { roomsMax } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, TokenHash } from "../../protocol/Ids.ts"
 import { compare, type ReignRef } from "../../protocol/Reign.ts"
+import { earlierSeating } from "./EarlierSeating.ts"
 
 /** From the first command of this format on, moving a seat needs its token. */
 const provingFormat = 2
@@ -105,9 +106,7 @@ export class CommittedRooms {
     const { isInput, moderator, rules } = this
     const reign = this.reign!
     const slot = { room, state: this.rooms.get(room) ?? null, end: this.ends.get(room) ?? null }
-    const readers = this.format >= provingFormat ? "0.4.0" : "0.2.0"
-    // The releases that wrote these logs gave an absent player no time to reconnect.
-    const context = { rules, isInput, reign, moderator, readers, awayMs: () => Infinity } as const
+    const context = { rules, isInput, reign, moderator, seating: earlierSeating(this.format >= provingFormat) }
     const drafts = draftsOf(context, slot, { node, wish: request })
     if (typeof drafts === "string") return drafts
     let now = slot.state

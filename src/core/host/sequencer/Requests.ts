@@ -1,7 +1,7 @@
 /**
  * Decides which events a client's request produces. The answer depends only on the room's state and on how long its
  * players have been away, so a host, a runner and a committed log all decide alike. Stored Raft logs are replayed through
- * these functions: a change here must not alter the result of any request that an earlier release could have stored.
+ * `decide`: a change there must not alter the result of any request that an earlier release could have stored.
  */
 import type * as Action from "../../../protocol/Action.ts"
 import type { SeatRecord } from "../../../protocol/Event.ts"
@@ -42,45 +42,34 @@ export interface OrderedRules extends AnyRules {
 export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRecord | undefined =>
   seats.find((record) => record.seat === seat && record.node === node)
 
-/**
- * The release whose stored log is being applied. 0.2.0 moves a seat without its token. Up to 0.4.0 there are no
- * guests or inviters, and every move of a seat calls the rules' `back`.
- */
-export type Readers = "0.2.0" | "0.4.0" | "current"
-
 /** How long an absent player has been away. */
 export type AwayMs = (record: SeatRecord) => number
 
-const take = (
-  rules: OrderedRules,
-  state: RoomState,
-  taker: Seats.Taker,
-  readers: Readers,
-  awayMs: AwayMs
-): Decision => {
-  const { account, alias, proof, tokenHash } = taker
-  const isCurrent = readers === "current"
+/** Decides a request for a seat. */
+export type Seating = (rules: OrderedRules, state: RoomState, taker: Seats.Taker) => Decision
+
+export const seatingBy = (awayMs: AwayMs): Seating => (rules, state, taker) => {
+  const { account, proof, tokenHash } = taker
   const claimed = state.placed && claim(state, taker)
   if (claimed) return state.suspended === undefined ? [claimed] : []
-  const back = Seats.back(state, taker, readers !== "0.2.0")
+  const back = Seats.back(state, taker)
   if (back !== null) {
     const isMove = state.seats.some((one) => one.tokenHash === tokenHash && one.awaySince === null)
-    return isMove && isCurrent && rules.has.back ? back.map((event) => ({ ...event, isMove })) : back
+    return isMove && rules.has.back ? back.map((event) => ({ ...event, isMove })) : back
   }
   if (!admits(state.backend?.admitted, account?.id) || isFinished(state)) {
     return Moderation.refusalOf(state, tokenHash) ?? "locked"
   }
   // A newcomer waits until the room resumes.
   if (state.suspended !== undefined) return []
-  if (account !== undefined && proof !== undefined) return isCurrent ? Seats.adopt(state, taker, account) : []
+  if (account !== undefined && proof !== undefined) return Seats.adopt(state, taker, account)
   if (!Seats.admits(rules, state.match)) return "started"
   return Seats.fresh(
     state,
-    { ...taker, alias: isCurrent ? alias : undefined },
+    taker,
     Seats.limit(rules, state.options),
     (record) =>
-      reservesSeats(rules, state) || (isCurrent && isInviter(state, record.seat)) ||
-      mayBeReconnecting(record, awayMs(record))
+      reservesSeats(rules, state) || isInviter(state, record.seat) || mayBeReconnecting(record, awayMs(record))
   )
 }
 
@@ -109,8 +98,7 @@ export const decide = (
   state: RoomState,
   from: PeerId,
   request: Request,
-  readers: Readers,
-  awayMs: AwayMs
+  seating: Seating
 ): Decision => {
   if (request._tag === "settle") {
     const { answer, key } = request
@@ -126,7 +114,7 @@ export const decide = (
         ? [{ _tag: "matched", request: request.request }]
         : []
     case "take-seat":
-      return request.node === from ? take(rules, state, request, readers, awayMs) : []
+      return request.node === from ? seating(rules, state, request) : []
     case "quit-seat": {
       const { seat } = request
       const record = seatOf(state, from, seat)

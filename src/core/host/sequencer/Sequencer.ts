@@ -23,7 +23,7 @@ import * as Boundary from "./Boundary.ts"
 import { IdleRooms } from "./IdleRooms.ts"
 import * as Inputs from "./Inputs.ts"
 import { hasPlayers, isExpired } from "./Lifecycle.ts"
-import { type AwayMs, decide, type Decision, type Request } from "./Requests.ts"
+import { type AwayMs, decide, type Decision, type Request, seatingBy } from "./Requests.ts"
 import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
 import type { TickSchedule } from "./TickSchedule.ts"
@@ -156,7 +156,7 @@ export class Sequencer {
     if (timed.length > 0) return timed
     const normal = Boundary.request(request, this.game)
     const awayMs: AwayMs = (record) => this.absences.awayMs(state, record, this.idle?.skipped(state) ?? 0)
-    const decision = normal === null ? [] : decide(this.game, state, from, normal, "current", awayMs)
+    const decision = normal === null ? [] : decide(this.game, state, from, normal, seatingBy(awayMs))
     for (const draft of typeof decision === "string" ? [] : decision) {
       if (draft._tag === "back") this.absences.heardFrom(from)
       // The seat's next client numbers its own inputs from the last applied one.

@@ -4,7 +4,7 @@ import type { RoomId, TokenHash } from "../../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../../protocol/Reign.ts"
 import * as Inputs from "../../host/sequencer/Inputs.ts"
 import { opening } from "../../host/sequencer/Opening.ts"
-import { type AwayMs, decide, type OrderedRules, type Readers, type Request } from "../../host/sequencer/Requests.ts"
+import { decide, type OrderedRules, type Request, type Seating } from "../../host/sequencer/Requests.ts"
 import * as Outbox from "../../room/Outbox.ts"
 import type { Draft, RoomState } from "../../room/Room.ts"
 import { digest } from "../../room/SeatTokens.ts"
@@ -20,8 +20,7 @@ export interface Slot {
 export interface Context {
   readonly rules: OrderedRules
   readonly isInput: (input: unknown) => boolean
-  readonly readers: Readers
-  readonly awayMs: AwayMs
+  readonly seating: Seating
   readonly reign: ReignRef
   readonly moderator: TokenHash | undefined
 }
@@ -46,7 +45,7 @@ export const reignedIn = (
 })
 
 export const draftsOf = (
-  { awayMs, isInput, moderator, readers, reign, rules }: Context,
+  { isInput, moderator, reign, rules, seating }: Context,
   { end, room, state }: Slot,
   { node, wish: request }: NodeRequest
 ): Drafted => {
@@ -57,7 +56,7 @@ export const draftsOf = (
       : "no-room"
   }
   const requested = (common: Request): Drafted => {
-    const decision = decide(rules, state, node, common, readers, awayMs)
+    const decision = decide(rules, state, node, common, seating)
     // A committed game has no matches, so none can have started.
     return decision === "started" ? "full" : decision
   }

@@ -10,6 +10,7 @@ import { type Proposal, Trial, Verdict } from "../../../core/host/faults/Trial.t
 import { storedWith } from "../../../core/host/recording/Recorder.ts"
 import { smallBytesMax } from "../../../core/host/recording/Stored.ts"
 import { AwayTimes } from "../../../core/host/sequencer/AwayTimes.ts"
+import { seatingBy } from "../../../core/host/sequencer/Requests.ts"
 import { type Context, endOf, reignedIn } from "../../../core/replication/committed/Drafts.ts"
 import { judge, type Judgement, loopIn } from "../../../core/replication/committed/Judging.ts"
 import { isSuspension, type RecordedRooms, roomOf } from "../../../core/replication/committed/RecordedRooms.ts"
@@ -271,8 +272,7 @@ export class Vetting {
     const context: Context = {
       rules: game,
       isInput,
-      readers: "current",
-      awayMs: ({ seat }) => this.awayTimes.awayMs(room, seat),
+      seating: seatingBy(({ seat }) => this.awayTimes.awayMs(room, seat)),
       reign: log.reign!,
       moderator: log.moderator
     }

@@ -77,13 +77,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the token to move a seat",
     moving,
     /the seat is not at node 1/,
-    edit("core/room/Seats.ts", "record.awaySince === null : needsProof", "record.awaySince === null : false")
+    edit("core/room/Seats.ts", "isThere && record.awaySince !== null ?", "!isThere || record.awaySince !== null ?")
   ),
   mutant(
     "the token to move a committed seat",
     "a seat of a committed game moves only with its current token",
     /the seat is not at node 1/,
-    edit("layers/host/committed/Vetting.ts", "readers: \"current\"", "readers: \"0.2.0\"")
+    edit("core/room/Seats.ts", "isThere && record.awaySince !== null ?", "!isThere || record.awaySince !== null ?")
   ),
   mutant(
     "the check of a seat's proof",

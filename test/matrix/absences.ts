@@ -195,7 +195,7 @@ const table = {
   },
 
   "all disks are lost, and another room takes the name": {
-    ways: ["LAN", "servers", "quorum", "committed", "Raft runners"],
+    ways: ["LAN", "servers", "quorum", "committed"],
     tell: async (t) => {
       const { nodes } = t.running
       const bo = await t.running.roomOf("Bo")

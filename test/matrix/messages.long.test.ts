@@ -8,7 +8,7 @@ import { LanNode, ServerFile } from "../../src/entries/layers.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { projectWith } from "../journeys/process/gameFile.ts"
 import { eventually, Lan, Run, run, temporaryDirectory } from "../journeys/process/nodes.ts"
-import { fleet, raftOf } from "../layers/cluster/fleet.ts"
+import { fleet } from "../layers/cluster/fleet.ts"
 import { promise, World } from "../layers/tab/evenings/World.ts"
 import { reasonOf, signIn } from "./cells.ts"
 import { gameWith } from "./game.ts"
@@ -83,7 +83,7 @@ it("a runner with onAuth names each gateway that lacks it, once", () => {
   const world = new World(1, (line) => logs.push(line))
   const withAccounts = Effect.provide(ServerFile.layer(signIn))
   return world.run(async () => {
-    const { gateway, runner } = await promise(world, fleet(raftOf(1)))
+    const { gateway, runner } = await promise(world, fleet())
     await promise(world, withAccounts(runner()))
     await promise(world, withAccounts(gateway()))
     const { peerId } = await promise(world, gateway())

@@ -22,7 +22,6 @@ const table = {
   "Raft": { engine: "nodes", hasMajority: true, storage: "disks", election: "raft" },
   "committed": { engine: "nodes", hasMajority: true, storage: "disks", ordering: "committed" },
   "runners": { engine: "runners", hasMajority: true, storage: "database" },
-  "Raft runners": { engine: "runners", hasMajority: true, storage: "disks" },
   "committed runners": { engine: "runners", hasMajority: true, storage: "database", ordering: "committed" },
   "tabs": { engine: "tabs", hasMajority: false, storage: "disks" },
   "committed tabs": { engine: "tabs", hasMajority: true, storage: "disks", ordering: "committed" }

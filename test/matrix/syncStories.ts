@@ -133,7 +133,7 @@ const table = {
   },
 
   "all lose power right after a move": {
-    ways: ["servers", "broker", "quorum", "Raft", "runners", "Raft runners"],
+    ways: ["servers", "broker", "quorum", "Raft", "runners"],
     tell: async (stage) => {
       await burst(stage)
       await blackout(stage)

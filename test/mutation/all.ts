@@ -9,7 +9,6 @@ import { mutants as streams } from "../layers/clients/prediction/mutants.ts"
 import { mutants as idle } from "../layers/cluster/idle/mutants.ts"
 import { mutants as runners } from "../layers/cluster/mutants/mutants.ts"
 import { mutants as signals } from "../layers/cluster/signals/mutants.ts"
-import { mutants as voters } from "../layers/cluster/voters/mutants.ts"
 import { mutants as admission } from "../layers/host/backend/admissionMutants.ts"
 import { mutants as api } from "../layers/host/backend/api/mutants.ts"
 import { mutants as effects } from "../layers/host/backend/mutants.ts"
@@ -52,7 +51,6 @@ const suites = {
   deploys,
   members,
   runners,
-  voters,
   signals,
   idle,
   lab,

@@ -10,7 +10,6 @@ import { play as streams } from "../layers/clients/prediction/streams.ts"
 import { play as idle } from "../layers/cluster/idle/play.ts"
 import { play as runners } from "../layers/cluster/mutants/play.ts"
 import { play as signals } from "../layers/cluster/signals/play.ts"
-import { play as voters } from "../layers/cluster/voters/play.ts"
 import { play as admission } from "../layers/host/backend/admission.ts"
 import { play as api } from "../layers/host/backend/api/stories.ts"
 import { play as checks } from "../layers/host/checks/rules.ts"
@@ -62,7 +61,6 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   deploys,
   members,
   runners,
-  voters,
   signals,
   idle,
   lab,

@@ -8,7 +8,7 @@ import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsSe
 import { Rejections } from "../../../src/services/clients/Rejections.ts"
 import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { Drain } from "../../../src/services/cluster/Drain.ts"
-import { fleet, raftOf } from "../../layers/cluster/fleet.ts"
+import { fleet } from "../../layers/cluster/fleet.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import { Thread, World } from "../../layers/tab/evenings/World.ts"
 
@@ -18,7 +18,7 @@ const start = async (world: World) => {
       const kept = Effect.flatMap(Scope.make(), (scope) => Scope.extend(effect, scope))
       world.fork(Effect.match(kept, { onSuccess: resolve, onFailure: reject }))
     })
-  const machines = await promise(fleet(raftOf(1)))
+  const machines = await promise(fleet())
 
   const pool = async (game: AnyGame) => {
     const [runner, gateway] = [await promise(machines.runner(game)), await promise(machines.gateway(game))]

@@ -1,25 +1,20 @@
 /** Stories about a backend's calls that only runners have. The shared ones are in the matrix. */
-import { Context, Effect, Fiber, Layer, Schema, type Scope } from "effect"
+import { Context, Effect, Fiber, Schema, type Scope } from "effect"
 import assert from "node:assert/strict"
 import { locksOf, memberOf } from "../../../src/core/cluster/Registry.ts"
 import type { Store } from "../../../src/core/cluster/Store.ts"
 import { decodeState } from "../../../src/core/room/StateRecords.ts"
-import * as ClusterStorageRaft from "../../../src/layers/cluster/ClusterStorageRaft.ts"
 import { groupOf, shardOf } from "../../../src/layers/cluster/Ring.ts"
 import * as RoomCalling from "../../../src/layers/cluster/RoomCalling.ts"
-import * as RaftLogOptions from "../../../src/layers/consensus/raft/RaftLogOptions.ts"
-import * as RaftStorageMemory from "../../../src/layers/consensus/raft/RaftStorageMemory.ts"
 import * as RoomsOverPort from "../../../src/layers/http/rooms/RoomsOverPort.ts"
-import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { type PeerId, RoomId } from "../../../src/protocol/Ids.ts"
 import { idOfRoom } from "../../../src/protocol/Unlisted.ts"
 import type { ListRequest } from "../../../src/services/clients/BackendCalls.ts"
 import { RoomPort } from "../../../src/services/clients/RoomPort.ts"
 import type { RoomsService } from "../../../src/services/clients/Rooms.ts"
-import { RaftStorage, type StoredWrite } from "../../../src/services/consensus/RaftStorage.ts"
 import type { Definition } from "../../setup/definition.ts"
 import { roomOf } from "../host/backend/api/ids.ts"
-import { fleet, settle, until } from "./fleet.ts"
+import { until } from "./fleet.ts"
 import { dayMs, lettersOf, sleeping, stay, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
 
@@ -195,37 +190,6 @@ export const backendStories = {
     yield* rooms.send("east", 1, { key: "a" })
     yield* rooms.erase(ada, { force: true })
     assert.deepEqual([yield* listOf(rooms), tracesIn(store)], [["south asleep"], []])
-  }),
-
-  "every voter scrubs its disk, even one that learns of the deletion from a snapshot": story(function*() {
-    const voters = [0, 1, 2].map(peerIdOf)
-    const disks = voters.map(() => new RaftStorageMemory.Disk())
-    const tainted = new Set<PeerId>()
-    const watch = (peerId: PeerId) => ({ entries, scrubs, snapshot }: StoredWrite) => {
-      if (scrubs) tainted.delete(peerId)
-      const parts = [snapshot?.data ?? [], ...entries.map((entry) => "data" in entry ? entry.data : [])]
-      if (parts.some((bytes) => Buffer.from(bytes).includes(ada))) tainted.add(peerId)
-    }
-    const core = { ...RaftLogOptions.defaults.core, trailingEntries: 0, catchUpEntriesMax: 0 }
-    const { runner } = yield* fleet((peerId) => {
-      const { load, write } = disks[voters.indexOf(peerId)].open()
-      const disk = RaftStorage.of({ load, write: (all) => Effect.tap(write(all), () => all.forEach(watch(peerId))) })
-      return Layer.provide(
-        ClusterStorageRaft.voterLayer(voters, { tickMs: 60, core }),
-        Layer.succeed(RaftStorage, disk)
-      )
-    })
-    const runners = yield* Effect.replicateEffect(runner(v1), 3)
-    yield* settle(runners)
-    const rooms = yield* roomsOf(runners[0])
-    yield* rooms.create({ id, seats })
-    yield* until(Effect.succeed(tainted), ({ size }) => size === 3)
-    yield* runners[2].kill
-    yield* rooms.delete(id)
-    yield* Effect.sleep(6_000)
-    assert.deepEqual([...tainted], [voters[2]])
-    yield* settle([runners[0], runners[1], yield* runner(v1, 2)])
-    assert.deepEqual([...tainted], [])
   }),
 
   "two versions that create a room at once open one": story(function*({ pool }) {

@@ -1,29 +1,28 @@
 /** Runners and gateways on an in-memory LAN, in virtual or real time. */
 import { Cause, Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
 import assert from "node:assert"
+import { Store } from "../../../src/core/cluster/Store.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
-import * as ClusterStorageRaft from "../../../src/layers/cluster/ClusterStorageRaft.ts"
 import type * as RunnerEngine from "../../../src/layers/cluster/runner/RunnerEngine.ts"
-import * as RaftStorageMemory from "../../../src/layers/consensus/raft/RaftStorageMemory.ts"
 import * as VirtualCluster from "../../../src/layers/node/virtual/VirtualCluster.ts"
 import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import { type PeerId, RoomId } from "../../../src/protocol/Ids.ts"
+import { ClusterStorage } from "../../../src/services/cluster/ClusterStorage.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"
 import { Supervisor } from "../../../src/services/node/Supervisor.ts"
+import { storageOver } from "../../../src/tools/simulation/sharded/VirtualDatabase.ts"
 import { tallyOf } from "../node/mesh/tally.ts"
 
 export const game = tallyOf({ tickRate: 10 })
 
 export type StorageOf = (peerId: PeerId) => VirtualCluster.Storage
 
-/** Raft storage whose voters are the first runners, counted from rank 0. */
-export const raftOf = (count: number): StorageOf => (peerId) => {
-  const voters = Array.from({ length: count }, (_, rank) => peerIdOf(rank))
-  return voters.includes(peerId)
-    ? Layer.provide(ClusterStorageRaft.voterLayer(voters, { tickMs: 30 }), RaftStorageMemory.layer)
-    : ClusterStorageRaft.clientLayer(voters)
+/** One database for all runners, which answers in a millisecond and never fails. */
+export const inMemory = (): StorageOf => {
+  const storage = storageOver(new Store(), (answer) => Effect.delay(Effect.sync(answer), 1))
+  return () => Layer.succeed(ClusterStorage, storage)
 }
 
 export const until = <A, E>(look: Effect.Effect<A, E>, holds: (found: A) => unknown) =>
@@ -35,7 +34,7 @@ export const until = <A, E>(look: Effect.Effect<A, E>, holds: (found: A) => unkn
 export const bot = (room: string) =>
   BotsPlaying.play({ room: RoomId.make(room), profile: { name: "Ada", color: "#3f9bdc" } })
 
-export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf) {
+export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf = inMemory()) {
   const lan = yield* VirtualLan.make()
   let ranks = 0
   const start = Effect.fnUntraced(

@@ -6,7 +6,7 @@ import { randomToken } from "../../../src/layers/clients/Tokens.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
-import { fleet, raftOf, settle } from "./fleet.ts"
+import { fleet, settle } from "./fleet.ts"
 
 const State = Schema.Struct({
   ticks: Schema.Int,
@@ -46,7 +46,7 @@ it("an owner of 20,000 objects and 100 players reads them all only for a snapsho
   let passes = 0
   const game = worldOf(() => passes++)
   const scenario = Effect.gen(function*() {
-    const { gateway, runner } = yield* fleet(raftOf(1))
+    const { gateway, runner } = yield* fleet()
     yield* settle(yield* Effect.replicateEffect(runner(game), 2))
     const gateways = yield* Effect.replicateEffect(gateway(game), 2)
     yield* Effect.forEach(

@@ -6,11 +6,11 @@ import { Routes } from "../../../src/layers/cluster/Routes.ts"
 import { between } from "../../../src/tools/simulation/sharded/Partition.ts"
 import * as ShardedSimulation from "../../../src/tools/simulation/sharded/ShardedSimulation.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
-import { bot, fleet, raftOf, settle, until } from "./fleet.ts"
+import { bot, fleet, settle, until } from "./fleet.ts"
 
 it("a player keeps playing while the gateway is cut off from the room's runner, and the cut is reported", () =>
   Effect.gen(function*() {
-    const { gateway, lan, runner } = yield* fleet(raftOf(1))
+    const { gateway, lan, runner } = yield* fleet()
     const [runners, door] = [yield* Effect.replicateEffect(runner(), 2), yield* gateway()]
     const routes = Context.get(door.services, Routes)
     const changes: Array<CutChange> = []

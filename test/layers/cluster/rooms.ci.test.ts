@@ -10,7 +10,7 @@ import * as ShardedSimulation from "../../../src/tools/simulation/sharded/Sharde
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
 import { slow } from "../../setup/slow.ts"
 import { tallyOf, tallyStep } from "../node/mesh/tally.ts"
-import { bot, fleet, game, raftOf, settle, until } from "./fleet.ts"
+import { bot, fleet, game, settle, until } from "./fleet.ts"
 
 const test = (
   name: string,
@@ -18,7 +18,7 @@ const test = (
 ) =>
   it(
     name,
-    () => VirtualTime.runSync(Logger.withMinimumLogLevel(Effect.flatMap(fleet(raftOf(1)), body), LogLevel.Fatal))
+    () => VirtualTime.runSync(Logger.withMinimumLogLevel(Effect.flatMap(fleet(), body), LogLevel.Fatal))
   )
 
 const north = RoomId.make("north")

@@ -6,13 +6,13 @@ import type { ShardMessage } from "../../../src/protocol/Shards.ts"
 import { GameClient } from "../../../src/services/clients/GameClient.ts"
 import { MessageTap } from "../../../src/services/node/Tracing.ts"
 import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
-import { bot, fleet, raftOf, settle, until } from "./fleet.ts"
+import { bot, fleet, settle, until } from "./fleet.ts"
 
 it("a gateway that is a few ticks behind resumes a dead runner's rooms without a round trip or a snapshot", () => {
   /** What the gateway sent and received, in order. */
   const traffic: Array<ShardMessage["_tag"]> = []
   const scenario = Effect.gen(function*() {
-    const { gateway, lan, runner } = yield* fleet(raftOf(1))
+    const { gateway, lan, runner } = yield* fleet()
     const runners = yield* Effect.replicateEffect(runner(), 3)
     const door = yield* Effect.provideService(
       gateway(),

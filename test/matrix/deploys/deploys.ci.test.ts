@@ -13,13 +13,12 @@ const kinds: Readonly<Record<Way, Kind>> = {
   "Raft": "undo",
   "committed": "canary",
   "runners": "killed",
-  "Raft runners": "edited",
   "committed runners": "rolling",
   "tabs": "rolling",
   "committed tabs": "killed"
 }
 
-for (const [way, kind] of Object.entries(kinds)) {
+for (const [way, kind] of [...Object.entries(kinds), ["runners", "edited"] as const]) {
   it(`${deploys[kind].title} (${way})`, () => run({ way: way as Way, kind }, 1))
 }
 

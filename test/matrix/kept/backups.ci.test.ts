@@ -47,9 +47,9 @@ const noticesOf = (room: Room): ReadonlyArray<unknown> => {
 
 it.each<[Way, Way, Definition]>([
   ["Raft", "runners", lasting],
-  ["Raft runners", "Raft", lasting],
+  ["runners", "Raft", lasting],
   ["runners", "servers", {}],
-  ["servers", "Raft runners", { ...lasting, version: 2 }]
+  ["servers", "runners", { ...lasting, version: 2 }]
 ])("rooms move from %s to %s", async (from, to, rules) => {
   const storages = { Ada: browser(), Bo: browser() }
   const keys: Array<[string, string]> = []
@@ -138,13 +138,10 @@ it.each(["Raft", "runners"] as const)(
     }, { release: asServers })
 )
 
-it.each<[Way, object]>([["Raft", { rooms: 100_000 }], ["Raft runners", { bytes: 30e6 }]])(
-  "a backup that will not fit is refused (%s)",
-  (way, size) =>
-    story(way, gameOf(way), null, async (running) => {
-      assert.deepEqual([await check(running, []), await check(running, [], size)], ["fits", "limit"])
-    })
-)
+it("a backup that will not fit is refused", () =>
+  story("Raft", gameOf("Raft"), null, async (running) => {
+    assert.deepEqual([await check(running, []), await check(running, [], { rooms: 100_000 })], ["fits", "limit"])
+  }))
 
 it.each(["servers", "runners"] as const)("a restore never replaces another match (%s)", async (way) => {
   let rooms: ReadonlyArray<string> = []

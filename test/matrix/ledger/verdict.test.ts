@@ -98,7 +98,7 @@ it.each<[string, Steps, string]>([
 
 describe("even with a notice, only some modes may lose a move", () => {
   const withoutMajority: Array<Way> = ["LAN", "servers", "broker", "tabs"]
-  const voters: Array<Way> = ["quorum", "Raft", "committed", "Raft runners", "committed tabs"]
+  const voters: Array<Way> = ["quorum", "Raft", "committed", "committed tabs"]
 
   it.each<[string, Steps, ReadonlyArray<Way>]>([
     ["without a fault", [a], []],

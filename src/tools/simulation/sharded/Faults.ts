@@ -2,25 +2,29 @@
 import { Effect } from "effect"
 import type { VirtualLan } from "../../../layers/node/virtual/VirtualLan.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
+import type { Chance } from "../time/Chance.ts"
 import type { Machine } from "./Machine.ts"
 import * as Partition from "./Partition.ts"
 import type { VirtualDatabase } from "./VirtualDatabase.ts"
-import { loseDisk, passVote, type World as VotersWorld } from "./Voters.ts"
 
-export interface World extends VotersWorld {
+export interface World {
+  readonly chance: Chance
+  readonly runners: ReadonlyArray<Machine>
   readonly lan: VirtualLan
   readonly gateways: ReadonlyArray<Machine>
   readonly sizes: Partition.Sizes
   readonly database: VirtualDatabase
   /** The directions that are cut, once for each fault that cuts them. */
   readonly cuts: Array<ReadonlyArray<PeerId>>
-  /** The maximum latency of the disks or the database, in milliseconds. */
+  /** The maximum latency of the database, in milliseconds. */
   readonly storage: { slowMs: number }
   /** The id with which a machine restarts: its old one, or a new one as if its address had changed. */
   readonly nextId: (machine: Machine) => PeerId
+  readonly newId: () => PeerId
+  readonly log: (what: string) => void
 }
 
-const weights = {
+export const weights = {
   kill: 4,
   "kill-two": 1,
   stop: 4,
@@ -31,20 +35,9 @@ const weights = {
   "slow-storage": 2,
   "no-storage": 2,
   jitter: 1,
-  gateway: 1,
-  wipe: 5,
-  replace: 5,
-  "pass-vote": 8
+  gateway: 1
 }
 export type Kind = keyof typeof weights
-
-/** The weights of the faults that are possible now. */
-export const possible = ({ sizes: { hasDatabase, runners }, voters }: World): typeof weights => ({
-  ...weights,
-  ...(!hasDatabase && { "no-storage": 0 }),
-  ...((hasDatabase || voters.areChanging) && { wipe: 0, replace: 0, "pass-vote": 0 }),
-  ...(runners === voters.machines.length && { "pass-vote": 0 })
-})
 
 /** Short faults only raise suspicion. Long ones outlast leases and links. */
 const lengthsMs = [50, 400, 1_000, 2_000, 2_000, 5_000, 5_000, 14_000]
@@ -113,11 +106,6 @@ export const inflict = (world: World, kind: Kind): Effect.Effect<unknown> => {
       return some(runners, 2, kill)
     case "gateway":
       return some(gateways, 1, kill)
-    case "wipe":
-    case "replace":
-      return loseDisk(world, kind, chance.pick(world.voters.machines), ms)
-    case "pass-vote":
-      return passVote(world, chance.pick(world.voters.machines))
     case "stop":
       return some(all, 1, (machine) => lasting([machine], () => machine.stop(), () => machine.resume()))
     case "leave":

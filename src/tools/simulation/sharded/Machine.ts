@@ -1,6 +1,5 @@
 /** A machine in a simulated runner cluster. Its process can be started, paused, killed and restarted. */
 import { Context, Effect, type Scope } from "effect"
-import type { Disk } from "../../../layers/consensus/raft/RaftStorageMemory.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { NodeStatus } from "../../../services/node/NodeStatus.ts"
 import { Supervisor } from "../../../services/node/Supervisor.ts"
@@ -37,17 +36,10 @@ export class Machine {
 
   constructor(
     readonly options: Omit<ProcessOptions, "process">,
-    public disk: Disk,
     private readonly program: Program,
     private readonly spawn: () => VirtualProcess
   ) {
     this.peerId = options.peerId
-  }
-
-  /** Whether its disk holds a part of the cluster's log. */
-  get hasEntries(): boolean {
-    const { stored } = this.disk
-    return stored !== null && (stored.snapshot.index > 0 || stored.entries.length > 0)
   }
 
   start(): void {
@@ -57,9 +49,7 @@ export class Machine {
   }
 
   kill(): void {
-    const { chance } = this.options
-    this.process.crash(chance.happens(0.2))
-    this.disk.crash(chance.below(this.disk.waiting + 1))
+    this.process.crash(this.options.chance.happens(0.2))
   }
 
   stop(): void {

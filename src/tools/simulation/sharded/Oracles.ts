@@ -7,37 +7,13 @@ import { invariants as roomInvariants } from "../../../core/room/Invariants.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { contains, type RoomState } from "../../../core/room/Room.ts"
 import { shardOf } from "../../../layers/cluster/Ring.ts"
-import type { Disk } from "../../../layers/consensus/raft/RaftStorageMemory.ts"
-import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Registry } from "../../../protocol/Registry.ts"
-import type { Presence } from "../../../protocol/Voters.ts"
 import type { BackendObserver } from "../SimulatedBackend.ts"
 import type { Versioned } from "./Versions.ts"
 
 /** The relative error allowed in an age, because clocks drift. */
 const ageErrorMax = 0.03
-
-/** The oracle of the Raft log that holds the registry. It checks each runner's reports of its own copy. */
-export class Leaders {
-  private cluster: string | null = null
-  private readonly byTerm = new Map<number, PeerId>()
-  private readonly disks = new Map<PeerId, Disk>()
-
-  constructor(private readonly fail: (what: string) => void) {}
-
-  reported({ log, self: { id, name } }: Presence, disk: Disk): void {
-    if (log === null) return
-    if ((this.disks.get(id) ?? disk) !== disk) this.fail(`one vote: ${name} uses the voter id of a lost disk`)
-    this.disks.set(id, disk)
-    if (log.isEmpty) return
-    const { leader, origin, term } = log
-    this.cluster ??= origin.id
-    if (this.cluster !== origin.id) this.fail(`one cluster: ${name} is in a second cluster`)
-    if (leader === null) return
-    if ((this.byTerm.get(term) ?? leader) !== leader) this.fail(`one leader: term ${term} has two leaders`)
-    this.byTerm.set(term, leader)
-  }
-}
 
 /** Overlapping failovers and rejoins stay well below this rate. Runners that fight each other exceed it. */
 const changesMax = 100

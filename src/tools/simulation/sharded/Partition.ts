@@ -16,7 +16,6 @@ export interface Partition {
 export interface Sizes {
   readonly runners: number
   readonly gateways: number
-  readonly hasDatabase: boolean
 }
 
 /** Both directions between `one` and each of `others`. */
@@ -55,7 +54,7 @@ export const random = (chance: Chance, sizes: Sizes): readonly [shape: string, p
     "from-runners": () => cut(from(others)),
     tree: () => cut(allButTree(chance, sizes)),
     "from-machines": () => ({ ...cut(from([...others, ...gateways])), outside: [runner] }),
-    ...(sizes.hasDatabase && { "from-database": () => ({ directions: [], fromDatabase: [runner], outside: [runner] }) })
+    "from-database": () => ({ directions: [], fromDatabase: [runner], outside: [runner] })
   }
   const [shape, make] = chance.pick(Object.entries(shapes))
   return [shape, make()]

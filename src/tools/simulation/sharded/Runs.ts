@@ -77,7 +77,6 @@ const servesThrough = Effect.fnUntraced(function*(world: World, partition: Parti
 
 export interface Outcome {
   readonly seed: number
-  readonly storage: "raft" | "database"
   readonly runners: number
   /** The first violation, or null. */
   readonly finding: string | null
@@ -89,18 +88,14 @@ export interface Outcome {
 const usualRooms = ["main", "north", "south"].map((name) => RoomId.make(name))
 const usualSettlesWithinMs = 60_000
 
-const randomSetup = (chance: Chance): Setup => {
-  const isRaft = chance.happens(0.6)
-  return {
-    isRaft,
-    size: chance.pick(isRaft ? [3, 3, 4] : [2, 2, 3, 3, 3, 4]),
-    ordering: chance.happens(0.15) ? "committed" : "tick",
-    journalSync: chance.happens(0.15) ? "ack" : 500,
-    gatewayCount: chance.pick([1, 1, 2]),
-    rooms: usualRooms,
-    closesRooms: true
-  }
-}
+const randomSetup = (chance: Chance): Setup => ({
+  size: chance.pick([2, 2, 3, 3, 3, 4]),
+  ordering: chance.happens(0.15) ? "committed" : "tick",
+  journalSync: chance.happens(0.15) ? "ack" : 500,
+  gatewayCount: chance.pick([1, 1, 2]),
+  rooms: usualRooms,
+  closesRooms: true
+})
 
 export interface Plan {
   readonly setup: (chance: Chance) => Setup
@@ -134,14 +129,13 @@ export const simulate = (seed: number, plan: Plan, trace: ((line: string) => voi
       Effect.catchTag(
         Effect.timeout(life, limitMs),
         "TimeoutException",
-        () => Effect.succeed("settles: a runner did not shut down, or a voter was not replaced")
+        () => Effect.succeed("settles: a runner did not shut down")
       )
     )
     const { deliveries, lives, pools, runners, setup, time } = world
     const resumed = (how: "hot" | "cold"): number => pools.reduce((sum, { owners }) => sum + owners.counts[how], 0)
     return {
       seed,
-      storage: setup.isRaft ? "raft" : "database",
       runners: runners.length,
       finding,
       simulatedMs: Math.round(time.elapsedMs),
@@ -165,7 +159,7 @@ const randomFaults = (durationMs: number): Plan["disturb"] =>
     const pauseMsMax = chance.pick([3_000, 6_000, 12_000])
     while (time.elapsedMs < durationMs) {
       yield* Effect.sleep(1 + chance.below(chance.happens(0.25) ? 300 : pauseMsMax))
-      const kind = chance.weighted(Faults.possible(world))
+      const kind = chance.weighted(Faults.weights)
       count(kind)
       faults.push(yield* Effect.fork(Faults.inflict(world, kind)))
     }

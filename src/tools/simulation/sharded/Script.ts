@@ -3,7 +3,6 @@ import { Effect } from "effect"
 import { replace } from "./Deploys.ts"
 import { divide, isolate, type World } from "./Faults.ts"
 import type { Partition } from "./Partition.ts"
-import { loseDisk } from "./Voters.ts"
 
 /** Runners are given by index. Times are in milliseconds. */
 export type ScriptedFault =
@@ -11,9 +10,6 @@ export type ScriptedFault =
   & (
     /** The runner crashes, and restarts after `forMs` at another address. */
     | { readonly kind: "kill"; readonly runner: number }
-    /** The voter crashes, and restarts after `forMs` with an empty disk. With `replace`, it also has another address. */
-    | { readonly kind: "wipe"; readonly runner: number }
-    | { readonly kind: "replace"; readonly runner: number }
     /** These runners reach each other, but neither the other machines nor the database. */
     | { readonly kind: "split"; readonly side: ReadonlyArray<number> }
     /** These runners cannot reach the database. */
@@ -32,11 +28,6 @@ export type ScriptedFault =
 export interface Script {
   /** Whether the game has versions, a lifetime and deadlines. Every machine starts with version 1. */
   readonly hasVersions?: boolean
-  /**
-   * Whether the first three runners are Raft voters. Otherwise the cluster has a database.
-   * @default false
-   */
-  readonly isRaft?: boolean
   /** @default 1 */
   readonly gateways?: number
   /** When each runner starts. */
@@ -54,9 +45,6 @@ export interface Script {
 /** Injects a fault now. The effect completes when the fault has ended. */
 export const inject = (world: World, fault: ScriptedFault): Effect.Effect<unknown> =>
   Effect.suspend((): Effect.Effect<unknown> => {
-    if (fault.kind === "wipe" || fault.kind === "replace") {
-      return loseDisk(world, fault.kind, world.runners[fault.runner]!, fault.forMs)
-    }
     if (fault.kind === "deploy") {
       return replace(world, [...world.runners, ...world.gateways][fault.machine]!, fault.version, false, fault.forMs)
     }
@@ -67,7 +55,7 @@ export const inject = (world: World, fault: ScriptedFault): Effect.Effect<unknow
 /** Returns a function that ends the fault. */
 const begin = (
   world: World,
-  fault: Exclude<ScriptedFault, { readonly kind: "wipe" | "replace" | "deploy" }>
+  fault: Exclude<ScriptedFault, { readonly kind: "deploy" }>
 ): () => void => {
   const { gateways, lan, newId, runners } = world
   const idOf = (runner: number) => runners[runner]!.peerId

@@ -1,6 +1,6 @@
 /**
  * Simulates a cluster of runners and gateways in virtual time, including the engine's `Sharding`, under crashes,
- * pauses, partitions, slow storage and lost disks. The seed selects the cluster's size, its storage and its faults.
+ * pauses, partitions and a slow database. The seed selects the cluster's size and its faults.
  * After the faults end, every room must be playable again. The cluster must then serve through a lasting partial
  * partition.
  */
@@ -25,10 +25,10 @@ export const run = (seed: number, durationMs: number, trace?: (line: string) => 
 
 /** Runs a hand-written scenario. The seed still decides the order of fibers, the clocks' drift and the rooms' names. */
 export const runScript = (seed: number, script: Script, trace?: (line: string) => void): Outcome => {
-  const { faults, gateways = 1, isRaft = false, journalSync, partition, settlesWithinMs, startsMs } = script
+  const { faults, gateways = 1, journalSync, partition, settlesWithinMs, startsMs } = script
   const rooms = Array.from({ length: script.rooms }, (_, index) => RoomId.make(`room-${seed}-${index}`))
   const versions = script.hasVersions === true ? "sleeping" : undefined
-  const fixed = { isRaft, ordering: "tick", gatewayCount: gateways, closesRooms: false } as const
+  const fixed = { ordering: "tick", gatewayCount: gateways, closesRooms: false } as const
   const setup = (): Setup => ({ ...fixed, size: startsMs.length, journalSync, rooms, versions })
   const disturb: Plan["disturb"] = (world, count) => {
     const starts = [...world.runners, ...world.gateways].map((machine, index) =>

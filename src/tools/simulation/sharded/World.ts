@@ -3,11 +3,8 @@ import { Context, Effect, FiberRef, Layer, Random, Schedule } from "effect"
 import { ownState } from "../../../core/room/context/OwnState.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as BotsPlaying from "../../../layers/clients/BotsPlaying.ts"
-import * as ClusterStorageRaft from "../../../layers/cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../../../layers/cluster/KnownRegistry.ts"
 import { groupOf } from "../../../layers/cluster/Ring.ts"
-import { KnownVoters } from "../../../layers/cluster/voters/KnownVoters.ts"
-import * as RaftStorageMemory from "../../../layers/consensus/raft/RaftStorageMemory.ts"
 import * as VirtualCluster from "../../../layers/node/virtual/VirtualCluster.ts"
 import * as VirtualLan from "../../../layers/node/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../../layers/node/virtual/VirtualNode.ts"
@@ -22,11 +19,10 @@ import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.
 import * as VirtualTime from "../time/VirtualTime.ts"
 import type * as Faults from "./Faults.ts"
 import { Machine, type Program } from "./Machine.ts"
-import { Deliveries, Leaders, Lives, Owners, Registries } from "./Oracles.ts"
+import { Deliveries, Lives, Owners, Registries } from "./Oracles.ts"
 import { type Sum, summing, sumsOf } from "./Sums.ts"
 import { versionOf } from "./Versions.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"
-import { founderCount } from "./Voters.ts"
 
 /** Heartbeats dominate the cost of a run, so they are sent less often than usual. */
 const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, repeatMs: 400 }
@@ -64,7 +60,6 @@ const visit = Effect.forEach(
 )
 
 export interface Setup {
-  readonly isRaft: boolean
   readonly size: number
   readonly ordering: "tick" | "committed"
   readonly journalSync: "ack" | number
@@ -121,9 +116,8 @@ const programsOf = (
   { deliveries, handler, lives, pools }: ReturnType<typeof gamesOf>,
   { database, fail, lan, log, time }: Environment
 ) => {
-  const { isRaft, journalSync } = setup
+  const { journalSync } = setup
   const sleeps = setup.versions === "sleeping"
-  const founders = Array.from({ length: founderCount }, (_, slot) => peerIdOf(slot))
   const identityOf = ({ options: { name }, peerId, starts, version }: Machine) => ({
     game: pools[version - 1]!.game,
     settings,
@@ -132,15 +126,9 @@ const programsOf = (
     incarnation: starts
   })
 
-  const storageOf = (machine: Machine): VirtualCluster.Storage =>
-    !isRaft ? database.layer(machine.peerId) : Layer.provide(
-      ClusterStorageRaft.voterLayer(founders, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
-      RaftStorageMemory.layerOf(machine.disk)
-    )
   const registries = new Registries(fail)
-  const leaders = new Leaders(fail)
   const runner: Program = (machine, { owners } = pools[machine.version - 1]!) =>
-    Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
+    Layer.build(VirtualCluster.runnerLayer(lan, database.layer(machine.peerId), {
       ...identityOf(machine),
       journalSync,
       released: (state, ageMs) => {
@@ -151,9 +139,6 @@ const programsOf = (
     })).pipe(
       Effect.provideService(EffectHandler, handler),
       Effect.tap((services) => {
-        const voters = Context.unsafeGet(services, KnownVoters)
-        const { disk } = machine
-        voters.watch(() => voters.own && leaders.reported(voters.own, disk))
         Context.get(services, KnownRegistry).watch((registry) => {
           for (const pool of pools) pool.owners.learned(registry)
           if (!registries.learned(registry, time.elapsedMs)) return
@@ -188,7 +173,7 @@ export const worldOf = Effect.fnUntraced(
       timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
     })
     const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
-    const { isRaft, size } = setup
+    const { size } = setup
     const games = gamesOf(setup, chance, time, fail)
     const { deliveries, lives, pools } = games
     const storage = { slowMs: 0 }
@@ -197,7 +182,6 @@ export const worldOf = Effect.fnUntraced(
     const { gateway, played, registries, runner } = programsOf(setup, games, { database, fail, lan, log, time })
 
     let ranks = 0
-    const newDisk = () => new RaftStorageMemory.Disk({ sync: Effect.suspend(() => Effect.sleep(latencyMs())) })
     const broke = ({ name }: { readonly name: string }, what: string) => fail(`nothing dies: ${name}: ${what}`)
     const machineOf = (kind: string, program: Program) => {
       const slot = ranks++
@@ -220,18 +204,13 @@ export const worldOf = Effect.fnUntraced(
         observer,
         verbose: false
       }
-      return new Machine(options, newDisk(), program, () => new VirtualProcess(scheduler))
+      return new Machine(options, program, () => new VirtualProcess(scheduler))
     }
     const runners = Array.from({ length: size }, () => machineOf("runner", runner))
     const gateways = played.map((own) => machineOf("gateway", gateway(own)))
     const newId = () => peerIdOf(ranks++)
-    const voters = { machines: isRaft ? runners.slice(0, founderCount) : [], areChanging: false }
-    // A voter without a log is only recognised by its address.
-    const nextId = (machine: Machine) =>
-      (voters.machines.includes(machine) && !machine.hasEntries) || (runners.includes(machine) && chance.happens(0.7))
-        ? machine.peerId
-        : newId()
-    const sizes = { runners: size, gateways: setup.gatewayCount, hasDatabase: !isRaft }
+    const nextId = (machine: Machine) => runners.includes(machine) && chance.happens(0.7) ? machine.peerId : newId()
+    const sizes = { runners: size, gateways: setup.gatewayCount }
     const faulty: Faults.World = {
       lan,
       chance,
@@ -241,9 +220,7 @@ export const worldOf = Effect.fnUntraced(
       database,
       storage,
       cuts: [],
-      voters,
       newId,
-      newDisk,
       nextId,
       log
     }

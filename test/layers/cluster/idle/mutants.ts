@@ -21,12 +21,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^failover:/
   },
   {
-    lacks: "stopping a patient follower's election timer",
-    edits: [edit("layers/consensus/raft/RaftLogLinks.ts", "isExcused() ? Effect.void", "false ? Effect.void")],
-    scenario: "a follower stays patient while its leader is slow, even if it is not slow itself",
-    caughtBy: /^undisturbed:/
-  },
-  {
     lacks: "waking when the storage hangs",
     edits: [edit("layers/cluster/runner/Storing.ts", "nowMs() - askedMs > slowAfterMs", "false")],
     scenario: "runners that have become idle keep their leases when the database hangs",

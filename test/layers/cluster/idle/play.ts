@@ -1,16 +1,12 @@
 /** What an idle cluster promises, in virtual time. Times are compared with those of a cluster that is kept awake. */
 import { Context, Data, Effect, Layer, Logger, LogLevel, type Scope } from "effect"
 import { Store } from "../../../../src/core/cluster/Store.ts"
-import * as ClusterStorageRaft from "../../../../src/layers/cluster/ClusterStorageRaft.ts"
-import * as RaftStorageMemory from "../../../../src/layers/consensus/raft/RaftStorageMemory.ts"
-import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
 import { RoomId } from "../../../../src/protocol/Ids.ts"
 import { GameClient } from "../../../../src/services/clients/GameClient.ts"
 import { ClusterStorage } from "../../../../src/services/cluster/ClusterStorage.ts"
 import { RoomPlacement } from "../../../../src/services/cluster/RoomPlacement.ts"
 import { FailureDetector } from "../../../../src/services/network/FailureDetector.ts"
 import { Activity } from "../../../../src/services/node/Activity.ts"
-import { MessageTap } from "../../../../src/services/node/Tracing.ts"
 import { storageOver } from "../../../../src/tools/simulation/sharded/VirtualDatabase.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
@@ -21,7 +17,6 @@ class Finding extends Data.TaggedError("Finding")<{ readonly text: string }> {}
 const must = (holds: boolean, text: string) => holds ? Effect.void : new Finding({ text })
 
 const game = tallyOf({ tickRate: 60 })
-const voters = [0, 1, 2].map(peerIdOf)
 const room = RoomId.make("first")
 
 const activityOf = ({ services }: { readonly services: Context.Context<never> }) => Context.get(services, Activity)!
@@ -35,16 +30,11 @@ const timeUntil = Effect.fnUntraced(function*(holds: Effect.Effect<boolean>) {
   return Infinity
 })
 
-/** Three voters and a gateway, which have had time to slow down. The variation shifts what follows against their timer. */
+/** Three runners and a gateway, which have had time to slow down. The variation shifts what follows against their timer. */
 const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false) {
-  const { gateway, lan, runner } = yield* fleet(() =>
-    Layer.provide(ClusterStorageRaft.voterLayer(voters), RaftStorageMemory.layer)
-  )
-  const seen = { suspicions: 0, campaigns: 0 }
-  const tapped = Effect.provideService(runner(game), MessageTap, (_isSent, _peer, _number, conversation, message) => {
-    if (conversation === "raft" && JSON.stringify(message).includes("pre-vote")) seen.campaigns++
-  })
-  const [runners, door] = [yield* Effect.replicateEffect(tapped, 3), yield* gateway(game)]
+  const { gateway, lan, runner } = yield* fleet()
+  const seen = { suspicions: 0 }
+  const [runners, door] = [yield* Effect.replicateEffect(runner(game), 3), yield* gateway(game)]
   activityOf(door).busyWhile(() => isKeptAwake)
   for (const { services } of [...runners, door]) {
     yield* Context.unsafeGet(services, FailureDetector).watch(({ _tag }) =>
@@ -53,7 +43,6 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
   }
   yield* settle(runners)
   yield* Effect.sleep(3_000 + variation * 137 % 1_000)
-  seen.campaigns = 0
 
   const { connections } = yield* lan.stats
   const view = { epoch: 0, clock: 0 }
@@ -114,13 +103,11 @@ export const scenarios = {
       ([idle, awake]) => must(idle! <= Math.min(awake! + 50, 500), `failover: ${idle} ms, against ${awake}`)
     ),
 
-  "a leader that falls silent while idle is removed, and the others keep their leases": Effect.fnUntraced(
+  "a runner that falls silent while idle is removed, and the others keep their leases": Effect.fnUntraced(
     function*(variation: number) {
       const { lan, runners } = yield* start(variation)
-      const { members } = (yield* runners[0]!.status).sharding!.voters!
-      const leader = members.find(({ isLeader }) => isLeader)!.peerId
-      yield* lan.detach(leader)
-      const others = Effect.forEach(runners.filter(({ peerId }) => peerId !== leader), ({ status }) => status)
+      yield* lan.detach(runners[0]!.peerId)
+      const others = Effect.forEach(runners.slice(1), ({ status }) => status)
       let hasLeases = true
       const ms = yield* timeUntil(Effect.map(others, (all) => {
         hasLeases &&= all.every(({ role }) => role === "host")
@@ -169,23 +156,7 @@ export const scenarios = {
       yield* Effect.sleep(2_000 + 60 * at)
     }
     yield* undisturbed
-  }),
-
-  "a follower stays patient while its leader is slow, even if it is not slow itself": Effect.fnUntraced(
-    function*(variation: number) {
-      const { door, runners, undisturbed } = yield* start(variation)
-      const { members } = (yield* runners[0]!.status).sharding!.voters!
-      const followers = runners.filter(({ peerId }) => members.some((one) => one.peerId === peerId && !one.isLeader))
-      // The gateway's heartbeats say "idle" to the followers, as they would if it had a busy peer of its own.
-      for (const activity of followers.map(activityOf)) {
-        const { heard } = activity
-        Object.assign(activity, {
-          heard: ((peer, step) => heard(peer, peer === door.peerId ? "idle" : step)) satisfies typeof heard
-        })
-      }
-      yield* Effect.delay(undisturbed, 5_000)
-    }
-  )
+  })
 }
 
 export type Scenario = keyof typeof scenarios
@@ -196,6 +167,5 @@ export const play: Play<Scenario> = (name, variation) =>
       Effect.catchAll((error) => error instanceof Finding ? Effect.succeed(error.text) : Effect.die(error)),
       Logger.withMinimumLogLevel(LogLevel.Fatal)
     ),
-    // Raft draws its election timeouts at random, and only the short ones expire between a slow leader's messages.
     { seed: variation + 1 }
   )

@@ -2,7 +2,7 @@
 import { between, type Partition } from "../../../../src/tools/simulation/sharded/Partition.ts"
 import type { Script, ScriptedFault } from "../../../../src/tools/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../../mutation/Mutant.ts"
-import { mutants as ofVersions, type Scenario } from "./versions.ts"
+import { inStory, mutants as ofVersions, type Scenario } from "./versions.ts"
 
 const membership = "core/cluster/Membership.ts"
 const owned = "core/cluster/OwnedShard.ts"
@@ -42,12 +42,6 @@ const divided = (runners: number, partition: Partition, more: Partial<Script> = 
 const offersNoRoutes = edit("layers/cluster/Routes.ts", "known.watch(offer)", "")
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
-  {
-    lacks: "a new voter id for an empty disk",
-    edits: [edit("layers/cluster/voters/VoterLife.ts", "id: yield* newId,", "id: peerId,")],
-    scenario: script(3, [{ kind: "wipe", runner: A, atMs: readyMs, forMs: 500 }], { isRaft: true, rooms: 1 }),
-    caughtBy: /^one vote:/
-  },
   {
     lacks: "showing only states that the standby holds",
     edits: [edit(owned, "if (!this.isHeld(step)) break", "")],
@@ -139,8 +133,8 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "a route between two runners around a cut",
     edits: [offersNoRoutes],
-    // Only the gateway connects A to the other voters.
-    scenario: divided(3, { directions: between(A, [B, C]) }, { isRaft: true }),
+    // Only the gateway connects A to the other runners.
+    scenario: divided(3, { directions: between(A, [B, C]) }),
     caughtBy: /^registry settles:/
   },
   {
@@ -162,5 +156,20 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     scenario: divided(3, { directions: [], fromDatabase: [A], outside: [A] }),
     caughtBy: /^registry settles:/
   },
+  inStory(
+    "telling a living twin from a crashed predecessor",
+    "a living twin is refused",
+    edit(membership, "member === undefined ? unheard : [...unheard, member]", "unheard")
+  ),
+  inStory(
+    "time for a twin to reconnect to the database",
+    "a twin is first to reach the database after an outage",
+    edit(membership, "nowMs - this.readFailedAtMs >= reconnectWithinMs", "true")
+  ),
+  inStory(
+    "the outage allowance of a twin that has answered",
+    "a runner loses the database after answering its twin",
+    edit(membership, "this.answers === 0 && ", "")
+  ),
   ...ofVersions
 ]

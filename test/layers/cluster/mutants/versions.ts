@@ -3,6 +3,7 @@ import type { Script, ScriptedFault } from "../../../../src/tools/simulation/sha
 import { edit, type Mutant } from "../../../mutation/Mutant.ts"
 import type { backendStories } from "../backend.ts"
 import type { histories } from "../histories.ts"
+import type { twins } from "../twins.ts"
 
 const deploy = (machine: number, atMs: number, forMs = 0): ScriptedFault => ({
   kind: "deploy",
@@ -26,10 +27,10 @@ const script = (runners: number, faults: ReadonlyArray<ScriptedFault>, more: Par
 const pulled = (...faults: ReadonlyArray<ScriptedFault>): Script =>
   script(2, [deploy(1, 500), deploy(3, 4_000), ...faults, deploy(0, 12_000), deploy(2, 12_000)], { gateways: 2 })
 
-type Title = keyof typeof histories | keyof typeof backendStories
+type Title = keyof typeof histories | keyof typeof backendStories | keyof typeof twins
 export type Scenario = Script | Title
 
-const inStory = (lacks: string, scenario: Title, ...edits: Mutant["edits"]): Mutant<Scenario> => (
+export const inStory = (lacks: string, scenario: Title, ...edits: Mutant["edits"]): Mutant<Scenario> => (
   { lacks, edits, scenario, caughtBy: /^one history:/ }
 )
 
@@ -111,11 +112,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "sparing other matches in a backend's erasure",
     "an expired room is restored, or erased without the match that has its name",
     ofRunner("RoomDeletion", "account === undefined ?", "true ?")
-  ),
-  inStory(
-    "scrubbing after a snapshot that hides a backend's deletion",
-    "every voter scrubs its disk, even one that learns of the deletion from a snapshot",
-    edit("layers/consensus/raft/RaftNode.ts", "|| write.snapshot.index > this.lastSnapshot", "")
   ),
   inStory(
     "treating a backend's new room as a claim",

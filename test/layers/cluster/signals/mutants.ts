@@ -80,15 +80,9 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^shown: a waiting move/
   },
   {
-    lacks: "reporting a lost voter",
-    edits: [edit("core/cluster/VoterEvents.ts", "voters.filter(({ isUp }) => !isUp)", "[]")],
-    scenario: "the loss and return of voters",
-    caughtBy: /^shown: a voter/
-  },
-  {
     lacks: "counting a runner without a lease as down",
     edits: [edit(view, `problemOf(runner) === "storage"`, `problemOf(runner) !== "unreachable"`)],
-    scenario: "the loss and return of voters",
+    scenario: "the loss of a runner's lease",
     caughtBy: /^shown: the players' view/
   }
 ]

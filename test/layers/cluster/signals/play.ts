@@ -1,16 +1,12 @@
 /** Faults that a cluster must show within 5 s of virtual time, as it must show their end. */
 import { Context, Data, Effect, Layer, Logger, LogLevel, Stream } from "effect"
 import type { AnyGame } from "../../../../src/games/Game.ts"
-import * as ClusterStorageRaft from "../../../../src/layers/cluster/ClusterStorageRaft.ts"
-import * as Monitoring from "../../../../src/layers/cluster/Monitoring.ts"
-import * as RaftStorageMemory from "../../../../src/layers/consensus/raft/RaftStorageMemory.ts"
-import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
 import { GameClient } from "../../../../src/services/clients/GameClient.ts"
 import { ClusterStorage, ClusterStorageError } from "../../../../src/services/cluster/ClusterStorage.ts"
 import type { NodeStatus } from "../../../../src/services/node/NodeStatus.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
-import { bot, fleet, game, raftOf, settle, until } from "../fleet.ts"
+import { bot, fleet, game, inMemory, settle, until } from "../fleet.ts"
 import { lettersOf, playing, stay } from "../letters.ts"
 
 class Finding extends Data.TaggedError("Finding")<{ readonly text: string }> {}
@@ -47,22 +43,24 @@ const isOpenIn = (lines: ReadonlyArray<string>, problem: RegExp, allClear: RegEx
 
 type Fault = Effect.Effect<never, ClusterStorageError>
 
-/** Runners on a storage that behaves like a database, and a gateway. */
+/** Runners on a database that can be made to fail, and a gateway. */
 const onDatabase = Effect.fnUntraced(
   function*(count: number, rules: AnyGame = game, probe?: Effect.Effect<void>, journalSync?: number) {
     const faults: Partial<Record<"commit" | "read" | "rows" | "write", Fault | undefined>> = {}
     const breakable = Layer.effect(
       ClusterStorage,
       Effect.map(ClusterStorage, (storage): typeof storage => ({
+        ...storage,
         outageMs: 60_000,
-        probe,
+        probe: probe ?? null,
         registry: Effect.suspend(() => faults.read ?? storage.registry),
         journal: (group, room) => faults.read ?? storage.journal(group, room),
         commit: (command) => faults.write ?? faults.commit ?? storage.commit(command),
         append: (group, rows) => faults.write ?? faults.rows ?? storage.append(group, rows)
       }))
     )
-    const machines = yield* fleet((peerId) => Layer.provide(breakable, raftOf(1)(peerId)))
+    const database = inMemory()
+    const machines = yield* fleet((peerId) => Layer.provide(breakable, database(peerId)))
     const [runners, gateway] = [
       yield* Effect.replicateEffect(
         machines.runner(rules, undefined, journalSync === undefined ? {} : { journalSync }),
@@ -141,32 +139,16 @@ export const scenarios = {
     yield* clear(signals)
   }),
 
-  "the loss and return of voters": Effect.fnUntraced(function*(lines: ReadonlyArray<string>) {
-    const voters = [0, 1, 2].map(peerIdOf)
-    const disks = new Map(voters.map((peerId) => [peerId, new RaftStorageMemory.Disk()]))
-    const { gateway, runner } = yield* fleet((peerId) =>
-      Layer.provide(
-        ClusterStorageRaft.voterLayer(voters, { tickMs: 30 }),
-        RaftStorageMemory.layerOf(disks.get(peerId)!)
-      )
-    )
-    const [runners, door] = [yield* Effect.replicateEffect(runner(), 3), yield* gateway()]
-    yield* settle(runners)
-    yield* door.run(Layer.build(Monitoring.cluster("gateway")))
-    const view = Effect.orDie(Effect.flatten(Stream.runHead(Context.get(door.services, GameClient).cluster)))
-    const voter = { "a voter in the log": isOpenIn(lines, /voter down/, /voter back/) }
-    const outage = {
-      "the majority in the log": isOpenIn(lines, /majority of voters lost/, /majority of voters restored/),
-      "the gateway's readiness": isNotReady(door)
-    }
+  "the loss of a runner's lease": Effect.fnUntraced(function*() {
+    const { faults, gateway } = yield* onDatabase(1)
+    const view = Effect.orDie(Effect.flatten(Stream.runHead(Context.get(gateway.services, GameClient).cluster)))
     const players = { "the players' view": Effect.map(view, ({ servers }) => servers === "unavailable") }
-
-    yield* runners[0]!.kill
-    yield* Effect.all([shown(voter), clear({ ...outage, ...players })], { concurrency: 2 })
-    yield* runners[1]!.kill
-    yield* Effect.zipRight(shown(outage), shown(players))
-    for (const rank of [0, 1]) yield* runner(game, rank)
-    yield* clear({ ...voter, ...outage, ...players })
+    // The runner has held no room, so it has no allowance for the outage.
+    faults.read = faults.write = Effect.never
+    yield* Effect.sleep(2_000)
+    yield* shown(players)
+    faults.read = faults.write = undefined
+    yield* clear(players)
   })
 }
 

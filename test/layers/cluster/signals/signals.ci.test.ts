@@ -1,5 +1,5 @@
 /** What operators and players learn about a cluster's health, in virtual time. */
-import { Context, Effect, Layer, Logger, LogLevel, type Scope, Stream } from "effect"
+import { Context, Effect, Logger, LogLevel, type Scope, Stream } from "effect"
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { assert, it } from "vitest"
@@ -17,17 +17,18 @@ import { GameClient } from "../../../../src/services/clients/GameClient.ts"
 import { RoomPlacement } from "../../../../src/services/cluster/RoomPlacement.ts"
 import { NodeStatus } from "../../../../src/services/node/NodeStatus.ts"
 import * as Halt from "../../../../src/showcase/page/play/Halt.ts"
+import { VirtualDatabase } from "../../../../src/tools/simulation/sharded/VirtualDatabase.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
-import { fleet, raftOf, settle, until } from "../fleet.ts"
-import { machines } from "../voters/machines.ts"
+import { fleet, settle, until } from "../fleet.ts"
 import { logTo } from "./play.ts"
 
 const run = (body: Effect.Effect<unknown, unknown, Scope.Scope>) =>
   VirtualTime.runSync(Logger.withMinimumLogLevel(body, LogLevel.Fatal))
 
-it("the status, readiness and players' view follow the loss of voters", () =>
+it("the status, readiness and players' view follow the loss of runners and of the database", () =>
   run(Effect.gen(function*() {
-    const { gateway, runner } = yield* fleet(raftOf(3))
+    const database = new VirtualDatabase(yield* VirtualTime.clock, () => 1)
+    const { gateway, runner } = yield* fleet((peerId) => database.layer(peerId))
     const [runners, door] = [yield* Effect.replicateEffect(runner(), 3), yield* gateway()]
     const view = Effect.flatten(Stream.runHead(Context.get(door.services, GameClient).cluster))
     const text = Effect.map(door.status, (status) => StatusText.formatStatus(status, Ink.plain))
@@ -39,19 +40,18 @@ it("the status, readiness and players' view follow the loss of voters", () =>
       const list = yield* until(rooms!, (found) => found.rooms.length === names.length)
       assert.deepEqual([list.rooms.map(({ room }) => room), list.unanswered], [names, []])
     }
-    yield* until(text, (now) => /3 of 3 voters up, leader .*survives 1 more failure/.test(now))
-    assert.include((yield* door.status).election, { by: "raft", assignedBy: "registry" })
 
     yield* until(view, ({ servers }) => servers === "available")
     yield* runners[0].kill
     for (let i = 0; i < 20; i++) assert.equal((yield* Effect.delay(view, 250)).servers, "available")
-    assert.match(yield* text, /is ready[^]*2 of 3 voters up, leader .*survives no further failure[^]*down/)
+    assert.match(yield* text, /is ready/)
 
+    database.cuts.add([runners[2].peerId])
     yield* runners[1].kill
     const unavailable = yield* until(view, ({ servers }) => servers === "unavailable")
     assert.isNull(unavailable.host)
     assert.equal(Halt.ofCluster(unavailable)?.title, "The game servers are unavailable")
-    assert.match(yield* text, /not ready: no reachable runner can use the cluster storage[^]*no majority is up/)
+    assert.match(yield* text, /not ready: no reachable runner can use the cluster storage/)
     yield* until(runners[2].status, ({ sharding }) => sharding!.notReady?.startsWith("the storage is failing"))
     assert.lengthOf((yield* Context.get(door.services, NodeStatus).rooms!).unanswered, 1)
   })))
@@ -107,20 +107,6 @@ it("a flood of events is cut short, and the next line counts the dropped ones", 
   assert.lengthOf(lines, 258)
   assert.match(lines.slice(-2).join("\n"), /next suppressed=44\n.*last$/)
 })
-
-it("a restarted voter does not log the runners in its stored registry as news", () =>
-  run(Effect.gen(function*() {
-    const [start, lines] = [yield* machines, [] as Array<string>]
-    const [a, b, c] = yield* Effect.all([start(0), start(1), start(2)])
-    yield* settle([a, b, c])
-    yield* Effect.all([a.kill, b.kill, c.kill])
-    const back = yield* start(2, { disk: c.disk })
-    yield* logTo(lines)(back.run(Layer.build(Monitoring.cluster("runner"))))
-    yield* Effect.sleep(2_000)
-    assert.notInclude(lines.join(), "runner joined")
-    yield* settle([back, yield* start(0, { disk: a.disk })])
-    assert.match(lines.join(), /runner joined.*runner left/)
-  })))
 
 it("a condition is reported once it has lasted, and its end only then", () => {
   const lasting = new ConditionTimer<string>(100)

@@ -120,7 +120,7 @@ it("runners deliver a stored effect after they have all restarted, although nobo
   const sold: Array<number> = []
   let isDown = true
   const onEffect = ({ item }: { item: number }) => isDown ? Promise.reject(new Error("down")) : sold.push(item)
-  return withGuests("Raft runners", market("tick"), { onEffect }, async (guests, world) => {
+  return withGuests("runners", market("tick"), { onEffect }, async (guests, world) => {
     const room = await guests.join({ room: "a" })
     await room.moves.buy({ item: 7 })
     room.leave()

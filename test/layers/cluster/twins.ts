@@ -1,12 +1,12 @@
 /** Runners with random ids that share a database, and find another member at their own address. */
-import { Context, Effect, Layer, Option } from "effect"
-import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
-import { ClusterStorage } from "../../../../src/services/cluster/ClusterStorage.ts"
-import { Supervisor } from "../../../../src/services/node/Supervisor.ts"
-import { VirtualDatabase } from "../../../../src/tools/simulation/sharded/VirtualDatabase.ts"
-import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
-import { bot, fleet, game, settle } from "../fleet.ts"
-import { check } from "./machines.ts"
+import { Context, Effect, Layer, Logger, LogLevel, Option, Record, type Scope } from "effect"
+import assert from "node:assert/strict"
+import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
+import { ClusterStorage } from "../../../src/services/cluster/ClusterStorage.ts"
+import { Supervisor } from "../../../src/services/node/Supervisor.ts"
+import { VirtualDatabase } from "../../../src/tools/simulation/sharded/VirtualDatabase.ts"
+import * as VirtualTime from "../../../src/tools/simulation/time/VirtualTime.ts"
+import { bot, fleet, game, settle } from "./fleet.ts"
 
 const withLongOutages = (services: Context.Context<ClusterStorage>) =>
   Context.make(ClusterStorage, { ...Context.get(services, ClusterStorage), outageMs: 60_000 })
@@ -22,7 +22,7 @@ const playing = Effect.fnUntraced(function*(count: number) {
   for (let room = 0; room < count * count; room++) yield* Effect.forkScoped(run(bot(`room-${room}`)))
   yield* Effect.sleep(2_000)
   const members = () => database.store.registry.members
-  yield* check(members().every(({ isUnused }) => !isUnused), "settles: a runner has held no room")
+  assert.ok(members().every(({ isUnused }) => !isUnused), "a runner has held no room")
   const cutOff = (rank: number, forMs: number) =>
     Effect.suspend(() => {
       const cut = [peerIdOf(rank)]
@@ -31,14 +31,14 @@ const playing = Effect.fnUntraced(function*(count: number) {
     })
   const refuses = Effect.fnUntraced(function*({ services }: typeof runners[number]) {
     const error = yield* Effect.timeoutOption(Effect.flip(Context.get(services, Supervisor).failure), 20_000)
-    yield* check(database.store.registry.joined === count, "one owner: a twin has joined")
+    assert.ok(database.store.registry.joined === count, "a twin has joined")
     const isExplained = Option.exists(error, ({ detail }) => /172\.17\.0\.1:1.*same address.*--advertise/.test(detail))
-    yield* check(isExplained && members().length === count, "settles: the twin is not refused")
+    assert.ok(isExplained && members().length === count, "the twin is not refused")
   })
   return { cutOff, members, refuses, runners, start }
 })
 
-export const twins = {
+const stories = {
   "a living twin is refused": Effect.gen(function*() {
     const { refuses, start } = yield* playing(2)
     yield* refuses(yield* start(5, 1))
@@ -63,9 +63,15 @@ export const twins = {
     yield* Effect.all(runners.map(({ kill }) => kill), { concurrency: "unbounded" })
     const ids = (yield* Effect.all([start(5, 1), start(6, 2)])).map(({ peerId }) => peerId)
     yield* Effect.sleep(2_500)
-    yield* check(
+    assert.ok(
       members().map(({ peerId }) => peerId).sort().join() === ids.join(),
-      "settles: a restart takes too long"
+      "a restart takes too long"
     )
   })
 }
+
+export const twins = Record.map(
+  stories,
+  (story: Effect.Effect<void, unknown, Scope.Scope>) => (): void =>
+    VirtualTime.runSync(Logger.withMinimumLogLevel(story, LogLevel.None))
+)

@@ -15,7 +15,6 @@ export const requests = {
     game: Name,
     version: Count,
     rooms: Count,
-    bytes: Count,
     sample: Rooms,
     continues: Schema.Boolean
   }),

@@ -44,7 +44,7 @@ export const Outcome = Schema.Union(
   /** False if some server has played on since `begin`. */
   Schema.TaggedStruct("stop", { isStopped: Schema.Boolean }),
   /** Null where there is no limit. */
-  Schema.TaggedStruct("space", { rooms: Schema.NullOr(Count), bytes: Schema.NullOr(Count) }),
+  Schema.TaggedStruct("space", { rooms: Schema.NullOr(Count) }),
   Schema.TaggedStruct("restore", { result: Restored }),
   Schema.TaggedStruct("discarded", { histories: Schema.Array(Discarded), next: Schema.NullOr(RoomId) }),
   Schema.TaggedStruct("history", { state: Schema.NullOr(RoomSnapshot) })

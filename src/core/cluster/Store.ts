@@ -1,8 +1,6 @@
-/** The in-memory registry and journals that form the state of the Raft-backed storage. */
-import type { RoomSnapshot } from "../../protocol/Event.ts"
+/** A registry and its journals in memory, with the behaviour of every `ClusterStorage`. */
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import { type Listing, ownRoomsMax } from "../../protocol/Listing.ts"
-import { fieldsOf } from "../../protocol/MsgpackField.ts"
 import {
   type Command,
   duePerPage,
@@ -21,19 +19,6 @@ import {
 import { byName, byTime, ListingIndex } from "../storage/sleep/Listings.ts"
 import { apply, empty, locksOf } from "./Registry.ts"
 
-/** Beyond this size, rooms that are not listed are evicted. It is half the maximum size of a Raft snapshot. */
-const bytesMax = 32 * 1024 * 1024
-/** Each eviction frees this much more, because it has to look at every room. */
-const slackBytes = 1024 * 1024
-/** Beyond this size of the listed rooms, runners open no more. Beyond this size of all unfinished ones, they warn. */
-export const listedBytesMax = 24 * 1024 * 1024
-/** The latest ends stay, because the next rooms of those names continue their numbers. */
-const latestKept = 64
-const rowOverheadBytes = 128
-
-const bytesOf = (rows: ReadonlyArray<JournalRow>): number =>
-  rows.reduce((sum, { bytes }) => sum + bytes.length + rowOverheadBytes, 0)
-
 const groupIn = (key: string): string => key.slice(0, key.indexOf("/"))
 const roomIn = (key: string): RoomId => key.slice(key.indexOf("/") + 1) as RoomId
 
@@ -44,21 +29,6 @@ export const containsBytes = (bytes: Uint8Array, part: Uint8Array): boolean => {
   return false
 }
 
-const finished = new WeakMap<JournalRow, boolean>()
-
-/** Whether the rows hold no match that anybody could continue. A match begins and ends with a snapshot. */
-const isFinished = (rows: ReadonlyArray<JournalRow>): boolean => {
-  const [first] = rows
-  if (rows.at(-1)!.epoch === movedEpoch) return true
-  if (!finished.has(first!)) {
-    // The first byte names the format.
-    const fields = fieldsOf(first!.bytes.subarray(1), [], ["backend", "ended", "match", "nextSeat"]) ?? {}
-    const { backend, ended, match, nextSeat } = fields as Partial<RoomSnapshot>
-    finished.set(first!, ended === true || match?.stage === "over" || (nextSeat === 1 && backend === undefined))
-  }
-  return finished.get(first!)!
-}
-
 const markOf = (room: RoomId, shard: number): JournalRow => (
   { room, shard, epoch: movedEpoch, seq: 0 as Seq, isSnapshot: false, bytes: new Uint8Array() }
 )
@@ -67,17 +37,13 @@ const markOf = (room: RoomId, shard: number): JournalRow => (
 export type StoredRoom = readonly [key: string, rows: ReadonlyArray<JournalRow>, listing?: Listing]
 
 export class Store {
-  /** Keyed by group and room, least recently written first. */
+  /** Keyed by group and room. */
   readonly journals = new Map<string, Array<JournalRow>>()
   readonly listings = new ListingIndex()
-  /** How many unfinished rooms this copy has evicted. */
-  evicted = 0
-  private bytes = 0
 
   constructor(public registry = empty, rooms: ReadonlyArray<StoredRoom> = []) {
     for (const [key, rows, listing] of rooms) {
       this.journals.set(key, [...rows])
-      this.bytes += bytesOf(rows)
       if (listing !== undefined) this.listings.set(key, listing)
     }
   }
@@ -91,7 +57,6 @@ export class Store {
     const locks = locksOf(this.registry, group)
     const current = rows.filter(({ epoch, shard }) => locks[shard]?.epoch === epoch)
     for (const row of current) this.keep(`${group}/${row.room}`, row)
-    if (this.bytes > bytesMax) this.evict()
     return current.length === rows.length
   }
 
@@ -165,33 +130,6 @@ export class Store {
       .map((key) => ({ room: roomIn(key), listing: this.listings.get(key)! })).sort(byName).slice(0, ownRoomsMax)
   }
 
-  isFull(): boolean {
-    return this.bytes > listedBytesMax &&
-      [...this.listings.keys()].reduce((sum, key) => sum + bytesOf(this.journals.get(key)!), 0) > listedBytesMax
-  }
-
-  /** Whether unfinished rooms will soon be evicted. It may look at every room. */
-  isNearlyFull(): boolean {
-    return this.bytes > listedBytesMax &&
-      [...this.journals.values()].reduce((sum, rows) => sum + (isFinished(rows) ? 0 : bytesOf(rows)), 0) >
-        listedBytesMax
-  }
-
-  /** Finished rooms go first, and in each kind those that were written least recently. */
-  private evict(): void {
-    const keys = [...this.journals.keys()].filter((key) => !this.listings.has(key))
-    for (const key of keys.slice(0, -Math.min(latestKept, keys.length >> 1))) {
-      if (this.bytes > bytesMax - slackBytes && isFinished(this.journals.get(key)!)) this.remove(key)
-    }
-    if (this.bytes <= bytesMax) return
-    for (const key of keys) {
-      const rows = this.journals.get(key)
-      if (this.bytes <= bytesMax - slackBytes) return
-      if (rows !== undefined && !isFinished(rows)) this.evicted++
-      this.remove(key)
-    }
-  }
-
   private keysOf(accountId: string): ReadonlyArray<string> {
     return this.listings.ofAccount(accountId).flatMap(([key, { players }]) =>
       players.some(({ id }) => id === accountId) ? key : []
@@ -205,7 +143,6 @@ export class Store {
   }
 
   private remove(key: string): void {
-    this.bytes -= bytesOf(this.journals.get(key) ?? [])
     this.journals.delete(key)
     this.listings.delete(key)
   }
@@ -215,10 +152,8 @@ export class Store {
     const last = rows.at(-1)
     // An abandoned write can arrive after the snapshot that replaced it.
     if (last?.epoch === movedEpoch || (last?.epoch === row.epoch && last.seq > row.seq)) return
-    if (row.isSnapshot) this.bytes -= bytesOf(rows.splice(0))
+    if (row.isSnapshot) rows.length = 0
     rows.push({ ...row, bytes: new Uint8Array(row.bytes) })
-    this.bytes += bytesOf([row])
-    this.journals.delete(key)
     this.journals.set(key, rows)
     if (listing?.wakeAtMs === null) this.listings.delete(key)
     else if (listing !== undefined) this.listings.set(key, listing)

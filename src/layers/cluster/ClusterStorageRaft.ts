@@ -3,7 +3,7 @@
  * voter.
  */
 import { Effect, Layer, Random, Schema } from "effect"
-import { listedBytesMax, type Store } from "../../core/cluster/Store.ts"
+import type { Store } from "../../core/cluster/Store.ts"
 import { fitnessOf } from "../../core/cluster/voters/Overview.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { type PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -67,9 +67,7 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
       names: (query) => ask({ _tag: "names", query }, readNames),
       listed: (accountId, after) => ask({ _tag: "listed", accountId, ...after && { after } }, readListed),
       search: (search) => ask({ _tag: "search", search }, readPage),
-      purge: (purge) => ask({ _tag: "purge", purge }, readBoolean),
-      bytesMax: listedBytesMax,
-      isFull: ask({ _tag: "full" }, readBoolean)
+      purge: (purge) => ask({ _tag: "purge", purge }, readBoolean)
     }
   }
 }
@@ -91,8 +89,6 @@ const readingOf = (request: StorageRequest): ((store: Store) => unknown) | null 
       return (store) => store.listed(request.accountId, request.after)
     case "search":
       return (store) => store.search(request.search)
-    case "full":
-      return (store) => store.isFull()
     default:
       return null
   }

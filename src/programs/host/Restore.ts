@@ -26,12 +26,12 @@ const page = Sink.foldWeighted({
 
 const restore = Effect.fnUntraced(
   function*({ continues, file, ...given }: Command.Command.ParseConfig<typeof options>) {
-    const { bytes, game, lines, rooms, version } = yield* BackupFile.read(file)
+    const { game, lines, rooms, version } = yield* BackupFile.read(file)
     const ask = yield* connect(given)
     const pages = lines.pipe(Stream.transduce(page), Stream.map(Chunk.toReadonlyArray))
     const sample = Option.getOrElse(yield* Stream.runHead(pages), () => [])
     yield* Effect.mapError(
-      ask("check-restore", { game, version, rooms, bytes, sample, continues }),
+      ask("check-restore", { game, version, rooms, sample, continues }),
       (problem) => `${problem} Nothing was changed.`
     )
     const show = yield* Progress.make

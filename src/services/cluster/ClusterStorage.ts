@@ -39,15 +39,11 @@ export interface StoredRooms {
   readonly names: (query: NamesQuery) => Effect.Effect<ReadonlyArray<RoomId>, ClusterStorageError>
   /** The listed rooms of all groups in which the account has a seat: the first `ownRoomsMax` after `after`, by name. */
   readonly listed: (accountId: string, after?: RoomId) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
-  /** Whether it has no space for another listed room. */
-  readonly isFull: Effect.Effect<boolean, ClusterStorageError>
   readonly search: (search: Search) => Effect.Effect<SearchPage, ClusterStorageError>
   /** Does all of it or nothing, and returns which. */
   readonly purge: (purge: Purge) => Effect.Effect<boolean, ClusterStorageError>
   /** When a dump of the storage was last restored, or 0. It is known after the first `commit`. */
   readonly restoredAtMs: () => number
-  /** How much it can hold of unfinished rooms, if that is limited. */
-  readonly bytesMax?: number
 }
 
 /** All operations are linearizable. */

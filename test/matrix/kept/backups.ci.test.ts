@@ -19,7 +19,7 @@ const backUp = async (running: Running): Promise<ReadonlyArray<string>> => {
 }
 
 const check = (running: Running, sample: ReadonlyArray<string>, changes: object = {}): Promise<string> => {
-  const request = { game: "ledger", version: 1, rooms: sample.length, bytes: 1_000, sample, continues: false }
+  const request = { game: "ledger", version: 1, rooms: sample.length, sample, continues: false }
   return operate(running)(last(running), "check-restore", { ...request, ...changes })
     .then(() => "fits", ({ reason }) => reason)
 }

@@ -5,7 +5,6 @@ import type { RoomState } from "../../../core/room/Room.ts"
 import { restoring, resultOf } from "../../../games/Restore.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Operation, Outcome, Restored } from "../../../protocol/Operation.ts"
-import { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import type { ArchiveError } from "../../../services/storage/RoomArchive.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
@@ -27,14 +26,13 @@ type Answered<A> = Effect.fn.Return<A, PlacementError | ArchiveError>
 const discardedRows = { prefix: reservedName("un-"), after: reservedName("um"), before: reservedName("uo") }
 const rowsPerPage = 50
 
-export const make = Effect.fnUntraced(function*(
+export const make = (
   context: RunnerContext,
   shards: Shards,
   storing: Storing,
   { archive, transfers }: { readonly archive: ArchiveRows; readonly transfers: Transfers }
-) {
+) => {
   const { game, group, rules } = context
-  const { rooms: storage } = yield* ClusterStorage
 
   /** Hold the room's lock. */
   const restore = Effect.fnUntraced(function*(saved: RoomState): Answered<Restored> {
@@ -92,7 +90,7 @@ export const make = Effect.fnUntraced(function*(
       case "stop":
         return { _tag: "stop", isStopped: yield* stopHere(context.ruleRunner, operation) }
       case "space":
-        return { _tag: "space", rooms: null, bytes: storage.bytesMax ?? null }
+        return { _tag: "space", rooms: null }
       case "restore":
         return { _tag: "restore", result: yield* shards.roomLocks.hold(operation.state.room, restore(operation.state)) }
       case "discarded":
@@ -101,4 +99,4 @@ export const make = Effect.fnUntraced(function*(
         return yield* history(operation.key)
     }
   })
-})
+}

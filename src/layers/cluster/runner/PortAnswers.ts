@@ -95,7 +95,7 @@ export const make = Effect.fnUntraced(
     const { archive, versions } = parts
     const change = BackendChanges.make(context, shards, storing, parts)
     const purge = yield* RoomDeletion.make(context, shards, storing, parts)
-    const operate = yield* OperatorCommands.make(context, shards, storing, parts)
+    const operate = OperatorCommands.make(context, shards, storing, parts)
     const pages = yield* makeRoomPages(context, shards, archive)
 
     const read = Effect.fnUntraced(function*(room: RoomId): Answered {

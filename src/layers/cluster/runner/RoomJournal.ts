@@ -86,7 +86,7 @@ const timeless = (game: AnyGame, state: RoomState): Listing =>
 
 /**
  * The listing to store with a state. A sealed room keeps its last one until it moves. A room that keeps no time is listed
- * only while it is suspended, so that the Raft storage does not evict it. A stranded room is always due, so that
+ * only while it is suspended, so that its suspension can end. A stranded room is always due, so that
  * new rules try it at once.
  */
 const listed = (game: AnyGame, state: RoomState): Pick<JournalRow, "listing"> =>

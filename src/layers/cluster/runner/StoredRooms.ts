@@ -116,7 +116,7 @@ export const start = Effect.fnUntraced(
     const fetch = yield* MigrationReceiver.make(context, shards, versions, transfers)
     yield* supervised("rooms that cannot be hosted", paced(sendEveryMs, idleMs, storeUnhosted(shards, transfers)))
     const expired = ExpiredRows.make(context, shards, storing, transfers)
-    const wake = yield* Waking.make(context, shards, storing, { expired, fetch, transfers })
+    const wake = yield* Waking.make(context, shards, { expired, fetch, transfers })
     yield* Retention.start(context, shards, { expired, versions, wake })
     const sweeping = yield* StoredRoomSweep.make(context, shards, storing, { fetch, transfers, versions })
     yield* supervised("room sweep", paced(StoredRoomSweep.everyMs, StoredRoomSweep.everyMs, sweeping.look))

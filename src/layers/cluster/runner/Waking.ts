@@ -26,9 +26,8 @@ import { type Fetch, outdated } from "./MigrationReceiver.ts"
 import type { Namesake } from "./Namesakes.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
-import type { Storing } from "./Storing.ts"
 import { isTombstone } from "./Tombstones.ts"
-import { answered, type Transfers } from "./Transfers.ts"
+import type { Transfers } from "./Transfers.ts"
 
 const refusals = {
   "no-room": "The room does not exist, or the game does not accept these options.",
@@ -38,10 +37,6 @@ const refusals = {
   "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
 }
 const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
-const storageFull = new PlacementError({
-  reason: "too-many-rooms",
-  detail: "The Raft storage is full of sleeping rooms. Close some, or use PostgreSQL."
-})
 
 export interface Place {
   readonly room: RoomId
@@ -87,7 +82,7 @@ const opened = (
 }
 
 export const make = Effect.fnUntraced(
-  function*(context: RunnerContext, shards: Shards, storing: Storing, { expired, fetch, transfers }: Parts) {
+  function*(context: RunnerContext, shards: Shards, { expired, fetch, transfers }: Parts) {
     const { game, group, measure, nowMs } = context
     const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
@@ -147,8 +142,7 @@ export const make = Effect.fnUntraced(
         if (recovered !== null) return yield* resume(recovered)
         const mayOpen = typeof options === "function" || (options !== undefined && !isBackendRoom(room))
         if (!mayOpen) return yield* isTombstone(end) ? refuse("deleted") : refuse("no-room")
-        const isFull = keepsTime(game) && (yield* answered(storing.rooms("journal", (all) => all.isFull)))
-        return yield* isFull ? storageFull : open(own, end && headOf(end))
+        return yield* open(own, end && headOf(end))
       }
     )
 

@@ -1,6 +1,5 @@
 /** One runner's copy of the cluster's Raft log. It translates between voter ids and links, and keeps the roster. */
 import { Effect, Schema } from "effect"
-import type { Store } from "../../../core/cluster/Store.ts"
 import * as Leading from "../../../core/cluster/voters/Leading.ts"
 import { change, entryOf, type Situation } from "../../../core/cluster/voters/Roster.ts"
 import { isJoint } from "../../../core/raft/Configuration.ts"
@@ -12,7 +11,6 @@ import { type LogReport, Roster, type VoterChange } from "../../../protocol/Vote
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
-import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import type { Notes } from "../../consensus/raft/Applied.ts"
 import * as RaftLogLinks from "../../consensus/raft/RaftLogLinks.ts"
@@ -20,35 +18,6 @@ import { KnownRegistry } from "../KnownRegistry.ts"
 import { StorageMachine } from "../StorageMachine.ts"
 import type { Known } from "./KnownVoters.ts"
 import type { Opened } from "./VoterDisk.ts"
-
-const pressureCheckEveryMs = 5_000
-const warnEveryMs = 3_600_000
-
-const remedy = "Delete rooms, or move to PostgreSQL with \"hostless backup --stop\" and \"hostless restore\"."
-const nearlyFull = "Unfinished rooms take over 24 MB of the embedded storage. " +
-  `At 32 MB, the oldest ones that have no lifetime are evicted. ${remedy}`
-
-/**
- * Warns before the Raft storage has to evict unfinished rooms, and reports it when it has. Returns the function to call
- * after writes. It returns the line to log, if any.
- */
-export const makePressureCheck = (nowMs: () => number): (store: Store) => Effect.Effect<void> | null => {
-  let lookedAtMs = -Infinity
-  let warnedAtMs = -Infinity
-  return (store) => {
-    const rooms = store.evicted
-    if (rooms > 0) {
-      store.evicted = 0
-      const line = Effect.logError(`The embedded storage is full, and has evicted unfinished rooms. ${remedy}`)
-      return Effect.annotateLogs(line, { rooms })
-    }
-    if (nowMs() - lookedAtMs < pressureCheckEveryMs || nowMs() - warnedAtMs < warnEveryMs) return null
-    lookedAtMs = nowMs()
-    if (!store.isNearlyFull()) return null
-    warnedAtMs = lookedAtMs
-    return Effect.logWarning(nearlyFull)
-  }
-}
 
 /** The Raft group of every cluster that an earlier release founded. Their ids end with it. */
 export const olderGroup = GroupId.make("runners")
@@ -108,8 +77,6 @@ export const run = Effect.fnUntraced(function*(
   const registry = yield* KnownRegistry
   const nowMs = yield* Monotonic.reader
   const machine = new StorageMachine(nowMs)
-  const pressureIn = makePressureCheck(nowMs)
-  const run = yield* runner("storage warnings")
   const notes = new RosterNotes(origin.founders.map(entryOf))
   const group = options.group ?? (origin.id.endsWith(olderGroup) ? olderGroup : origin.id)
   let turned = (): void => {}
@@ -138,8 +105,6 @@ export const run = Effect.fnUntraced(function*(
   let notedAt = raft.lastIndex
   turned = () => {
     registry.recall(machine.store.registry)
-    const warning = pressureIn(machine.store)
-    if (warning !== null) run(warning)
     const now = report()
     if (now.term !== last.term || now.leader !== last.leader) notedAt = raft.lastIndex
     const isSame = (Object.keys(now) as Array<keyof LogReport>).every((key) => now[key] === last[key])

@@ -54,7 +54,7 @@ const findDiscarded = ({ context, deletions, stored }: Parts): Effect.Effect<Rea
 const restoreWithinMs = 6_000
 
 const spaceOf = ({ context: { game, roomsMax }, stored }: Parts): OutcomeOf<"space"> => (
-  { _tag: "space", rooms: game.lifetime === undefined || stored === null ? roomsMax : sleepersMax, bytes: null }
+  { _tag: "space", rooms: game.lifetime === undefined || stored === null ? roomsMax : sleepersMax }
 )
 
 /** Call it with the lock held. Returns false if it has to be called again. */

@@ -28,8 +28,6 @@ const roomsPerPage = 256
 const pageBytes = 2 * 2 ** 20
 const readsAtOnce = 8
 const writesAtOnce = 32
-/** What the embedded storage adds to each room, and what a new epoch does. */
-const overheadBytes = 256
 
 /** Returns the reason if the room exists, but cannot be read. */
 const read = ({ port }: Backend, room: RoomId): Call<FoundRoom | string | null> =>
@@ -79,8 +77,6 @@ const firstUsed = Effect.fnUntraced(function*(backend: Backend) {
   return null
 })
 
-const megabytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MB`
-
 const gameProblem = (game: AnyGame, { game: name, version }: RequestOf<"check-restore">): string | null =>
   name !== game.name
     ? `The backup holds rooms of ${name}, but this server runs ${game.name}.`
@@ -107,14 +103,9 @@ const checkRestore = (backend: Backend, request: RequestOf<"check-restore">): Ca
     const problem = gameProblem(game, request) ?? rulesProblem(game, yield* statesIn(game, request.sample))
     if (problem !== null) return yield* refuse("invalid", problem)
     const space = yield* port.operate({ _tag: "space" })
-    const bytes = request.bytes + request.rooms * overheadBytes
     if (request.rooms > (space.rooms ?? Infinity)) {
       const limit = `The backup has ${request.rooms} rooms, but these servers can hold ${space.rooms}.`
-      return yield* refuse("limit", `${limit} Raise --max-rooms, or use --storage with PostgreSQL.`)
-    }
-    if (bytes > (space.bytes ?? Infinity)) {
-      const limit = `The backup needs ${megabytes(bytes)}, but the embedded storage holds ${megabytes(space.bytes!)}.`
-      return yield* refuse("limit", `${limit} Use --storage with PostgreSQL.`)
+      return yield* refuse("limit", `${limit} Raise --max-rooms, or use --storage.`)
     }
     const used = request.continues ? null : yield* firstUsed(backend)
     return used === null ? {} : yield* refuse(

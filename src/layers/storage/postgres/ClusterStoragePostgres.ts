@@ -179,8 +179,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
             ),
           search: (search) => Effect.flatMap(run.listings(sql.search(search)), (rows) => pageOf(rows, search.limit)),
           purge: (purge) => Effect.map(run.append(sql.purge(purge)), ([row]) => row!["isDone"] === true),
-          restoredAtMs: () => restoredAtMs ?? 0,
-          isFull: Effect.succeed(false)
+          restoredAtMs: () => restoredAtMs ?? 0
         }
       } satisfies ClusterStorageService
     })

@@ -76,8 +76,6 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
 
 export interface Backup extends Header {
   readonly rooms: number
-  /** The size of the rooms' states. */
-  readonly bytes: number
   readonly lines: Stream.Stream<string, string>
 }
 
@@ -106,7 +104,6 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string>
   let header: Header | null = null
   let trailer: typeof Trailer.Type | null = null
   let rooms = 0
-  let bytes = 0
   for await (const line of linesOf(file)) {
     if (header === null) {
       header = Option.getOrNull(parseHeader(line))
@@ -116,7 +113,6 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string>
       continue
     } else if (isRoom(line)) {
       rooms++
-      bytes += 0.75 * (line.length - line.indexOf("\"snapshot\":"))
     } else {
       trailer = Option.getOrNull(parseTrailer(line))
       if (trailer !== null) continue
@@ -125,7 +121,7 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string>
   }
   if (header === null || trailer === null) return "is incomplete: its end is missing."
   const isIntact = trailer.sha256 === hash.digest("hex") && trailer.rooms === rooms
-  return isIntact ? { ...header, rooms, bytes: Math.ceil(bytes) } : "is damaged: its checksum does not match."
+  return isIntact ? { ...header, rooms } : "is damaged: its checksum does not match."
 }
 
 /** Null if the file's header is damaged, or is from a later release. */

@@ -31,8 +31,7 @@ export const storageOver = (store: Store, ask: <A>(answer: () => A) => Effect.Ef
     names: (query) => ask(() => store.names(query)),
     listed: (accountId, after) => ask(() => store.listed(accountId, after)),
     search: (search) => ask(() => store.search(search)),
-    purge: (purge) => ask(() => store.purge(purge)),
-    isFull: ask(() => store.isFull())
+    purge: (purge) => ask(() => store.purge(purge))
   }
 })
 

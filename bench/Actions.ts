@@ -22,8 +22,8 @@ const options = {
   against: Against.option,
   storage: OptionChecks.optional(
     Options.text("storage"),
-    "raft|URL",
-    "measures runners with this storage instead of servers"
+    "URL",
+    "measures runners with this PostgreSQL database instead of servers"
   ),
   rounds: OptionChecks.count("rounds", 2, 1_000, 10, `how many turns of ${actionsPerRound} actions each build gets`),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
@@ -78,8 +78,7 @@ const isReady = (status: Status | null): boolean =>
 const start = Effect.fnUntraced(function*({ program }: Against.Build, storage: string | null) {
   const file = yield* gameFor(program)
   const ground = yield* BenchCluster.loopback
-  const voters = `raft:${[0, 1, 2].map(ground.address).join()}`
-  const mode = storage === null ? ["--election", "raft"] : ["--storage", storage === "raft" ? voters : storage]
+  const mode = storage === null ? ["--election", "raft"] : ["--storage", storage]
   const cluster = yield* BenchCluster.make(3, {
     program,
     ground,
@@ -91,7 +90,7 @@ const start = Effect.fnUntraced(function*({ program }: Against.Build, storage: s
       HOSTLESS_STALLED_AFTER_MS: "6000"
     },
     command: ["serve", "--game", file, "--log-level", "error", ...mode],
-    more: (index, directory) => (storage ?? "raft") === "raft" ? ["--data-dir", join(directory, `${index}`)] : []
+    more: (index, directory) => storage === null ? ["--data-dir", join(directory, `${index}`)] : []
   })
   const all = yield* NodeProcess.until(
     Effect.map(cluster.look, (statuses) => statuses.every(isReady) ? statuses : null),

@@ -33,17 +33,6 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.node }} is not ready. Its /ready says why."
-      - alert: HostlessVoterDown
-        expr: max by (cluster) (hostless_voters_down) > 0
-        for: 1m
-        labels: { severity: warning }
-        annotations:
-          summary: "A voter of {{ $labels.cluster }} is down or cut off."
-      - alert: HostlessMajorityLost
-        expr: max by (cluster) (hostless_voter_failures_tolerated) < 0
-        labels: { severity: critical }
-        annotations:
-          summary: "Most voters of {{ $labels.cluster }} are down, so play is paused."
       - alert: HostlessStorageFailing
         expr: hostless_storage_up == 0
         labels: { severity: critical }

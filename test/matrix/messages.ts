@@ -65,7 +65,7 @@ export const ofCommands: Record<string, Message> = {
     const { Lan, run, temporaryDirectory } = await processes()
     const [lan, data] = [new Lan(), join(temporaryDirectory(), "data")]
     const address = lan.nextAddress()
-    const args = ["--storage", `raft:${address}`, "--data-dir", data, "--journal-keep", "1GB"]
+    const args = ["--storage", "raft", "--data-dir", data, "--journal-keep", "1GB"]
     const server = await lan.start({ command: ["serve"], address, args })
     assert.include((await run(["replay", "export", "--data-dir", data])).stderr, "runners record no replays")
     return server.stderr

@@ -11,6 +11,7 @@ import { projectWith } from "../process/gameFile.ts"
 import { keptSeats } from "../process/journey.ts"
 import { relaxed } from "../process/machine.ts"
 import { eventually, Lan, node, program, RealNode, temporaryDirectory, untilAll } from "../process/nodes.ts"
+import { hasPostgres, postgres } from "../process/postgres.ts"
 import { findChromium } from "./chromium.ts"
 import { configure, noSuspicion, press, serveStatic, startBrowser, timeouts } from "./tabs.ts"
 
@@ -85,14 +86,15 @@ describe("a chess match survives illegal moves", () => {
     await playThrough(server.page, gameFile, [server])
   })
 
-  test("on runners", async () => {
+  test.skipIf(!hasPostgres)("on runners (skipped without PostgreSQL)", async () => {
+    const { url } = await postgres()
     const [lan, gameFile] = [new Lan(), join(chessProject(), "game.js")]
     const start = (ip: string, ...args: ReadonlyArray<string>) =>
       new RealNode(ip, ip, [...args, "--game", gameFile, "--http-port", "0", "--ip", ip], env).up()
     const ips = [1, 2, 3].map(() => lan.nextAddress())
     const all = await Promise.all([
       start(lan.nextAddress(), "gateway", ...ips.flatMap((ip) => ["--peer", ip])),
-      ...ips.map((ip) => start(ip, "runner", "--storage", `raft:${ips}`, "--data-dir", temporaryDirectory()))
+      ...ips.map((ip) => start(ip, "runner", "--storage", url))
     ])
     await untilAll("a whole cluster", all, ({ sharding }) => sharding!.isReady && sharding!.runners.length === 3, {
       timeoutMs

@@ -8,6 +8,7 @@ import type { Dial } from "../../matrix/effects.ts"
 import { testSeed } from "../../setup/chance.ts"
 import { type Deployment, nodes, runners } from "./deployments.ts"
 import { relaxed } from "./machine.ts"
+import { postgres } from "./postgres.ts"
 
 const dialling = ({ pages }: Deployment): Dial => (attempt, receive) => {
   const [url, options] = sessionOf(pages()[attempt % pages().length]!)
@@ -22,7 +23,7 @@ const dialling = ({ pages }: Deployment): Dial => (attempt, receive) => {
 const shapes: Record<string, () => Promise<Deployment>> = {
   mesh: () => nodes({ command: "play", env: relaxed() }),
   servers: () => nodes({ command: "serve", args: ["--quorum"], env: relaxed() }),
-  runners: () => runners(relaxed())
+  runners: async () => runners(relaxed(), (await postgres()).url)
 }
 
 test.each(Object.keys(shapes))(

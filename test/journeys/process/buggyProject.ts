@@ -9,6 +9,7 @@ import { Machine } from "./deployments.ts"
 import { projectWith } from "./gameFile.ts"
 import { keptSeats } from "./journey.ts"
 import { agreed, eventually, Lan, RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
+import { postgres } from "./postgres.ts"
 
 const rules = (isCommitted: boolean) =>
   `import { game, move, Schema } from "hostless/games"
@@ -59,17 +60,19 @@ export const buggyServers = async (kind: Kind, count: number, moreArgs: Readonly
   const project = projectWith({ "game.mjs": rules(kind === "committed"), "deck.mjs": broken, "server.mjs": server })
   const [lan, file] = [new Lan(), join(project, "game.mjs")]
   const addresses = Array.from({ length: count }, () => lan.nextAddress())
+  const database = kind === "runners" && count > 1 ? (await postgres()).url : null
   const machines = addresses.map((ip) => {
     const args = [
       ...`serve --ip ${ip} --http-port 0 --cluster ${lan.cluster} --discovery-port ${lan.discoveryPort}`.split(" "),
-      ...Object.entries({ "--game": file, "--server": join(project, "server.mjs"), "--data-dir": temporaryDirectory() })
+      ...Object.entries({ "--game": file, "--server": join(project, "server.mjs") })
         .flat(),
+      ...database === null ? ["--data-dir", temporaryDirectory()] : [],
       ...{
         Raft: ["--election", "raft"],
         bully: [],
         UDP: ["--transport", "udp"],
         committed: [],
-        runners: ["--storage", `raft:${addresses}`]
+        runners: ["--storage", database ?? "raft"]
       }[kind],
       ...moreArgs
     ]

@@ -96,16 +96,15 @@ export const nodes = async (options: NodeOptions): Promise<Deployment> => {
   return { gameFile, machines, pages: () => pagesOf(machines), ready, host }
 }
 
-/** Three runners and two gateways. Without the URL of a database, the runners are the voters of a Raft storage. */
-export const runners = async (env: Record<string, string>, database?: string): Promise<Deployment> => {
+/** Three runners and two gateways. `database` is a URL. */
+export const runners = async (env: Record<string, string>, database: string): Promise<Deployment> => {
   const [lan, directory] = [new Lan(), project()]
   const gameFile = join(directory, "checkpoints.mjs")
   const common = ["--game", gameFile, "--server", join(directory, "server.mjs"), "--http-port", "0"]
   const machine = (address: string, ...args: ReadonlyArray<string>) =>
     new Machine(() => new RealNode(address, address, [...args, ...common, "--ip", address], env))
   const addresses = [1, 2, 3].map(() => lan.nextAddress())
-  const storage = () => database === undefined ? [`raft:${addresses}`, "--data-dir", temporaryDirectory()] : [database]
-  const hosts = addresses.map((address) => machine(address, "runner", "--storage", ...storage()))
+  const hosts = addresses.map((address) => machine(address, "runner", "--storage", database))
   const peers = addresses.flatMap((address) => ["--peer", address])
   const gateways = [1, 2].map(() => machine(lan.nextAddress(), "gateway", ...peers))
   const machines = [...hosts, ...gateways]

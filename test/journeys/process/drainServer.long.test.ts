@@ -5,8 +5,10 @@ import { connect } from "../../../src/browser/client/connect.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
 import { relaxed } from "./machine.ts"
 import { eventually, Lan, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { hasPostgres, postgres } from "./postgres.ts"
 
-test("a server hands its rooms to another, and the last one waits for its player", async () => {
+test.skipIf(!hasPostgres)("a server hands its rooms to another, and the last one waits for its player", async () => {
+  const { url } = await postgres()
   const lan = new Lan()
   const [addresses, key] = [[lan.nextAddress(), lan.nextAddress()], "0123456789abcdef0123456789abcdef"]
   const homes = addresses.map(() => ({ XDG_STATE_HOME: temporaryDirectory() }))
@@ -17,7 +19,7 @@ test("a server hands its rooms to another, and the last one waits for its player
         ...relaxed(),
         ...homes[at],
         GAME_KEY: key,
-        GAME_STORAGE: `raft:${addresses[0]}`
+        GAME_STORAGE: url
       }).up()
     )
   )

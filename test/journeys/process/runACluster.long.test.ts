@@ -61,10 +61,10 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       await until("one", ({ sharding }) => sharding!.isReady, 8081)
     })
 
-    test.each(["Install on three machines", "Install with PostgreSQL"])("%s", async (heading) => {
+    test("on three machines", async () => {
       const { at, enter, follow, ready, running, statusOf, until } = await setUp()
-      if (heading === "Install with PostgreSQL") await postgres("10.0.0.9", ["nsenter", enter("edge")])
-      await follow(heading)
+      await postgres("10.0.0.9", ["nsenter", enter("edge")])
+      await follow("Install on three machines")
       await ready()
       const said = await follow("Monitor")
       assert.match(said, /standby for[^]*hostless_runner_rooms/)
@@ -81,7 +81,8 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
     })
 
     test("with two versions of a game", async () => {
-      const { at, directory, follow, until } = await setUp()
+      const { at, directory, enter, follow, until } = await setUp()
+      await postgres("10.0.0.9", ["nsenter", enter("edge")])
       const rules = readFileSync(join(root, "program/templates/tick/game.js"), "utf8")
       for (const version of [1, 2]) {
         writeFileSync(

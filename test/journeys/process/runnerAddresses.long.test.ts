@@ -50,23 +50,22 @@ const setUp = async () => {
 describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
   "runners (skipped without root, curl and PostgreSQL)",
   () => {
-    test("found a cluster once their names resolve, on the ports in their list", async () => {
-      const { publish, ready, start, until } = await setUp()
-      const storage = "--storage raft:one:5001,two:5002"
+    test("link once their names resolve", async () => {
+      const { enter, publish, ready, start, until } = await setUp()
+      const { url } = await postgres("10.0.0.3", ["nsenter", enter("three")])
       await Promise.all([
-        start("one", `serve --game gather ${storage}`),
-        start("two", `runner ${storage} --advertise two`),
+        start("one", `serve --game gather --storage ${url} --control-port 5001 --advertise one`),
+        start("two", `runner --storage ${url} --link-port 5002 --advertise two`),
         start("three", "gateway --peer two:5002")
       ])
-      await until("one", ({ waitsFor }) => /do not resolve.*one:5001, two:5002.*on purpose/.test(waitsFor!))
       publish(addresses)
       for (const machine of Object.keys(addresses)) await ready(machine, 2)
       await until("three", ({ peers }) => peers.filter(({ via }) => via === null).length === 2)
     })
 
-    test.each(["Raft", "PostgreSQL"])("refuse a twin, and admit it behind a forwarded port, with %s", async (kind) => {
+    test("refuse a twin, and admit it behind a forwarded port", async () => {
       const { at, enter, ready, start, until } = await setUp()
-      const storage = kind === "Raft" ? "raft:10.0.0.1" : (await postgres("10.0.0.3", ["nsenter", enter("three")])).url
+      const storage = (await postgres("10.0.0.3", ["nsenter", enter("three")])).url
       const first = await start("one", `runner --storage ${storage}`)
       await ready("one", 1)
       const twin = await start("two", `runner --storage ${storage} --advertise 10.0.0.1`)

@@ -1,4 +1,4 @@
-/** Runners and gateways as real processes, over their own Raft. */
+/** Runners and gateways as real processes, on PostgreSQL. */
 import { once } from "node:events"
 import { mkdirSync, symlinkSync } from "node:fs"
 import { createServer } from "node:http"
@@ -11,6 +11,7 @@ import { findChromium } from "../browser/chromium.ts"
 import { makeCommitted } from "../browser/templateProject.ts"
 import { complete, has, root } from "./commands.ts"
 import { agreed, Lan, program, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { hasPostgres, postgres } from "./postgres.ts"
 
 const start = (address: string, args: ReadonlyArray<string>, env = {}) =>
   new RealNode(address, address, [...args, "--ip", address, "--http-port", "0"], env).up()
@@ -26,55 +27,62 @@ const places = (lan: Lan) => [1, 2, 3].map(() => lan.nextAddress())
 
 const [rooms, kills] = soaked([12, 1], [30, 3])
 
-test.each(["kill", "silent", "drain"])(
+test.skipIf(!hasPostgres).each(["kill", "silent", "drain"])(
   "rooms of 4 lose nothing when a runner goes: %s",
   async (mode) => {
+    const { url } = await postgres()
     const args = `bench cluster --rooms ${rooms} --players 4 --seconds 2 --kill ${kills} --json --mode ${mode}`.split(
       " "
     )
-    const report: Report = JSON.parse(await complete(root, process.execPath, program, ...args))
+    const report: Report = JSON.parse(await complete(root, process.execPath, program, ...args, "--storage", url))
     assert.isAbove(report.acknowledged, 12 * rooms * kills)
     assert.isAbove(report.interregnumMs.samples, 0)
     assert.deepInclude(report, { undone: 0, disputed: 0, disconnected: 0 })
   }
 )
 
-test("servers with a storage share their rooms, serve thin clients, and export to OpenTelemetry", async () => {
-  const lan = new Lan()
-  const [addresses, collectorAt] = [places(lan), lan.nextAddress()]
-  let told = ""
-  const collector = createServer((request, response) =>
-    request.on("data", (part) => told += part).on("end", () => response.end())
-  ).listen(4318, collectorAt)
-  await once(collector, "listening")
-  onTestFinished(() => void collector.close())
-  const env = {
-    GAME_STORAGE: `raft:${addresses}`,
-    OTEL_EXPORTER_OTLP_ENDPOINT: `http://${collectorAt}:4318`,
-    OTEL_METRIC_EXPORT_INTERVAL: "1000"
+test.skipIf(!hasPostgres)(
+  "servers with a storage share their rooms, serve thin clients, and export to OpenTelemetry",
+  async () => {
+    const lan = new Lan()
+    const [addresses, collectorAt] = [places(lan), lan.nextAddress()]
+    let told = ""
+    const collector = createServer((request, response) =>
+      request.on("data", (part) => told += part).on("end", () => response.end())
+    ).listen(4318, collectorAt)
+    await once(collector, "listening")
+    onTestFinished(() => void collector.close())
+    const env = {
+      GAME_STORAGE: (await postgres()).url,
+      OTEL_EXPORTER_OTLP_ENDPOINT: `http://${collectorAt}:4318`,
+      OTEL_METRIC_EXPORT_INTERVAL: "1000"
+    }
+    const args = ["serve", "--game", "gather", "--cluster", lan.cluster, "--discovery-port", `${lan.discoveryPort}`]
+    const servers = await Promise.all(addresses.map((address) => start(address, args, env)))
+    await untilAll(
+      "a share and a standby for each",
+      servers,
+      ({ sharding }) => sharding!.runners.filter(({ owns, standsBy }) => owns === 20 && standsBy > 0).length === 3
+    )
+    lan.join({ args: ["--ui", "bot"] })
+    const before = await untilAll("a player", servers, (_, all) => all.some(({ players }) => players[0]?.lastInput > 0))
+    const at = before.findIndex(({ players }) => players.length > 0)
+    await servers[at].kill()
+    const [{ lastInput, seat }] = before[at].players
+    await untilAll(
+      "the same seat elsewhere",
+      servers.toSpliced(at, 1),
+      (_, all) => all.some(({ players: [one] }) => one?.seat === seat && one.lastInput > lastInput + 3)
+    )
+    await comes(
+      "metrics",
+      () => told.includes("hostless_runner_rooms") && told.includes("hostless_standby_lag_seconds")
+    )
   }
-  const args = ["serve", "--game", "gather", "--cluster", lan.cluster, "--discovery-port", `${lan.discoveryPort}`]
-  const servers = await Promise.all(addresses.map((address) => start(address, args, env)))
-  await untilAll(
-    "a share and a standby for each",
-    servers,
-    ({ sharding }) => sharding!.runners.filter(({ owns, standsBy }) => owns === 20 && standsBy > 0).length === 3
-  )
-  lan.join({ args: ["--ui", "bot"] })
-  const before = await untilAll("a player", servers, (_, all) => all.some(({ players }) => players[0]?.lastInput > 0))
-  const at = before.findIndex(({ players }) => players.length > 0)
-  await servers[at].kill()
-  const [{ lastInput, seat }] = before[at].players
-  await untilAll(
-    "the same seat elsewhere",
-    servers.toSpliced(at, 1),
-    (_, all) => all.some(({ players: [one] }) => one?.seat === seat && one.lastInput > lastInput + 3)
-  )
-  await comes("metrics", () => told.includes("hostless_runner_rooms") && told.includes("hostless_standby_lag_seconds"))
-})
+)
 
-describe.skipIf(findChromium() === null || !has("nats-server"))(
-  "one file of a user's (skipped without Chromium and nats-server)",
+describe.skipIf(findChromium() === null || !has("nats-server") || !hasPostgres)(
+  "one file of a user's (skipped without Chromium, nats-server and PostgreSQL)",
   () => {
     const { open } = browsing()
 
@@ -104,8 +112,9 @@ describe.skipIf(findChromium() === null || !has("nats-server"))(
         }
 
         const addresses = places(lan)
+        const { url } = await postgres()
         const runners = await Promise.all(
-          addresses.map((address) => start(address, ["runner", "--game", file, "--storage", `raft:${addresses}`]))
+          addresses.map((address) => start(address, ["runner", "--game", file, "--storage", url]))
         )
         const gateway = await start(lan.nextAddress(), [
           "gateway",

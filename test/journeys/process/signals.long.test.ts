@@ -72,10 +72,10 @@ const setUp = async () => {
 describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
   "a cluster's signals (skipped without root, iptables, curl and PostgreSQL)",
   () => {
-    test("with Raft: a lost voter and each kind of cut", async () => {
-      const { answers, cut, heal, hostless, inside, ready, shows, start } = await setUp()
-      const runner = (number: number) =>
-        start(`r${number}`, number, "runner --storage raft:127.0.1.1,127.0.1.2,127.0.1.3")
+    test("a lost runner and each kind of cut", async () => {
+      const { answers, cut, enter, heal, hostless, inside, ready, shows, start } = await setUp()
+      const { url } = await postgres("127.0.1.5", ["nsenter", enter("lab")])
+      const runner = (number: number) => start(`r${number}`, number, `runner --storage ${url}`)
       const [r1, r2, first] = [runner(1), runner(2), runner(3)]
       let r3 = first
       const gateway = start("g", 9, "gateway --peer 127.0.1.1 --peer 127.0.1.2")
@@ -98,17 +98,13 @@ describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
         assert.match(listing.stdout, RegExp(`${room} .* r\\d`), listing.stderr)
       }
 
-      await shows("voter killed", () => r3.run.kill(), [r1, /shards taken over.* from=r3/], [
-        gateway,
-        /voter down.* voter=r3/
-      ])
-      await answers(gateway, "/metrics", /^hostless_voter_failures_tolerated\S+ 0$/m)
+      await shows("runner killed", () => r3.run.kill(), [r1, /shards taken over.* from=r3/], [gateway, /runner left/])
       const from = gateway.run.stderr.length
       r3 = runner(3)
       await answers(r3, "/alive", /204$/)
       await eventually(
-        "voter back",
-        async () => /voter back.* voter=r3/.test(gateway.run.stderr.slice(from)) || null,
+        "its return",
+        async () => /runner joined.* runner=r3/.test(gateway.run.stderr.slice(from)) || null,
         patiently
       )
       await settled()
@@ -122,15 +118,18 @@ describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
       await shows("its end", heal, [r1, restored], [r2, restored])
       await settled()
 
-      await shows("runner isolated", cut(r3, r1, r2, gateway), [r1, /voter down.* voter=r3/], [r3, /peer unreachable/])
-      await answers(r3, "/ready", /^Not ready: the storage is failing[^]*503$/)
-      await shows("its end", heal, [r1, /voter back.* voter=r3/], [r3, /majority of voters restored/])
+      await shows("runner isolated", cut(r3, r1, r2, gateway), [r1, /runner left.* runner=r3/], [
+        r3,
+        /peer unreachable/
+      ])
+      await answers(r3, "/ready", /^Not ready: [^]*503$/)
+      await shows("its end", heal, [r1, /runner joined.* runner=r3/])
       await settled()
 
       await shows("SIGTERM", () => r3.run.signal("SIGTERM"), [r3, /runner draining/], [gateway, /runner drained/])
     }, 600_000)
 
-    test("with PostgreSQL: a read-only and a hanging database", async () => {
+    test("a read-only and a hanging database", async () => {
       const { answers, enter, inside, ready, shows, start } = await setUp()
       const { signal, url } = await postgres("127.0.1.5", ["nsenter", enter("lab")])
       const runner = start("r1", 1, `runner --storage ${url}`)

@@ -20,13 +20,6 @@ describe("every move counts once when the host is killed, and then every process
     await loseAll()
   })
 
-  test("with the runners' Raft storage", async () => {
-    const { loseAll, loseHost, untilStored } = await beginJourney(await runners(env))
-    await loseHost()
-    await untilStored()
-    await loseAll()
-  })
-
   test.skipIf(!hasPostgres)("with PostgreSQL, which crashes too (skipped without it)", async () => {
     const { crash, start, url } = await postgres()
     const { loseAll, loseHost, untilStored } = await beginJourney(await runners(env, url))

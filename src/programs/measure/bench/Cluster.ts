@@ -33,15 +33,11 @@ const options = {
   ),
   mode: Options.choice("mode", Struct.keys(Rounds.signals)).pipe(
     Options.withDescription(
-      "how a runner fails: kill, silent (suspended), drain (shut down), both (two killed at once; needs --storage) (default: kill)"
+      "how a runner fails: kill, silent (suspended), drain (shut down), both (two killed at once) (default: kill)"
     ),
     Options.withDefault("kill" as const)
   ),
-  storage: OptionChecks.optional(
-    Options.text("storage"),
-    "URL",
-    "a PostgreSQL database, as postgres://… (default: the runners' own Raft log)"
-  ),
+  storage: Machines.storageOption,
   beside: OptionChecks.optional(
     Options.choice("beside", ["colyseus"]),
     "NAME",
@@ -54,7 +50,7 @@ type Given = Command.Command.ParseConfig<typeof options>
 const measure = Effect.fnUntraced(
   function*({ gateways, kill, mode, players, rooms, runners, seconds, storage }: Given) {
     Figures.progress(0, kill + 1, "starting and warming up")
-    const machines = yield* Machines.make({ runners, gateways, storage: Option.getOrNull(storage) })
+    const machines = yield* Machines.make({ runners, gateways, storage })
     const crowd = yield* Crowd.make(machines.gateways.map(({ page }) => page), rooms, players)
     const received = Rounds.metric(machines.gateways, "hostless_gateway_received_bytes_total")
     const cores = (nodes: ReadonlyArray<NodeProcess>) => Rounds.cores(nodes.map(({ child }) => child.pid!), seconds)
@@ -81,7 +77,6 @@ const measure = Effect.fnUntraced(
       mode,
       kills: kill,
       cpuCores,
-      storage: Option.isSome(storage) ? "postgres" : "raft",
       bytesPerRoomAndGatewayPerSecond: Math.round(bytes / seconds / rooms / Math.min(gateways, players)),
       interregnumMs: Figures.distribution(all("own")),
       othersLongestPauseMs: Figures.distribution(all("others")),
@@ -99,13 +94,8 @@ const measure = Effect.fnUntraced(
 )
 
 const run = Effect.fnUntraced(function*(given: Given) {
-  const hasDatabase = Option.isSome(given.storage)
-  const isBoth = given.mode === "both"
-  if (given.kill > 0 && (given.runners < (hasDatabase && !isBoth ? 2 : 3) || (isBoth && !hasDatabase))) {
-    return yield* new BenchError({
-      detail:
-        "Too few runners would survive: Raft needs two of three, and a database needs one. See --runners and --storage."
-    })
+  if (given.kill > 0 && given.runners < (given.mode === "both" ? 3 : 2)) {
+    return yield* new BenchError({ detail: "No runner would survive. Raise --runners." })
   }
   if (Option.isSome(given.beside)) yield* Others.find("colyseus")
   return { ...yield* measure(given), colyseus: Option.isSome(given.beside) ? yield* Colyseus.measure(given) : null }
@@ -115,7 +105,7 @@ export type Report = Effect.Effect.Success<ReturnType<typeof run>>
 
 const describe = ({ colyseus, cpuCores, plannedMoves: moves, ...report }: Report): string =>
   [
-    `${report.rooms} rooms of ${report.players} on ${report.runners} runners over ${report.storage}, and ${report.gateways} gateways`,
+    `${report.rooms} rooms of ${report.players} on ${report.runners} runners and ${report.gateways} gateways`,
     `cores: runners ${cpuCores.runners}, gateways ${cpuCores.gateways}; ${report.bytesPerRoomAndGatewayPerSecond} bytes per second per room and gateway`,
     ...(report.kills === 0 ? [] : [
       Figures.table([

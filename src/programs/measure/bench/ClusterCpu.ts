@@ -1,6 +1,6 @@
 /** `hostless bench cluster-cpu`: the CPU time of three runners and two gateways, beside those of another version. */
 import { Command, Options } from "@effect/cli"
-import { Effect, Option } from "effect"
+import { Effect } from "effect"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Figures from "../../cli/Figures.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"
@@ -14,11 +14,7 @@ const options = {
   rooms: OptionChecks.count("rooms", 0, 900, 0, "number of Gather rooms; 0 measures an idle cluster"),
   players: OptionChecks.count("players", 1, 8, 4, "players per room; each turns twice a second"),
   seconds: OptionChecks.count("seconds", 1, 600, 30, "length of the warm-up, and of the measurement after it"),
-  storage: OptionChecks.optional(
-    Options.text("storage"),
-    "URL",
-    "a PostgreSQL database, as postgres://…; its own CPU time is not counted (default: the runners' own Raft log)"
-  ),
+  storage: Machines.storageOption,
   against: Against.option,
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
@@ -32,7 +28,7 @@ const run = Effect.fnUntraced(function*({ against, players, rooms, seconds, stor
     builds,
     ({ name, program }) =>
       Effect.map(
-        Machines.make({ runners: 3, gateways: 2, storage: Option.getOrNull(storage), program }),
+        Machines.make({ runners: 3, gateways: 2, storage, program }),
         (machines) => ({ name, ...machines })
       )
   )
@@ -50,14 +46,14 @@ const run = Effect.fnUntraced(function*({ against, players, rooms, seconds, stor
   Figures.progress(1, 1, "measured")
   const [own, other] = cpuCores.map(({ gateways, runners }) => runners + gateways)
   const ratio = other === undefined ? null : Math.round(100 * own! / other) / 100
-  return { rooms, players, storage: Option.isSome(storage) ? "postgres" : "raft", cpuCores, ratio }
+  return { rooms, players, cpuCores, ratio }
 }, Effect.scoped)
 
 type Report = Effect.Effect.Success<ReturnType<typeof run>>
 
-const describe = ({ cpuCores, players, ratio, rooms, storage }: Report): string =>
+const describe = ({ cpuCores, players, ratio, rooms }: Report): string =>
   [
-    `${rooms === 0 ? "No rooms" : `${rooms} rooms of ${players}`} on 3 runners over ${storage}, and 2 gateways`,
+    `${rooms === 0 ? "No rooms" : `${rooms} rooms of ${players}`} on 3 runners and 2 gateways`,
     Figures.table([
       ["cores", "runners", "gateways"],
       ...cpuCores.map(({ gateways, name, runners }) => [name, `${runners}`, `${gateways}`])

@@ -6,18 +6,14 @@ tests:
       - { series: 'up{job="hostless",instance="one:8080"}', values: 1 0x9 1x9 }
       - { series: 'hostless_ready{cluster="lan",role="gateway"}', values: 1 0x3 1x15 }
       - { series: 'hostless_ready{node="one"}', values: 1 0x9 1x9 }
-      - { series: 'hostless_voters_down{cluster="lan"}', values: 0 1x9 0x9 }
-      - { series: 'hostless_voter_failures_tolerated{cluster="lan"}', values: 0 -1x9 0x9 }
       - { series: 'hostless_storage_up{node="one"}', values: 1 0x9 1x9 }
       - { series: 'hostless_peers_unreachable{node="one"}', values: 0 1x9 0x9 }
       - { series: 'hostless_peers_relayed{node="one"}', values: 0 1x9 0x9 }
       - { series: 'hostless_runner_rooms_without_standby{node="one"}', values: 0 3x9 0x9 }
       - { series: 'hostless_standby_lag_seconds{node="one"}', values: 0.01 2x9 0.01x9 }
-      # One healthy gateway, or one process that reaches a majority, keeps its cluster out of the critical alerts.
+      # One healthy gateway keeps its cluster out of the critical alerts.
       - { series: 'hostless_ready{cluster="other",role="gateway",node="a"}', values: 1 0x3 1x20 }
       - { series: 'hostless_ready{cluster="other",role="gateway",node="b"}', values: 1x20 }
-      - { series: 'hostless_voter_failures_tolerated{cluster="other",node="a"}', values: -1x20 }
-      - { series: 'hostless_voter_failures_tolerated{cluster="other",node="b"}', values: 0x20 }
     alert_rule_test:
       - { alertname: HostlessDown, eval_time: 1m }
       - alertname: HostlessDown
@@ -40,20 +36,6 @@ tests:
           - exp_labels: { severity: warning, node: one }
             exp_annotations: { summary: "one is not ready. Its /ready says why." }
       - { alertname: HostlessNotReady, eval_time: 11m }
-      - { alertname: HostlessVoterDown, eval_time: 1m }
-      - alertname: HostlessVoterDown
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: { severity: warning, cluster: lan }
-            exp_annotations: { summary: "A voter of lan is down or cut off." }
-      - { alertname: HostlessVoterDown, eval_time: 11m }
-      - { alertname: HostlessMajorityLost, eval_time: 0m }
-      - alertname: HostlessMajorityLost
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: { severity: critical, cluster: lan }
-            exp_annotations: { summary: "Most voters of lan are down, so play is paused." }
-      - { alertname: HostlessMajorityLost, eval_time: 11m }
       - { alertname: HostlessStorageFailing, eval_time: 0m }
       - alertname: HostlessStorageFailing
         eval_time: 1m

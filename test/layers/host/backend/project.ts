@@ -6,6 +6,7 @@ import { connect, type ConnectOptions } from "../../../../src/browser/client/ind
 import type { Status } from "../../../../src/protocol/Status.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
 import { eventually, Lan, RealNode, temporaryDirectory } from "../../../journeys/process/nodes.ts"
+import { postgres } from "../../../journeys/process/postgres.ts"
 
 const game = `import { game, move, Schema } from "hostless/games"
 export default game({
@@ -51,13 +52,15 @@ export const statusOf = (node: RealNode) =>
 export const deploy = async (shape: "servers" | "runners", env: Record<string, string> = {}) => {
   const [project, lan] = [projectWith({ "game.mjs": game, "server.mjs": server }, "pg"), new Lan()]
   const files = ["--game", join(project, "game.mjs"), "--server", join(project, "server.mjs")]
-  const [addresses, data] = [[1, 2, 3].map(() => lan.nextAddress()), temporaryDirectory()]
+  const addresses = [1, 2, 3].map(() => lan.nextAddress())
+  const database = shape === "runners" ? await postgres() : null
+  const data = database?.directory ?? temporaryDirectory()
   const start = (address: string, ...args: ReadonlyArray<string>) => {
     const common = ["--ip", address, "--http-port", "0", "--cluster", lan.cluster, "--log-level", "debug"]
     return new RealNode(address, address, [...args, ...files, ...common], env).up()
   }
   const startHost = (address: string) =>
-    shape === "servers"
+    database === null
       ? start(
         address,
         "serve",
@@ -68,7 +71,7 @@ export const deploy = async (shape: "servers" | "runners", env: Record<string, s
         "--discovery-port",
         `${lan.discoveryPort}`
       )
-      : start(address, "runner", "--storage", `raft:${addresses}`, "--data-dir", join(data, address))
+      : start(address, "runner", "--storage", database.url)
   const hosts = await Promise.all(addresses.map(startHost))
   const peers = addresses.flatMap((address) => ["--peer", address])
   const doors = shape === "servers"

@@ -59,7 +59,7 @@ test.each(["serve", "play", "runner"])(
       address,
       ...command === "play" ? [command, rules, "--headless"] : [command, "--game", rules],
       ...command === "runner"
-        ? ["--storage", `raft:${address}`, "--data-dir", temporaryDirectory()]
+        ? ["--storage", "raft", "--data-dir", temporaryDirectory()]
         : ["--discovery-port", `${lan.discoveryPort}`]
     )
     const door = command === "runner"

@@ -1,4 +1,5 @@
 /** Runners and gateways as real processes, each on its own loopback address. */
+import * as CliOptions from "@effect/cli/Options"
 import * as FileSystem from "@effect/platform/FileSystem"
 import { Effect, Random, Scope } from "effect"
 import { loopback } from "../BenchCluster.ts"
@@ -7,15 +8,18 @@ import * as NodeProcess from "../NodeProcess.ts"
 export interface Options {
   readonly runners: number
   readonly gateways: number
-  /** A database URL, or null for Raft with the first three runners as voters. */
-  readonly storage: string | null
+  /** The URL of a PostgreSQL database. */
+  readonly storage: string
   /** Extra arguments for each runner. */
   readonly more?: ReadonlyArray<string>
   /** The script of the `hostless` command. The default is this program's. */
   readonly program?: string
 }
 
-const votersMax = 3
+export const storageOption = CliOptions.text("storage").pipe(
+  CliOptions.withPseudoName("URL"),
+  CliOptions.withDescription("the runners' database, as postgres://…; its own CPU time is not counted")
+)
 
 export type Machines = Effect.Effect.Success<ReturnType<typeof make>>
 
@@ -29,7 +33,7 @@ export const make = Effect.fnUntraced(
     const places = Array.from({ length: count }, (_, index) => `${ground.address(index)}:${port}`)
     const cluster = `bench-${yield* Random.nextIntBetween(0, 2 ** 31)}`
     const env = {
-      GAME_STORAGE: storage ?? `raft:${places.slice(0, votersMax)}`,
+      GAME_STORAGE: storage,
       GAME_PEERS: `${places}`,
       XDG_STATE_HOME: directory
     }

@@ -63,8 +63,8 @@ const projectOf = (build) => {
 
 const serveFlags = (kind, project, rooms) => {
   const storage = {
-    memory: {},
-    disk: { "data-dir": join(project, "data") },
+    memory: { election: "bully" },
+    disk: { election: "bully", "data-dir": join(project, "data") },
     raft: { "data-dir": join(project, "data"), storage: "raft" },
     postgres: options.postgres && { storage: options.postgres }
   }[kind]

@@ -105,7 +105,9 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
   const launchNode = (name: string, version: number, more: ReadonlyArray<string>) => {
     const own = [...isPostgres ? ["--storage", storage] : ["--data-dir", join(storage, name)], ...args, ...more]
     if (runnerAt === undefined) {
-      return launch(name, version, lan.nextAddress(), "serve", "--discovery-port", `${lan.discoveryPort}`, ...own)
+      const isBully = ordering === "tick" && !own.includes("--storage") && !own.includes("--election")
+      const peers = ["--discovery-port", `${lan.discoveryPort}`, ...isBully ? ["--election", "bully"] : []]
+      return launch(name, version, lan.nextAddress(), "serve", ...peers, ...own)
     }
     const voters = names.length > 1 ? ["--storage", `raft:${names.map(placeOf)}`] : []
     return launch(

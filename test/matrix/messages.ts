@@ -1,5 +1,4 @@
 /** For each cell of docs/features.md that is not a plain `yes`, what a user does, and the message that it returns. */
-import { join } from "node:path"
 import { assert } from "vitest"
 import { game, Schema } from "../../src/entries/games.ts"
 
@@ -62,13 +61,12 @@ export const ofCommands: Record<string, Message> = {
     return stderr
   },
   "replays, runners": async () => {
-    const { Lan, run, temporaryDirectory } = await processes()
-    const [lan, data] = [new Lan(), join(temporaryDirectory(), "data")]
-    const address = lan.nextAddress()
-    const args = ["--storage", "raft", "--data-dir", data, "--journal-keep", "1GB"]
-    const server = await lan.start({ command: ["serve"], address, args })
+    const { run, temporaryDirectory } = await processes()
+    const data = temporaryDirectory()
     assert.include((await run(["replay", "export", "--data-dir", data])).stderr, "runners record no replays")
-    return server.stderr
+    const { code, stderr } = await run(["serve", "--storage", "raft", "--data-dir", data, "--journal-keep", "1GB"])
+    assert.equal(code, 1)
+    return stderr
   },
   "replays, committed": async () => {
     const { Lan, run } = await processes()

@@ -51,7 +51,15 @@ const cpuMs = (pid) =>
 /** Resolves, once all players have a seat, to a function that reads the counters. */
 const start = async (checkout, index) => {
   const options = ["--ip", `127.0.0.${index + 1}`, "--http-port", "0", "--cluster", `bench-${process.pid}-${index}`]
-  const command = [resolve(checkout, "bin/hostless.js"), "serve", "--game", gameFor(checkout), ...options]
+  const command = [
+    resolve(checkout, "bin/hostless.js"),
+    "serve",
+    "--game",
+    gameFor(checkout),
+    "--election",
+    "bully",
+    ...options
+  ]
   const env = { ...process.env, GAME_QUIET: "1" }
   const server = watched(spawn(process.execPath, command, { env, stdio: ["ignore", "pipe", "inherit"] }))
   const [line] = await once(createInterface(server.stdout), "line")

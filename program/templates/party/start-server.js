@@ -9,12 +9,8 @@ if (process.env.AUTH_JWKS_URL && !hasAccounts) {
   console.error(`AUTH_JWKS_URL is set, but ${serverFile} is missing. Set VITE_TOKEN_URL in .env.production, and build.`)
   process.exit(1)
 }
-if (!process.env.GAME_STORAGE && !process.argv.some((argument) => argument.startsWith("--storage"))) {
-  console.error("GAME_STORAGE is not set, so matches are saved on this machine's disk.")
-  process.env.GAME_STORAGE = "raft"
-}
 // Machines on Fly reach each other only at this IPv6 address.
-if (process.env.FLY_PRIVATE_IP && process.env.GAME_STORAGE !== "raft") {
+if (process.env.FLY_PRIVATE_IP && process.env.GAME_STORAGE?.startsWith("postgres")) {
   process.env.GAME_ADVERTISE ||= process.env.FLY_PRIVATE_IP
 }
 

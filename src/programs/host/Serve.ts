@@ -1,13 +1,15 @@
 /**
- * `hostless serve`: one server of a cluster for thin clients. Servers find each other by broadcast and link over UDP,
- * or do both through a broker, and elect one of them to host all rooms.
+ * `hostless serve`. Your own game runs on a runner and a gateway in one process, which keep its rooms in a storage. A peer
+ * cluster has no storage: its servers find each other, and elect one of them to host all rooms.
  */
-import { Command, Options } from "@effect/cli"
+import { Command, type Options } from "@effect/cli"
 import { Console, Effect, Layer, Option } from "effect"
 import * as Networks from "../../layers/network/sockets/Networks.ts"
 import * as LanNode from "../../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
+import * as ServerStart from "../../layers/node/ServerStart.ts"
 import { warnIfKeyChanges } from "../../layers/node/StartChecks.ts"
+import type { Storage } from "../../layers/node/StorageAddress.ts"
 import { ClientGateway } from "../../services/clients/ClientGateway.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
 import { JoinCommand } from "../../services/http/JoinCommand.ts"
@@ -17,7 +19,6 @@ import { games } from "../../showcase/games/BuiltIn.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as LogFile from "../cli/LogFile.ts"
 import * as Logging from "../cli/Logging.ts"
-import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as ClusterOptions from "../cluster/ClusterOptions.ts"
 import * as Commentary from "../node/Commentary.ts"
 import * as Hosting from "../node/Hosting.ts"
@@ -32,128 +33,43 @@ import * as ServerOption from "../node/ServerOption.ts"
 import * as Timeouts from "../node/Timeouts.ts"
 import * as WebRtcOptions from "../node/WebRtcOptions.ts"
 import type { Chosen } from "../rules/OwnGame.ts"
+import { modeOf } from "./ServeMode.ts"
+import { type Asked, options } from "./ServeOptions.ts"
 
-const options = {
-  ...NodeOptions.all,
-  ...WebRtcOptions.all,
-  httpPort: Hosting.httpPort,
-  server: ServerOption.server,
-  quiet: Commentary.quiet,
-  game: Options.choice("game", Object.keys(games)).pipe(
-    Options.withDescription(
-      "the game to run, or your own game's file, such as ./game.js (default: pong, or the link's game)"
-    ),
-    Options.map((name): Chosen => ({ game: games[name]! })),
-    Options.withDefault(null)
-  ),
-  hz: OptionChecks.optional(
-    OptionChecks.integer("hz", 1, 240),
-    "N",
-    "ticks per second, for benchmarks: the game runs correspondingly faster or slower; must be the same on all servers (default: the game's tick rate)"
-  ),
-  transport: NodeOptions.transport("udp"),
-  storage: ClusterOptions.storage(
-    "spreads the rooms over all servers, with standbys; takes the same values as in \"hostless runner\" (default: one server hosts all rooms)"
-  ),
-  advertise: ClusterOptions.advertise,
-  controlPort: OptionChecks.optional(
-    OptionChecks.integer("control-port", 0, NodeOptions.portMax),
-    "PORT",
-    "the port for other servers; 0 picks any free port (default: 50010, or 43234 with TCP; any free port if that is taken)"
-  ),
-  clientPort: OptionChecks.optional(
-    OptionChecks.integer("client-port", 0, NodeOptions.portMax),
-    "PORT",
-    "the UDP port for \"hostless join\"; 0 picks any free port (default: 50020; any free port if that is taken)"
-  )
+type Given = Omit<Asked, "game" | "transport"> & {
+  readonly game: Chosen
+  readonly transport: NonNullable<Asked["transport"]>
 }
 
-type Asked = Command.Command.ParseConfig<typeof options>
-type Given = Asked & { readonly game: Chosen }
-
-const setupOf = (given: Given, address: string, privacy: Invitations.Chosen): Commentary.Setup => ({
-  ...given,
-  command: "serve",
-  gameArgument: given.game.file ?? given.game.game.name,
-  address,
-  privacy,
-  isSharded: Option.isSome(given.storage),
-  hasOwnStorage: Option.exists(given.storage, (storage) => "voters" in storage && storage.voters.length === 0)
-})
-
 /** Runs a runner and a gateway in one process. */
-const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options, setup: Commentary.Setup) {
-  if (
-    typeof given.transport === "object" || given.quorum || Option.isSome(given.election) ||
-    Option.contains(given.controlPort, 0)
-  ) {
-    return yield* new NodeProgram.StartError({
-      detail:
-        "With --storage, servers link over TCP on fixed ports and hold no election. It cannot be combined with a broker, --quorum, --election or --control-port 0."
-    })
+const onStorage = Effect.fnUntraced(
+  function*(given: Given, storage: Storage, node: LanNode.Options, setup: Commentary.Setup) {
+    yield* warnIfKeyChanges(node)
+    const { placed, server } = yield* Effect.promise(() => import("../cluster/Running.ts"))
+    const sync = node.journal?.sync
+    const runner = {
+      ...node,
+      httpPort: 0,
+      share: false,
+      stopDelayMs: 0,
+      journalSync: sync === "100ms" || sync === "off" ? 100 : sync
+    } as const
+    const gateway = { ...node, clientPort: Option.getOrUndefined(given.clientPort) }
+    const links = {
+      linkPort: Option.getOrUndefined(given.controlPort),
+      advertise: Option.getOrUndefined(given.advertise)
+    }
+    yield* ServerStart.onLinkPort(links, (linkPort) =>
+      placed(
+        { ...given, storage: Option.some(storage), linkPort: Option.fromNullable(linkPort) },
+        node.game.name,
+        (where) => server({ ...runner, ...where }, { ...gateway, peers: [] }, setup)
+      )).pipe((serving) => given.quiet || Logging.isTerminal() ? serving : Logging.withInfoByDefault(serving))
   }
-  if (Option.isSome(given.journalKeep)) {
-    yield* Console.error("hostless: Servers with --storage record no replays, so --journal-keep has no effect.")
-  }
-  yield* warnIfKeyChanges(node)
-  const { placed, server } = yield* Effect.promise(() => import("../cluster/Running.ts"))
-  const sync = node.journal?.sync
-  const runner = {
-    ...node,
-    httpPort: 0,
-    share: false,
-    stopDelayMs: 0,
-    journalSync: sync === "100ms" || sync === "off" ? 100 : sync
-  } as const
-  const gateway = {
-    ...node,
-    peers: [],
-    clientPort: Option.getOrUndefined(given.clientPort)
-  }
-  yield* placed(
-    { ...given, linkPort: given.controlPort },
-    node.game.name,
-    (where) => server({ ...runner, ...where }, gateway, setup)
-  ).pipe(
-    Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
-    Effect.provide(yield* LogFile.layerOf(given.logFile)),
-    (serving) => given.quiet || Logging.isTerminal() ? serving : Logging.withInfoByDefault(serving)
-  )
-})
+)
 
-const serve = (asked: Asked) =>
-  Effect.gen(function*() {
-    const loadMs = performance.now()
-    if (Option.isSome(asked.storage) && (asked.relay.length > 0 || asked.join?.link !== undefined)) {
-      return yield* new NodeProgram.StartError({
-        detail: "Servers with --storage cannot link to browser tabs. Remove --storage."
-      })
-    }
-    if (Option.isNone(asked.storage) && Option.isSome(asked.advertise)) {
-      return yield* new NodeProgram.StartError({
-        detail:
-          "--advertise and GAME_ADVERTISE need --storage. Without it, give this server's address to the others with --peer."
-      })
-    }
-    const site = yield* WebRtcOptions.siteOf(asked)
-    const given: Given = {
-      ...asked,
-      game: (yield* WebRtcOptions.gameOf(site, asked.game)) ?? { game: games["pong"]! },
-      cluster: WebRtcOptions.clusterOf(site, asked.cluster)
-    }
-    const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
-    yield* NodeProgram.check(given, game)
-    const hooks = yield* ServerOption.layerOf(given.server, game, site === null ? "host" : "tabs")
-    const address = yield* NodeProgram.ownAddress(given)
-    const privacy = yield* NodeOptions.invitationOf(given, game)
-    const node = {
-      ...NodeOptions.layerOptions(given, { address, game, privacy }),
-      ...yield* Hosting.pageOptions(given),
-      key: yield* ClusterOptions.key
-    }
-    const setup = setupOf(given, address, privacy)
-    const archive = yield* Hosting.archiveOf(node, Option.getOrUndefined(given.storage))
-    if (Option.isSome(given.storage)) return yield* Effect.provide(sharded(given, node, setup), [hooks, archive])
+const amongPeers = Effect.fnUntraced(
+  function*(given: Given, site: WebRtcOptions.Site | null, node: LanNode.Options, setup: Commentary.Setup) {
     const server = LanNode.serverLayer(
       yield* WebRtcOptions.applied(site, {
         rehearse: yield* Timeouts.warmsUp,
@@ -166,12 +82,61 @@ const serve = (asked: Asked) =>
     )
     yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(setup), Commentary.start(setup))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
+      Effect.provideService(Moderator, yield* ModeratorKey.own),
+      Effect.provide(JournalOptions.desyncReports(given.dataDir)),
+      RunningNodes.known
+    )
+  }
+)
+
+const serve = (asked: Asked) =>
+  Effect.gen(function*() {
+    const loadMs = performance.now()
+    const usual: Chosen = { game: games["pong"]! }
+    const mode = modeOf(asked, asked.game ?? usual)
+    if (mode._tag === "refused") return yield* new NodeProgram.StartError(mode)
+    const storage = mode._tag === "stored" ? mode.storage : undefined
+    const site = yield* WebRtcOptions.siteOf(asked)
+    const isLocal = storage !== undefined && Option.isNone(asked.storage) && Option.isNone(asked.dataDir)
+    const given: Given = {
+      ...asked,
+      game: (yield* WebRtcOptions.gameOf(site, asked.game)) ?? usual,
+      cluster: WebRtcOptions.clusterOf(site, asked.cluster),
+      ip: isLocal ? Option.orElseSome(asked.ip, () => "127.0.0.1") : asked.ip,
+      storage: Option.fromNullable(storage),
+      transport: asked.transport ?? "udp"
+    }
+    const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
+    yield* NodeProgram.check(given, game)
+    if (storage !== undefined && !("url" in storage) && Option.isSome(given.dataDir)) {
+      yield* ServerStart.refusePeerRooms(given.dataDir.value)
+    }
+    const hooks = yield* ServerOption.layerOf(given.server, game, site === null ? "host" : "tabs")
+    const address = yield* NodeProgram.ownAddress(given)
+    const privacy = yield* NodeOptions.invitationOf(given, game)
+    const node = {
+      ...NodeOptions.layerOptions(given, { address, game, privacy }),
+      ...yield* Hosting.pageOptions(given),
+      key: yield* ClusterOptions.key
+    }
+    const setup: Commentary.Setup = {
+      ...given,
+      command: "serve",
+      gameArgument: given.game.file ?? game.name,
+      address,
+      privacy,
+      storage: storage && ("url" in storage ? "PostgreSQL" : "embedded"),
+      selectedBy: mode._tag === "peers" ? mode.selectedBy : null
+    }
+    const archive = yield* Hosting.archiveOf(node, storage)
+    const running = Effect.gen(function*() {
+      if (storage === undefined) yield* amongPeers(given, site, node, setup)
+      else yield* onStorage(given, storage, node, setup)
+    })
+    yield* running.pipe(
       Effect.provide([hooks, archive]),
       Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
       Effect.provideService(ProgramTimes, { loadMs }),
-      Effect.provideService(Moderator, yield* ModeratorKey.own),
-      Effect.provide(JournalOptions.desyncReports(given.dataDir)),
-      RunningNodes.known,
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )
   }).pipe(Effect.catchAll(ExitCode.complainOf({ "LinkError:port": "--control-port" })))
@@ -179,7 +144,7 @@ const serve = (asked: Asked) =>
 /** Builds the command around the option that supplies its game. */
 export const commandOf = (game: Options.Options<Chosen | null>) =>
   Command.make("serve", { ...options, game }, serve).pipe(
-    Command.withDescription("Runs one server of a cluster that players join from their own machines.")
+    Command.withDescription("Runs a server that saves its rooms, or one of a peer cluster.")
   )
 
 export const command = commandOf(options.game)

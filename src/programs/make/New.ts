@@ -129,8 +129,7 @@ export const command = Command.make("new", options, ({ name, template }) =>
     const directory = resolve(given)
     const chosen = Option.getOrNull(template) ?? (Option.isSome(name) ? "blank" : yield* askTemplate)
     yield* write(directory, chosen)
-    const play = isApp(chosen) ? "npm run dev" : "npm start"
-    yield* Console.log(`Created ${basename(directory)}. Next steps:\n\n  cd ${given}\n  npm install\n  ${play}`)
+    yield* Console.log(`Created ${basename(directory)}. Next steps:\n\n  cd ${given}\n  npm install\n  npm run dev`)
   }).pipe(Effect.catchTags({ NewGameError: ExitCode.complain, QuitException: () => ExitCode.failed }))).pipe(
     Command.withDescription("Creates a game project with rules, a page and tests.")
   )

@@ -16,10 +16,10 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly privacy: Invitations.Chosen
   readonly join?: Invitations.Joining | undefined
   readonly relay?: ReadonlyArray<string>
-  /** Whether the server was started with `--storage`. */
-  readonly isSharded?: boolean
-  /** Whether that is a bare `raft`, which names no other server. */
-  readonly hasOwnStorage?: boolean
+  /** Undefined in a peer cluster. */
+  readonly storage?: "embedded" | "PostgreSQL" | undefined
+  /** The option that has selected the peer cluster for a game that would otherwise run on a storage. */
+  readonly selectedBy?: string | null
   readonly app?: Option.Option<string>
   readonly dataDir?: Option.Option<string>
   readonly peer?: ReadonlyArray<string>
@@ -59,7 +59,7 @@ const nodeCommand = (setup: Setup): string => {
     ...discoveryOptions(setup),
     ...link === (command === "play" ? "tcp" : "udp") ? [] : ["--transport", link],
     ...quorum ? ["--quorum"] : [],
-    ...election._tag === "Some" ? ["--election", election.value] : []
+    ...election._tag === "Some" ? ["--election", election.value] : setup.selectedBy ? ["--election", "bully"] : []
   ].join(" ")
 }
 
@@ -89,6 +89,18 @@ const accessOf = (setup: Setup): string =>
     }, without encryption. `
       + "To change that, add --private."
 
+const continuation = ({ command, storage }: Setup): string =>
+  storage === "embedded"
+    ? "when you start the server again"
+    : `on any other ${command === "play" ? "nodes" : "servers"}`
+
+/** Where the rooms of your own game are, unless they are in a database. */
+const roomsOf = ({ dataDir = Option.none(), selectedBy }: Setup): ReadonlyArray<string> => {
+  if (!selectedBy) return []
+  const place = Option.isSome(dataDir) ? `saves its rooms in ${dataDir.value}` : "saves nothing without --data-dir"
+  return [`${selectedBy} selects a peer cluster. This server ${place}.`]
+}
+
 export const lines = (
   setup: Setup,
   { game, hasAccounts = false, isShared, name, page }: Running
@@ -116,9 +128,9 @@ export const lines = (
       ],
       [
         "More servers",
-        setup.hasOwnStorage === true
-          ? "need a shared storage. Give all of them --storage raft:HOST,HOST,HOST or a PostgreSQL address."
-          : setup.isSharded === true
+        setup.storage === "embedded"
+          ? "need a shared database. Give all of them --storage postgres://…."
+          : setup.storage === "PostgreSQL"
           ? `start them with the same --game, ${hasServerFile(setup) ? "--server, " : ""}--cluster and --storage${
             isPrivate(setup) ? ", and --join INVITATION" : ""
           }.`
@@ -130,20 +142,25 @@ export const lines = (
     ...others,
     ["Phones", browsers],
     ["Access", `${hasAccounts ? "onAuth admits players. For nodes, the cluster is " : ""}${accessOf(setup)}`],
-    ["To stop", `press Ctrl-C. The game continues on any other ${setup.command === "play" ? "nodes" : "servers"}.`]
+    ["To stop", `press Ctrl-C. The game continues ${continuation(setup)}.`]
   ]
   const role = setup.command === "play" ? `Running ${game} on node` : `Serving ${game} as server`
   return [
     `${role} "${name}" in ${isPrivate(setup) ? "private " : ""}cluster "${setup.cluster}".`,
-    ...rows.map(([who, what]) => `  ${`${who}:`.padEnd(15)}${what}`)
+    ...rows.map(([who, what]) => `  ${`${who}:`.padEnd(15)}${what}`),
+    ...roomsOf(setup)
   ]
 }
 
+const sharing = ({ dataDir = Option.none(), storage }: Setup): string =>
+  storage === "embedded" && Option.isNone(dataDir) ? "--share and --data-dir" : "--share"
+
 /** What follows a server's two links in a terminal. */
 export const brief = (setup: Setup, { game, hasAccounts = false, isShared }: Running): ReadonlyArray<string> => [
-  `Serving ${game}. ${isShared ? "" : "To let other machines connect, use --share. "}Press Ctrl-C to stop.`,
+  `Serving ${game}. ${isShared ? "" : `To let other machines connect, use ${sharing(setup)}. `}Press Ctrl-C to stop.`,
+  ...roomsOf(setup),
   // A server with a storage logs a warning about this.
-  ...isPrivate(setup) || setup.isSharded === true || Networks.isLoopback(setup.address)
+  ...isPrivate(setup) || setup.storage !== undefined || Networks.isLoopback(setup.address)
     ? []
     : [`${hasAccounts ? "onAuth admits players. For nodes, the" : "The"} cluster is ${accessOf(setup)}`]
 ]

@@ -112,7 +112,7 @@ export const discoveryPort = OptionChecks.integer("discovery-port", 1, portMax).
 )
 
 /** The link protocol or a broker URL. The error does not echo the value, which may contain a password. */
-export const transport = (usual: "tcp" | "udp") =>
+export const transportIfGiven = (usual: "tcp" | "udp") =>
   OptionChecks.parsedOption(
     Options.text("transport").pipe(
       Options.withPseudoName("NAME|URL"),
@@ -120,14 +120,15 @@ export const transport = (usual: "tcp" | "udp") =>
         "how nodes connect: tcp, udp, or a broker such as amqp://USER:PASSWORD@HOST or "
           + `nats://HOST; must be the same on all nodes (or GAME_TRANSPORT; default: ${usual})`
       ),
-      Options.withFallbackConfig(Config.string("GAME_TRANSPORT")),
-      Options.withDefault(usual as string)
+      Options.withFallbackConfig(Config.string("GAME_TRANSPORT"))
     ),
     (text) => (["tcp", "udp"] as const).find((name) => name === text.toLowerCase()) ?? parseBroker(text),
     () =>
       "--transport takes tcp, udp, amqp://USER:PASSWORD@HOST:PORT/VHOST, nats://USER:PASSWORD@HOST:PORT or "
       + "nats://TOKEN@HOST:PORT, and so does GAME_TRANSPORT. Use amqps:// or tls:// to require TLS."
-  )
+  ).pipe(Options.withDefault(null))
+
+export const transport = (usual: "tcp" | "udp") => Options.map(transportIfGiven(usual), (given) => given ?? usual)
 
 /** `--allow-embed`, whose default depends on the command. */
 export const allowEmbed = (description: string): Options.Options<ReadonlyArray<string>> =>
@@ -185,7 +186,7 @@ export const all = {
   roomsMax: OptionChecks.optional(
     OptionChecks.integer("max-rooms", 1, shardedRoomsMax),
     "N",
-    `the maximum number of rooms (default: ${ofPlayer.rooms}, or ${ofServer.rooms} on a server); up to ${shardedRoomsMax} with --storage, and otherwise ${roomsMax}`
+    `the maximum number of rooms (default: ${ofPlayer.rooms}, or ${ofServer.rooms} on a server); up to ${shardedRoomsMax} on a storage, and among peers ${roomsMax}`
   ),
   noPreempt: Options.boolean("no-preempt").pipe(
     Options.withDescription("keeps the current host even if this node has a higher id")

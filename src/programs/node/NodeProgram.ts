@@ -64,7 +64,8 @@ export const check = Effect.fnUntraced(function*(
   yield* checkApp(given.app, dataDir)
   if (Option.isNone(storage) && Option.exists(given.roomsMax, (count) => count > roomsMax)) {
     return yield* new StartError({
-      detail: `--max-rooms above ${roomsMax} needs "hostless serve --storage". Without it, every node holds every room.`
+      detail:
+        `--max-rooms above ${roomsMax} needs "hostless serve --storage". Among peers, every node holds every room.`
     })
   }
   if (game.ordering === "committed" && Option.contains(election, "bully" as const)) {

@@ -14,9 +14,9 @@ import { expandHome } from "../../layers/network/identity/UserPath.ts"
 import { schemeOf } from "../../layers/network/sockets/Guarded.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import { placed } from "../../layers/node/Placement.ts"
+import * as ServerStart from "../../layers/node/ServerStart.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
 import { StartError, warnIfKeyChanges, warnIfOpen } from "../../layers/node/StartChecks.ts"
-import { usualPorts } from "../../protocol/Ports.ts"
 import { invoke, methodsOver } from "../../services/backend/CallArguments.ts"
 import { type RoomsClient, RoomsFailure } from "../../services/backend/RoomsClient.ts"
 import { Rooms } from "../../services/clients/Rooms.ts"
@@ -61,7 +61,6 @@ type OnStart = (node: { readonly rooms: RoomsClient; readonly key: string }) => 
 
 /** The app must be able to start while the cluster waits for other processes. */
 const readyWithinMs = 10_000
-const portsTried = 64
 
 const serve = Effect.fnUntraced(function*(onStart: OnStart) {
   const { notReady } = yield* NodeStatus
@@ -120,20 +119,14 @@ const lockData = ({ dataDir, game }: Settings): Effect.Effect<void, StartError, 
   )
 }
 
-/** Runs the runner and the gateway of `serve --storage` on a mount. Runs until it is interrupted, or the node fails. */
+/** Runs the runner and the gateway of `serve` on a mount. Runs until it is interrupted, or the node fails. */
 const runNode = Effect.fnUntraced(
   function*(settings: Settings, mount: MountPoint, onStart: OnStart): Effect.fn.Return<void, Error, Scope.Scope> {
     yield* warnIfKeyChanges(settings)
     if ("voters" in settings.storage && settings.storage.voters.length === 0) yield* lockData(settings)
-    if (settings.linkPort !== undefined || isListed(settings)) {
-      return yield* runAt(settings, mount, onStart, settings.linkPort)
-    }
-    // Not a random port, because a process takes over at once only from a crashed one that had the same address.
-    let port: number = usualPorts.linksTcp
-    yield* Effect.retry(Effect.suspend(() => runAt(settings, mount, onStart, port++)), {
-      times: portsTried - 1,
-      while: (error) => error._tag === "LinkError" && error.reason === "port"
-    })
+    const { advertise, dataDir, linkPort, storage } = settings
+    if (!("url" in storage)) yield* ServerStart.refusePeerRooms(dataDir!)
+    yield* ServerStart.onLinkPort({ advertise, linkPort }, (port) => runAt(settings, mount, onStart, port))
   },
   Effect.scoped
 )
@@ -159,7 +152,7 @@ export interface FastifyApp {
 }
 
 /**
- * Runs the game on a server or a Fastify instance, as `hostless serve --storage` would on a port of its own. The server may
+ * Runs the game on a server or a Fastify instance, as `hostless serve` would on a port of its own. The server may
  * listen before or after this call. It installs no signal or error handlers, so call `close` before the process exits.
  *
  * It rejects if an option is wrong or the storage refuses, and waits for a database that is merely down.

@@ -77,7 +77,7 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
   readonly ip?: string | undefined
   /**
    * The port for those links. Players never use it.
-   * @default 43234, or the next free port unless `advertise` or a `raft:` list is given
+   * @default 43234, or the next free port unless `advertise` names a port
    */
   readonly linkPort?: number | undefined
   /**

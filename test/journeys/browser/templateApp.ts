@@ -16,12 +16,12 @@ const phone: BrowserContextOptions = { viewport: { width: 390, height: 844 }, ha
 export const until = (what: string, holds: () => Promise<boolean>): Promise<true> =>
   eventually(what, async () => await holds() || null, { timeoutMs: 120_000 })
 
-/** Runs `npm start` three times, and opens one page on a follower and one on the host. */
+/** Runs `npm run lan` three times, and opens one page on a follower and one on the host. */
 export const onThreeNodes = async ({ open }: Browsing, template: AppTemplate) => {
   const project = await installScripted(template)
   await complete(project, "npm", "run", "build")
   const lan = new Lan()
-  const launcher = ["setsid", "npm", "start", "--silent", "--prefix", project, "--"] as const
+  const launcher = ["setsid", "npm", "run", "lan", "--silent", "--prefix", project, "--"] as const
   const started = lan.startAll(3, { launcher, command: ["--headless", "--no-preempt"], env: relaxed() })
   onTestFinished(async () => void await Promise.all(lan.nodes.map(crash)))
   const nodes = await started

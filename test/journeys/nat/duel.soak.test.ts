@@ -12,7 +12,15 @@ describe.skipIf(missing !== null)(`a duel at 200 ms (needs ${missing ?? "nothing
     const [directory, internet] = [project(), await startInternet()]
     await complete(directory, node, "node_modules/vite/bin/vite.js", "build")
     const files = ["--game", join(directory, "game.ts"), "--app", join(directory, "dist")]
-    const server = internet.core.hostless(["serve", ...files, "--ip", serverAddresses[0], "--share"], relaxed())
+    const server = internet.core.hostless([
+      "serve",
+      ...files,
+      "--ip",
+      serverAddresses[0],
+      "--share",
+      "--data-dir",
+      join(directory, "data")
+    ], relaxed())
     const url = (await server.firstLine()).replace("127.0.0.1", serverAddresses[0])
     await play([await visit(internet, 100, url), await visit(internet, 100, url)], 2)
   })

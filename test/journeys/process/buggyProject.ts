@@ -69,7 +69,7 @@ export const buggyServers = async (kind: Kind, count: number, moreArgs: Readonly
       ...database === null ? ["--data-dir", temporaryDirectory()] : [],
       ...{
         Raft: ["--election", "raft"],
-        bully: [],
+        bully: ["--election", "bully"],
         UDP: ["--transport", "udp"],
         committed: [],
         runners: ["--storage", database ?? "raft"]

@@ -21,7 +21,7 @@ describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)"
     await complete(directory, "npm", "create", "--offline", "hostless", "coins", "--", "--template", "tick")
     assert.ok(existsSync(join(game, ".gitignore")))
     await complete(game, "npm", ...quietly)
-    const launcher = ["setsid", "npm", "start", "--silent", "--prefix", game, "--"] as const
+    const launcher = ["setsid", "npm", "run", "dev", "--silent", "--prefix", game, "--"] as const
     const node = new Lan().launch({ launcher, command: ["--headless", "--bots", "1"] })
     onTestFinished(() => void process.kill(-node.child.pid!, "SIGKILL"))
     const { errors, page } = await open((await node.up()).page)

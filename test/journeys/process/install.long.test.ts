@@ -63,7 +63,7 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
     const copies = readdirSync(join(game, "node_modules"), { recursive: true, encoding: "utf8" })
     assert.deepEqual(copies.filter((path) => /(?:^|node_modules\/)effect$/.test(path)), ["effect"])
     await complete(game, "npm", "test")
-    await plays(inDirectory(game, "npm", "start", "--silent", "--"))
+    await plays(inDirectory(game, "npm", "run", "dev", "--silent", "--"))
   }
 
   const servesTheLab = async (launcher: Launcher): Promise<void> => {

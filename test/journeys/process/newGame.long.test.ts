@@ -12,7 +12,7 @@ test("a new game passes its tests, and can be played from its file alone", async
   const game = join(temporaryDirectory(), "coins")
   const begun = await run(["new", game, "--template", "tick"])
   assert.deepEqual([begun.code, begun.stderr], [0, ""])
-  assert.match(begun.stdout, /^Created coins\. Next steps:\n\n {2}cd .*coins\n {2}npm install\n {2}npm start\n$/)
+  assert.match(begun.stdout, /^Created coins\. Next steps:\n\n {2}cd .*coins\n {2}npm install\n {2}npm run dev\n$/)
   mkdirSync(join(game, "node_modules", "@effect"), { recursive: true })
   for (const name of ["effect", "@effect/platform-node"]) {
     symlinkSync(join(root, "node_modules", name), join(game, "node_modules", name))

@@ -58,7 +58,7 @@ test("serve prepares the game and runs it on two servers", async () => {
   const file = gameWith(
     "prepare: async () => void (globalThis.first = await 0), setup: () => ({ n: globalThis.first })"
   )
-  const nodes = await new Lan().startAll(2, { command: ["serve", "--game", file] })
+  const nodes = await new Lan().startAll(2, { command: ["serve", "--game", file, "--election", "bully"] })
   await untilAll("the servers to link", nodes, ({ game, peers }) => game === "clicks" && peers.length === 1)
 })
 

@@ -141,5 +141,5 @@ const stories = (storage: ReadonlyArray<string>) => (): void => {
   })
 }
 
-describe("a server that hosts all rooms", stories([]))
-rarely(() => describe("a server with a storage", stories(["--storage", "raft"])))
+describe("a server with a storage", stories([]))
+rarely(() => describe("a peer that hosts all rooms", stories(["--election", "bully"])))

@@ -70,7 +70,11 @@ const play = async (file: string, nodes: ReadonlyArray<RealNode>, home: Map<stri
 it("a server keeps its match through a crash, a bad migration, a good one and its undoing", async () => {
   const [lan, directory, home, { broken, v1, v2 }] = [new Lan(), temporaryDirectory(), new Map(), project()]
   const serve = async (game: string, ...more: ReadonlyArray<string>) => {
-    const node = await lan.start({ command: ["serve", "--game", game], args: ["--data-dir", directory, ...more], env })
+    const node = await lan.start({
+      command: ["serve", "--game", game],
+      args: ["--election", "bully", "--data-dir", directory, ...more],
+      env
+    })
     await untilAll(
       "a host",
       [node],

@@ -36,8 +36,8 @@ const kept = Effect.fnUntraced(function*(directory: string) {
   const logs = yield* AsideRetention.list(join(expandHome(directory), "raft"))
   if (recordings.length + logs.length > 0) return { recordings, logs }
   const detail =
-    `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play" or "serve" `
-    + "with this --data-dir. Committed games and runners record no replays."
+    `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play" or "serve --election bully" `
+    + "with this --data-dir. Committed games, servers with a storage and runners record no replays."
   return yield* new Files.ReplayError({ detail })
 })
 

@@ -42,7 +42,7 @@ const recordOptions = {
 }
 
 const unanswered = "No node has been found yet. Give the same --cluster, --transport and --server as the nodes have. "
-  + "Runners record no replays."
+  + "Runners record no replays, and neither does a server with a storage."
 
 export const record = Command.make("record", recordOptions, (given) =>
   Effect.gen(function*() {

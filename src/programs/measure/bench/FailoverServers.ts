@@ -101,7 +101,8 @@ const lostPoints = (before: RoomView, after: RoomView): number => {
 
 export const run = Effect.fnUntraced(
   function*(servers: number, kills: number, { env, name }: Transport.Linked, { file, game }: Chosen = { game: Pong }) {
-    const command = ["serve", "--game", file ?? game.name]
+    const election = game.ordering === "committed" ? "raft" : "bully"
+    const command = ["serve", "--game", file ?? game.name, "--election", election]
     const { max, min } = game.match?.players(game.match.defaults) ?? game.seats
     const perRoom = Math.min(Math.max(min, 2), max)
     const cluster = yield* BenchCluster.make(servers, { command, env, isSettled: () => true })

@@ -42,6 +42,8 @@ const deploy = () => {
     start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "", ...flags: Array<string>) =>
       new RealNode("server", address, [
         "serve",
+        "--election",
+        "bully",
         ...flags,
         "--game",
         join(project, `${version}.mjs`),

@@ -186,7 +186,7 @@ export const checkOperator = async ({ command, env, lan, node, owner, rooms }: S
   const place = ["--ip", lan.nextAddress(), "--cluster", lan.cluster, "--discovery-port", `${lan.discoveryPort}`]
   const listed = await run(["rooms", ...place], { XDG_STATE_HOME: env.XDG_STATE_HOME })
   // Runners keep no main room, and their other rooms may be asleep by now.
-  assert.match(listed.stdout, command === "runners" ? /uuid--|-0000-|No room is open/ : /main/, listed.stderr)
+  assert.match(listed.stdout, command === "play" ? /main/ : /uuid--|-0000-|No room is open/, listed.stderr)
   assert.equal((await fetch(`${node.url}/api/rooms/${doomed}`, { method: "DELETE", headers: owner })).status, 204)
   await eventually(
     "the room's end",

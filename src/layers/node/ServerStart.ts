@@ -1,0 +1,71 @@
+/** What `serve`, `attach` and `runner` do around the start of a runner. */
+import { Effect } from "effect"
+import { readdir } from "node:fs/promises"
+import { join } from "node:path"
+import { usualPorts } from "../../protocol/Ports.ts"
+import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
+import { expandHome } from "../network/identity/UserPath.ts"
+import { StartError } from "./StartChecks.ts"
+
+const portsTried = 64
+
+interface Links {
+  /** Undefined or 0 if any port will do. */
+  readonly linkPort: number | undefined
+  readonly advertise: string | undefined
+}
+
+const isPortError = (error: { readonly _tag?: string; readonly reason?: unknown }): boolean =>
+  error._tag === "LinkError" && error.reason === "port"
+
+/**
+ * Runs a runner on the port that was asked for, or else on the first free one from 43234. It is not a random port, because
+ * a process takes over at once only from a crashed one that had the same address.
+ */
+export const onLinkPort = <E extends object, R>(
+  { advertise, linkPort }: Links,
+  run: (linkPort: number | undefined) => Effect.Effect<void, E, R>
+): Effect.Effect<void, E, R> => {
+  if (linkPort) return run(linkPort)
+  // Something forwards an advertised port to the usual one.
+  if (advertise !== undefined && StaticPlaces.parse(advertise)?.port != null) return run(undefined)
+  const from = (port: number): Effect.Effect<void, E, R> =>
+    Effect.catchIf(
+      run(port === usualPorts.linksTcp ? undefined : port),
+      (error) => isPortError(error) && port + 1 < usualPorts.linksTcp + portsTried,
+      () => from(port + 1)
+    )
+  return from(usualPorts.linksTcp)
+}
+
+/** The folders in which a peer keeps its journal, its sleeping rooms and a committed game's log. */
+const peerFolders = ["journal", "sleeping", "raft"]
+
+/** Whether a node of a peer cluster has stored rooms in this data directory. */
+export const holdsPeerRooms = (dataDir: string): Effect.Effect<boolean, StartError> =>
+  Effect.exists(peerFolders, (name) => {
+    const folder = join(expandHome(dataDir), name)
+    const hasEntries = () =>
+      readdir(folder).then(
+        (names) => names.length > 0,
+        (error: NodeJS.ErrnoException) =>
+          error.code === "ENOENT" || error.code === "ENOTDIR" ? false : Promise.reject(error)
+      )
+    return Effect.tryPromise({
+      try: hasEntries,
+      catch: (error) => new StartError({ detail: `Cannot read ${folder} (${(error as Error).message}).` })
+    })
+  })
+
+/** The embedded storage would start empty beside a peer's rooms, and their players would lose them. */
+export const refusePeerRooms = (dataDir: string): Effect.Effect<void, StartError> =>
+  Effect.flatMap(holdsPeerRooms(dataDir), (holds) =>
+    holds
+      ? new StartError({
+        detail: [
+          `${dataDir} holds the rooms of a peer cluster, which this server cannot open. Nothing was changed.`,
+          "  To keep them where they are, run \"hostless serve\" with \"--election bully\", or with the --election or --quorum that it had.",
+          "  To move them, start that server with a backend token, and run \"hostless backup FILE --stop\". Then start this one on a new data directory, and run \"hostless restore FILE\"."
+        ].join("\n")
+      })
+      : Effect.void)

@@ -1,0 +1,121 @@
+/** Which server `hostless serve` runs for each option and variable. */
+import { Command } from "@effect/cli"
+import { NodeContext } from "@effect/platform-node"
+import { ConfigProvider, Effect, Redacted, Struct } from "effect"
+import { assert, describe, it } from "vitest"
+import { modeOf } from "../../src/programs/host/ServeMode.ts"
+import { options } from "../../src/programs/host/ServeOptions.ts"
+import type { Chosen } from "../../src/programs/rules/OwnGame.ts"
+import * as Invitation from "../../src/protocol/Invitation.ts"
+import { games } from "../../src/showcase/games/BuiltIn.ts"
+
+const own: Chosen = { game: games["gather"]!, file: "game.ts" }
+const postgres = "--storage postgres://db/game"
+const invitation = Redacted.value(Invitation.create())
+
+/** The server for these options and `NAME=value` variables, or the reason why there is none. */
+const served = async (line: string, chosen: Chosen = own): Promise<string> => {
+  const words = line.split(" ").filter(Boolean)
+  const variables = words.filter((word) => word.startsWith("GAME_"))
+  let result = ""
+  const command = Command.make("serve", Struct.omit(options, "game"), (asked) =>
+    Effect.sync(() => {
+      const mode = modeOf({ ...asked, game: chosen }, chosen)
+      if (mode._tag === "stored") result = "url" in mode.storage ? "PostgreSQL" : "embedded"
+      else result = mode._tag === "peers" ? "peers" : mode.detail
+    }))
+  const args = words.filter((word) => !variables.includes(word))
+  await Command.run(command, { name: "serve", version: "0" })(["node", "serve", ...args]).pipe(
+    Effect.withConfigProvider(
+      ConfigProvider.fromMap(new Map(variables.map((one) => one.split("=") as [string, string])))
+    ),
+    Effect.provide(NodeContext.layer),
+    Effect.runPromise
+  )
+  return result
+}
+
+/** Without `--storage`, with PostgreSQL and with the embedded storage. A refusal must name the option. */
+const onEach = (option: string): Promise<ReadonlyArray<string>> =>
+  Promise.all(["", postgres, "--storage raft"].map(async (storage) => {
+    const result = await served(`${option} ${storage}`)
+    return result.includes(option.split(/[ =]/)[0]!) ? "refused" : result
+  }))
+
+describe("your own game", () => {
+  it.each([
+    "--quiet",
+    "--cluster staging --name one --data-dir data --journal-sync ack --max-rooms 5000 --undo-version 2",
+    "--discovery-port 50001 --client-port 0 --http-port 0 --hz 10 --no-trace --wire msgpack --quiet",
+    "--ip 127.0.0.2 --origin http://localhost:3000/ --allow-origin https://game.example",
+    "--share --trust-proxy --origin https://game.example/ --data-dir data"
+  ])("runs on a storage with: %s", async (option) => {
+    assert.deepEqual(await onEach(option), ["embedded", "PostgreSQL", "embedded"])
+  })
+
+  it.each([
+    "--election bully",
+    "--election raft",
+    "--quorum",
+    "--peer 10.0.0.1",
+    "GAME_PEERS=10.0.0.1",
+    "--transport udp",
+    "GAME_TRANSPORT=nats://broker",
+    "--no-preempt",
+    "--textbook",
+    "--wire json",
+    "--journal-keep 30d",
+    "--relay wss://relay.example",
+    "--relay-only",
+    "--stun stun:stun.example",
+    "--turn turn:turn.example",
+    "--turn-user ada",
+    "--turn-password secret",
+    "--turn-credentials https://example.org/turn",
+    `--join https://game.example/#join=${invitation}`
+  ])("runs only among peers with %s", async (option) => {
+    assert.deepEqual(await onEach(option), ["peers", "refused", "refused"])
+  })
+
+  it.each(["--control-port 5000", "--control-port 0", "--transport tcp"])(
+    "needs other servers for %s",
+    async (option) => {
+      assert.deepEqual(await onEach(option), ["peers", "PostgreSQL", "refused"])
+    }
+  )
+
+  it.each(["--advertise 10.0.0.1", "GAME_ADVERTISE=10.0.0.1"])("needs PostgreSQL for %s", async (option) => {
+    assert.deepEqual(await onEach(option), ["refused", "PostgreSQL", "refused"])
+  })
+
+  it.each(["--private", `--join ${invitation}`, `GAME_JOIN=${invitation}`])("is private with %s", async (option) => {
+    assert.deepEqual(await onEach(option), ["peers", "PostgreSQL", "embedded"])
+  })
+
+  it.each([
+    "--share",
+    "--ip 0.0.0.0",
+    "GAME_IP=192.168.1.5",
+    "--origin https://game.example/",
+    "--trust-proxy",
+    "--proxy-ip 10.0.0.0/8",
+    "GAME_PROXY_HOPS=1",
+    "--proxy-header X-Real-IP"
+  ])("needs a lasting place for its rooms with %s", async (option) => {
+    assert.deepEqual(await onEach(option), ["refused", "PostgreSQL", "embedded"])
+    assert.match(await served(option), /\n {2}hostless serve game\.ts .*--data-dir DIR\n {2}hostless serve .*postgres:/)
+    assert.equal(await served(`${option} --data-dir data`), "embedded")
+  })
+
+  it("takes its storage from GAME_STORAGE", async () => {
+    assert.equal(await served("--share GAME_STORAGE=postgres://db/game"), "PostgreSQL")
+  })
+})
+
+it.each<[string, Chosen]>([
+  ["built-in", { game: games["gather"]! }],
+  ["committed", { game: games["raftian"]!, file: "game.ts" }]
+])("a %s game runs among peers unless it is given a storage", async (_, chosen) => {
+  const all = await Promise.all(["", "--share", postgres, "--storage raft"].map((line) => served(line, chosen)))
+  assert.deepEqual(all, ["peers", "peers", "PostgreSQL", "embedded"])
+})

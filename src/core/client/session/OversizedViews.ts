@@ -5,6 +5,8 @@
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { viewBytesMax } from "../../../protocol/Limits.ts"
 import type { RoomView } from "../../../protocol/View.ts"
+import type { AnyRules } from "../../room/Rules.ts"
+import { mayIdle } from "../../room/Stepless.ts"
 import type { RoomFeed } from "./RoomFeed.ts"
 import { onlyTicks, type ReceivedView } from "./Views.ts"
 
@@ -31,7 +33,7 @@ export class OversizedViews {
   /** The last view that was too large. Null while views fit. */
   private failed: ReceivedView | null = null
 
-  constructor(private readonly feed: RoomFeed, private readonly tickRate: number) {}
+  constructor(private readonly feed: RoomFeed, private readonly game: AnyRules) {}
 
   get isFailing(): boolean {
     return this.failed !== null
@@ -48,11 +50,13 @@ export class OversizedViews {
 
   /** Call it before the feed shows a view. Returns true if that is the first one to fit again. */
   look(shown: ReceivedView): boolean {
-    const { failed, feed } = this
+    const { failed, feed, game } = this
     this.previous = feed.head?.view ?? null
     if (failed === null || shown.view.game === failed.view.game) return false
-    // Measuring is slow, so ticks alone prompt it once a second.
-    if (onlyTicks(failed, shown) && shown.view.clock - failed.view.clock < this.tickRate) return false
+    // Measuring is slow, so ticks alone prompt it once a second. Where ticks are skipped, a move can pass for one, and may
+    // bring the last view for a long time.
+    const isRecent = shown.view.clock - failed.view.clock < game.tickRate
+    if (isRecent && !mayIdle(game) && onlyTicks(failed, shown)) return false
     this.failed = fits(shown.view) ? null : shown
     if (this.failed === null) feed.standIn = null
     return this.failed === null

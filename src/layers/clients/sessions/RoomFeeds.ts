@@ -163,7 +163,7 @@ export const make = Effect.fnUntraced(
 
     const openFeed = (room: RoomId): RoomFeed => {
       const feed = new RoomFeed(codec, game.tickRate, metrics.views, lastNumber)
-      const views = new OversizedViews(feed, game.tickRate)
+      const views = new OversizedViews(feed, game)
       const showSoon = unsent.listenerFor(feed)
       let latest: ShownView
       oversized.set(feed, views)

@@ -42,7 +42,10 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
     )
   }
   yield* settle(runners)
-  yield* Effect.sleep(3_000 + variation * 137 % 1_000)
+  // A runner's first room changes the registry, which would wake all of them.
+  const placement = Context.get(door.services, RoomPlacement)
+  yield* Effect.zipRight(placement.open(room, null), Effect.delay(placement.close(room), 500))
+  yield* Effect.sleep(5_000 + variation * 137 % 1_000)
 
   const { connections } = yield* lan.stats
   const view = { epoch: 0, clock: 0 }

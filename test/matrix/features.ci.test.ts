@@ -4,12 +4,12 @@ import { cells } from "./cells.ts"
 import type { Way } from "./modes.ts"
 import { table } from "./page.ts"
 
-/** Some features need `--data-dir`, with which `play` runs the same engine as `serve`. */
+/** Some features need `--data-dir`, with which `play` runs the same engine as a peer. */
 const columns: Record<string, Way> = {
   LAN: "servers",
-  Servers: "Raft",
+  Peers: "Raft",
   Broker: "broker",
-  Runners: "runners",
+  Servers: "runners",
   Tabs: "tabs"
 }
 
@@ -21,8 +21,8 @@ const featuresOf = (column: string) =>
 describe.each(Object.entries(columns))("%s", (column, way) => {
   for (const feature of featuresOf(column)) {
     it(feature, () => cells[feature](way, []))
-    // A committed game always uses Raft, so its servers are the same as its LAN.
-    if (column !== "Servers" && featuresOf("Committed").includes(feature)) {
+    // A committed game always uses Raft, so its peers are the same as its LAN.
+    if (column !== "Peers" && featuresOf("Committed").includes(feature)) {
       it(`${feature} in a committed game`, () => cells[feature](way, ["committed"]))
     }
   }

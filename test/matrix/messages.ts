@@ -60,7 +60,7 @@ export const ofCommands: Record<string, Message> = {
     assert.equal(code, 1)
     return stderr
   },
-  "replays, runners": async () => {
+  "replays, servers": async () => {
     const { run, temporaryDirectory } = await processes()
     const data = temporaryDirectory()
     assert.include((await run(["replay", "export", "--data-dir", data])).stderr, "runners record no replays")

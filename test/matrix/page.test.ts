@@ -5,7 +5,7 @@ import { ofCommands, ofGame } from "./messages.ts"
 import { assertQuoted, nameOf, quotes, table } from "./page.ts"
 
 it("the table has a row for each story, and a column for each way", () => {
-  const ways = ["LAN", "Servers", "Broker", "Runners", "Tabs", "Committed"]
+  const ways = ["LAN", "Peers", "Broker", "Servers", "Tabs", "Committed"]
   const expected = Object.keys(cells).flatMap((feature) => ways.map((way) => nameOf({ feature, way })))
   assert.sameMembers(table.map(nameOf), expected)
   assert.includeMembers(["yes", "partly", "no"], table.map(({ answer }) => answer))

@@ -5,8 +5,7 @@ import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, onTestFinished, test } from "vitest"
 import { complete, root } from "../process/commands.ts"
-import { relaxed } from "../process/machine.ts"
-import { eventually, Run } from "../process/nodes.ts"
+import { eventually, Run, temporaryDirectory } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
 import { configure, entered, press, startBrowser, startGame, timeouts } from "./tabs.ts"
 import { crash, installTemplate } from "./templateProject.ts"
@@ -83,11 +82,10 @@ describe.skipIf(findChromium() === null)("the tutorial's game (skipped without C
   test("is played to its end on a server, through a restart", async () => {
     const project = await createProject()
     await complete(project, "npm", "run", "build")
-    const key = "0123456789abcdef".repeat(2)
-    const args = "serve game.ts --app dist --storage raft --data-dir data --ip 127.0.0.1".split(" ")
-    const serve = () => start(project, args, { ...relaxed(), GAME_KEY: key })
+    const env = { XDG_STATE_HOME: temporaryDirectory() }
+    const serve = () => start(project, ["serve", "game.ts", "--app", "dist"], env)
     const first = await serve()
-    const link = new URL(`#key=${key}`, first.link).href
+    const { link } = first
     const open = await startBrowser()
     const ada = await open(link)
     await shows(ada.page, "1 in the lobby")

@@ -3,12 +3,11 @@
 // Both servers run at the same time, so that a change in the machine's speed affects them alike.
 import { fork, spawn } from "node:child_process"
 import { once } from "node:events"
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs"
-import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { createInterface } from "node:readline"
 import { setTimeout as sleep } from "node:timers/promises"
 import { fileURLToPath } from "node:url"
+import { cpuMs, median, projectFor, stopAll, watched } from "../../checkouts/processes.mjs"
 
 const [other, rounds = "3"] = process.argv.slice(2)
 if (other === undefined) throw new Error("Name the built checkout to compare with.")
@@ -16,37 +15,7 @@ const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 const warmUpMs = 15_000
 const measureMs = 8_000
 
-const children = new Set()
-const stopAll = () => {
-  for (const child of children) child.kill("SIGKILL")
-  children.clear()
-}
-const folder = mkdtempSync(join(tmpdir(), "hostless-bench-"))
-process.on("exit", () => {
-  stopAll()
-  rmSync(folder, { recursive: true })
-})
-
-/** Creates a project that has the checkout as its `hostless`, and returns the game's file. */
-const gameFor = (checkout) => {
-  const project = mkdtempSync(join(folder, "project-"))
-  mkdirSync(join(project, "node_modules"))
-  symlinkSync(resolve(checkout), join(project, "node_modules/hostless"))
-  for (const file of ["game.mjs", "rules.mjs"]) copyFileSync(at(file), join(project, file))
-  return join(project, "game.mjs")
-}
-
-const watched = (child) => {
-  children.add(child)
-  return child.on("exit", (code) => {
-    if (children.has(child)) throw new Error(`${child.spawnargs.join(" ")} exited with code ${code}.`)
-  })
-}
-
-/** The sum of all threads. */
-const cpuMs = (pid) =>
-  readdirSync(`/proc/${pid}/task`)
-    .reduce((sum, thread) => sum + parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "latin1")) / 1e6, 0)
+const gameFor = (checkout) => join(projectFor(checkout, [at("game.mjs"), at("rules.mjs")]), "game.mjs")
 
 /** Resolves, once all players have a seat, to a function that reads the counters. */
 const start = async (checkout, index) => {
@@ -91,4 +60,4 @@ for (let round = 0; round < Number(rounds); round++) {
   ratios.push(ours.cores / theirs.cores)
   console.log(`other ${shown(theirs)}, this ${shown(ours)}, ratio ${ratios.at(-1).toFixed(2)}`)
 }
-console.log(`median ratio ${ratios.sort((a, b) => a - b)[ratios.length >> 1].toFixed(2)}`)
+console.log(`median ratio ${median(ratios).toFixed(2)}`)

@@ -1,4 +1,5 @@
 /** Decides whether a stored room can continue under the running game. Pure. */
+import { changeGuard } from "../core/data/checks/ChangeValidation.ts"
 import type { RoomState } from "../core/room/Room.ts"
 import { stateGuard } from "../protocol/Validation.ts"
 import type { AnyGame } from "./Game.ts"
@@ -15,16 +16,19 @@ export type Loaded =
 
 export const blocked = (reason: string): Loaded => ({ _tag: "blocked", reason })
 
-const fits = ({ State }: AnyGame, state: unknown): boolean => {
+const fits = ({ State }: AnyGame, state: unknown, before: unknown): boolean => {
   try {
-    return stateGuard(State)(state)
+    return before === undefined ? stateGuard(State)(state) : changeGuard(State)(state, before)
   } catch {
     return false
   }
 }
 
-/** Checks a state of the game's own version. A room that has ended is needed only for its position in the log. */
-export const load = (game: AnyGame, state: RoomState): Loaded =>
-  state.ended || fits(game, state.game)
+/**
+ * Checks a state of the game's own version, except for the parts that it shares with a valid one `before` it. A room that has
+ * ended is needed only for its position in the log.
+ */
+export const load = (game: AnyGame, state: RoomState, before?: RoomState | null): Loaded =>
+  state.ended || fits(game, state.game, before?.game)
     ? { _tag: "ready", state }
     : blocked(contentCheck(game)(state.game) ?? "the state does not match the State schema")

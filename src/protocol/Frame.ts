@@ -20,7 +20,7 @@ export const bodyBytesMax = 4 * 1024 * 1024
 export const strangerBodyBytesMax = 16 * 1024
 export const lengthBytes = 4
 
-const formatMsgpack = 0
+export const formatMsgpack = 0
 const formatJson = 1
 export const formatSealed = 2
 export const formatPacked = 4

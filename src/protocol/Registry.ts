@@ -70,6 +70,8 @@ export const Lock = Schema.Struct({
 export type Lock = typeof Lock.Type
 
 export const Registry = Schema.Struct({
+  /** The format of the registry and of its cluster's rows. Only a `join` raises it. */
+  format: optional(Count),
   /**
    * When the first runner joined, in milliseconds since 1970. It distinguishes a wiped storage from its predecessor.
    */

@@ -6,7 +6,7 @@ import { Schema } from "effect"
 import { Head, roomsMax, RoomSnapshot } from "./Event.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Introduction } from "./Handshake.ts"
-import { Count, Epoch, RoomId } from "./Ids.ts"
+import { Count, Epoch, RoomId, SeatId, Seq } from "./Ids.ts"
 import { listChangesOf } from "./ListChanges.ts"
 import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
@@ -34,13 +34,26 @@ export const Pulse = Schema.TaggedStruct("pulse", {
 })
 export type Pulse = typeof Pulse.Type
 
-/** The sender's. If the owner has another one, it sends records instead of events. */
+/** The sender's. If the owner has another one, it sends records for plain ticks too. */
 const { fingerprint } = RulesId.fields
+
+/** See `core/room/Trail`. */
+const PublicCall = Schema.Union(
+  Schema.Tuple(Schema.Literal("timers")),
+  Schema.Tuple(Schema.Literal("step"), Schema.Array(Schema.Struct({ seat: SeatId, input: Schema.Unknown }))),
+  Schema.Tuple(Schema.Literal("move"), Schema.Unknown, SeatId)
+)
+export const trailCallsMax = 32
 
 export const ShardMessage = Schema.Union(
   // Owner to standby. A shard's changes are numbered as steps, restarting in each epoch. A `copy` replaces all steps up
-  // to its own.
-  Schema.TaggedStruct("steps", { to: Count, ...logs, steps: upTo(roomsMax, Count) }),
+  // to its own. A step has a record (`core/cluster/RecordStream`) unless the standby may apply its events.
+  Schema.TaggedStruct("steps", {
+    to: Count,
+    ...logs,
+    steps: upTo(roomsMax, Count),
+    records: upTo(roomsMax, Schema.NullOr(bytesUpTo(bodyBytesMax)))
+  }),
   Schema.TaggedStruct("copy", {
     to: Count,
     shard: Shard,
@@ -57,15 +70,6 @@ export const ShardMessage = Schema.Union(
     shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)),
     fingerprint
   }),
-  // Owner to a standby or gateway with other rules (`core/room/StateRecords`). For a gateway, `to` and `step` are 0.
-  Schema.TaggedStruct("record", {
-    to: Count,
-    room: RoomId,
-    epoch: Epoch,
-    step: Count,
-    bytes: bytesUpTo(bodyBytesMax),
-    sum: optional(Schema.Int)
-  }),
   // Gateway to runner. `accounts` is set if the gateway has `onAuth`.
   Schema.TaggedStruct("gateway", {
     group: ShardGroup,
@@ -78,6 +82,13 @@ export const ShardMessage = Schema.Union(
   // Runner to gateway: only what clients may see.
   Schema.TaggedStruct("events", logs),
   Schema.TaggedStruct("room", { epoch: Epoch, state: RoomSnapshot }),
+  Schema.TaggedStruct("difference", {
+    room: RoomId,
+    epoch: Epoch,
+    bytes: bytesUpTo(bodyBytesMax),
+    /** For predicting clients: the calls of the rules since the event `since`. */
+    trail: optional(Schema.Struct({ since: Seq, calls: upTo(trailCallsMax, PublicCall) }))
+  }),
   Schema.TaggedStruct("absent", { room: RoomId }),
   Schema.TaggedStruct("lobby", {
     /** Empty if there are `changes`, which apply to the lobby with the previous `number`. */

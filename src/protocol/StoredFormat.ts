@@ -11,8 +11,8 @@ export const formats = {
    * the log holds the rooms' states.
    */
   committed: 5,
-  /** The registry of a cluster of runners. */
-  registry: 1,
+  /** The registry of a cluster of runners, and the rows of its rooms. From format 2, a row may hold a difference. */
+  registry: 2,
   /**
    * The Raft entries and snapshots that hold it, and the rooms. Format 2 is written only for listings and transfers, and
    * format 3 only for the deletion of a room.

@@ -242,7 +242,8 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
         for (const player of ["Ada", "Bo"]) await running.join(player)
         assert.isNull(await ledger.move("Ada", { note: "deep" }))
         await ledger.play()
-        assert.isTrue(logs.some((line) => line.includes("failed only on this node")))
+        // On runners, only the room's owner runs a move.
+        assert.equal(logs.some((line) => line.includes("failed only on this node")), mode.engine !== "runners")
         await running.killHost()
       }, empty)
   )

@@ -16,12 +16,15 @@ export class LogBatch {
     private readonly mayApply: (logs: ReadonlyArray<LogEvents>) => boolean
   ) {}
 
-  /** Adds one message, unless `mayApply` refuses it. Earlier messages about its rooms are applied first. */
-  add(logs: ReadonlyArray<LogEvents>, apply: () => void): boolean {
+  /**
+   * Adds one message, unless `mayApply` refuses it. Earlier messages about its rooms are applied first. The rules run only for
+   * the logs that are `plain`.
+   */
+  add(logs: ReadonlyArray<LogEvents>, apply: () => void, plain: ReadonlyArray<LogEvents> = logs): boolean {
     if (logs.some(({ room }) => this.rooms.has(room))) this.flush()
-    if (!this.mayApply(logs)) return false
+    if (!this.mayApply(plain)) return false
     for (const { room } of logs) this.rooms.add(room)
-    this.logs.push(...logs)
+    this.logs.push(...plain)
     this.appliers.push(apply)
     return true
   }

@@ -17,6 +17,8 @@ export interface Step {
   readonly step: number
   readonly events: ReadonlyArray<Event>
   readonly state: RoomState
+  /** See `arePlain`. */
+  readonly isPlain: boolean
   readonly atMs: number
 }
 
@@ -51,10 +53,10 @@ export class OwnedShard {
   }
 
   /** Adds a step: some events and the resulting state. */
-  push(events: ReadonlyArray<Event>, state: RoomState, atMs: number): void {
+  push(events: ReadonlyArray<Event>, state: RoomState, atMs: number, isPlain = true): void {
     if (this.rooms.get(state.room)?.ended !== false || events.length === 0) this.copyAgain()
     this.rooms.set(state.room, state)
-    this.pending.push({ step: ++this.step, events, state, atMs })
+    this.pending.push({ step: ++this.step, events, state, isPlain, atMs })
   }
 
   drop(room: RoomId): void {

@@ -6,6 +6,7 @@
 import type { Epoch } from "../../protocol/Ids.ts"
 import { type Command, type Lock, type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
 import { membersMax, type ReignCause } from "../../protocol/Reign.ts"
+import { formats } from "../../protocol/StoredFormat.ts"
 
 type Locks = ReadonlyArray<Lock | null>
 type CommandOf<T> = Extract<Command, { readonly _tag: T }>
@@ -100,6 +101,8 @@ const join = (registry: Registry, { applicant, atMs, isUnused, joined }: Command
   }
   return {
     ...withVersion(rest, versionOf(applicant), atMs),
+    // A runner joins only members that it has links to, so no release that reads less has a lease now.
+    format: formats.registry,
     foundedMs: rest.foundedMs || atMs,
     joined: member.number,
     members: [...rest.members, member]

@@ -1,6 +1,6 @@
 /**
  * Remembers the calls of the rules that have led to each state of a game with `prediction`, so that a client can repeat them
- * instead of receiving their result. Every node applies the events itself, so every node has the trail.
+ * instead of receiving their result. A gateway, which runs no moves, gets the calls from the room's owner.
  */
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
@@ -66,6 +66,14 @@ export const callsBetween = (before: unknown, after: unknown): ReadonlyArray<Pub
   for (; link !== null && link.depth > first.depth; link = link.previous) calls.push(link.call!)
   return link === first ? calls.reverse() : null
 }
+
+/** Notes that these calls have turned one state into the other on another node. */
+export const rememberAll = (before: unknown, calls: ReadonlyArray<PublicCall>, after: unknown): void =>
+  void calls.reduce((now, call, at) => {
+    const next = at === calls.length - 1 ? after : {}
+    remember(now, call, next)
+    return next
+  }, before)
 
 /** The state after these calls. Throws if the rules do. */
 export const repeated = (rules: Pick<AnyRules, "run">, state: unknown, calls: ReadonlyArray<PublicCall>): unknown =>

@@ -81,7 +81,9 @@ const membersOf = ({ form, lobbyMoves, moves, predicts, timers }: Plan): Pick<An
       onWake: form.onWake !== undefined,
       onAnswer: form.onAnswer !== undefined,
       onCommand: form.onCommand !== undefined,
-      onErase: form.onErase !== undefined
+      onErase: form.onErase !== undefined,
+      withoutDraft: functions.some(([, rule]) => marksOf(rule as Run).isWithoutDraft) ||
+        [...allMoves, ...timers].some(([, { isWithoutDraft }]) => isWithoutDraft)
     },
     moves: Object.fromEntries(
       allMoves.map(([name, { Arg, path }]) => [name, { rule: path, hasArg: Arg !== undefined }])

@@ -10,6 +10,7 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { queued } from "../network/queues/HandleEach.ts"
 import * as ClusterActivity from "./ClusterActivity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import { OwnLink } from "./OwnLink.ts"
 
 const waitingMax = 65_536
 
@@ -19,6 +20,7 @@ export const make = Effect.gen(function*() {
   const links = yield* PeerLinks
   const detector = yield* FailureDetector
   const known = yield* KnownRegistry
+  const ownLink = yield* OwnLink
   const clock = yield* Effect.clock
   const activity = yield* ClusterActivity.service
   known.watch(activity.stir)
@@ -35,6 +37,8 @@ export const make = Effect.gen(function*() {
     health: health as ReadonlyMap<PeerId, "up" | "suspect">,
     versions,
     activity,
+    /** Whether the peer is the runner or gateway in this same process. */
+    isOwn: (peer: PeerId): boolean => peer === ownLink?.peer?.peerId,
     /** Monotonic time. */
     nowMs: () => Monotonic.nowMs(clock),
     /** Milliseconds since 1970. */

@@ -1,6 +1,7 @@
 /** What runners do with stored rooms that they cannot simply continue. */
 import { Effect, Schema } from "effect"
 import { assert, it } from "vitest"
+import { RecordWriter } from "../../../src/core/cluster/RecordStream.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import type { AnyGame } from "../../../src/entries/games.ts"
 import { restore, snapshotRow } from "../../../src/layers/cluster/runner/RoomJournal.ts"
@@ -130,16 +131,24 @@ it("only a room without any rows counts as absent", () => {
     () => {}
   ) as Room.RoomState
   const snapshot = snapshotRow(good, 0, state.reign.epoch, state)
-  const damagedEvents = { ...snapshot, isSnapshot: false, bytes: Uint8Array.of(255) }
-  const journals = [[], [snapshot], [{ ...snapshot, bytes: snapshot.bytes.slice(0, -1) }], [damagedEvents], [
-    snapshot,
-    damagedEvents
-  ]]
-  assert.deepEqual(journals.map((rows) => restore(good, rows)._tag), [
-    "absent",
-    "ready",
-    "blocked",
-    "blocked",
-    "blocked"
-  ])
+  const writer = new RecordWriter(false)
+  writer.whole("storage", state)
+  const [second, third] = [2, 3].map((seq) => (
+    { ...snapshot, seq, isSnapshot: false, bytes: writer.difference("storage", { ...state, seq }) }
+  ))
+  const cut = (row) => ({ ...row, bytes: row.bytes.slice(0, -1) })
+  const damagedEvents = { ...second, bytes: Uint8Array.of(255) }
+  assert.equal(restore(good, [])._tag, "absent")
+  assert.equal(restore(good, [snapshot, second, third]).state.seq, 3)
+  // The first difference is an abandoned write that has arrived late.
+  assert.equal(
+    restore(good, [snapshotRow(good, 0, state.reign.epoch, { ...state, seq: 2 }), second, third]).state.seq,
+    3
+  )
+  for (
+    const rows of [[cut(snapshot)], [damagedEvents], [snapshot, damagedEvents], [second], [snapshot, third], [
+      snapshot,
+      cut(second)
+    ]]
+  ) assert.equal(restore(good, rows)._tag, "blocked")
 })

@@ -79,6 +79,14 @@ export class ViewCache {
     cutAfter(entry.latest, statesMax - 1)
   }
 
+  /** Prepares the views of those rooms that are wanted, under one time limit. */
+  prepareAll(states: ReadonlyArray<RoomState>): void {
+    const wanted = states.filter(({ room }) => this.isWanted(room))
+    attemptEach(wanted.map((state) => () => this.prepare(state))).forEach((result, at) => {
+      if (result instanceof Failed) this.notPrepared(wanted[at]!, result)
+    })
+  }
+
   /** An exception recurs when the view is needed, and is reported then. A loop must not recur. */
   notPrepared(state: RoomState, { thrown }: Failed): void {
     if (thrown instanceof RuleTimeout) this.faults.failed(state, this.rooms.get(state.room)!.rule, thrown)

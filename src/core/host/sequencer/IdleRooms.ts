@@ -97,6 +97,17 @@ export class IdleRooms {
     this.countOf(state).unchecked = 0
   }
 
+  /**
+   * A runner calls this after a move, whose result it sends whole. Unless the move has changed the match's stage or its players,
+   * the tick after it has nothing to do.
+   */
+  spareTick(before: RoomState, after: RoomState): void {
+    const count = this.countOf(after)
+    count.unchecked = 0
+    const isSettled = after.seats === before.seats && after.match?.stage === before.match?.stage
+    if (isSettled && count.seq === before.seq) count.seq = after.seq
+  }
+
   /** Has the room's next tick logged. */
   nudge(state: RoomState): void {
     this.countOf(state).seq = 0

@@ -9,6 +9,7 @@ import type { LogEvents } from "../../../protocol/Replication.ts"
 import type { Lost } from "../../../protocol/Session.ts"
 import { Applier } from "../../host/faults/Applier.ts"
 import * as Room from "../../room/Room.ts"
+import { indexOfSeat } from "../../room/Seats.ts"
 import { type HeldRooms, RoomStore } from "../RoomStore.ts"
 import * as Losses from "./Losses.ts"
 
@@ -71,6 +72,12 @@ const endOf = (before: Room.RoomState | null, after: Room.RoomState): EndReason 
   if (Room.follows(after, before)) return toldOf(after.predecessor?.why, before)
   return after.seed === before.seed && after.ended ? toldOf(after.why, after) : null
 }
+
+const inputsBetween = (before: Room.RoomState, { seats }: Room.RoomState): number =>
+  seats === before.seats ? 0 : seats.reduce(
+    (sum, { lastInput, seat }) => sum + lastInput - (before.seats[indexOfSeat(before.seats, seat)]?.lastInput ?? 0),
+    0
+  )
 
 export class LogApplier {
   /** `regressions` counts how often a client's clock went back without a reported loss. */
@@ -145,6 +152,16 @@ export class LogApplier {
       if (typeof result === "string" && result !== "old") return "missing"
     }
     return "held"
+  }
+
+  /** Continues the local room `before` with the result of later events of the same reign, without applying them. */
+  advance(before: Room.RoomState, state: Room.RoomState): void {
+    const { room, why } = state
+    this.store.adopt(state)
+    this.counters.inputsApplied += inputsBetween(before, state)
+    if (before.why !== undefined || why === undefined || why === "undone") return
+    if (why === "closed") this.closedByRules.add(room)
+    else this.observer.ended({ room, why, fault: null }, state)
   }
 
   /** Replaces the local room with a snapshot. If that undoes shown play, the loss is reported to clients. */

@@ -3,19 +3,22 @@
  * recovery from every failure is the same: subscribe again, stating the local head of the log. Synchronous.
  */
 import { LogBatch } from "../../../core/cluster/LogBatch.ts"
-import { areOrderedBy, RecordStream } from "../../../core/cluster/RecordStream.ts"
+import { areOrderedBy, RecordReader } from "../../../core/cluster/RecordStream.ts"
 import { locksOf, memberOf } from "../../../core/cluster/Registry.ts"
 import { Unreadable } from "../../../core/data/codec/Bits.ts"
 import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { Deadlines } from "../../../core/data/Deadlines.ts"
 import type { Applier } from "../../../core/host/faults/Applier.ts"
+import type { ViewCache } from "../../../core/host/faults/ViewCache.ts"
 import { rulesOf } from "../../../core/host/RulesId.ts"
 import { LogApplier, type Observer } from "../../../core/replication/replica/LogApplier.ts"
 import type { ReignChange } from "../../../core/replication/replica/ReignHistory.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
+import { isAction } from "../../../core/room/Actions.ts"
 import { matchesDigest } from "../../../core/room/Digests.ts"
 import * as Room from "../../../core/room/Room.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
+import { type PublicCall, rememberAll } from "../../../core/room/Trail.ts"
 import { wear, wornMax } from "../../../core/room/Wear.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { load } from "../../../games/Load.ts"
@@ -59,6 +62,7 @@ export interface Attached {
 interface Dependencies extends Omit<Observer, "applied"> {
   readonly game: AnyGame
   readonly applier: Applier
+  readonly views: ViewCache
   readonly group: string
   readonly post: Post
   readonly measure: Measure
@@ -75,24 +79,28 @@ export class AttachedRooms {
   readonly all = new Map<RoomId, Attached>()
   readonly logApplier: LogApplier
   /** The events that have arrived but are not applied yet. */
-  readonly batch: LogBatch = new LogBatch(
+  private readonly batch: LogBatch = new LogBatch(
     (logs) => this.logApplier.prepare(logs),
     (logs) => areOrderedBy(this.rules, logs, this.stateOf)
   )
   /** When each subscription next needs a check. */
   private readonly checks = new Deadlines<RoomId>()
   private readonly rules: RulesId
-  private readonly records = new RecordStream<RoomId>()
+  private readonly isInput: (input: unknown) => boolean
+  private readonly records = new RecordReader()
+  /** The states that have arrived and are not shown yet. */
+  private readonly arrived = new Map<RoomId, Room.RoomState>()
 
   constructor(private readonly deps: Dependencies) {
     const { ended, game, shown } = deps
     this.rules = rulesOf(game)
+    this.isInput = guard(game.Input)
     const lost: Observer["lost"] = (room, what, seen) => {
       const { last } = this.all.get(room)!
       if (last !== null) last.isLost = true
       deps.lost(room, what, seen)
     }
-    this.logApplier = new LogApplier(game, guard(game.Input), { applied: () => {}, shown, ended, lost }, deps.applier)
+    this.logApplier = new LogApplier(game, this.isInput, { applied: () => {}, shown, ended, lost }, deps.applier)
   }
 
   readonly stateOf = (room: RoomId): Room.RoomState | null => this.logApplier.rooms.get(room)?.state ?? null
@@ -204,6 +212,7 @@ export class AttachedRooms {
     const { game, post, reject } = this.deps
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
+    if (read.logs.some(({ room }) => this.arrived.has(room))) this.flush()
     const nowMs = post.nowMs()
     const isAdded = this.batch.add(read.logs, () => {
       for (const [at, log] of read.logs.entries()) {
@@ -213,20 +222,55 @@ export class AttachedRooms {
     if (!isAdded) read.logs.forEach(({ room }) => this.watch(room, null))
   }
 
+  /** The runner in this process has checked its states, and sends each of them whole. */
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
     if (!this.isOwner(from, state.room, epoch)) return
-    if (load(this.deps.game, state)._tag !== "ready" || wear(state) > wornMax) return this.deps.refused(state)
-    const before = this.stateOf(state.room)
-    if (before !== null && Room.compareHeads(state, before) < 0) return
-    if (this.logApplier.adopt(state, state.reign)) this.show(state, this.deps.post.nowMs())
+    if (this.deps.post.isOwn(from)) this.take(state)
+    else this.takeIfValid(this.records.whole(state))
   }
 
-  /** The owner's code differs, but its version and schemas do not, so its states can be shown here. */
-  record(from: PeerId, { epoch, room, ...record }: ShardMessageOf<"record">): void {
+  difference(from: PeerId, { bytes, epoch, room, trail }: ShardMessageOf<"difference">): void {
     if (!this.isOwner(from, room, epoch)) return
-    const state = this.records.read(room, record)
-    if (state !== null) this.room(from, { _tag: "room", epoch, state })
-    else if (record.sum !== undefined) this.watch(room, null)
+    const state = this.records.read(room, bytes)
+    if (state === null) return this.watch(room, null)
+    this.batch.flush()
+    const before = this.stateOf(room)
+    if (trail !== undefined && trail.since === before?.seq && trail.calls.every(this.isCall)) {
+      rememberAll(before.game, trail.calls, state.game)
+    }
+    this.takeIfValid(state)
+  }
+
+  /** Shows what has arrived. The views of all those rooms share one time limit. */
+  flush(): void {
+    this.batch.flush()
+    if (this.arrived.size === 0) return
+    const states = [...this.arrived.values()]
+    const nowMs = this.deps.post.nowMs()
+    this.arrived.clear()
+    this.deps.views.prepareAll(states)
+    for (const state of states) this.show(state, nowMs)
+  }
+
+  private readonly isCall = (call: PublicCall): boolean =>
+    call[0] === "step"
+      ? call[1].every(({ input }) => this.isInput(input))
+      : call[0] === "timers" || isAction(this.deps.game, call[1])
+
+  private takeIfValid(state: Room.RoomState): void {
+    const isValid = load(this.deps.game, state, this.stateOf(state.room))._tag === "ready" && wear(state) <= wornMax
+    if (isValid) this.take(state)
+    else this.deps.refused(state)
+  }
+
+  private take(state: Room.RoomState): void {
+    if (this.arrived.has(state.room)) this.flush()
+    else this.batch.flush()
+    const before = this.stateOf(state.room)
+    if (before !== null && Room.compareHeads(state, before) < 0) return
+    const continues = before?.seed === state.seed && before.reign.epoch === state.reign.epoch && !before.ended
+    if (continues) this.logApplier.advance(before, state)
+    if (continues || this.logApplier.adopt(state, state.reign)) this.arrived.set(state.room, state)
   }
 
   private check(room: RoomId, relinked?: PeerId): void {

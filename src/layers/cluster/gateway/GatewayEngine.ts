@@ -152,14 +152,14 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     rooms.look(peer)
   })
   const handle = (from: PeerId, message: ShardMessage): unknown => {
-    if (message._tag !== "events") rooms.batch.flush()
+    if (message._tag !== "events" && message._tag !== "room" && message._tag !== "difference") rooms.flush()
     switch (message._tag) {
       case "events":
         return rooms.events(from, message)
       case "room":
         return rooms.room(from, message)
-      case "record":
-        return rooms.record(from, message)
+      case "difference":
+        return rooms.difference(from, message)
       case "absent":
         // A standby also answers this if the expected takeover did not happen.
         return rooms.all.get(message.room)?.reign?.host === from && wake(message.room)
@@ -171,7 +171,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   }
   yield* handleInline("shard message handler", "shards", (all) => {
     for (const { from, message } of all) handle(from, message)
-    rooms.batch.flush()
+    rooms.flush()
   })
   yield* supervised("room subscriptions", paced(checkEveryMs, idleMs, Effect.sync(() => rooms.lookAtDue())))
 

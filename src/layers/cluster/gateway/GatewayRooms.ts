@@ -154,12 +154,13 @@ export const make = Effect.fnUntraced(
     const shownRooms: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
     const logRefusal = StateAudit.refusals(game)
     const keepUndone = yield* UndoneRooms.sender(group)
-    const { applier, recorder } = (yield* Supervision).ruleRunner
+    const { applier, recorder, views } = (yield* Supervision).ruleRunner
     recorder.isOn = false
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({
       game,
       applier,
+      views,
       group,
       post,
       measure,

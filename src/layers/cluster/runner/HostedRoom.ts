@@ -1,7 +1,7 @@
 /** A room on its owner, for one epoch. Drives the sequencer and appends its events to the shard. Synchronous. */
 import { Audience } from "../../../core/cluster/Audience.ts"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
-import { RecordStream } from "../../../core/cluster/RecordStream.ts"
+import { arePlain, RecordWriter } from "../../../core/cluster/RecordStream.ts"
 import type { Plan } from "../../../core/host/backend/Plan.ts"
 import { isExpiring } from "../../../core/host/Expiry.ts"
 import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
@@ -16,6 +16,7 @@ import type { TickSchedule } from "../../../core/host/sequencer/TickSchedule.ts"
 import { hasMove } from "../../../core/room/Durability.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import * as Room from "../../../core/room/Room.ts"
+import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Head } from "../../../protocol/Event.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
@@ -47,7 +48,7 @@ export interface RoomContext {
 export class HostedRoom extends LiveRoom {
   readonly audience = new Audience()
   readonly journal: RoomJournal
-  readonly records = new RecordStream<PeerId>()
+  readonly records: RecordWriter<PeerId | "storage">
   /** When the journal writer last took a row. */
   writtenAtMs = -Infinity
   /** When the room last had a player or spectator, or infinity while it has one. */
@@ -86,7 +87,8 @@ export class HostedRoom extends LiveRoom {
     super(state)
     this.moves = [lastMove]
     const { config, counters, game, nowMs } = context
-    this.journal = new RoomJournal(game, shard.shard, reign.epoch)
+    this.records = new RecordWriter(game.has.withoutDraft)
+    this.journal = new RoomJournal(game, shard.shard, reign.epoch, this.records)
     this.sequencer = new Sequencer(game, config, context.wallMs, context.ruleRunner, counters, null, schedule)
     this.usedAtMs = this.hostedAtMs = nowMs()
   }
@@ -166,6 +168,7 @@ export class HostedRoom extends LiveRoom {
 
   /** A gateway no longer watches the room. */
   unwatch(gateway: PeerId): void {
+    this.records.forget(gateway)
     if (this.audience.watchers.delete(gateway)) this.schedule?.wake(this.id)
   }
 
@@ -201,8 +204,9 @@ export class HostedRoom extends LiveRoom {
     if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
     // Moves that nobody waits for need no entries of their own.
     if (!this.awaitsJournal(before)) this.moves.splice(0, this.moves.length - 1)
-    if (hasMove(before, events, this.state)) this.moves.push(this.state.seq)
-    this.shard.push(events, this.state, nowMs)
+    if (this.mustBeStored(before, events)) this.moves.push(this.state.seq)
+    if (events.at(-1)?._tag === "actions") this.sequencer.idle?.spareTick(before, this.state)
+    this.shard.push(events, this.state, nowMs, arePlain(before, events, this.state))
     if (this.awaitsJournal(this.state)) this.context.actionWrites?.add(this)
   }
 
@@ -223,6 +227,11 @@ export class HostedRoom extends LiveRoom {
     const decision = this.sequencer.request(this, from, message)
     if (typeof decision === "string") return { reason: decision }
     if (decision.length > 0 && this.order(decision).isSeatRefused) return { reason: "refused" }
+  }
+
+  /** A room that idles has few other events than moves. If those are stored too, a crash undoes nothing that a client has seen. */
+  private mustBeStored(before: Room.RoomState, events: ReadonlyArray<Room.Event>): boolean {
+    return mayIdle(this.context.game) ? events.length > 0 : hasMove(before, events, this.state)
   }
 
   /**

@@ -1,4 +1,5 @@
 /** Sends an owner's steps to its standbys, and to the gateways once the standbys hold them. Synchronous. */
+import type { Position } from "../../../core/cluster/Audience.ts"
 import { oversized } from "../../../core/cluster/CopySize.ts"
 import { MoveTiming } from "../../../core/cluster/MoveTiming.ts"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
@@ -11,11 +12,12 @@ import type { ChangedRooms } from "../../../core/replication/ChangedRooms.ts"
 import { digestOf } from "../../../core/room/Digests.ts"
 import type * as Room from "../../../core/room/Room.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
+import { callsBetween } from "../../../core/room/Trail.ts"
 import type { Event } from "../../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId } from "../../../protocol/Ids.ts"
 import { shardedRoomsMax } from "../../../protocol/Limits.ts"
 import type { LogEvents } from "../../../protocol/Replication.ts"
-import type { ShardMessageOf } from "../../../protocol/Shards.ts"
+import { type ShardMessageOf, trailCallsMax } from "../../../protocol/Shards.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 
@@ -29,6 +31,7 @@ interface Bundle {
   readonly logs: Array<LogEvents>
   readonly epochs: Array<Epoch>
   readonly steps: Array<number>
+  readonly records: Array<Uint8Array | null>
 }
 
 /** Batches the events of many rooms into one message per peer. */
@@ -41,18 +44,30 @@ class Bundles<To> {
     private readonly send: (to: To, bits: Uint8Array, bundle: Bundle) => void
   ) {}
 
-  add(to: To, epoch: Epoch, events: ReadonlyArray<Event>, state: Room.RoomState, step = 0): void {
+  add(
+    to: To,
+    epoch: Epoch,
+    events: ReadonlyArray<Event>,
+    state: Room.RoomState,
+    step = 0,
+    record: Uint8Array | null = null
+  ): void {
     const { room, seq } = state
+    const weight = weightOfEvents(events) + (record?.length ?? 0)
+    if (weight > eventsWeightMax) this.flush()
     let bundle = this.waiting.get(to)
     if (bundle === undefined) {
-      bundle = { logs: [], epochs: [], steps: [], weight: 0 }
+      bundle = { logs: [], epochs: [], steps: [], records: [], weight: 0 }
       this.waiting.set(to, bundle)
     }
-    const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: digestOf(state) } : null
+    const digest = record === null && isCompared(events, state, this.digestEvery)
+      ? { seq, hash: digestOf(state) }
+      : null
     bundle.epochs.push(epoch)
     bundle.steps.push(step)
+    bundle.records.push(record)
     bundle.logs.push({ room, events, after: null, shown: seq, digest })
-    bundle.weight += weightOfEvents(events)
+    bundle.weight += weight
     if (bundle.logs.length === logsMax || bundle.weight > eventsWeightMax) this.flush()
   }
 
@@ -92,7 +107,8 @@ export class Replication {
     this.toStandbys = new Bundles(
       logsCodec(game.Input),
       digestEvery,
-      (to, bits, { epochs, steps }) => post.send(this.locks.peerOf(to), { _tag: "steps", to, bits, epochs, steps })
+      (to, bits, { epochs, records, steps }) =>
+        post.send(this.locks.peerOf(to), { _tag: "steps", to, bits, epochs, steps, records })
     )
     this.toGateways = new Bundles(
       logsCodec(game.Input),
@@ -109,10 +125,7 @@ export class Replication {
 
   unlinked(peer: PeerId): void {
     this.withOtherRules.delete(peer)
-    for (const room of this.rooms.values()) {
-      room.unwatch(peer)
-      room.records.forget(peer)
-    }
+    for (const room of this.rooms.values()) room.unwatch(peer)
   }
 
   watch(from: PeerId, message: ShardMessageOf<"watch">): void {
@@ -156,23 +169,34 @@ export class Replication {
   }
 
   flush(): void {
-    const { changed, context: { nowMs, post }, shown, toGateways, toStandbys } = this
+    const { changed, context: { nowMs }, shown, toGateways, toStandbys } = this
     if (changed.size + shown.size === 0) return
     const now = nowMs()
     for (const shard of changed) this.replicate(shard, now)
     changed.clear()
     toStandbys.flush()
-    for (const { audience, records, reign: { epoch } } of shown) {
-      audience.send((to, state, events) =>
-        this.withOtherRules.has(to)
-          ? post.send(to, { _tag: "record", to: 0, room: state.room, epoch, step: 0, ...records.write(to, state) })
-          : events === null
-          ? post.send(to, { _tag: "room", epoch, state })
-          : toGateways.add(to, epoch, events, state)
-      )
-    }
+    for (const room of shown) room.audience.send((...news) => this.show(room, ...news))
     shown.clear()
     toGateways.flush()
+  }
+
+  /** Brings a gateway up to `state`, in the cheapest way. The one in this process gets the object itself. */
+  private show(
+    { records, reign: { epoch } }: HostedRoom,
+    to: PeerId,
+    from: Position | null,
+    state: RoomState,
+    ticks: ReadonlyArray<Event> | null
+  ): void {
+    const { game, post } = this.context
+    if (post.isOwn(to)) return post.send(to, { _tag: "room", epoch, state })
+    if (ticks !== null && !this.withOtherRules.has(to)) return this.toGateways.add(to, epoch, ticks, state)
+    const bytes = records.difference(to, state)
+    if (bytes === null) return post.send(to, { _tag: "room", epoch, state: records.whole(to, state) })
+    const mayRepeat = from !== null && game.prediction && !this.withOtherRules.has(to)
+    const calls = mayRepeat ? callsBetween(from.game, state.game) : null
+    const trail = calls !== null && calls.length <= trailCallsMax && { trail: { since: from!.seq, calls } }
+    post.send(to, { _tag: "difference", room: state.room, epoch, bytes, ...trail })
   }
 
   /** Returns whether the peer has just turned out to have other rules, and so has ignored the events that it was sent. */
@@ -193,24 +217,24 @@ export class Replication {
     const { membership, post, released } = this.context
     const { lock: { epoch, turn }, rooms, shard } = owned
     owned.send(nowMs, (to, next) => {
-      if (next !== null && this.withOtherRules.has(this.locks.peerOf(to))) {
-        const peer = this.locks.peerOf(to)
-        const { state, step } = next
-        const record = this.rooms.get(state.room)!.records.write(peer, state)
-        post.send(peer, { _tag: "record", to, room: state.room, epoch, step, ...record })
-      } else if (next !== null) this.toStandbys.add(to, epoch, next.events, next.state, next.step)
-      else if (post.health.get(this.locks.peerOf(to)) === "up") {
-        for (const room of rooms.keys()) this.rooms.get(room)!.records.forget(this.locks.peerOf(to))
+      const peer = this.locks.peerOf(to)
+      if (next !== null) {
+        const { events, isPlain, state, step } = next
+        const needsRecord = !isPlain || this.withOtherRules.has(peer)
+        const record = needsRecord ? this.rooms.get(state.room)!.records.record(peer, state) : null
+        this.toStandbys.add(to, epoch, events, state, step, record)
+      } else if (post.health.get(peer) === "up") {
         const omitted = oversized([...rooms.values()])
         for (const room of omitted) this.rooms.get(room)!.isOmitted = true
-        post.send(this.locks.peerOf(to), {
+        post.send(peer, {
           _tag: "copy",
           to,
           shard,
           epoch,
           turn,
           step: owned.step,
-          rooms: [...rooms.values()].filter(({ room }) => !omitted.includes(room)),
+          rooms: [...rooms.values()].filter(({ room }) => !omitted.includes(room))
+            .map((state) => this.rooms.get(state.room)!.records.whole(peer, state)),
           ...(omitted.length > 0 && { omitted })
         })
       }

@@ -1,7 +1,8 @@
 /**
- * A room's rows in the cluster journal: a snapshot, which is its state record, and the plain ticks after it. A write that
- * has any other event is a snapshot.
+ * A room's rows in the cluster journal: a snapshot, and after it rows that each hold a difference or some plain ticks. A write
+ * that has any other event is a record (see `RecordStream`), so no move is ever applied again.
  */
+import { type RecordWriter, stateAfter } from "../../../core/cluster/RecordStream.ts"
 import { Unreadable } from "../../../core/data/codec/Bits.ts"
 import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvent } from "../../../core/data/codec/Weight.ts"
@@ -13,19 +14,18 @@ import { apply, type RoomState } from "../../../core/room/Room.ts"
 import { needsRecord, recordLagMaxMs } from "../../../core/room/StateRecords.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { blocked, load, type Loaded } from "../../../games/Load.ts"
-import { type Event, RoomSnapshot } from "../../../protocol/Event.ts"
-import { encodeBody } from "../../../protocol/Frame.ts"
+import type { Event } from "../../../protocol/Event.ts"
+import { encodeBody, formatMsgpack } from "../../../protocol/Frame.ts"
 import type { Epoch, RoomId } from "../../../protocol/Ids.ts"
 import type { Listing } from "../../../protocol/Listing.ts"
-import { bodyReader } from "../../../protocol/Reading.ts"
 import { type JournalRow, movedEpoch } from "../../../protocol/Registry.ts"
 
-/** Maximum number of events between snapshots. */
-const snapshotEvery = 600
-/** A larger state is not written again for ticks that change only its clock. */
-const idleBytesMax = 16 * 1024
-
-const readSnapshot = bodyReader(RoomSnapshot)
+/** The next snapshot is due when the rows since the last one take more space than it does, and more than this. */
+const rowsBytesMin = 16 * 1024
+/** What a database needs for a row besides its bytes. */
+const rowOverheadBytes = 128
+/** Limits the time that it takes to load a large room. */
+const rowsMax = 1_000
 
 /** Typed names are lower-cased, which turns this letter into another, so no room's name begins with it. */
 const reserved = "\u00d8"
@@ -40,23 +40,39 @@ const replayed = (game: AnyGame, state: RoomState, event: Event): RoomState => {
   return typeof next === "string" ? { ...state, seq: event.seq } : next
 }
 
-/** The room's last snapshot as it was stored, or why there is none. */
-export const lastRecord = (rows: ReadonlyArray<JournalRow>): RoomState | string => {
-  const row = rows.findLast(({ isSnapshot }) => isSnapshot)
-  return row === undefined ? "its snapshot is missing" : readSnapshot(row.bytes) ?? "its snapshot cannot be decoded"
+/** Packed events never begin with this byte. */
+const isDifference = ({ bytes }: JournalRow): boolean => bytes[0] === formatMsgpack
+
+/** The room's last record as it was stored and the rows of events after it, or why there is none. */
+const parsed = (rows: ReadonlyArray<JournalRow>): readonly [RoomState, ReadonlyArray<JournalRow>] | string => {
+  const at = rows.findLastIndex(({ isSnapshot }) => isSnapshot)
+  const snapshot = rows[at]
+  if (snapshot === undefined) return "its snapshot is missing"
+  // An abandoned write may have arrived after the snapshot that replaces it.
+  const rest = rows.slice(at + 1).filter(({ epoch, seq }) => epoch === snapshot.epoch && seq > snapshot.seq)
+  const state = stateAfter(null, [snapshot, ...rest.filter(isDifference)].map(({ bytes }) => bytes))
+  if (state !== null) return [state, rest.slice(rest.findLastIndex(isDifference) + 1)]
+  return stateAfter(null, [snapshot.bytes]) === null
+    ? "its snapshot cannot be decoded"
+    : `a change after its snapshot at event ${snapshot.seq} is damaged or missing`
 }
 
-/** Rebuilds a room from its last snapshot and the consecutive events after it. The game must have ordered them. */
+/** The room's last record as it was stored, or why there is none. */
+export const lastRecord = (rows: ReadonlyArray<JournalRow>): RoomState | string => {
+  const found = parsed(rows)
+  return typeof found === "string" ? found : found[0]
+}
+
+/** Rebuilds a room from its last record and the consecutive events after it. The game must have ordered them. */
 export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded => {
   if (rows.length === 0) return { _tag: "absent" }
-  const [first, ...rest] = rows.slice(rows.findLastIndex(({ isSnapshot }) => isSnapshot))
-  const state = lastRecord(rows)
-  if (typeof state === "string") return blocked(state)
+  const found = parsed(rows)
+  if (typeof found === "string") return blocked(found)
+  const [state, rest] = found
   const snapshot = load(game, state)
   if (snapshot._tag !== "ready" || rest.length === 0) return snapshot
   const events: Array<Event> = []
-  for (const { bytes, epoch, seq } of rest) {
-    if (epoch !== first!.epoch) break
+  for (const { bytes, seq } of rest) {
     const read = logsCodec(game.Input).unpack(bytes)
     if (read instanceof Unreadable) {
       return blocked(`its events up to ${seq} are damaged or do not match the Input schema`)
@@ -110,12 +126,14 @@ export const snapshotRow = (game: AnyGame, shard: number, epoch: Epoch, state: R
 export class RoomJournal {
   /** Sequence number of the last event known to be stored. */
   kept = 0
-  /** Null if the next row must be a snapshot. */
+  /** Null if the next row must be a record. */
   private unwritten: Array<Event> | null = null
   private weight = 0
-  /** The ticks that other rules would drop, and the size of the snapshot before them. */
+  /** The ticks since the last record, which other rules would drop. */
   private lag = 0
-  private recordBytes = 0
+  /** How many more rows and bytes may follow the last snapshot. */
+  private spareRows = 0
+  private spareBytes = 0
   /** The sequence numbers of the last snapshot known to be stored, and of the one that `close` has asked for. */
   private wholeAt = 0
   private wantedAt = 0
@@ -123,20 +141,21 @@ export class RoomJournal {
   /** The last event that has erased an account. */
   private erasedAt = 0
 
-  constructor(private readonly game: AnyGame, private readonly shard: number, private readonly epoch: Epoch) {}
+  constructor(
+    private readonly game: AnyGame,
+    private readonly shard: number,
+    private readonly epoch: Epoch,
+    private readonly records: Pick<RecordWriter<"storage">, "difference" | "whole">
+  ) {}
 
   push(before: RoomState, event: Event, state: RoomState): void {
     const { ordering, tickRate } = this.game
-    const isIdle = state.game === before.game && state.seats === before.seats && this.recordBytes > idleBytesMax
-    if (this.lag > 0 || !isIdle) this.lag++
-    const isLagging = this.lag * 1_000 >= recordLagMaxMs * tickRate
+    const isLagging = ++this.lag * 1_000 >= recordLagMaxMs * tickRate
     // A committed game's ticks carry its acknowledged moves.
     if (ordering === "committed" || needsRecord(before, event, state) || isLagging) this.unwritten = null
-    // Offset by shard, so that rooms opened together do not all snapshot at once.
-    const isDue = (event.seq + 10 * this.shard) % snapshotEvery === 0
     if (isErasure(event)) this.erasedAt = event.seq
     this.weight += weightOfEvent(event)
-    if (isDue || this.weight > eventsWeightMax) this.unwritten = null
+    if (this.weight > eventsWeightMax) this.unwritten = null
     this.unwritten?.push(event)
   }
 
@@ -145,7 +164,7 @@ export class RoomJournal {
     return this.kept !== seq || (this.wantedAt === seq && this.wholeAt !== seq)
   }
 
-  /** Asks for the journal to end with a snapshot, so that other rules lose no tick. Returns whether it does. */
+  /** Asks for the journal to end with a snapshot, so that other rules lose no tick and the room loads quickly. Returns whether it does. */
   close({ seq }: RoomState): boolean {
     this.wantedAt = seq
     return this.wholeAt === seq
@@ -155,27 +174,43 @@ export class RoomJournal {
   take(state: RoomState): JournalRow {
     const { epoch, game, shard, unwritten: events } = this
     const { room, seq } = state
-    this.unwritten = []
-    this.weight = 0
     const before = this.listing
     const now = listed(game, state)
+    const bytes = this.needsSnapshot(state) ? null : this.changesUpTo(state, events)
     this.listing = JSON.stringify(now.listing)
-    if (events === null || this.wantedAt === seq || state.ended) {
-      const row = snapshotRow(game, shard, epoch, state)
-      this.lag = 0
-      this.recordBytes = row.bytes.length
-      return this.erasedAt > this.wholeAt ? { ...row, erases: true } : row
-    }
-    const bytes = logsCodec(game.Input).pack({ epoch, logs: [{ room, events, after: null, shown: seq, digest: null }] })
+    this.unwritten = []
+    this.weight = 0
+    if (events === null || bytes === null) this.lag = 0
+    if (bytes === null) return this.snapshot(state)
+    this.spareRows--
+    this.spareBytes -= bytes.length + rowOverheadBytes
     return { room, shard, epoch, seq, isSnapshot: false, bytes, ...(this.listing !== before && now) }
   }
 
   written({ isSnapshot, seq }: JournalRow, isKept: boolean): void {
     if (!isKept) {
-      this.unwritten = null
+      this.spareRows = 0
       return
     }
     this.kept = Math.max(this.kept, seq)
     if (isSnapshot) this.wholeAt = Math.max(this.wholeAt, seq)
+  }
+
+  /** Only a snapshot makes the storage drop the rows that hold an erased account. */
+  private needsSnapshot({ ended, seq }: RoomState): boolean {
+    return this.spareRows <= 0 || this.spareBytes <= 0 || this.wantedAt === seq || ended || this.erasedAt > this.wholeAt
+  }
+
+  private changesUpTo(state: RoomState, events: ReadonlyArray<Event> | null): Uint8Array | null {
+    if (events === null) return this.records.difference("storage", state)
+    const log = { room: state.room, events, after: null, shown: state.seq, digest: null }
+    return logsCodec(this.game.Input).pack({ epoch: this.epoch, logs: [log] })
+  }
+
+  private snapshot(state: RoomState): JournalRow {
+    const row = snapshotRow(this.game, this.shard, this.epoch, this.records.whole("storage", state))
+    this.spareRows = rowsMax
+    this.spareBytes = Math.max(row.bytes.length, rowsBytesMin)
+    return this.erasedAt > this.wholeAt ? { ...row, erases: true } : row
   }
 }

@@ -15,7 +15,6 @@ export interface RunnerContext extends RulesChange.RulesContext {
   /** The linked gateways that run this game version. */
   readonly gateways: Set<PeerId>
   readonly measure: Measure
-  readonly isValid: (state: RoomState) => boolean
   /** Whether an event must be in the journal before clients see it. */
   readonly waitsForJournal: boolean
   /** Called with each state when it becomes visible to clients, and the time since it was ordered. */

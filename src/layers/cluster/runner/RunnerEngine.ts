@@ -9,7 +9,6 @@ import { shardedLimit, suspendedMax } from "../../../core/host/sequencer/Lifecyc
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
-import { load } from "../../../games/Load.ts"
 import { type PeerId, RoomId } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { AdvertisedPlace } from "../../../protocol/Registry.ts"
@@ -238,7 +237,6 @@ const makeContext = Effect.fnUntraced(
       counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
       nowMs: post.nowMs,
       wallMs: post.wallMs,
-      isValid: (state) => load(game, state)._tag === "ready",
       isThere: (peer) => post.health.get(peer) === "up",
       reject: (peer, detail) => void post.run(links.reject(peer, detail)),
       refused: (state) => post.run(logRefusal(state)),
@@ -304,8 +302,6 @@ const listen = Effect.fnUntraced(
       switch (message._tag) {
         case "steps":
           return standby.steps(from, message)
-        case "record":
-          return standby.record(from, message)
         case "held":
           return replication.held(from, message)
         case "copy":

@@ -271,7 +271,7 @@ export const statementsOf = (
     commit: (next: Registry): string => `
       ${durably}
       INSERT INTO hostless_registry AS kept
-      SELECT ${cluster}, ${next.version}, ${quote(JSON.stringify({ format: formats.registry, ...next }))}::jsonb
+      SELECT ${cluster}, ${next.version}, ${quote(JSON.stringify({ format: 1, ...next }))}::jsonb
       WHERE ${next.version} = 1 OR EXISTS (SELECT FROM hostless_registry WHERE cluster = ${cluster})
       ON CONFLICT (cluster) DO UPDATE SET version = excluded.version, registry = excluded.registry
       WHERE kept.version = excluded.version - 1 RETURNING version`,

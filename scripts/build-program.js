@@ -16,7 +16,7 @@ const help = `Usage: node scripts/build-program.js DIRECTORY [program] [studies]
 
 const root = resolve(import.meta.dirname, "..")
 const addon = "node-datachannel"
-/** SQLite loads its WebAssembly from next to its own file. Only Raft's storage thread imports it. */
+/** SQLite loads its WebAssembly from next to its own file. Only the storage threads import it. */
 const externals = ["@parcel/watcher", addon, "node-sqlite3-wasm", "pg-native"]
 
 /**
@@ -98,6 +98,7 @@ const program = async (dir) => {
     }
   )
   await bundle(dir, { input: "src/layers/consensus/raft/storageThreadMain.ts" })
+  await bundle(dir, { input: "src/layers/storage/sqlite/sqliteThreadMain.ts" })
   await bundle(dir, { input: "src/programs/rules/compiler.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
   const licences = licencesOf(root, "Third-party licences in the program", packagesOf(root, output))
   writeFileSync(join(dir, "licences.md"), `${licences}\n\n#${readFileSync(join(root, "NOTICE.md"), "utf8")}`)

@@ -4,7 +4,7 @@ import { Account } from "./Account.ts"
 import { IpAddress, Port } from "./Discovery.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Nonce } from "./Handshake.ts"
-import { Count, countMax, Epoch, Name, PeerId, RoomId, Seq } from "./Ids.ts"
+import { Count, Epoch, Name, PeerId, RoomId, Seq } from "./Ids.ts"
 import { Listing } from "./Listing.ts"
 import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
@@ -136,11 +136,7 @@ export const JournalRow = Schema.Struct({
 export type JournalRow = typeof JournalRow.Type
 export const JournalRows = Schema.Array(JournalRow)
 
-/**
- * The epoch of the empty row that marks a room as moved to another group. No lock has it, so the row sorts last, and no
- * late snapshot replaces it.
- */
-export const movedEpoch = countMax as Epoch
+export { duePerPage, movedEpoch } from "./JournalLimits.ts"
 
 /** Moves a room from the group `from` to the group `to`, where `row`, a snapshot, replaces whatever it had. */
 export const Transfer = Schema.Struct({
@@ -161,7 +157,6 @@ export type DueRoom = typeof DueRoom.Type
 /** Asks for a group's next `duePerPage` rooms that wake by `untilMs`, in order of time and name. */
 export const DueQuery = Schema.Struct({ group: ShardGroup, untilMs: Count, after: Schema.NullOr(DueRoom) })
 export type DueQuery = typeof DueQuery.Type
-export const duePerPage = 256
 
 /**
  * Asks for the names of a group's next `duePerPage` rooms that have not moved. With `isUnfinished`, only for those whose

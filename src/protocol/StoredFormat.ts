@@ -21,7 +21,9 @@ export const formats = {
   /** A voter's identity, and the list of voters in the Raft log. */
   voters: 1,
   /** The tables in PostgreSQL. */
-  postgres: 1
+  postgres: 1,
+  /** The embedded storage's SQLite file. */
+  embedded: 1
 } as const
 
 /** The schema of a `format` field that may be missing, and must not be newer than `supported`. */

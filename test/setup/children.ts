@@ -11,6 +11,8 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 const sources = {
   /** The storage's thread. */
   storageThread: "../../src/layers/consensus/raft/storageThreadMain.ts",
+  /** The embedded cluster storage's thread. */
+  sqliteThread: "../../src/layers/storage/sqlite/sqliteThreadMain.ts",
   /** A process that writes to a storage. */
   storageChild: "../layers/consensus/raft/storageChild.ts",
   /** Preloaded by a process that should crash. */

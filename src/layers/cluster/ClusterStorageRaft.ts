@@ -53,6 +53,7 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
   const ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) =>
     Effect.orElseFail(anyhow(request, read), () => new ClusterStorageError({ reason: "away", detail: whyAway() }))
   return {
+    isExclusive: false,
     outageMs: 0,
     registry: ask({ _tag: "registry" }, readRegistry),
     commit: (command) => ask({ _tag: "commit", command }, readRegistry),

@@ -1,6 +1,7 @@
 /** The shared storage that holds a cluster's runner registry and room journals. Ticks never wait for it. */
 import { Context, type Effect, Schema } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
+import type { Listing } from "../../protocol/Listing.ts"
 import type {
   Command,
   DueQuery,
@@ -46,8 +47,21 @@ export interface StoredRooms {
   readonly restoredAtMs: () => number
 }
 
+/** What an unused storage is filled with. The rooms' retention counts from then. */
+export interface StorageContents {
+  readonly registry: Registry
+  readonly rooms: ReadonlyArray<{
+    readonly group: string
+    /** In the order of `journal`. */
+    readonly rows: ReadonlyArray<JournalRow>
+    readonly listing: Listing | null
+  }>
+}
+
 /** All operations are linearizable. */
 export interface ClusterStorageService {
+  /** Whether this process alone can open the storage, so that the cluster has no other runner. */
+  readonly isExclusive: boolean
   /**
    * How long, in milliseconds, runners that can all reach each other keep running during a storage outage. It is the
    * same for all runners, and 0 if the runners themselves are the storage.

@@ -143,6 +143,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
       })
 
       return {
+        isExclusive: false,
         outageMs,
         registry,
         commit: Effect.fnUntraced(function*(command) {

@@ -13,6 +13,7 @@ const retransmitMs = 200
 
 /** `ask` runs a request on the store, when and if the request arrives. */
 export const storageOver = (store: Store, ask: <A>(answer: () => A) => Effect.Effect<A>): ClusterStorageService => ({
+  isExclusive: false,
   outageMs,
   registry: ask(() => store.registry),
   commit: (command) =>

@@ -1,0 +1,111 @@
+/**
+ * `ClusterStorage` in a SQLite file that one process owns. It keeps every room until 30 days after it has ended or moved,
+ * and is limited only by the disk.
+ */
+import { Clock, Effect, Either, Layer } from "effect"
+import { existsSync } from "node:fs"
+import { apply, empty } from "../../../core/cluster/Registry.ts"
+import type { JournalRow } from "../../../protocol/Registry.ts"
+import {
+  ClusterStorage,
+  type ClusterStorageError,
+  type ClusterStorageService,
+  type StorageContents
+} from "../../../services/cluster/ClusterStorage.ts"
+import { supervised } from "../../../services/node/Supervisor.ts"
+import { cleanUp } from "../Cleanup.ts"
+import { readersOf, refused, registryJson, rowsOf, storedListing } from "../StoredForms.ts"
+import type { Row } from "./SqliteOperations.ts"
+import * as SqliteThread from "./SqliteThread.ts"
+
+export type Options = SqliteThread.Options
+
+/** A message to a thread copies the whole buffer behind a view. */
+const ownBytes = (bytes: Uint8Array): Uint8Array =>
+  bytes.byteLength === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes)
+
+const storedRow = ({ listing, ...row }: JournalRow): Row => {
+  if (listing === undefined) return { ...row, bytes: ownBytes(row.bytes) }
+  const stored = storedListing(listing)
+  return { ...row, bytes: ownBytes(row.bytes), listing: { ...stored, bytes: ownBytes(stored.bytes) } }
+}
+
+const make = Effect.fnUntraced(function*(options: Options) {
+  const { ask, json } = yield* SqliteThread.start(options)
+  const clock = yield* Effect.clock
+  const unreadable =
+    `${options.file} is damaged: it holds data that this release cannot read. Restore it from a backup.`
+  const read = readersOf(options.file, unreadable)
+  // No other process can change the registry, so it is read once.
+  let registry = json === null
+    ? empty
+    : yield* Either.flatMap(
+      Either.try({ try: () => JSON.parse(json), catch: () => refused(unreadable) }),
+      read.registry
+    )
+  yield* ask("fence", registry)
+
+  let hasFailed = false
+  const write = <A>(request: (nowMs: number) => Effect.Effect<A, ClusterStorageError>) =>
+    Effect.tapError(
+      Effect.suspend(() => request(Math.round(clock.unsafeCurrentTimeMillis()))),
+      () => Effect.sync(() => hasFailed = true)
+    )
+  const commits = yield* Effect.makeSemaphore(1)
+  yield* supervised("expired room cleanup", cleanUp(write((nowMs) => ask("cleanUp", nowMs))))
+
+  return {
+    isExclusive: true,
+    outageMs: 0,
+    registry: Effect.sync(() => registry),
+    commit: (command) =>
+      write((nowMs) => {
+        const next = apply(registry, command)
+        return next === registry
+          ? Effect.succeed(next)
+          : Effect.map(ask("commit", nowMs, registryJson(next)), () => registry = next)
+      }).pipe(Effect.uninterruptible, commits.withPermits(1), Effect.disconnect),
+    append: (group, rows) => write((nowMs) => ask("append", nowMs, group, rows.map(storedRow))),
+    journal: (group, room) => ask("journal", group, room),
+    // An idle server leaves its disk alone, unless a write has failed.
+    probe: write((nowMs) => hasFailed ? Effect.map(ask("probe", nowMs), () => void (hasFailed = false)) : Effect.void),
+    rooms: {
+      groups: Effect.flatMap(ask("groups"), read.groups),
+      transfer: (transfer) => write((nowMs) => ask("transfer", nowMs, { ...transfer, row: storedRow(transfer.row) })),
+      due: (query) => Effect.flatMap(ask("due", query), read.due),
+      names: (query) => Effect.flatMap(ask("names", query), read.names),
+      listed: (accountId, after) => Effect.flatMap(ask("listed", accountId, after ?? ""), read.listed),
+      search: (search) => Effect.flatMap(ask("search", search), (rows) => read.page(rows, search.limit)),
+      purge: (purge) => write((nowMs) => ask("purge", nowMs, { ...purge, rows: purge.rows.map(storedRow) })),
+      restoredAtMs: () => 0
+    }
+  } satisfies ClusterStorageService
+})
+
+/** Fails with `refused` if another process owns the file, or if it is damaged, newer or not a storage. */
+export const layer = (options: Options) => Layer.scoped(ClusterStorage, make(options))
+
+/**
+ * Stores the contents in one transaction. Returns false, and changes nothing, if the file already has a registry. No
+ * server may be running on it.
+ */
+export const fill = Effect.fnUntraced(function*(options: Options, { registry, rooms }: StorageContents) {
+  const { ask } = yield* SqliteThread.start(options)
+  const rows = rooms.flatMap((room) => rowsOf(room).map((row) => [room.group, storedRow(row)] as const))
+  return yield* ask("fill", Math.round(yield* Clock.currentTimeMillis), registryJson(registry), rows)
+}, Effect.scoped)
+
+/** Each room's group and rows. No server may be running on the file. */
+export const journals = Effect.fnUntraced(function*(options: Options) {
+  if (!existsSync(options.file)) return yield* refused(`${options.file} does not exist. Check --data-dir.`)
+  const { ask } = yield* SqliteThread.start(options)
+  const found: Array<readonly [group: string, rows: ReadonlyArray<JournalRow>]> = []
+  for (const group of yield* ask("groups")) {
+    for (let page = yield* ask("journals", group, ""); page.length > 0;) {
+      for (const rows of page) found.push([group, rows])
+      // A room has at least one row.
+      page = yield* ask("journals", group, page.at(-1)![0]!.room)
+    }
+  }
+  return found
+}, Effect.scoped)

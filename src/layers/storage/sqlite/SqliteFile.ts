@@ -1,0 +1,236 @@
+/**
+ * The embedded storage's file: creating, opening, transactions and checkpoints. Synchronous; `sqliteThreadMain.ts` runs
+ * it on a worker thread. The caller must own the file.
+ *
+ * **Erasure.** With `secure_delete`, SQLite zeroes a deleted row and the pages that it frees. But when it moves rows
+ * between pages, it leaves copies in the unused middle of a page, which it never clears. `VACUUM` would, but it rewrites
+ * the whole file. So every checkpoint clears the middle of the pages that it has written. The write-ahead log still names
+ * those pages after a crash, so the first checkpoint after it makes up for one that was cut short.
+ */
+import sqlite, { type Database, type JSValue, type Statement } from "node-sqlite3-wasm"
+import * as Fs from "node:fs"
+import { dirname } from "node:path"
+
+export type Values = ReadonlyArray<JSValue>
+
+/** The file cannot be used until somebody acts. The message is complete. */
+export class Refusal extends Error {}
+
+/** "hscs", the application id of these files (SQLite file format, offset 68). */
+const applicationId = 0x68736373
+const pageBytes = 4_096
+const logHeaderBytes = 32
+const frameHeaderBytes = 24
+/** The first byte of a page that holds rows. */
+const tableLeaf = 0x0d
+const checkpointAfterBytes = 4 * 1024 * 1024
+/** Counting commits is cheaper than asking for the log's size after each. */
+const commitsPerSizeCheck = 16
+
+const pragmas = [
+  // Without this, the write-ahead log needs shared memory, which the driver does not support.
+  "locking_mode = exclusive",
+  `page_size = ${pageBytes}`,
+  "journal_mode = wal",
+  "synchronous = full",
+  "secure_delete = on",
+  "wal_autocheckpoint = 0",
+  `journal_size_limit = ${checkpointAfterBytes / 2}`,
+  // Other pages begin with a page number. Below this limit, none can be taken for a page of rows.
+  `max_page_count = ${tableLeaf * 2 ** 24 - 1}`
+]
+
+const withFile = <A>(path: string, flags: string, use: (handle: number) => A): A => {
+  const handle = Fs.openSync(path, flags, 0o600)
+  try {
+    return use(handle)
+  } finally {
+    Fs.closeSync(handle)
+  }
+}
+
+const syncDirectoryOf = (file: string): void => {
+  // Windows cannot sync directories.
+  if (process.platform !== "win32") withFile(dirname(file), "r", Fs.fsyncSync)
+}
+
+const connect = (file: string): Database => {
+  // A killed process leaves the driver's lock behind.
+  Fs.rmSync(`${file}.lock`, { recursive: true, force: true })
+  // The driver would create files that everybody can read.
+  for (const path of [file, `${file}-wal`]) withFile(path, "a", () => {})
+  return new sqlite.Database(file)
+}
+
+/** Builds the file under another name, so that it never exists half-made. */
+const create = (file: string, format: number, schema: string): void => {
+  const next = `${file}.new`
+  for (const path of [next, `${next}-journal`, `${next}-wal`]) Fs.rmSync(path, { force: true })
+  const db = connect(next)
+  try {
+    for (const pragma of pragmas) db.all(`pragma ${pragma}`)
+    db.exec(`begin; pragma application_id = ${applicationId}; pragma user_version = ${format}; ${schema}; commit`)
+    // Closing would also checkpoint, but would not report a disk error.
+    db.all("pragma wal_checkpoint(truncate)")
+  } finally {
+    db.close()
+  }
+  Fs.renameSync(next, file)
+}
+
+export const damaged = (file: string, cause: string): Refusal =>
+  new Refusal(`${file} is damaged: ${cause}. Restore it from a backup.`)
+
+/** Reads the header by hand, so that SQLite never touches another program's file. */
+const checkHeader = (file: string): void => {
+  const header = Buffer.alloc(100)
+  const length = withFile(file, "r", (handle) => Fs.readSync(handle, header))
+  if (length === 0) throw damaged(file, "the file is empty")
+  if (header.toString("latin1", 0, 16) !== "SQLite format 3\0" || header.readUInt32BE(68) !== applicationId) {
+    throw new Refusal(`${file} is damaged, or is not a storage of hostless. Restore it from a backup, or move it away.`)
+  }
+}
+
+/** The numbers of the pages in the write-ahead log. */
+const pagesIn = (log: number): ReadonlySet<number> => {
+  const pages = new Set<number>()
+  const header = Buffer.alloc(4)
+  const { size } = Fs.fstatSync(log)
+  for (let at = logHeaderBytes; at + frameHeaderBytes + pageBytes <= size; at += frameHeaderBytes + pageBytes) {
+    Fs.readSync(log, header, 0, header.length, at)
+    pages.add(header.readUInt32BE(0))
+  }
+  return pages
+}
+
+const zeros = Buffer.alloc(pageBytes)
+
+/** Zeroes the space between a page's cell pointers and its cells. A torn write can change nothing else. */
+const clearUnusedSpace = (database: number, pages: Iterable<number>): void => {
+  const page = Buffer.alloc(pageBytes)
+  for (const number of pages) {
+    const offset = (number - 1) * pageBytes
+    // The first page holds only the schema.
+    if (number <= 1 || Fs.readSync(database, page, 0, pageBytes, offset) < pageBytes || page[0] !== tableLeaf) continue
+    const start = 8 + 2 * page.readUInt16BE(3)
+    const unused = page.subarray(start, page.readUInt16BE(5))
+    if (zeros.compare(unused, 0, unused.length, 0, unused.length) === 0) continue
+    Fs.writeSync(database, zeros, 0, unused.length, offset + start)
+  }
+  Fs.fsyncSync(database)
+}
+
+/** The driver reports every failure of the disk with the same words, so this repeats it to learn the cause. */
+const diskProblemOf = (file: string): string | null => {
+  const path = `${file}.probe`
+  try {
+    Fs.writeFileSync(path, Buffer.alloc(64 * 1024), { mode: 0o600, flush: true })
+    return null
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    return code === "ENOSPC" || code === "EDQUOT" ? "its disk is full" : message
+  } finally {
+    Fs.rmSync(path, { force: true })
+  }
+}
+
+/** Describes an error of the driver or the disk. */
+export const problemOf = (file: string, error: unknown): string => {
+  const { code, message } = error as NodeJS.ErrnoException
+  if (error instanceof Refusal) return message
+  if (/malformed|not a database|no such (?:table|column)/.test(message)) return damaged(file, message).message
+  const isFull = code === "ENOSPC" || code === "EDQUOT" || /disk is full/.test(message)
+  const cause = isFull ? "its disk is full" : /disk I\/O error/.test(message) ? diskProblemOf(file) : null
+  return `Cannot use ${file}: ${cause ?? message}.`
+}
+
+export class SqliteFile {
+  /** The format that the file has. */
+  readonly format: number
+  private readonly db: Database
+  private readonly statements = new Map<string, Statement>()
+  private commits = 0
+
+  /** Creates the file with this `format` and `schema` if it is missing. Call `prepare` before the first write. */
+  constructor(readonly path: string, format: number, schema: string) {
+    if (Fs.statSync(path, { throwIfNoEntry: false }) === undefined) {
+      if (Fs.existsSync(`${path}-wal`)) throw damaged(path, "the file is missing, but its write-ahead log is there")
+      create(path, format, schema)
+    }
+    checkHeader(path)
+    this.db = connect(path)
+    this.db.all(`pragma ${pragmas[0]}`)
+    this.format = this.db.get("pragma user_version")!["user_version"] as number
+  }
+
+  prepare(): void {
+    for (const pragma of pragmas) this.db.all(`pragma ${pragma}`)
+    syncDirectoryOf(this.path)
+  }
+
+  all<Row>(sql: string, values: Values = []): Array<Row> {
+    return this.using(sql, (statement) => statement.all(values as Array<JSValue>) as Array<Row>)
+  }
+
+  /** Returns the id of the last row that was inserted. */
+  run(sql: string, values: Values = []): number {
+    return this.using(sql, (statement) => Number(statement.run(values as Array<JSValue>).lastInsertRowid))
+  }
+
+  /** On return, the changes are synced. After an error there are none. */
+  transaction<A>(change: () => A): A {
+    this.run("begin")
+    try {
+      const result = change()
+      this.run("commit")
+      this.commits++
+      return result
+    } finally {
+      if (this.db.inTransaction) this.db.exec("rollback")
+    }
+  }
+
+  /** `bytes` is the size of the last transaction's rows. */
+  isCheckpointDue(bytes: number): boolean {
+    if (this.commits < commitsPerSizeCheck && bytes < checkpointAfterBytes / commitsPerSizeCheck) return false
+    this.commits = 0
+    return Fs.statSync(`${this.path}-wal`).size > checkpointAfterBytes
+  }
+
+  /** Moves the write-ahead log into the database. The next commit reuses the log. */
+  checkpoint(): void {
+    this.db.all("pragma wal_checkpoint(full)")
+    const pages = withFile(`${this.path}-wal`, "r", pagesIn)
+    withFile(this.path, "r+", (database) => clearUnusedSpace(database, pages))
+  }
+
+  /** On return, neither file holds the bytes of deleted rows. */
+  scrub(): void {
+    this.checkpoint()
+    // The cached pages still have their copies, and would write them again.
+    this.db.all("pragma shrink_memory")
+    this.db.all("pragma wal_checkpoint(truncate)")
+    withFile(`${this.path}-wal`, "r+", Fs.fsyncSync)
+  }
+
+  /** Closing moves the write-ahead log into the database, so call `scrub` first. */
+  close(): void {
+    for (const statement of this.statements.values()) statement.finalize()
+    this.db.close()
+  }
+
+  private using<A>(sql: string, use: (statement: Statement) => A): A {
+    const statement = this.statements.get(sql) ?? this.db.prepare(sql)
+    this.statements.set(sql, statement)
+    try {
+      return use(statement)
+    } catch (error) {
+      // A statement that has failed keeps reporting its error, also when it is finalised.
+      this.statements.delete(sql)
+      try {
+        statement.finalize()
+      } catch { /* It is finalised nonetheless. */ }
+      throw error
+    }
+  }
+}

@@ -1,0 +1,94 @@
+/** The requests that the embedded storage's thread answers. Each write is one synced transaction. */
+import * as JournalRules from "../../../core/cluster/JournalRules.ts"
+import type { RoomId } from "../../../protocol/Ids.ts"
+import type { DueQuery, NamesQuery, Search } from "../../../protocol/Registry.ts"
+import type { StoredListing } from "../StoredForms.ts"
+import { SqliteFile } from "./SqliteFile.ts"
+import { schema, SqliteTables } from "./SqliteTables.ts"
+
+export type Row = JournalRules.Row<StoredListing>
+
+export type Operations = ReturnType<typeof open>["operations"]
+
+/** Creates a missing file in this `format`. */
+export const open = (path: string, format: number) => {
+  const file = new SqliteFile(path, format, schema)
+  const tables = new SqliteTables(file)
+  /** A crash may have interrupted an erasure, so one is owed at first. */
+  let owesScrub = true
+  let writtenBytes = 0
+
+  const scrub = (): void => {
+    file.scrub()
+    owesScrub = false
+  }
+
+  /** An erasure fails unless its bytes are gone, so that nobody is told otherwise. */
+  const write = <A>(nowMs: number, rows: ReadonlyArray<Row>, erases: boolean, change: () => A): A => {
+    const result = tables.transaction(nowMs, change)
+    writtenBytes = rows.reduce((sum, { bytes }) => sum + bytes.length, 0)
+    if (erases || rows.some((row) => row.erases)) {
+      owesScrub = true
+      scrub()
+    }
+    return result
+  }
+
+  const operations = {
+    format: () => file.format,
+    /** Returns the registry as JSON, or null if there is none. Nothing is written before this. */
+    start: () => {
+      const json = tables.readRegistry()
+      file.prepare()
+      return json
+    },
+    /** Passes the locks of the registry that `start` has returned, once the caller has checked it. */
+    fence: (registry: SqliteTables["registry"]) => void (tables.registry = registry),
+    commit: (nowMs: number, json: string) => write(nowMs, [], false, () => tables.writeRegistry(json)),
+    append: (nowMs: number, group: string, rows: ReadonlyArray<Row>) =>
+      write(nowMs, rows, false, () => JournalRules.append(tables, group, rows)),
+    transfer: (nowMs: number, transfer: JournalRules.TransferOf<StoredListing>) =>
+      write(nowMs, [transfer.row], false, () => JournalRules.transfer(tables, transfer)),
+    purge: (nowMs: number, purge: JournalRules.PurgeOf<StoredListing>) =>
+      write(nowMs, purge.rows, true, () => JournalRules.purge(tables, purge)),
+    cleanUp: (nowMs: number) => write(nowMs, [], false, () => tables.cleanUp()),
+    /** A real write, which changes nothing. */
+    probe: (nowMs: number) => write(nowMs, [], owesScrub, () => void file.run(`pragma user_version = ${format}`)),
+    /** Returns false, and changes nothing, unless the storage is unused. */
+    fill: (nowMs: number, json: string, rows: ReadonlyArray<readonly [group: string, row: Row]>) =>
+      write(nowMs, [], false, () => {
+        if (tables.readRegistry() !== null) return false
+        tables.writeRegistry(json)
+        for (const [group, row] of rows) tables.add(group, row)
+        return true
+      }),
+    journal: (group: string, room: RoomId) => tables.journal(group, room),
+    /** The journals of the next page of a group's rooms. */
+    journals: (group: string, after: string) => tables.rooms(group, after).map((room) => tables.journal(group, room)),
+    groups: () => tables.groups(),
+    names: (query: NamesQuery) => tables.names(query),
+    due: (query: DueQuery) => tables.due(query),
+    listed: (accountId: string, after: string) => tables.listed(accountId, after),
+    search: (search: Search) => tables.search(search),
+    /** If the scrub fails, the write-ahead log stays for the next start. */
+    close: () => {
+      scrub()
+      file.close()
+    }
+  }
+
+  /** The work that follows a write, and that its answer need not wait for. */
+  const maintain = (): void => {
+    const bytes = writtenBytes
+    writtenBytes = 0
+    if (owesScrub) scrub()
+    else if (file.isCheckpointDue(bytes)) {
+      // If the checkpoint stops half-way, the next commit could reuse the log that names the pages to clear.
+      owesScrub = true
+      file.checkpoint()
+      owesScrub = false
+    }
+  }
+
+  return { operations, maintain }
+}

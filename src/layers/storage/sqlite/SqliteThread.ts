@@ -1,0 +1,108 @@
+/** Takes ownership of the embedded storage's file, and runs it on a worker thread, so that a sync never delays a tick. */
+import { Effect, type Scope } from "effect"
+import { mkdir } from "node:fs/promises"
+import { fileURLToPath } from "node:url"
+import { Worker } from "node:worker_threads"
+import { formats, tooNew } from "../../../protocol/StoredFormat.ts"
+import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
+import { apart } from "../../../services/node/Supervisor.ts"
+import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
+import { isMissing } from "../../network/sockets/Missing.ts"
+import { refused } from "../StoredForms.ts"
+import type { Operations } from "./SqliteOperations.ts"
+
+export interface Options {
+  /** The SQLite file of one game and cluster. It and its directory are created if they are missing. */
+  readonly file: string
+  /** Path of the worker script. Defaults to the one built next to this module. */
+  readonly thread?: string | undefined
+}
+
+export interface Start {
+  readonly file: string
+  readonly format: number
+}
+
+/** Each request gets one answer, in order. */
+export type Request = readonly [name: keyof Operations, ...values: ReadonlyArray<unknown>]
+export type Answer = { readonly value: unknown } | { readonly problem: string }
+
+/** A request runs even if its caller is interrupted. */
+export type Ask = <Name extends keyof Operations>(
+  name: Name,
+  ...values: Parameters<Operations[Name]>
+) => Effect.Effect<ReturnType<Operations[Name]>, ClusterStorageError>
+
+const built = fileURLToPath(new URL("./sqliteThreadMain.js", import.meta.url))
+const driver = "node-sqlite3-wasm"
+/** How long shutdown waits for a thread whose disk hangs. */
+const closeMs = 5_000
+
+const claim = Effect.fnUntraced(function*(file: string) {
+  const directory = `${file}.owner`
+  const unusable = (cause: string): ClusterStorageError =>
+    refused(`Cannot use ${file} (${cause}). Choose a directory that this user can write to.`)
+  yield* Effect.tryPromise({
+    try: () => mkdir(directory, { recursive: true, mode: 0o700 }),
+    catch: (error) => unusable((error as Error).message)
+  })
+  yield* Effect.mapError(DirectoryLock.acquire(directory), ({ detail, reason }) =>
+    reason === "locked"
+      ? refused(
+        `${file} is in use by another process. Stop that process, give this server its own --data-dir, ` +
+          "or use PostgreSQL to share the rooms between servers."
+      )
+      : unusable(detail))
+})
+
+/** Once the thread has ended, every request is refused. */
+const askerOf = (worker: Worker, file: string): Ask => {
+  const waiting: Array<(answer: Effect.Effect<never, ClusterStorageError>) => void> = []
+  let failure: ClusterStorageError | null = null
+  const fail = (detail: string): void => {
+    failure ??= refused(detail)
+    for (const resume of waiting.splice(0)) resume(Effect.fail(failure))
+  }
+  worker.on("message", (answer: Answer) =>
+    waiting.shift()?.(
+      "value" in answer
+        ? Effect.succeed(answer.value as never)
+        : Effect.fail(new ClusterStorageError({ reason: "away", detail: answer.problem }))
+    ))
+  worker.on("error", (error: Error) =>
+    fail(
+      isMissing(error, driver)
+        ? `Storing rooms in ${file} needs SQLite. Run "npm install ${driver}".`
+        : `The storage thread for ${file} failed (${error.message}).`
+    ))
+  worker.on("exit", () => fail(`The storage thread for ${file} has exited.`))
+  return (name: keyof Operations, ...values: ReadonlyArray<unknown>) =>
+    Effect.async<never, ClusterStorageError>((resume) => {
+      if (failure !== null) return resume(Effect.fail(failure))
+      worker.postMessage([name, ...values] satisfies Request)
+      waiting.push(resume)
+    })
+}
+
+/**
+ * Returns the way to the thread, and the stored registry as JSON. A file that cannot be opened is refused. It is then not
+ * closed, because SQLite would delete a write-ahead log that it cannot read.
+ */
+export const start = Effect.fnUntraced(function*(
+  { file, thread = built }: Options
+): Effect.fn.Return<{ readonly ask: Ask; readonly json: string | null }, ClusterStorageError, Scope.Scope> {
+  yield* claim(file)
+  const workerData: Start = { file, format: formats.embedded }
+  const worker = yield* Effect.acquireRelease(
+    // The thread keeps next to nothing, so a small young generation saves memory at no cost.
+    Effect.sync(() => new Worker(thread, { workerData, resourceLimits: { maxYoungGenerationSizeMb: 2 } })),
+    (started) => Effect.promise(() => started.terminate())
+  )
+  const ask = askerOf(worker, file)
+  const refusing = Effect.mapError(({ detail }: ClusterStorageError) => refused(detail))
+  const refusal = tooNew(file, yield* refusing(ask("format")), formats.embedded)
+  if (refusal !== null) return yield* refused(refusal)
+  const json = yield* refusing(ask("start"))
+  yield* Effect.addFinalizer(() => apart(Effect.timeout(ask("close"), closeMs)))
+  return { ask, json }
+})

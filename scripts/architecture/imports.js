@@ -135,6 +135,8 @@ const openersOf = {
     "layers/storage/journal/Recovery.ts"
   ],
   "Postgres.ts": ["layers/storage/postgres/PageArchivePostgres.ts"],
+  "runners/Majority.ts": ["layers/node/conversion/Conversion.ts"],
+  "runners/StorageLog.ts": ["layers/node/conversion/Conversion.ts", "layers/node/conversion/VoterFiles.ts"],
   "RaftGroup.ts": ["layers/consensus/group/RaftGroupStorageKept.ts"],
   "RunnerRows.ts": ["layers/cluster/runner/Namesakes.ts"],
   "Seats.ts": ["browser/client/Seats.ts"],

@@ -5,6 +5,7 @@ CommandLine.runHostless({
   backup: async () => (await import("./host/Backup.ts")).command,
   bench: async () => (await import("./measure/Bench.ts")).load(process.argv.slice(2)),
   build: async () => (await import("./make/Build.ts")).command,
+  convert: async () => (await import("./cluster/Convert.ts")).command,
   demo: async () => (await import("./look/Demo.ts")).command,
   doctor: async () => (await import("./look/Doctor.ts")).command,
   drain: async () => (await import("./cluster/Cluster.ts")).drain,
@@ -31,12 +32,12 @@ CommandLine.runHostless({
   simulate: async () => (await import("./measure/Simulate.ts")).command,
   status: async () => (await import("./look/Status.ts")).command,
   trace: async () => (await import("./look/Lab.ts")).trace,
-  voters: async () => (await import("./cluster/Voters.ts")).command
+  voters: async () => (await import("./host/Voters.ts")).command
 }, {
   Play: ["play", "join", "list", "rooms"],
   Make: ["new", "build"],
-  Host: ["serve", "rehearse", "backup", "restore", "members", "meet", "relay", "lobby", "recover"],
-  Cluster: ["runner", "gateway", "drain", "voters"],
+  Host: ["serve", "rehearse", "backup", "restore", "members", "voters", "meet", "relay", "lobby", "recover"],
+  Cluster: ["runner", "gateway", "drain", "convert"],
   Look: ["status", "inspect", "doctor", "replay", "trace", "lab", "demo"],
   Measure: ["bench", "load", "simulate", "maelstrom"]
 })

@@ -8,7 +8,7 @@
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
-import { Count, GroupId, Name, PeerId } from "./Ids.ts"
+import { Count, Name, PeerId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { RulesId } from "./RulesId.ts"
 import { SlowRules } from "./SlowRules.ts"
@@ -55,8 +55,6 @@ export const Introduction = Schema.Struct({
   page: Schema.NullOr(Schema.String.pipe(Schema.pattern(/^https?:\/\/[!-~]{1,248}$/))),
   /** Whether the node wants to host when it has the highest id. */
   preempts: Schema.Boolean,
-  /** For runners and gateways, the cluster that the node has found, and whether it holds that cluster's log. */
-  founding: optional(Schema.NullOr(Schema.Struct({ id: GroupId, by: Name, hasLog: Schema.Boolean }))),
   nonce: Nonce
 })
 export type Introduction = typeof Introduction.Type
@@ -66,7 +64,6 @@ export type Introduction = typeof Introduction.Type
  * - `version`: the protocol version differs.
  * - `cluster`, `game`: the cluster, or the game or its version differs.
  * - `settings`: a setting that must be the same on all nodes differs.
- * - `founding`: the nodes belong to separately founded clusters of runners.
  * - `locked`, `removed`: a private cluster admits no new nodes, or has removed this one.
  * - `key`: the node's id belongs to another key.
  * - `self`: the node dialled itself.
@@ -82,7 +79,6 @@ export const RefusalReason = Schema.Literal(
   "cluster",
   "game",
   "settings",
-  "founding",
   "locked",
   "removed",
   "key",

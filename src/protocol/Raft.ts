@@ -134,9 +134,6 @@ export type RaftMessage = typeof RaftMessage.Type
 /** A message with the id of its group. Messages for a different group are ignored. */
 export const RaftFrame = Schema.Struct({
   group: GroupId,
-  message: RaftMessage,
-  /** The sender's and the recipient's ids in the log, where they differ from their peer ids. */
-  from: optional(PeerId),
-  to: optional(PeerId)
+  message: RaftMessage
 })
 export type RaftFrame = typeof RaftFrame.Type

@@ -211,20 +211,3 @@ export const Purge = Schema.Struct({
   rows: JournalRows
 })
 export type Purge = typeof Purge.Type
-
-/** A request to the Raft-backed storage. */
-export const StorageRequest = Schema.Union(
-  Schema.TaggedStruct("commit", { command: Command }),
-  Schema.TaggedStruct("append", { group: ShardGroup, rows: JournalRows }),
-  Schema.TaggedStruct("registry", {}),
-  Schema.TaggedStruct("journal", { group: ShardGroup, room: RoomId }),
-  Schema.TaggedStruct("transfer", { transfer: Transfer }),
-  Schema.TaggedStruct("groups", {}),
-  Schema.TaggedStruct("due", { query: DueQuery }),
-  Schema.TaggedStruct("names", { query: NamesQuery }),
-  Schema.TaggedStruct("listed", { accountId: Account.fields.id, after: optional(RoomId) }),
-  Schema.TaggedStruct("full", {}),
-  Schema.TaggedStruct("search", { search: Search }),
-  Schema.TaggedStruct("purge", { purge: Purge })
-)
-export type StorageRequest = typeof StorageRequest.Type

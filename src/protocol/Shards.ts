@@ -116,10 +116,7 @@ export type ShardMessageOf<T extends ShardMessage["_tag"]> = Extract<ShardMessag
 
 export const Callee = Schema.Literal(
   "entity",
-  "storage",
   "trace",
-  "voters",
-  "presence",
   "members",
   "rooms",
   "party",

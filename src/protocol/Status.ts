@@ -95,7 +95,7 @@ export const ElectionStatus = Schema.Struct({
   by: Schema.Literal("bully", "raft"),
   /**
    * Set on runners and gateways, whose hosts are not elected but assigned in the cluster's registry. `term` and
-   * `voters` then describe the Raft log that holds it. With PostgreSQL they are empty, and `by` is still `raft`.
+   * `voters` are then empty, and `by` is `raft`.
    */
   assignedBy: optional(Schema.Literal("registry")),
   group: Schema.NullOr(GroupId),
@@ -124,8 +124,6 @@ export const ShardingStatus = Schema.Struct({
   isDrained: Schema.Boolean,
   /** With `serve --storage`: the id that this server has in `runners`. */
   runner: optional(PeerId),
-  /** With Raft storage, once this node has heard from a voter. */
-  voters: optional(VotersStatus),
   runners: Schema.Array(
     Schema.Struct({
       peerId: PeerId,

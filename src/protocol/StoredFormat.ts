@@ -13,13 +13,6 @@ export const formats = {
   committed: 5,
   /** The registry of a cluster of runners, and the rows of its rooms. From format 2, a row may hold a difference. */
   registry: 2,
-  /**
-   * The Raft entries and snapshots that hold it, and the rooms. Format 2 is written only for listings and transfers, and
-   * format 3 only for the deletion of a room.
-   */
-  storageLog: 3,
-  /** A voter's identity, and the list of voters in the Raft log. */
-  voters: 1,
   /** The tables in PostgreSQL. */
   postgres: 1,
   /** The embedded storage's SQLite file. */

@@ -109,7 +109,6 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
       const peers = ["--discovery-port", `${lan.discoveryPort}`, ...isBully ? ["--election", "bully"] : []]
       return launch(name, version, lan.nextAddress(), "serve", ...peers, ...own)
     }
-    const voters = names.length > 1 ? ["--storage", `raft:${names.map(placeOf)}`] : []
     return launch(
       name,
       version,
@@ -119,7 +118,6 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
       linkPort,
       "--journal-sync",
       "ack",
-      ...voters,
       ...own
     )
   }
@@ -148,6 +146,14 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     command: async (...words: ReadonlyArray<string>): Promise<void> => {
       const run = new Run([...words, "--url", access("").url], { GAME_BACKEND_TOKEN: backendToken }, commandOf(root))
       assert.equal((await run.ended).code, 0, await run.said())
+    },
+    /** Converts the Raft storage of these voters for the first of them, and returns its name. */
+    convert: async (version: number, voters: ReadonlyArray<string>): Promise<string> => {
+      const sources = voters.map((name) => join(storage, name))
+      const words = ["convert", "--game", rules, "--cluster", "golden", "--data-dir", sources[0]!, ...sources]
+      const run = new Run(words, { ...env, GOLDEN_VERSION: `${version}` }, commandOf(root))
+      assert.equal((await run.ended).code, 0, await run.said())
+      return voters[0]!
     },
     /** Starts these servers or runners with a version of the game. Runners get a gateway, unless one is running. */
     start: (version: number, which = names, ...more: ReadonlyArray<string>) =>

@@ -150,10 +150,8 @@ const awaited: Readonly<Record<string, string>> = {
 
 const untilSettled = async (game: Deployment): Promise<void> => {
   const { names, runnerAt } = game.shape
-  if (names.length === 1) return
-  await (runnerAt === undefined
-    ? game.untilAll("three voters", (status, all) => agreed(status, all) && status.election.voters.length === 3)
-    : game.untilAll("three voters", ({ sharding }) => sharding?.isReady === true && sharding.voters?.survives === 1))
+  if (names.length === 1 || runnerAt !== undefined) return
+  await game.untilAll("three voters", (status, all) => agreed(status, all) && status.election.voters.length === 3)
 }
 
 /** Plays a story on empty storage, and ends with every process killed. */
@@ -224,11 +222,13 @@ export const playOn = async (game: Deployment, { waiting }: Recorded, ids: Reado
 
 /** Starts the deployment on stored data, and plays on. Of three nodes, the one that is behind is needed for a majority. */
 export const reopen = async (game: Deployment, { undoes, version }: Opening, recorded: Recorded) => {
-  const { names } = game.shape
+  const { names, runnerAt } = game.shape
   const undo = undoes === undefined ? [] : ["--undo-version", `${undoes}`]
-  await game.start(version, names.filter((name) => name !== "two"), ...undo)
+  const majority = names.filter((name) => name !== "two")
+  const hasVoters = names.length > 1 && runnerAt !== undefined
+  await game.start(version, hasVoters ? [await game.convert(version, majority)] : majority, ...undo)
   const rooms = await playOn(game, recorded, Object.keys(recorded.rooms))
-  if (names.includes("two")) await game.start(version, ["two"])
+  if (names.includes("two") && !hasVoters) await game.start(version, ["two"])
   await untilSettled(game)
   await game.stop("SIGKILL")
   return rooms

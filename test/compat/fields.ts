@@ -4,18 +4,18 @@ import { temporaryDirectory } from "../journeys/process/nodes.ts"
 import { scenarios, start } from "./golden.ts"
 import { layoutOf, schemaFields } from "./layout.ts"
 
-/** The schemas of stored data, by module in `src/protocol`. */
+/** The schemas of stored data, by module in `src`. */
 const storedSchemas = {
-  Committed: ["Command", "CommittedSnapshot"],
-  Journal: ["PlainRecord"],
-  Members: ["StoredMembers"],
-  Registry: ["Registry", "StorageRequest"],
-  Trace: ["Trace"],
-  Voters: ["Origin", "Roster"]
+  "protocol/Committed": ["Command", "CommittedSnapshot"],
+  "protocol/Journal": ["PlainRecord"],
+  "protocol/Members": ["StoredMembers"],
+  "protocol/Registry": ["Registry"],
+  "protocol/Trace": ["Trace"],
+  "upgrade/runners/StorageLog": ["StorageRequest"]
 }
 
 const declaredFields = async (root: string, module: string, names: ReadonlyArray<string>) => {
-  const schemas = await import(join(root, "src", "protocol", `${module}.ts`))
+  const schemas = await import(join(root, "src", `${module}.ts`))
   return names.flatMap((name) => schemaFields(schemas[name].ast, name)).map((field) => `stored ${field}`)
 }
 

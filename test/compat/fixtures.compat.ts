@@ -97,5 +97,7 @@ const versions = [...new Set([...Object.keys(introduced), ...releases()])]
 test.each(versions)("no frozen file of %s is missing", (release) => {
   const present = new Set(filesIn(frozen(release)))
   const required = versions.slice(0, versions.indexOf(release) + 1).flatMap((version) => introduced[version] ?? [])
+    // Runners have had no voters since 0.6.0.
+    .filter((path) => !path.includes("/voters.") || versions.indexOf(release) <= versions.indexOf("0.6.0"))
   expect([...required, ...projectReplays(release)].filter((path) => !present.has(path))).toEqual([])
 })

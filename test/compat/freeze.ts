@@ -92,9 +92,11 @@ for (const [title, scenario] of Object.entries(scenarios)) {
 }
 
 for (const [title, group] of Object.entries(groups)) {
+  const { record: play } = group
+  if (play === undefined) continue
   test(`group: ${title}`, async () => {
     const directory = temporaryDirectory()
-    const played = await group.record(root, directory)
+    const played = await play(root, directory)
     const file = archive(directory, frozen(name, "groups", title))
     assert.deepEqual(await group.open(root, await restore(file)), played)
     writeFileSync(frozen(name, "groups", `${title}.json`), json(played))
@@ -160,6 +162,8 @@ const repeatably = async <A>(observe: () => Promise<A>): Promise<A> => {
 }
 
 for (const [title, story] of Object.entries(diceStories)) {
+  // Runners have had no voters since 0.6.0.
+  if (title === "voters") continue
   test(`dice: story ${title}`, async () => {
     const storage = await emptyStorage(story)
     const recorded = await recordDice(await deploy(root, story, storage, "record"), story)

@@ -65,9 +65,9 @@ describe.each(releases())("data stored by %s", (release) => {
       if (scenario.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
       const storage = await restore(file)
       const [opened, expected] = [await open(head, scenario, storage), json(`${title}.json`)]
-      // A runner with PostgreSQL stores no id. Earlier releases derived one from its address, and now it is random.
+      // A runner stores no id. Earlier releases derived one from its address.
       if (scenario.isPostgres) assert.notEqual(opened.peerId, expected["peerId"])
-      assert.deepEqual(opened, scenario.isPostgres ? { ...expected, peerId: opened.peerId } : expected)
+      assert.deepEqual(opened, scenario.runnerAt === undefined ? expected : { ...expected, peerId: opened.peerId })
       if (scenario.isPostgres) await refusesNewer(storage)
     })
   }

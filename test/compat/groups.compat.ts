@@ -20,7 +20,10 @@ for (const release of releases()) {
     test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
       const found = await groups[title]!.open(head, await restore(file))
       const expected = foundBy<never>(release, "groups", `${title}.json`)
-      assert.deepEqual(found, title === "quorum" ? inOneGroup(expected, found) : expected)
+      assert.deepEqual(
+        found,
+        title === "quorum" ? inOneGroup(expected, found) : title === "voters" ? expected["players"] : expected
+      )
     })
   }
 }

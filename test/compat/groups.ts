@@ -11,7 +11,8 @@ import { commandOf, printed, up } from "./releases.ts"
 
 /** Both functions run the checkout at `root`, and return what must survive. */
 export interface Group {
-  readonly record: (root: string, directory: string) => Promise<unknown>
+  /** Missing if only earlier releases can produce the data. */
+  readonly record?: (root: string, directory: string) => Promise<unknown>
   readonly open: (root: string, directory: string) => Promise<unknown>
 }
 
@@ -123,55 +124,29 @@ const privateRoster: Group = {
 
 const rooms = ["main", "north", "south", "west"]
 
-/** Starts three voters, at the same addresses in every run, and a gateway with `bots` in each room. */
-const cluster = async (root: string, directory: string, bots: number) => {
-  const project = programsFor(root)
-  const addresses = names.map((_, at) => `127.3.9.${11 + at}`)
-  const places = addresses.map((address) => `${address}:${linkPort}`)
-  const shared = ["--game", join(project, "tally.js"), "--cluster", "golden", "--storage", `raft:${places}`]
-  const runners = await Promise.all(names.map((name, at) => {
-    const place = ["--ip", addresses[at]!, "--link-port", linkPort, "--http-port", "0"]
-    const own = ["--name", name, "--data-dir", join(directory, name)]
-    return up(new RealNode(name, addresses[at]!, ["runner", ...shared, ...place, ...own], env, commandOf(root)))
-  }))
-  await untilAll("three voters", runners, ({ sharding }) => sharding!.voters?.survives === 1, patience)
-  const gateway = new Run(
-    ["gateway", new Lan().nextAddress(), `${bots}`, places[0]!],
-    { ...env, GOLDEN_ROOMS: `${rooms}` },
-    [node, join(project, "play.js")]
-  )
-  return { runners, kill: () => killAll([...runners, gateway]) }
-}
-
-/** A room may be owned by another runner after a restart. */
-const contentsOf = (all: ReadonlyArray<Status>) => {
-  const { cluster: id, members: voters } = all[0]!.sharding!.voters!
-  return {
-    cluster: id,
-    runners: all.map(({ peerId }) => peerId),
-    voters: voters.map((voter) => `${voter.role} ${voter.id}`).sort(),
-    players: all.flatMap((status) => essentials(status).players)
-      .sort((a, b) => a.room.localeCompare(b.room, "en") || a.seat - b.seat)
-  }
-}
-
+/** Converts the directories of two of the three voters, and opens them with one runner and a gateway. */
 const voters: Group = {
-  record: async (root, directory) => {
-    const { kill, runners } = await cluster(root, directory, 2)
-    const statuses = await played(runners, 2 * rooms.length, 12_000)
-    await kill()
-    return contentsOf(statuses)
-  },
   open: async (root, directory) => {
-    const { kill, runners } = await cluster(root, directory, 0)
-    const statuses = await untilAll(
-      "every room to have one owner",
-      runners,
-      (_, all) => `${all.flatMap((status) => status.rooms.map(({ room }) => room)).sort()}` === `${rooms}`,
+    const [project, lan] = [programsFor(root), new Lan()]
+    const own = ["--game", join(project, "tally.js"), "--cluster", "golden", "--data-dir", join(directory, "new")]
+    const conversion = new Run(["convert", ...own, ...["Ada", "Cleo"].map((name) => join(directory, name))], env)
+    assert.equal((await conversion.ended).code, 0, conversion.stderr)
+    const address = lan.nextAddress()
+    const place = ["--ip", address, "--link-port", linkPort, "--http-port", "0"]
+    const runner = await up(new RealNode("Ada", address, ["runner", ...own, ...place], env, commandOf(root)))
+    const gateway = new Run(
+      ["gateway", lan.nextAddress(), "0", `${address}:${linkPort}`],
+      { ...env, GOLDEN_ROOMS: `${rooms}` },
+      [node, join(project, "play.js")]
+    )
+    const [status] = await untilAll(
+      "every room",
+      [runner],
+      (now) => `${now.rooms.map(({ room }) => room).sort()}` === `${rooms}`,
       patience
     )
-    await kill()
-    return contentsOf(statuses)
+    await killAll([runner, gateway])
+    return essentials(status!).players.sort((a, b) => a.room.localeCompare(b.room, "en") || a.seat - b.seat)
   }
 }
 

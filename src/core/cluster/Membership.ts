@@ -160,8 +160,6 @@ export class Membership {
   /** `outageMs` is how long echoes can renew the lease in place of the storage. */
   constructor(private readonly self: Applicant, private readonly outageMs: number, private readonly health: Health) {
     this.predecessor = new Predecessor(self)
-    // Runners that are their own storage share nothing unless they reach each other.
-    if (outageMs === 0) this.handover.end()
   }
 
   /** Adopts the latest registry, from any source. */
@@ -292,7 +290,7 @@ export class Membership {
     ]
     if (against !== undefined) return against
     if (me === undefined) {
-      const isUnused = this.outageMs > 0 && !this.isUsed
+      const isUnused = !this.isUsed
       return missing.length > 0 || this.wantsToDrain || nowMs - (this.resignedAtMs ?? -Infinity) < rejoinAfterMs
         ? null
         : { _tag: "join", applicant: self, joined: registry.joined, atMs: wallMs, ...(isUnused && { isUnused }) }

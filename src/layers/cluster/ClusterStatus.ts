@@ -4,7 +4,6 @@ import { locksOf } from "../../core/cluster/Registry.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { Clock as Ticks, Epoch, Seq } from "../../protocol/Ids.ts"
 import { Counters, type ElectionStatus, type ShardingStatus, type Status } from "../../protocol/Status.ts"
-import type { VotersStatus } from "../../protocol/Voters.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
@@ -16,7 +15,6 @@ import { playersIn } from "../engine/PlayerStatuses.ts"
 import { Supervision } from "../host/faults/Supervision.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import * as RoomList from "./RoomList.ts"
-import { KnownVoters } from "./voters/KnownVoters.ts"
 
 export interface Own
   extends Pick<Status, "closedRooms" | "role" | "storage" | "waitsFor">, Pick<ShardingStatus, "isDrained" | "isServing">
@@ -45,35 +43,27 @@ const hostless = {
   reigns: []
 } as const
 
-/** Runners elect no host, which `assignedBy` shows. The other fields describe the voters of their Raft storage. */
-const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
+/** Runners elect no host, which `assignedBy` shows. */
+const election: ElectionStatus = {
   by: "raft",
   assignedBy: "registry",
   group: null,
-  term: voters?.term ?? null,
-  voters: voters?.members.filter(({ role }) => role === "voter").map(({ peerId }) => peerId) ?? [],
+  term: null,
+  voters: [],
   index: null
-})
+}
 
 export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?: RoomList.Answering) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
   const { ruleRunner } = yield* Supervision
   const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
-  const knownVoters = yield* KnownVoters
   const { otherProtocols } = yield* PeerLinks
   const startedMs = yield* Clock.currentTimeMillis
-  const reasonOf = ({ notReady }: Own): string | null => {
-    const promotion = knownVoters.waitsFor()
-    return notReady ?? (promotion && `this runner is waiting for ${promotion}`)
-  }
   const status = Effect.gen(function*() {
     const now = yield* own
-    const { counters, isDrained, isServing, role, waitsFor } = now
-    const notReady = reasonOf(now)
+    const { counters, isDrained, isServing, notReady, role, waitsFor } = now
     const rooms = now.rooms()
     const { inputsInvalid = 0, ...counted } = counters
-    const voters = knownVoters.status()
-    const promotion = knownVoters.waitsFor()
     const frames = yield* links.counters
     const health = yield* detector.health
     const runners = known.now.members.map(({ group, isDraining, name, number, peerId }) => {
@@ -87,8 +77,8 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
       name,
       cluster,
       role,
-      election: electionOf(voters),
-      waitsFor: waitsFor ?? promotion,
+      election,
+      waitsFor,
       ...(now.storage && { storage: now.storage }),
       ...(now.closedRooms && { closedRooms: now.closedRooms }),
       otherProtocols: otherProtocols(),
@@ -111,8 +101,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
         ...(notReady !== null && { notReady }),
         ...(isServing !== undefined && { isServing }),
         isDrained,
-        runners,
-        ...(voters && { voters })
+        runners
       }
     } satisfies Status as Status
   })
@@ -120,5 +109,5 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
     Effect.map(own, ({ rooms }) => rooms().filter(({ ended }) => !ended).map((state) => summaryOf(game, state))),
     answer
   )
-  return { status, rooms, notReady: Effect.map(own, reasonOf) }
+  return { status, rooms, notReady: Effect.map(own, ({ notReady }) => notReady) }
 })

@@ -12,7 +12,6 @@ import { whileIdle } from "../../services/node/Activity.ts"
 import { repeatedly } from "../../services/node/Supervisor.ts"
 import { resolve } from "../network/discovery/StaticPlaces.ts"
 import * as Producers from "../network/queues/Producers.ts"
-import { KnownVoters } from "./voters/KnownVoters.ts"
 
 const dialEveryMs = 500
 /** With `dialEveryMs`, this must stay below the time after which the dialer forgets an address. */
@@ -31,22 +30,9 @@ class Known {
   now = empty
   private encoded: RegistryMessage | null = null
   private readonly listeners: Array<(registry: Registry) => void> = []
-  /** Null once a current registry has arrived. */
-  private waiting: Array<() => void> | null = []
 
-  /** Like `recall`, for a registry that is current. */
+  /** Adopts a newer registry. Throws if the storage has been recreated, because its epochs then restart from zero. */
   learn(registry: Registry, told: RegistryMessage | null = null): void {
-    this.recall(registry, told)
-    const { waiting } = this
-    this.waiting = null
-    for (const listener of waiting ?? []) listener()
-  }
-
-  /**
-   * Adopts a newer registry, which may be as old as this runner's disk. Throws if the storage has been recreated,
-   * because its epochs then restart from zero.
-   */
-  recall(registry: Registry, told: RegistryMessage | null = null): void {
     const { foundedMs, version } = this.now
     if (version > 0 && registry.foundedMs > foundedMs) throw emptied()
     if (registry.version <= version || registry.foundedMs < foundedMs || !isSound(registry)) return
@@ -73,21 +59,15 @@ class Known {
   watch(listener: (registry: Registry) => void): void {
     this.listeners.push(listener)
   }
-
-  /** Calls the listener once, as soon as a current registry has arrived. */
-  whenCurrent(listener: () => void): void {
-    if (this.waiting === null) listener()
-    else this.waiting.push(listener)
-  }
 }
 
 export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")<KnownRegistry, Known>() {
   static readonly layer = Layer.sync(KnownRegistry, () => new Known())
 
-  /** Adds the registry's runners and the voters to the addresses found by the underlying discovery layer. */
+  /** Adds the registry's runners to the addresses found by the underlying discovery layer. */
   static readonly discovery = Layer.effect(
     Discovery,
-    Effect.map(Effect.all([Discovery, KnownRegistry, KnownVoters, NodeIdentity]), ([found, known, voters, self]) => {
+    Effect.map(Effect.all([Discovery, KnownRegistry, NodeIdentity]), ([found, known, self]) => {
       const polling = (poll: Producers.Producer<Place>): Producers.Producer<Place> => (emit) =>
         whileIdle(idleMs).pipe(Effect.flatMap(() => poll(emit)), Effect.zipRight(Effect.sleep(dialEveryMs)), repeatedly)
       const named = polling((emit) => {
@@ -97,13 +77,11 @@ export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")
         return Effect.all(lookups, { concurrency: "unbounded", discard: true })
       })
       const places = polling((emit) =>
-        emit([
-          ...known.now.members.map((one) => ({ ...one, place: one.host === undefined ? one : null })),
-          ...voters.log?.roster ?? [],
-          ...voters.remembered
-        ].flatMap(({ peerId, place }) =>
-          place === null || peerId === self.peerId ? [] : [{ address: place.address, port: place.port }]
-        ))
+        emit(
+          known.now.members.flatMap(({ address, host, peerId, port }) =>
+            host !== undefined || peerId === self.peerId ? [] : [{ address, port }]
+          )
+        )
       )
       return { ...found, places: Producers.toStream([Producers.fromStream(found.places), places, named]) }
     })

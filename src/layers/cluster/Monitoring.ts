@@ -5,7 +5,6 @@ import type { CutChange } from "../../core/cluster/Cuts.ts"
 import { empty } from "../../core/cluster/Registry.ts"
 import type { LogEvent } from "../../core/cluster/RegistryEvents.ts"
 import * as RegistryEvents from "../../core/cluster/RegistryEvents.ts"
-import { VoterEvents } from "../../core/cluster/VoterEvents.ts"
 import { TokenBucket } from "../../core/network/admission/TokenBucket.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
@@ -16,7 +15,6 @@ import { NodeStatus } from "../../services/node/NodeStatus.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import { Routes } from "./Routes.ts"
-import { KnownVoters } from "./voters/KnownVoters.ts"
 
 /** The burst is enough for a full cluster to join at once. */
 const linesPerSecond = 2
@@ -52,12 +50,7 @@ const gauge = (name: string, description: string) => Metric.gauge(`hostless_${na
 const metrics = {
   ready: gauge("ready", "Whether this runner or gateway is ready for players."),
   unreachable: gauge("peers_unreachable", "Peers to which this process has no route."),
-  relayed: gauge("peers_relayed", "Peers that this process only reaches through others."),
-  votersDown: gauge("voters_down", "Raft voters that this process cannot reach."),
-  tolerated: gauge(
-    "voter_failures_tolerated",
-    "How many more Raft voters may fail. Negative if this process reaches no majority."
-  )
+  relayed: gauge("peers_relayed", "Peers that this process only reaches through others.")
 }
 
 const gauges = (role: Role) =>
@@ -72,11 +65,11 @@ const ofCut = ({ _tag, cut: { name: peer, via } }: CutChange): RegistryEvents.Lo
     ? { level: "warning", text: "peer unreachable", notes: { peer } }
     : { level: "warning", text: "link relayed", notes: { peer, via: via.join(",") } }
 
-/** Reports peers, runners, cuts and voters. Build it before the engine, so that it sees the drain on shutdown. */
+/** Reports peers, runners and cuts. Build it before the engine, so that it sees the drain on shutdown. */
 export const cluster = (role: Role) =>
   Layer.scopedDiscard(Effect.gen(function*() {
-    const [detector, known, routes, voters] = yield* Effect.all([FailureDetector, KnownRegistry, Routes, KnownVoters])
-    const [log, set, nowMs] = yield* Effect.all([makeOperatorLog, gauges(role), Monotonic.reader])
+    const [detector, known, routes] = yield* Effect.all([FailureDetector, KnownRegistry, Routes])
+    const [log, set] = yield* Effect.all([makeOperatorLog, gauges(role)])
 
     // Connections have their own rate limit, so a flapping peer cannot suppress the other events.
     const logLink = yield* makeOperatorLog
@@ -100,25 +93,16 @@ export const cluster = (role: Role) =>
       RegistryEvents.between(before, known.now).forEach(log)
       before = known.now
     }
-    // A restarted voter replays its log, and those changes are not news.
-    known.whenCurrent(() => {
-      learn()
-      known.watch(learn)
-    })
+    learn()
+    known.watch(learn)
 
     routes.watch((change) => change._tag !== "gone" && log(ofCut(change)))
 
-    const voterEvents = new VoterEvents()
     const look = (): void => {
       const cuts = routes.cuts()
-      const status = voters.status()
       const unreachable = cuts.filter(({ via }) => via.length === 0).length
       set("unreachable", unreachable)
       set("relayed", cuts.length - unreachable)
-      if (status === null) return
-      voterEvents.look(status, nowMs()).forEach(log)
-      set("votersDown", status.members.filter(({ isUp, role }) => role === "voter" && !isUp).length)
-      set("tolerated", status.survives)
     }
     look()
     yield* supervised("cluster monitor", paced(checkEveryMs, idleMs, Effect.sync(look)))

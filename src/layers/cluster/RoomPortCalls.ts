@@ -29,7 +29,6 @@ const erasure: RoomPortService["erasure"] = {
   goneWithinMs: 10_000,
   outOfReach: [
     "PostgreSQL keeps deleted rows in its files until it reuses their space, and in its write-ahead log.",
-    "With Raft storage, a voter that is down deletes its copy when it rejoins. A voter that was removed never does.",
     "A running version of the game that no migration connects to this one keeps its own rooms."
   ]
 }

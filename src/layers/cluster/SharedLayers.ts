@@ -12,8 +12,6 @@ import * as MessageQueuesBounded from "../network/queues/MessageQueuesBounded.ts
 import * as ClusterActivity from "./ClusterActivity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import { Routes } from "./Routes.ts"
-import { KnownVoters } from "./voters/KnownVoters.ts"
-import * as Presences from "./voters/Presences.ts"
 
 /**
  * Layers that the links depend on. Application version 0 lets all versions of a game link with each other, but not with
@@ -24,14 +22,13 @@ export const below = (game: AnyGame) =>
     CurrentGame.prepared(game),
     Application.layer({ name: game.name, version: 0 }),
     KnownRegistry.layer,
-    KnownVoters.layer,
     MessageQueuesBounded.layer,
     Rejections.layer,
     Layer.provideMerge(ClusterActivity.layer, Supervisor.layer)
   )
 
 /** Layers that depend on the links. */
-export const above = Layer.merge(Layer.provideMerge(Presences.layer, Calls.layer), Routes.layer).pipe(
+export const above = Layer.merge(Calls.layer, Routes.layer).pipe(
   Layer.provideMerge(Layer.provide(FailureDetectorBeats.layer, StallsWatch.layer))
 )
 

@@ -14,6 +14,7 @@ import { Discovery, type Place } from "../../services/Discovery.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Deployment } from "../../services/host/RuleErrors.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
+import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { labelled } from "../../services/node/NodeLabels.ts"
@@ -22,17 +23,12 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as DiskHealth from "../../services/storage/DiskHealth.ts"
 import * as ClientGatewayUdp from "../clients/sessions/ClientGatewayUdp.ts"
 import * as SessionsServed from "../clients/sessions/SessionsServed.ts"
-import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import * as GatewayEngine from "../cluster/gateway/GatewayEngine.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Monitoring from "../cluster/Monitoring.ts"
 import * as RunnerEngine from "../cluster/runner/RunnerEngine.ts"
 import * as RunnerPlaces from "../cluster/RunnerPlaces.ts"
 import * as SharedLayers from "../cluster/SharedLayers.ts"
-import { KnownVoters } from "../cluster/voters/KnownVoters.ts"
-import * as RunnerDirectory from "../cluster/voters/RunnerDirectory.ts"
-import * as SeenVoters from "../cluster/voters/SeenVoters.ts"
-import * as VoterRequests from "../cluster/voters/VoterRequests.ts"
 import * as PageOperations from "../http/page/PageOperations.ts"
 import * as PageServerHttp from "../http/page/PageServerHttp.ts"
 import * as WebGatewayHttp from "../http/page/WebGatewayHttp.ts"
@@ -44,6 +40,7 @@ import * as NodeIdentityFixed from "../network/identity/NodeIdentityFixed.ts"
 import * as NodeIdentityFresh from "../network/identity/NodeIdentityFresh.ts"
 import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
 import * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
+import * as EmbeddedStorage from "./EmbeddedStorage.ts"
 import * as LanNode from "./LanNode.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
 
@@ -66,39 +63,8 @@ export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "jour
    * @example "game-1.internal:43234"
    */
   readonly advertise?: string | undefined
-  /**
-   * Where the cluster's state is stored: in PostgreSQL, which must be the same database on all runners, or in a Raft log.
-   */
-  readonly storage: ClusterStoragePostgres.Options | RaftOptions
-}
-
-export interface RaftOptions {
-  /** The runners that found the cluster. Once it exists, any running voter is enough to find it. */
-  readonly voters: ReadonlyArray<Place>
-  /** Holds this runner's identity and its copy of the log, if it is a voter. */
-  readonly dataDir: string
-  /**
-   * How long runners with empty disks wait for a running cluster to reach them before they found a new one.
-   * @default 1000
-   */
-  readonly foundAfterMs?: number | undefined
-  /**
-   * The address at which a release without stored identities wrote `dataDir`.
-   * @default this runner's address
-   */
-  readonly formerPlace?: Place | undefined
-  /**
-   * Further listed runners, as `HOST` or `HOST:PORT`. Names are resolved repeatedly, and no cluster is founded until all
-   * of them resolve.
-   */
-  readonly unresolved?: ReadonlyArray<string> | undefined
-  /** A file in which the runner remembers the addresses of voters that are not listed, for its next start. */
-  readonly seenFile?: string | undefined
-  /**
-   * The id of a cluster whose majority is lost for good. This runner continues it from `dataDir` as its only voter, under
-   * a new id. Later starts ignore the option.
-   */
-  readonly recover?: string | undefined
+  /** Where the rooms are stored: in PostgreSQL, which any number of runners can share, or in a file of this runner's own. */
+  readonly storage: ClusterStoragePostgres.Options | EmbeddedStorage.Options
 }
 
 export interface GatewayOptions
@@ -111,7 +77,7 @@ export interface GatewayOptions
   readonly peers: ReadonlyArray<string>
 }
 
-const { idAt, localOf, textOf } = RunnerPlaces
+const { localOf, textOf } = RunnerPlaces
 
 const linksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDials = false) =>
   SharedLayers.above.pipe(
@@ -138,31 +104,13 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 
-/** `voters` may list this runner by the address at which it listens. */
-const listOf = ({ unresolved = [], voters }: RaftOptions, bound: Place, advertised: AdvertisedPlace) => [
-  ...voters.map((one) => textOf(textOf(one) === textOf(localOf(bound)) ? advertised : one)),
-  ...unresolved
-]
-
-const raftOf = (options: RaftOptions, bound: Place, advertised: AdvertisedPlace) =>
-  Layer.unwrapScoped(Effect.map(RunnerPlaces.watch(listOf(options, bound, advertised)), (entries) => {
-    const { dataDir, formerPlace, foundAfterMs, recover, seenFile } = options
-    const formerId = idAt(formerPlace ?? localOf(bound))
-    const isListed = (peerId: string): boolean => entries().some((one) => one.peerId === peerId)
-    return Layer.provide(ClusterStorageRaft.voterLayer([], { advertised, entries, formerId, foundAfterMs, recover }), [
-      RunnerDirectory.layer(dataDir, localOf(bound), isListed(idAt(advertised))),
-      seenFile === undefined ? Layer.empty : SeenVoters.layer(seenFile, isListed)
-    ])
-  }))
-
-type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof raftOf>
+type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof EmbeddedStorage.layer>
 
 const storageOf = (
   { storage }: RunnerOptions,
-  bound: Place,
-  advertised: AdvertisedPlace
+  bound: Place
 ): Layer.Layer<Layer.Layer.Success<Storage>, Layer.Layer.Error<Storage>, Layer.Layer.Context<Storage>> =>
-  "url" in storage ? ClusterStoragePostgres.layer(storage) : raftOf(storage, bound, advertised)
+  "url" in storage ? ClusterStoragePostgres.layer(storage) : EmbeddedStorage.layer(storage, localOf(bound))
 
 const noPage = HttpServerResponse.text(
   "This is a runner. It serves /alive, /ready, /metrics and /api/status. Players connect to a gateway.\n",
@@ -185,7 +133,7 @@ const operations = Layer.scopedDiscard(Effect.gen(function*() {
  * const runner = ClusterNode.runnerLayer({
  *   game: MyGame,
  *   address: "10.0.0.1",
- *   storage: { voters: [{ address: "10.0.0.1", port: 43234 }], dataDir: "./data" }
+ *   storage: { dataDir: "./data" }
  * })
  * ```
  */
@@ -198,20 +146,18 @@ export const runnerLayer = (options: RunnerOptions) => {
 
 const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPlace) => {
   const { name = nameOf(textOf(advertised), 48), storage } = options
-  const [peerId, list] = "url" in storage ? [randomUUID(), []] : [idAt(advertised), listOf(storage, bound, advertised)]
+  const peerId = "url" in storage ? randomUUID() : EmbeddedStorage.peerId
   const identity = Effect.map(
     Clock.currentTimeMillis,
     (incarnation) => NodeIdentityFixed.make({ peerId, name, incarnation })
   )
   return operations.pipe(
-    Layer.provide(VoterRequests.runnerLayer),
     Layer.provide(Monitoring.readiness("runner")),
     Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(RunnerEngine.layer({ ...options, advertised })),
     Layer.provide(Monitoring.cluster("runner")),
-    Layer.provide(storageOf(options, bound, advertised)),
-    // The runner dials its own entry too, which finds a twin that is already running there.
-    Layer.provide(linksOf(bound, list)),
+    Layer.provide(storageOf(options, bound)),
+    Layer.provide(linksOf(bound, [])),
     labelled,
     Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity)))
   )
@@ -227,7 +173,7 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
  */
 export const gatewayLayer = (options: GatewayOptions) =>
   WebGatewayHttp.layer.pipe(
-    Layer.provide([VoterRequests.gatewayLayer, warnIfAlone(options)]),
+    Layer.provide(warnIfAlone(options)),
     Layer.provideMerge(SessionsServed.layer),
     Layer.provide(Monitoring.readiness("gateway")),
     Layer.provideMerge(RoomsOverPort.layer),
@@ -244,15 +190,15 @@ const reachWithinMs = 5_000
 /** A gateway stores nothing, so after a restart it only knows the addresses that it was given. */
 const warnIfAlone = ({ peers }: GatewayOptions) =>
   Layer.scopedDiscard(Effect.gen(function*() {
-    const { health } = yield* KnownVoters
+    const { health } = yield* FailureDetector
     const { otherProtocols } = yield* PeerLinks
     // A runner of another release has answered, and the links have logged its refusal.
-    const isAlone = (): boolean => health.size === 0 && otherProtocols().length === 0
+    const isAlone = Effect.map(health, ({ size }) => size === 0 && otherProtocols().length === 0)
     const warn = Effect.annotateLogs(
       Effect.logWarning("No runner has answered. If these runners were replaced, pass a current one with --peer."),
       { peers: peers.join(",") }
     )
-    yield* background("first link check", Effect.delay(Effect.when(warn, isAlone), reachWithinMs))
+    yield* background("first link check", Effect.delay(Effect.whenEffect(warn, isAlone), reachWithinMs))
   }))
 
 /** A gateway is exposed to players and trusts its links, so it only dials out and accepts no incoming links. */

@@ -1,7 +1,8 @@
-/** Where runners keep their rooms: a PostgreSQL address, or `raft:` and a list of voters. */
+/** Where runners keep their rooms: a PostgreSQL address, or `raft` for the embedded storage. */
 import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
 import { isAddress } from "../storage/postgres/PostgresAddress.ts"
 
+/** `voters` is the list that may follow `raft:`. `Placement` refuses it unless it names only this runner. */
 export type Storage = { readonly url: string } | { readonly voters: ReadonlyArray<string> }
 
 export const parse = (text: string): Storage | null => {

@@ -53,7 +53,7 @@ const runnerOptions = {
   ...both,
   private: Invitations.options.private,
   storage: ClusterOptions.storage(
-    "where the runners keep their shared state: raft:HOST:PORT,… lists the runners that found or find a Raft cluster, postgres://… names a database (or GAME_STORAGE; default: this runner runs alone)"
+    "where the runners keep their shared state: postgres://… names a database, and raft selects the embedded storage of a single runner (or GAME_STORAGE; default: this runner runs alone)"
   ),
   linkPort: OptionChecks.optional(
     OptionChecks.integer("link-port", 1, NodeOptions.portMax),
@@ -64,12 +64,7 @@ const runnerOptions = {
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
-    "where a voting runner keeps its Raft log (default: your state directory)"
-  ),
-  recover: OptionChecks.optional(
-    Options.text("recover"),
-    "ID",
-    "continues the cluster with this id (see \"hostless voters list\") from this voter's data alone, after a majority of the voters is lost or from a backup"
+    "where the embedded storage is kept (default: your state directory)"
   ),
   journalSync: OptionChecks.optional(
     OptionChecks.parsed(
@@ -78,7 +73,7 @@ const runnerOptions = {
       (text) => text === "ack" || text === "actions" ? text : /^[1-9]\d{1,3}ms$/.test(text) ? parseInt(text) : null
     ),
     "TIME|actions|ack",
-    "what waits for the storage; actions: everything but plain ticks; ack: everything; a time: nothing, and that much play is lost if a room's owner and standby fail together; actions always wait for Raft storage (default: actions)"
+    "what waits for the storage; actions: everything but plain ticks; ack: everything; a time: nothing, and that much play is lost if a room's owner and standby fail together; actions always wait for the embedded storage (default: actions)"
   ),
   undoVersion: OptionChecks.optional(
     OptionChecks.integer("undo-version", 2, Number.MAX_SAFE_INTEGER),
@@ -105,7 +100,7 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
     const privacy = yield* Invitations.choose(given)
     const { guest, invitation } = privacy
     const { placed, runner } = yield* running
-    const run = placed(given, options.game.name, (where) =>
+    const run = placed(given, (where) =>
       runner({
         ...options,
         ...where,

@@ -13,7 +13,7 @@ export const storage = (description: string) =>
       Options.withFallbackConfig(Options.text("storage"), Config.string("GAME_STORAGE")),
       StorageAddress.parse,
       () =>
-        "--storage takes raft:HOST:PORT,HOST:PORT,… or postgres://USER:PASSWORD@HOST:PORT/DATABASE, and so does GAME_STORAGE."
+        "--storage takes postgres://USER:PASSWORD@HOST:PORT/DATABASE, or raft for the embedded storage, and so does GAME_STORAGE."
     ),
     "URL",
     description

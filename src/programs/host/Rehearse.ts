@@ -102,7 +102,7 @@ const options = {
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
-    "the data directory of a server, or of a voting runner"
+    "the data directory of a server, or of a runner"
   ),
   storage: ClusterOptions.storage("without --data-dir, the runners' database, as postgres://… (or GAME_STORAGE)"),
   cluster: NodeOptions.cluster,
@@ -145,7 +145,7 @@ export const command = Command.make("rehearse", options, (given) =>
     const url = storage !== null && "url" in storage ? storage.url : null
     if (dataDir === null && url === null) {
       return yield* new RehearsalError({
-        detail: "Give --data-dir DIR or --storage postgres://…. With Raft storage, give the --data-dir of a voter."
+        detail: "Give --data-dir DIR or --storage postgres://…."
       })
     }
     const game = yield* gameOf(given.game)

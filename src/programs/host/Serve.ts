@@ -62,7 +62,6 @@ const onStorage = Effect.fnUntraced(
     yield* ServerStart.onLinkPort(links, (linkPort) =>
       placed(
         { ...given, storage: Option.some(storage), linkPort: Option.fromNullable(linkPort) },
-        node.game.name,
         (where) => server({ ...runner, ...where }, { ...gateway, peers: [] }, setup)
       )).pipe((serving) => given.quiet || Logging.isTerminal() ? serving : Logging.withInfoByDefault(serving))
   }

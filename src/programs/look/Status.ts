@@ -9,7 +9,6 @@ import { paragraphOf, routeText } from "../../core/diagnosis/Explain.ts"
 import * as RulesId from "../../core/host/RulesId.ts"
 import { readable } from "../../protocol/Ids.ts"
 import type { PeerStatus, ReignStatus, Status } from "../../protocol/Status.ts"
-import type { VotersStatus } from "../../protocol/Voters.ts"
 import { slowness } from "../../showcase/page/play/Slowness.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import { asIs, type Ink, ofOutput } from "../cli/Ink.ts"
@@ -203,35 +202,11 @@ const linkTo = (status: Status, runner: string): string => {
 }
 
 const margin = (survives: number, ink: Ink): string =>
-  survives < 0
-    ? ink.bad("no majority is up")
-    : survives === 0
+  survives === 0
     ? ink.odd("the cluster survives no further failure")
     : ink.good(`the cluster survives ${survives} more ${survives === 1 ? "failure" : "failures"}`)
 
-const voting = ({ conflict, members, survives, term }: VotersStatus, ink: Ink): ReadonlyArray<string> => {
-  const voters = members.filter(({ role }) => role === "voter")
-  const leader = members.find(({ isLeader, isUp }) => isLeader && isUp)
-  return [
-    "",
-    `${voters.filter(({ isUp }) => isUp).length} of ${voters.length} voters up, ${
-      leader === undefined ? "no leader" : `leader ${readable(leader.name)} in term ${term}`
-    }; ${margin(survives, ink)}`,
-    ...(conflict === undefined ? [] : [ink.bad(`conflict: ${readable(conflict)}`)]),
-    ...Table.format<typeof members[number]>(
-      [
-        { title: "voter", cell: ({ name }) => readable(name) },
-        { title: "address", cell: ({ address }) => readable(address ?? none) },
-        { title: "role", cell: (one) => (one === leader ? "leader" : one.role) + (one.isLeaving ? " (leaving)" : "") },
-        { title: "state", cell: ({ isUp }) => isUp ? "up" : "down", ink: ({ isUp }) => isUp ? ink.good : ink.bad }
-      ],
-      members,
-      ink
-    )
-  ]
-}
-
-/** Without voters, any one runner can host every room. */
+/** Any one runner can host every room. */
 const spare = (
   status: Status,
   runners: NonNullable<Status["sharding"]>["runners"],
@@ -244,7 +219,7 @@ const spare = (
 /** The status of a runner or gateway. */
 const sharded = (
   status: Status,
-  { isReady, notReady, runners, voters }: NonNullable<Status["sharding"]>,
+  { isReady, notReady, runners }: NonNullable<Status["sharding"]>,
   ink: Ink
 ): ReadonlyArray<string> => [
   `${ink.bold(status.game)} in cluster ${ink.bold(status.cluster)}: ${status.name} is ${
@@ -267,7 +242,7 @@ const sharded = (
     runners,
     ink
   ),
-  ...(voters === undefined ? spare(status, runners, ink) : voting(voters, ink))
+  ...spare(status, runners, ink)
 ]
 
 /** Formats a node's status for a terminal. The whole status, without a trailing newline. */

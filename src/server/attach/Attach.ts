@@ -79,14 +79,12 @@ const isListed = ({ advertise, storage }: Settings): boolean =>
 const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort: number | undefined) =>
   placed(
     {
-      cluster: settings.cluster,
       storage: Option.some(settings.storage),
       dataDir: Option.fromNullable(settings.dataDir),
       ip: Option.fromNullable(settings.ip ?? (isListed(settings) ? undefined : "127.0.0.1")),
       linkPort: Option.fromNullable(linkPort),
       advertise: Option.fromNullable(settings.advertise)
     },
-    settings.game.name,
     (where) => {
       const hooks = settings.hooks === undefined ? Layer.empty : ServerFile.layer(settings.hooks) as Layer.Layer<never>
       const node = { ...settings, ...where }

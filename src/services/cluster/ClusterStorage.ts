@@ -64,7 +64,7 @@ export interface ClusterStorageService {
   readonly isExclusive: boolean
   /**
    * How long, in milliseconds, runners that can all reach each other keep running during a storage outage. It is the
-   * same for all runners, and 0 if the runners themselves are the storage.
+   * same for all runners.
    */
   readonly outageMs: number
   readonly registry: Effect.Effect<Registry, ClusterStorageError>

@@ -110,7 +110,7 @@ export const make = Effect.fnUntraced(function*(
     const visit = Effect.fnUntraced(function*(room: RoomId, rows: Rows) {
       if (isReserved(room) || skips?.(room)) return []
       const [first, second] = rows.filter(({ listing }) => listing !== undefined)
-      // A newer version may be unrelated, and a voter of 0.4.0 has dropped the past accounts from its listings.
+      // A newer version may be unrelated, and the Raft storage of 0.4.0 has dropped the past accounts from its listings.
       const isKnown = first !== undefined && second === undefined && related.includes(first.group) &&
         versionOf(first.group) <= game.version &&
         (pastAccount === undefined || matches(first.listing!, query))

@@ -172,7 +172,7 @@ export interface Options {
    * - `actions`: everything but plain ticks, which are written every 100 ms.
    * - `ack`: everything. Committed games always use it.
    * - A number: nothing. It is the milliseconds between writes, and so the play that is lost if a room's owner and standby
-   *   die together. Moves still wait for a storage whose `outageMs` is 0, such as the Raft storage.
+   *   die together. Moves still wait for the embedded storage.
    * @default "actions"
    */
   readonly journalSync?: number | "actions" | "ack" | undefined
@@ -383,7 +383,7 @@ const retire = Effect.fnUntraced(
 export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
     const { journalSync = "actions" } = options
-    const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
+    const storesActions = journalSync === "actions" || (yield* ClusterStorage).isExclusive
     const actionWrites = new ActionWrites(({ lock }): boolean =>
       storesActions || membership.needsJournal(lock, nowMs())
     )

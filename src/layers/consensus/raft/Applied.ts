@@ -5,7 +5,7 @@ import { type Bounds, Sessions } from "../../../core/raft/Sessions.ts"
 import { Count } from "../../../protocol/Ids.ts"
 import { pack, unpack } from "../../../protocol/Msgpack.ts"
 import { guard } from "../../../protocol/Validation.ts"
-import type { StateMachineService } from "../../../services/consensus/StateMachine.ts"
+import type { BasicStateMachine } from "../../../services/consensus/StateMachine.ts"
 import { parse } from "./Command.ts"
 import type { CommittedWindow } from "./CommittedWindow.ts"
 import type { ProposalWindow } from "./ProposalWindow.ts"
@@ -49,7 +49,7 @@ export class Applied {
   private sessions: Sessions<Uint8Array>
 
   constructor(
-    private readonly machine: StateMachineService,
+    private readonly machine: BasicStateMachine,
     private readonly bounds: Bounds,
     /** Both windows are notified of each applied command. */
     private readonly proposals: Pick<ProposalWindow, "opened" | "settled" | "unknownSession" | "restored">,

@@ -137,41 +137,23 @@ const tooLarge = Effect.fail(
   new RaftLogError({ reason: "too-large", detail: `a command may have at most ${commandBytesMax} bytes` })
 )
 
-/** Carries the messages of a log whose members have ids of their own. Its owner reports their links to the node. */
-export interface Channel {
-  readonly self: PeerId
-  readonly send: (to: PeerId, message: RaftMessage) => Effect.Effect<unknown>
-  readonly take: Effect.Effect<ReadonlyArray<Envelope<"raft">>>
-  readonly linkOf: (member: PeerId) => PeerId
-}
-
 /** The dependencies of `run`, which `layer` takes from the context instead. */
 export interface Ground extends Pick<Owner, "notes" | "turned"> {
   readonly storage: RaftStorageService
   readonly machine: StateMachineService
   /** Filters incoming messages. A rejected message is treated as lost. */
   readonly accepts?: (message: RaftMessage) => boolean
-  /** By default, members are identified by their peer ids. */
-  readonly channel?: Channel | undefined
 }
 
-const byPeerIds = (group: Options["group"]) =>
-  Effect.map(Effect.all([NodeIdentity, PeerLinks, MessageQueues]), ([{ peerId }, links, queues]): Channel => ({
-    self: peerId,
-    send: (to, message) => links.send(to, "raft", { group, message }),
-    take: queues.take("raft"),
-    linkOf: (member) => member
-  }))
-
 /** Sends the node's outgoing messages. Only one fiber sends at a time, which keeps them in order. */
-const sender = (node: RaftNode, channel: Channel): () => Effect.Effect<void> => {
+const sender = (node: RaftNode, links: Links, group: Options["group"]): () => Effect.Effect<void> => {
   let isSending = false
   const send = (): Effect.Effect<void> => {
     const { outgoing } = node
     isSending = outgoing.length > 0
     if (!isSending) return Effect.void
     node.outgoing = []
-    return Effect.flatMap(inOrder(outgoing, ({ message, to }) => channel.send(to, message)), send)
+    return Effect.flatMap(inOrder(outgoing, ({ message, to }) => links.send(to, "raft", { group, message })), send)
   }
   return () => isSending ? Effect.void : send()
 }
@@ -204,7 +186,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
   const options: Options = { ...defaults, ...given, core: { ...defaults.core, ...given.core } }
   const { group } = options
   const [links, queues] = yield* Effect.all([PeerLinks, MessageQueues])
-  const channel = dependencies.channel ?? (yield* byPeerIds(group))
+  const { peerId } = yield* NodeIdentity
 
   const kept = yield* storage.load
   const stored = kept ?? fresh(initial(options.voters))
@@ -222,7 +204,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
   const { check } = yield* Invariants
   const makeNonce = yield* nonces
   const node = new RaftNode(
-    channel.self,
+    peerId,
     stored,
     CoreRandom.make(yield* word),
     // A random start keeps read ids from colliding with those used before a restart.
@@ -241,7 +223,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
     Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node is shutting down" })))
   )
 
-  const send = sender(node, channel)
+  const send = sender(node, links, group)
   /** Feeds an input to the node, runs a turn and carries out its output. */
   const turnAfter = (input: () => void): Effect.Effect<void> => {
     if (stopped !== null) return Effect.void
@@ -267,7 +249,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
     const sent = turnAfter(() => {
       for (const { from, message: { group: about, message } } of envelopes) {
         const wrong = about === group && accepts(message) ? node.receive(from, message) : null
-        if (wrong !== null) invalid.push([channel.linkOf(from), wrong])
+        if (wrong !== null) invalid.push([from, wrong])
       }
     })
     return invalid.length === 0 ? sent : Effect.zipRight(inOrder(invalid, disconnectInvalid(links, group)), sent)
@@ -286,7 +268,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
 
   yield* orStop(turns)
   yield* orStop(writer(node, storage, disk))
-  yield* orStop(repeatedly(Effect.flatMap(channel.take, receive)))
+  yield* orStop(repeatedly(Effect.flatMap(queues.take("raft"), receive)))
   // The leader of an idle cluster sends few heartbeats, so its followers stop their election timers.
   const activity = yield* Activity
   activity?.busyWhile(() => stopped === null && node.raft.leader === null)
@@ -302,11 +284,6 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
   // Links are watched because messages in flight are lost with them, not to detect failures: a log also runs without a
   // failure detector.
   yield* links.watch((change) => {
-    if (dependencies.channel !== undefined) {
-      const { leader } = node.raft
-      const isRenewed = change._tag === "down" && leader !== null && channel.linkOf(leader) === change.peerId
-      return isRenewed ? Effect.sync(() => node.linkRenewed(leader)) : Effect.void
-    }
     if (change._tag === "up") return Effect.sync(() => node.linkUp(change.peer.peerId))
     // Process the peer's remaining messages before its disconnection.
     return unlessStopped(Effect.zipRight(

@@ -16,6 +16,7 @@ import { columnsOf, entryOf, type Row, snapshotOf, sumOf, sumOfSnapshot, textOf 
 import { columns, empty, type State, stateOf, sumOfState, valuesOf } from "./StorageState.ts"
 
 interface Read {
+  readonly format: number
   readonly state: State
   readonly snapshot: Snapshot
   readonly entries: ReadonlyArray<Entry>
@@ -33,7 +34,7 @@ const ofTheDisk = /disk i\/o error|database or disk is full|readonly|could not o
  *
  * Returns null if there is no storage yet. Throws a `Refusal`.
  */
-const readStorage = ({ database, mark: markFile }: Files): Read | null => {
+export const readStorage = ({ database, mark: markFile }: Files, formatMax: number = formatVersion): Read | null => {
   try {
     const mark = StorageMark.read(markFile)
     if (mark === "damaged") throw damaged(markFile, "checksum mismatch")
@@ -45,7 +46,7 @@ const readStorage = ({ database, mark: markFile }: Files): Read | null => {
     unlock(database)
     if (Fs.statSync(database).size === 0) throw damaged(database, "the file is empty")
     const db = new sqlite.Database(database, { readOnly: true })
-    const whole = readAll(db, database, mark)
+    const whole = readAll(db, database, mark, formatMax)
     // A refused database stays open until the thread exits, because closing it would make SQLite delete an unreadable
     // write-ahead log.
     db.close()
@@ -59,14 +60,14 @@ const readStorage = ({ database, mark: markFile }: Files): Read | null => {
   }
 }
 
-const readAll = (db: Database, file: string, mark: StorageMark.Mark): Read => {
+const readAll = (db: Database, file: string, mark: StorageMark.Mark, formatMax: number): Read => {
   const pragma = (name: string) => Object.values((db.get(`pragma ${name}`) ?? {}) as Row)[0]
   // Without this, reading the write-ahead log needs shared memory, which the driver does not support.
   pragma("locking_mode = exclusive")
   if (pragma("application_id") !== applicationId) throw damaged(file, "not a hostless database")
   const version = pragma("user_version")
   if (typeof version !== "number" || version < 1) throw damaged(file, "no format version")
-  if (version > formatVersion) throw tooNew(file, version)
+  if (version > formatMax) throw tooNew(file, version)
   const verdict = pragma("integrity_check(1)")
   if (verdict !== "ok") throw damaged(file, String(verdict))
 
@@ -75,7 +76,13 @@ const readAll = (db: Database, file: string, mark: StorageMark.Mark): Read => {
   if (state === null) throw damaged(file, "checksum mismatch in the state row")
   const isBehind = state.writes < mark.writes || (state.writes === mark.writes && sumOfState(state) !== mark.sum)
   if (isBehind) throw damaged(file, `truncated: ${mark.writes} commits were synced, but ${state.writes} remain`)
-  return { state, snapshot: readSnapshot(db, file, state), entries: readEntries(db, file, state), rest: readTip(db) }
+  return {
+    format: version,
+    state,
+    snapshot: readSnapshot(db, file, state),
+    entries: readEntries(db, file, state),
+    rest: readTip(db)
+  }
 }
 
 /** A damaged tip is left out, because it can be computed again from the log. */
@@ -131,6 +138,12 @@ export class Misuse extends Error {}
 
 const hardStateOf = ({ commitIndex, term, vote }: State): HardState => ({ term, vote, commit: commitIndex })
 
+/** Null if nothing was ever written. */
+export const storedOf = (read: Read | null): Stored | null =>
+  read === null || read.state.writes === 0
+    ? null
+    : { hardState: hardStateOf(read.state), snapshot: read.snapshot, entries: read.entries, ...read.rest }
+
 export class StorageDatabase {
   private stored: Stored | null
   private readonly files: Files
@@ -147,9 +160,7 @@ export class StorageDatabase {
     this.files = filesIn(directory)
     const read = readStorage(this.files)
     this.state = read?.state ?? empty
-    this.stored = read === null || read.state.writes === 0
-      ? null
-      : { hardState: hardStateOf(read.state), snapshot: read.snapshot, entries: read.entries, ...read.rest }
+    this.stored = storedOf(read)
     try {
       if (read === null) create(this.files)
       this.db = openToWrite(this.files.database)

@@ -2,8 +2,9 @@
 import type { RaftStorageError } from "../../../services/consensus/RaftStorage.ts"
 
 export class Refusal extends Error {
-  constructor(readonly reason: RaftStorageError["reason"], detail: string) {
-    super(detail)
+  /** `advice` is for a node that wants to run on this storage. */
+  constructor(readonly reason: RaftStorageError["reason"], readonly problem: string, advice: string) {
+    super(`${problem} ${advice}`)
   }
 }
 
@@ -19,19 +20,21 @@ export const messageOf = (cause: unknown): string => cause instanceof Error ? ca
 export const damaged = (path: string, what: string): Refusal =>
   new Refusal(
     "corrupt",
-    `${path} is damaged (${what}) and was left untouched. Move its directory away and add this node to the cluster ` +
+    `${path} is damaged (${what}) and was left untouched.`,
+    "Move its directory away and add this node to the cluster " +
       "again under a new id, because its votes and acknowledgements are lost. Do not restore an older copy."
   )
 
 export const tooNew = (path: string, version: number): Refusal =>
   new Refusal(
     "version",
-    `${path} has format ${version} and was written by a newer release of hostless. It was left untouched. Upgrade hostless to open it.`
+    `${path} has format ${version} and was written by a newer release of hostless. It was left untouched.`,
+    "Upgrade hostless to open it."
   )
 
 export const refused = (path: string, cause: unknown): Refusal =>
   new Refusal(
     "io",
-    `${path} cannot be used (${messageOf(cause)}). Check that the disk is healthy, writable and not full, ` +
-      "then restart this node."
+    `${path} cannot be used (${messageOf(cause)}).`,
+    "Check that the disk is healthy, writable and not full, then restart this node."
   )

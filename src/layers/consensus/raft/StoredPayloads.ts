@@ -33,7 +33,17 @@ const nobody = {
 }
 
 /** Applies all entries to the machine, whether they are committed or not. */
-export const replay = ({ entries, snapshot }: Stored, machine: StateMachineService, sessions: Bounds): void => {
+export const replay = (
+  { entries, snapshot }: Stored,
+  given: Pick<StateMachineService, "apply" | "restore">,
+  sessions: Bounds
+): void => {
+  const machine = {
+    apply: (command: Uint8Array) => given.apply(command),
+    restore: (bytes: Uint8Array) => given.restore(bytes),
+    // A replay takes no snapshot.
+    snapshot: () => new Uint8Array(0)
+  }
   const applied = new Applied(machine, sessions, nobody, nobody)
   if (snapshot.index > 0) applied.restore(snapshot)
   for (const entry of entries) if (entry.index > snapshot.index) applied.apply(entry)

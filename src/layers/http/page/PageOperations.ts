@@ -17,7 +17,6 @@ import { GameClient } from "../../../services/clients/GameClient.ts"
 import { Rooms, type RoomsService } from "../../../services/clients/Rooms.ts"
 import { Drain } from "../../../services/cluster/Drain.ts"
 import { RoomPlacement } from "../../../services/cluster/RoomPlacement.ts"
-import { VoterChanges } from "../../../services/cluster/VoterChanges.ts"
 import type { Refusal, Servers } from "../../../services/consensus/Servers.ts"
 import { Election } from "../../../services/Election.ts"
 import { Deployment } from "../../../services/host/RuleErrors.ts"
@@ -158,7 +157,7 @@ const deletion = Effect.fnUntraced(function*(socket: PageSocket, backend: RoomsS
 })
 
 const noVoters: Refusal = {
-  detail: "Only runners and gateways with Raft storage have voters, and servers with --data-dir and a majority."
+  detail: "Only servers with --data-dir and a majority have voters."
 }
 
 const voterChange = Effect.flatMap(
@@ -166,17 +165,14 @@ const voterChange = Effect.flatMap(
   ([{ change }, query]) => Schema.decodeUnknown(VoterChange)({ ...query, _tag: change })
 ).pipe(Effect.orElseFail(() => ({
   detail: "Send add?runner=NAME, remove?voter=NAME or replace?voter=NAME&by=NAME. "
-    + "NAME is a runner's name, its IP address, or IP:PORT."
+    + "NAME is a server's name, its id or its IP address."
 })))
 
-const voterCommands = Effect.zipWith(
+const voterCommands = Effect.map(
   Effect.serviceOption(Election),
-  Effect.serviceOption(VoterChanges),
-  (election, runners): Effect.Effect<Pick<Servers, "change" | "found">, Refusal> => {
+  (election): Effect.Effect<Pick<Servers, "change" | "found">, Refusal> => {
     const servers = Option.getOrUndefined(election)?.servers
-    if (servers?.isDurable === true) return Effect.succeed(servers)
-    const found = Effect.fail({ detail: "Runners found a cluster once a majority of their --storage list is running." })
-    return Effect.mapBoth(runners, { onSuccess: ({ change }) => ({ change, found }), onFailure: () => noVoters })
+    return servers?.isDurable === true ? Effect.succeed(servers) : Effect.fail(noVoters)
   }
 )
 

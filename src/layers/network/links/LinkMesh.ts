@@ -19,7 +19,6 @@ import type { Tap } from "../../../services/node/Tracing.ts"
 import type { DownReason, LinkChange, Links } from "../../../services/PeerLinks.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
-import type { AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
 import { type Incoming, otherProtocolOf, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
 import { LinkRelay } from "./LinkRelay.ts"
@@ -109,7 +108,6 @@ export interface MeshOptions {
    */
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
-  readonly affiliation?: AffiliationService
   readonly overlay?: OverlayService | null
   /** Set in a private cluster. */
   readonly privacy?: Privacy.Privacy | undefined
@@ -198,8 +196,8 @@ export class LinkMesh implements LinkOwner {
     via: Carriers = []
   ): Link {
     const [address] = Networks.addressesOf(this.options.place.address)
-    const { affiliation, nonce, overlay } = this.options
-    const me = { ...this.me, ...affiliation?.introduce(), ...overlay?.introduce(), address, nonce: nonce() }
+    const { nonce, overlay } = this.options
+    const me = { ...this.me, ...overlay?.introduce(), address, nonce: nonce() }
     const noise = this.options.privacy?.handshake(role)
     const link = new Link(this, role, expected, this.queues.outbox(), ++this.serial, me, settled, via, noise)
     link.beganAtNanos = this.nowNanos()
@@ -262,8 +260,6 @@ export class LinkMesh implements LinkOwner {
     const barred = this.options.privacy?.judge(link, other) ?? null
     if (barred !== null) return barred
     if (other.peerId === this.me.peerId) return TwinCheck.ofSelf(this.twinOwner, link.handshake.me, other, stage)
-    const foreign = this.options.affiliation?.judge(other) ?? null
-    if (foreign !== null) return { reason: "founding", detail: foreign }
     const linked = this.links.get(other.peerId)
     const verdict = linked && TwinCheck.ofPeer(this.twinOwner, linked, link, other, stage)
     if (verdict !== undefined) return verdict
@@ -338,7 +334,6 @@ export class LinkMesh implements LinkOwner {
       if (LinkRules.isForeign(refusal)) this.counters.framesRejected += 1
       link.say({ _tag: "refused", reason: refusal.reason, detail: refusal.detail.slice(0, 256) })
     } else this.options.privacy?.refusedBy(link, refusal)
-    if (refusal.reason === "founding") this.options.affiliation?.onRefusal?.(refusal.detail)
     this.fork(this.refusals.add(link, refusal, ours))
     if (LinkRules.isForeign(refusal) || LinkRules.isActionable(refusal, link.role, ours)) link.wire.refused?.(refusal)
     const isTwin = refusal.reason === "twin" && !ours && link.handshake.other !== null && this.me.incarnation > 0

@@ -74,7 +74,6 @@ const mismatches: ReadonlySet<Refusal["reason"]> = new Set([
   "version",
   "game",
   "settings",
-  "founding",
   "locked",
   "removed",
   "key"

@@ -8,7 +8,6 @@ import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { MessageTap } from "../../../services/node/Tracing.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
-import { Affiliation } from "./Affiliation.ts"
 import type { Link } from "./Link.ts"
 import type { DialOutcome } from "./Link.ts"
 import { LinkMesh, type MeshOptions } from "./LinkMesh.ts"
@@ -45,13 +44,11 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
     return link
   }
   const { links: perAddressMax } = yield* AddressLimits
-  const affiliation = yield* Affiliation
   const privacy = yield* Privacy.make(run)
   const otherProtocols = (yield* Discovery).otherProtocols ?? (yield* OtherProtocols.make)
   const mesh = new LinkMesh(
     {
       perAddressMax,
-      affiliation,
       overlay: yield* Overlay,
       privacy,
       tap: yield* MessageTap,

@@ -31,7 +31,7 @@ const baseLayerOf = (lan: VirtualLan, options: Options) =>
     )
   )
 
-/** A cluster storage layer, which may use the runner's links. */
+/** A cluster storage layer, which may use the runner's game and settings. */
 export type Storage = Layer.Layer<
   ClusterStorage,
   unknown,

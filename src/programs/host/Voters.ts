@@ -1,4 +1,4 @@
-/** `hostless voters`: lists and changes the servers or runners that keep a cluster's Raft log. */
+/** `hostless voters`: lists and changes the durable servers that keep a cluster's Raft log. */
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import type { VoterChange, VotersStatus } from "../../protocol/Voters.ts"
@@ -11,17 +11,16 @@ const noWait = Options.boolean("no-wait").pipe(
   Options.withDescription("returns without waiting for the change to finish")
 )
 const named = (name: string, what: string) =>
-  Args.text({ name }).pipe(Args.withDescription(`${what}: its name, its id, its IP address, or a runner's IP:PORT`))
+  Args.text({ name }).pipe(Args.withDescription(`${what}: its name, its id or its IP address`))
 
 const votersAt = (page: string | undefined) =>
   Effect.flatMap(
     NodePage.status(page),
-    ({ name, sharding, voters = sharding?.voters, waitsFor }) =>
+    ({ name, sharding, voters, waitsFor }) =>
       voters !== undefined ? Effect.succeed(voters) : new NodePage.NodePageError({
         detail: sharding === undefined && waitsFor !== null
           ? `${name} knows no voters. It is waiting for ${waitsFor}.`
-          : `${name} knows no voters. Only clusters with Raft storage have them, once they are founded, `
-            + "and servers with --data-dir and a majority."
+          : `${name} knows no voters. Only servers with --data-dir and a majority have them.`
       })
   )
 
@@ -84,9 +83,9 @@ const change = (
 
 const add = Command.make(
   "add",
-  { ...target, noWait, runner: named("runner", "a running server or runner") },
+  { ...target, noWait, runner: named("server", "a running server") },
   (given) => change(given, { _tag: "add", runner: given.runner })
-).pipe(Command.withDescription("Makes a server or runner a voter, once it has caught up."))
+).pipe(Command.withDescription("Makes a server a voter, once it has caught up."))
 
 const remove = Command.make(
   "remove",
@@ -100,10 +99,10 @@ const replace = Command.make(
     ...target,
     noWait,
     voter: named("voter", "a voter, running or not"),
-    by: named("runner", "a running server or runner")
+    by: named("server", "a running server")
   },
   (given) => change(given, { _tag: "replace", voter: given.voter, by: given.by })
-).pipe(Command.withDescription("Gives a voter's place to another server or runner, once that has caught up."))
+).pipe(Command.withDescription("Gives a voter's place to another server, once that has caught up."))
 
 const found = Command.make("found", target, (given) =>
   Effect.gen(function*() {
@@ -116,7 +115,7 @@ const found = Command.make("found", target, (given) =>
 
 export const command = Command.make("voters").pipe(
   Command.withDescription(
-    "Lists, adds, removes and replaces the voters of servers with a majority, or of Raft storage."
+    "Lists, adds, removes and replaces the voters of servers with a majority."
   ),
   Command.withSubcommands([list, add, remove, replace, found])
 )

@@ -1,0 +1,118 @@
+/** The embedded storage in a data directory. Opening it converts the Raft storage that a sole voter has left there. */
+import { Clock, Context, Effect, Layer } from "effect"
+import { createHash } from "node:crypto"
+import { existsSync } from "node:fs"
+import { join } from "node:path"
+import { PeerId } from "../../protocol/Ids.ts"
+import {
+  ClusterStorage,
+  ClusterStorageError,
+  type ClusterStorageService
+} from "../../services/cluster/ClusterStorage.ts"
+import type { Place } from "../../services/Discovery.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
+import { background } from "../../services/node/Supervisor.ts"
+import { expandHome } from "../network/identity/UserPath.ts"
+import * as ClusterStorageSqlite from "../storage/sqlite/ClusterStorageSqlite.ts"
+import * as VoterDirectories from "./conversion/VoterDirectories.ts"
+import { stateDirectory } from "./StateDirectory.ts"
+
+export interface Options extends Pick<ClusterStorageSqlite.Options, "thread"> {
+  /** The directory of the storage's file. Several games and clusters may share it. */
+  readonly dataDir: string
+}
+
+/** The id of a runner on this storage. It never changes, so a runner that joins replaces the member that a crash has left. */
+export const peerId: PeerId = PeerId.make("00000000-0000-4000-8000-00000000e3be")
+
+export const defaultDirectory: Effect.Effect<string> = Effect.map(stateDirectory, (state) => join(state, "runners"))
+
+/** The hash separates names that differ only in case, or in characters that a file's name cannot have. */
+export const fileIn = (dataDir: string, game: string, cluster: string): string => {
+  const hash = createHash("sha256").update(JSON.stringify([game, cluster])).digest("hex").slice(0, 8)
+  return join(expandHome(dataDir), `${`${game}-${cluster}`.replace(/[^\w-]/g, "_")}-${hash}.sqlite`)
+}
+
+const conversion = Effect.promise(() => import("./conversion/Conversion.ts"))
+
+const originalKeptMs = 30 * 24 * 3_600_000
+const checkEveryMs = 3_600_000
+
+const votersIn = (dataDir: string, name: VoterDirectories.ClusterName) =>
+  Effect.try({
+    try: () => VoterDirectories.within(dataDir, name),
+    catch: (cause) =>
+      new ClusterStorageError({
+        reason: "refused",
+        detail: `Cannot use ${dataDir} (${(cause as Error).message}). Choose a directory that this user can write to.`
+      })
+  })
+
+/** Deletes the originals of a conversion after 30 days, and before the storage erases anything that they may hold too. */
+const withOriginals = Effect.fnUntraced(
+  function*(storage: ClusterStorageService, all: ReadonlyArray<VoterDirectories.VoterDirectory>) {
+    const originals = new Map(
+      all.flatMap(({ convertedAtMs, path }) => convertedAtMs === null ? [] : [[path, convertedAtMs]])
+    )
+    if (originals.size === 0) return storage
+    const remove = Effect.fnUntraced(function*(path: string) {
+      yield* Effect.tryPromise({
+        try: () => VoterDirectories.remove(path),
+        catch: (cause) =>
+          new ClusterStorageError({
+            reason: "away",
+            detail: `Cannot delete the converted Raft storage ${path} (${(cause as Error).message}). Delete it by hand.`
+          })
+      })
+      originals.delete(path)
+      yield* Effect.annotateLogs(Effect.logInfo("converted Raft storage deleted"), { directory: path })
+    })
+    const inTurn = (yield* Effect.makeSemaphore(1)).withPermits(1)
+    const removeUpTo = (atMs: number): Effect.Effect<void, ClusterStorageError> =>
+      inTurn(
+        Effect.suspend(() =>
+          Effect.forEach([...originals].filter(([, sinceMs]) => sinceMs <= atMs), ([path]) => remove(path), {
+            discard: true
+          })
+        )
+      )
+    const removeOld = Effect.flatMap(Clock.currentTimeMillis, (nowMs) => removeUpTo(nowMs - originalKeptMs)).pipe(
+      Effect.catchAll(({ detail }) => Effect.logWarning(detail))
+    )
+    yield* removeOld
+    yield* background(
+      "removal of converted storage",
+      Effect.repeat(Effect.delay(removeOld, checkEveryMs), { until: () => originals.size === 0 })
+    )
+    const removeAll = removeUpTo(Infinity)
+    return {
+      ...storage,
+      append: (group, rows) =>
+        rows.some(({ erases }) => erases)
+          ? Effect.flatMap(removeAll, () => storage.append(group, rows))
+          : storage.append(group, rows),
+      rooms: { ...storage.rooms, purge: (purge) => Effect.flatMap(removeAll, () => storage.rooms.purge(purge)) }
+    } satisfies ClusterStorageService
+  }
+)
+
+/** `place` is where the runner listens. It chooses among the directories of several earlier runners. */
+export const layer = ({ dataDir: given, thread }: Options, place: Place) =>
+  Layer.scoped(
+    ClusterStorage,
+    Effect.gen(function*() {
+      const dataDir = expandHome(given)
+      const name = { game: (yield* CurrentGame).name, cluster: (yield* ClusterConfig).cluster }
+      const options = { file: fileIn(dataDir, name.game, name.cluster), thread }
+      const voters = yield* votersIn(dataDir, name)
+      if (voters.length > 0 && !existsSync(options.file)) {
+        yield* (yield* conversion).convertOwn(voters, name, place, options)
+      }
+      const storage = Context.get(yield* Layer.build(ClusterStorageSqlite.layer(options)), ClusterStorage)
+      for (const voter of yield* votersIn(dataDir, name)) {
+        if (voter.convertedAtMs === null) yield* (yield* conversion).settle(voter, options.file)
+      }
+      return yield* withOriginals(storage, yield* votersIn(dataDir, name))
+    })
+  )

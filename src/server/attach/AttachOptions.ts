@@ -20,7 +20,7 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
    */
   readonly path?: string | undefined
   /**
-   * A PostgreSQL address, which needs the package `pg`, or `raft:HOST:PORT,…` for several processes with embedded storage.
+   * A PostgreSQL address, which needs the package `pg`.
    * @default GAME_STORAGE, or else the embedded storage of this process alone
    */
   readonly storage?: string | undefined
@@ -72,7 +72,7 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
   readonly backendToken?: string | undefined
   /**
    * The address at which this process listens for the cluster's other processes.
-   * @default GAME_IP, or else 127.0.0.1 unless `advertise` or a `raft:` list is given
+   * @default GAME_IP, or else 127.0.0.1 unless `advertise` is given
    */
   readonly ip?: string | undefined
   /**

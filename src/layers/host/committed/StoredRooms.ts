@@ -17,7 +17,7 @@ import { type Contents, contentsOf } from "./StoredLog.ts"
 const { attempt } = RaftStorageSqlite
 
 /** Opening a database locks it, so this opens a copy. The mark goes first, because it must not be ahead of the rest. */
-export const load = Effect.fnUntraced(function*(log: string, thread: RaftStorageSqlite.Options["thread"]) {
+const load = Effect.fnUntraced(function*(log: string, thread: RaftStorageSqlite.Options["thread"]) {
   const directory = yield* Effect.acquireRelease(
     attempt("A temporary directory cannot be created", () => Fs.mkdtemp(join(tmpdir(), "hostless-"))),
     (made) => Effect.promise(() => Fs.rm(made, { recursive: true, force: true }))

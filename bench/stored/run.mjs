@@ -44,8 +44,12 @@ const databaseMs = () => {
 
 const serve = (checkout, storage) => (project, name, index) => [
   resolve(checkout, "bin/hostless.js"),
-  ...["serve", "--game", join(project, "game.mjs"), "--ip", `127.0.0.${index + 1}`, "--http-port", "0"],
-  ...["--cluster", name, ...storage(project)]
+  "serve",
+  `--game=${join(project, "game.mjs")}`,
+  `--ip=127.0.0.${index + 1}`,
+  "--http-port=0",
+  `--cluster=${name}`,
+  ...storage(project)
 ]
 
 const servers = {
@@ -59,7 +63,7 @@ const servers = {
 const start = async (kind, index, pieces) => {
   const { checkout, command } = servers[kind]
   const project = projectFor(checkout, [at("game.mjs"), at("players.mjs")])
-  const env = { ...process.env, GAME_QUIET: "1", PIECES: pieces }
+  const env = { ...process.env, GAME_QUIET: "1", GAME_KEY: "0".repeat(32), PIECES: pieces }
   const args = command(project, `bench_${process.pid}_${pieces}_${index}`, index)
   const server = watched(spawn(process.execPath, args, { env, stdio: ["ignore", "pipe", "inherit"] }))
   const [line] = await once(createInterface(server.stdout), "line")

@@ -37,8 +37,8 @@ export type Pulse = typeof Pulse.Type
 /** The sender's. If the owner has another one, it sends records for plain ticks too. */
 const { fingerprint } = RulesId.fields
 
-/** See `core/room/Trail`. */
-const PublicCall = Schema.Union(
+/** See `core/room/Trail`. The receiver checks a call with this, and its arguments with the game's schemas. */
+export const TrailCall = Schema.Union(
   Schema.Tuple(Schema.Literal("timers")),
   Schema.Tuple(Schema.Literal("step"), Schema.Array(Schema.Struct({ seat: SeatId, input: Schema.Unknown }))),
   Schema.Tuple(Schema.Literal("move"), Schema.Unknown, SeatId)
@@ -86,8 +86,8 @@ export const ShardMessage = Schema.Union(
     room: RoomId,
     epoch: Epoch,
     bytes: bytesUpTo(bodyBytesMax),
-    /** For predicting clients: the calls of the rules since the event `since`. */
-    trail: optional(Schema.Struct({ since: Seq, calls: upTo(trailCallsMax, PublicCall) }))
+    /** For predicting clients: each `TrailCall` since the event `since`. */
+    trail: optional(Schema.Struct({ since: Seq, calls: upTo(trailCallsMax, Schema.Unknown) }))
   }),
   Schema.TaggedStruct("absent", { room: RoomId }),
   Schema.TaggedStruct("lobby", {

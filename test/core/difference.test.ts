@@ -1,9 +1,9 @@
-import fc from "fast-check"
 import { assert, describe, it } from "vitest"
 import { RecordReader, RecordWriter, stateAfter } from "../../src/core/cluster/RecordStream.ts"
 import { Copier } from "../../src/core/data/Copier.ts"
 import { applied, between, Misfit } from "../../src/core/data/Difference.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
+import { fc } from "../setup/chance.ts"
 
 const encoded = (value) => encodeBody(value, "msgpack")
 const sent = (value) => decodeBody(encoded(value))

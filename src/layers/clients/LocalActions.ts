@@ -6,7 +6,7 @@ import { sendAgainAfterMs } from "../../core/room/InputLedger.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type * as Action from "../../protocol/Action.ts"
-import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
+import type { RoomId, SeatToken, TokenHash } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { ActionError } from "../../services/clients/GameClient.ts"
@@ -17,19 +17,23 @@ import { background } from "../../services/node/Supervisor.ts"
 import { PendingActions } from "./PendingActions.ts"
 import { freshToken, hashToken } from "./Tokens.ts"
 
+const senders = new WeakMap<RelayedBatch, TokenHash>()
+
+/** A session asks for it with each view, until the batch has its result. */
+export const senderOf = (batch: RelayedBatch): TokenHash =>
+  senders.get(batch) ?? senders.set(batch, hashToken(batch.sender)).get(batch)!
+
 /** The message that asks the host to apply a batch. */
-export const requestOf =
-  (room: RoomId, by: Action.Actor, { actions, number, sender, since }: RelayedBatch) =>
-  (reign: ReignRef): InputMessage => ({
-    _tag: "actions",
-    reign,
-    room,
-    by,
-    sender: hashToken(sender),
-    number,
-    since,
-    actions
-  })
+export const requestOf = (room: RoomId, by: Action.Actor, batch: RelayedBatch) => (reign: ReignRef): InputMessage => ({
+  _tag: "actions",
+  reign,
+  room,
+  by,
+  sender: senderOf(batch),
+  number: batch.number,
+  since: batch.since,
+  actions: batch.actions
+})
 
 export interface Dependencies {
   readonly game: AnyGame

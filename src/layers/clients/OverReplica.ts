@@ -23,7 +23,7 @@ import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { runner } from "../../services/node/Supervisor.ts"
 import { Supervision } from "../host/faults/Supervision.ts"
-import { LocalActions, requestOf } from "./LocalActions.ts"
+import { LocalActions, requestOf, senderOf } from "./LocalActions.ts"
 import { LocalView } from "./LocalView.ts"
 import * as Moderating from "./Moderating.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
@@ -200,7 +200,7 @@ export const make = Effect.fnUntraced(
       relay: (room, name, batch) => server.submit(requestOf(room, name, batch)),
       resultIn: (shown, batch) => {
         const state = LocalView.stateOf(shown)
-        return state === undefined ? null : Actions.resultOf(state, hashToken(batch.sender), batch)
+        return state === undefined ? null : Actions.resultOf(state, senderOf(batch), batch)
       },
       dispute: (room, seat, detail) =>
         Effect.suspend(() => {

@@ -5,7 +5,7 @@
 import { Duration, Effect, Layer } from "effect"
 import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/cluster/Idleness.ts"
 import { alignedPauseMs } from "../../core/cluster/WakeUps.ts"
-import { Activity, type ActivityService } from "../../services/node/Activity.ts"
+import { Activity, type ActivityService, idleMs, paced } from "../../services/node/Activity.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
 import { repeatedly, supervised } from "../../services/node/Supervisor.ts"
 
@@ -100,6 +100,14 @@ export const make = Effect.fnUntraced(function*({ beatEveryMs, isTab }: Options)
 })
 
 export const layer: Layer.Layer<never> = Layer.scoped(Activity, make({ beatEveryMs: slowBeatEveryMs, isTab: false }))
+
+/** A node usually becomes idle when it announces that in its heartbeats. This is for one that sends none. */
+export const layerAlone: Layer.Layer<never> = Layer.scopedDiscard(
+  Effect.flatMap(
+    Effect.suspend(() => service),
+    ({ announce }) => supervised("idleness check", paced(slowBeatEveryMs, idleMs, Effect.sync(announce)))
+  )
+)
 
 /** For the layers of runners, gateways and tabs, which always have one. */
 export const service: Effect.Effect<ActivityService> = Effect.map(Activity, (activity) => activity!)

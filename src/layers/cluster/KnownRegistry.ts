@@ -2,6 +2,7 @@
 import { Context, Effect, Layer } from "effect"
 import { empty, isSound } from "../../core/cluster/Registry.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { Registry } from "../../protocol/Registry.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
@@ -12,6 +13,7 @@ import { whileIdle } from "../../services/node/Activity.ts"
 import { repeatedly } from "../../services/node/Supervisor.ts"
 import { resolve } from "../network/discovery/StaticPlaces.ts"
 import * as Producers from "../network/queues/Producers.ts"
+import { OwnLink } from "./OwnLink.ts"
 
 const dialEveryMs = 500
 /** With `dialEveryMs`, this must stay below the time after which the dialer forgets an address. */
@@ -67,19 +69,20 @@ export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")
   /** Adds the registry's runners to the addresses found by the underlying discovery layer. */
   static readonly discovery = Layer.effect(
     Discovery,
-    Effect.map(Effect.all([Discovery, KnownRegistry, NodeIdentity]), ([found, known, self]) => {
+    Effect.map(Effect.all([Discovery, KnownRegistry, NodeIdentity, OwnLink]), ([found, known, self, ownLink]) => {
+      const isHere = (peerId: PeerId): boolean => peerId === self.peerId || peerId === ownLink?.peer?.peerId
       const polling = (poll: Producers.Producer<Place>): Producers.Producer<Place> => (emit) =>
         whileIdle(idleMs).pipe(Effect.flatMap(() => poll(emit)), Effect.zipRight(Effect.sleep(dialEveryMs)), repeatedly)
       const named = polling((emit) => {
         const lookups = known.now.members.flatMap(({ host, peerId, port }) =>
-          host === undefined || peerId === self.peerId ? [] : [Effect.flatMap(resolve({ host, port }, port), emit)]
+          host === undefined || isHere(peerId) ? [] : [Effect.flatMap(resolve({ host, port }, port), emit)]
         )
         return Effect.all(lookups, { concurrency: "unbounded", discard: true })
       })
       const places = polling((emit) =>
         emit(
           known.now.members.flatMap(({ address, host, peerId, port }) =>
-            host !== undefined || peerId === self.peerId ? [] : [{ address, port }]
+            host !== undefined || isHere(peerId) ? [] : [{ address, port }]
           )
         )
       )

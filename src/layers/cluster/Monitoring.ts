@@ -14,6 +14,7 @@ import * as NodeLabels from "../../services/node/NodeLabels.ts"
 import { NodeStatus } from "../../services/node/NodeStatus.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import { OwnLink } from "./OwnLink.ts"
 import { Routes } from "./Routes.ts"
 
 /** The burst is enough for a full cluster to join at once. */
@@ -73,16 +74,18 @@ export const cluster = (role: Role) =>
 
     // Connections have their own rate limit, so a flapping peer cannot suppress the other events.
     const logLink = yield* makeOperatorLog
+    const ownLink = yield* OwnLink
     const linked = new Map<PeerId, string>()
     yield* detector.watch((change) =>
       Effect.sync(() => {
+        if (change._tag === "up" && change.peer.peerId === ownLink?.peer?.peerId) return
         if (change._tag === "up" && !linked.has(change.peer.peerId)) {
           const { address, name, peerId } = change.peer
           linked.set(peerId, name)
           logLink({ level: "info", text: "peer connected", notes: { peer: name, address } })
-        } else if (change._tag === "down" && change.reason !== "renewed") {
+        } else if (change._tag === "down" && change.reason !== "renewed" && linked.has(change.peerId)) {
           const { peerId, reason } = change
-          logLink({ level: "info", text: "peer disconnected", notes: { peer: linked.get(peerId) ?? peerId, reason } })
+          logLink({ level: "info", text: "peer disconnected", notes: { peer: linked.get(peerId)!, reason } })
           linked.delete(peerId)
         }
       })

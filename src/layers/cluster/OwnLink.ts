@@ -3,6 +3,7 @@
  * Like a socket's messages, those of one turn of the event loop are handled together, and never inside the sender's call.
  */
 import { Context, Effect, Layer, Stream } from "effect"
+import type { ViewCache } from "../../core/host/faults/ViewCache.ts"
 import type { Conversation, MessageOf } from "../../protocol/Conversation.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { ClientPort } from "../../services/clients/ClientPort.ts"
@@ -20,16 +21,18 @@ const changesMax = 2
 
 export class End {
   readonly changes = new Subscribers<LinkChange>("own link", changesMax, "dying")
+  /** Set on the gateway's end. */
+  views: ViewCache | null = null
   private node: { readonly peer: Peer; readonly queues: Queues } | null = null
   private isDeliveryDue = false
   private other: End = this
 
-  /** `later` calls a function once the present turn of the event loop has read its sockets. */
-  private constructor(private readonly later: (run: () => void) => void) {}
+  /** If the process `isAlone`, this is its only link. */
+  private constructor(readonly isAlone: boolean) {}
 
-  static pair(later: (run: () => void) => void = setImmediate): readonly [runner: End, gateway: End] {
-    const runner = new End(later)
-    const gateway = new End(later)
+  static pair(isAlone: boolean): readonly [runner: End, gateway: End] {
+    const runner = new End(isAlone)
+    const gateway = new End(isAlone)
     runner.other = gateway
     gateway.other = runner
     return [runner, gateway]
@@ -40,6 +43,10 @@ export class End {
     return this.other.node?.peer ?? null
   }
 
+  get otherViews(): ViewCache | null {
+    return this.other.views
+  }
+
   open(peer: Peer, queues: Queues): void {
     this.node = { peer, queues }
     this.other.changes.publish({ _tag: "up", peer })
@@ -47,6 +54,7 @@ export class End {
 
   close(peerId: PeerId): void {
     this.node = null
+    this.views = null
     this.other.changes.publish({ _tag: "down", peerId, reason: "left" })
   }
 
@@ -55,7 +63,7 @@ export class End {
     const { node, other } = this
     // The other end could not relay a link, and reaches no runner that this one cannot.
     if (node === null || other.node === null || conversation === "ways") return false
-    if (!other.isDeliveryDue) this.later(other.deliver)
+    if (!other.isDeliveryDue) setImmediate(other.deliver)
     other.isDeliveryDue = true
     return other.node.queues.offer(conversation, { from: node.peer.peerId, message }) === "accepted"
   }

@@ -51,4 +51,5 @@ const make = Effect.gen(function*() {
 
 export class Routes extends Context.Tag("hostless/cluster/Routes")<Routes, Effect.Effect.Success<typeof make>>() {
   static readonly layer = Layer.scoped(Routes, make)
+  static readonly layerNone = Layer.succeed(Routes, { cuts: () => [], watch: () => {} })
 }

@@ -2,15 +2,19 @@
 import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import { Rejections } from "../../services/clients/Rejections.ts"
+import type { Place } from "../../services/Discovery.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Application } from "../../services/node/Application.ts"
 import { Supervisor } from "../../services/node/Supervisor.ts"
 import * as FailureDetectorBeats from "../network/health/FailureDetectorBeats.ts"
+import * as FailureDetectorNone from "../network/health/FailureDetectorNone.ts"
 import * as StallsWatch from "../network/health/StallsWatch.ts"
 import { Calls } from "../network/links/Calls.ts"
+import * as PeerLinksNone from "../network/links/PeerLinksNone.ts"
 import * as MessageQueuesBounded from "../network/queues/MessageQueuesBounded.ts"
 import * as ClusterActivity from "./ClusterActivity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import * as OwnLink from "./OwnLink.ts"
 import { Routes } from "./Routes.ts"
 
 /**
@@ -29,8 +33,16 @@ export const below = (game: AnyGame) =>
 
 /** Layers that depend on the links. */
 export const above = Layer.merge(Calls.layer, Routes.layer).pipe(
+  Layer.provideMerge(OwnLink.layer),
   Layer.provideMerge(Layer.provide(FailureDetectorBeats.layer, StallsWatch.layer))
 )
+
+/** Takes the place of the links and of `above` if the `OwnLink` is the node's only one. `place` only names the node. */
+export const alone = (place: Place) =>
+  Layer.mergeAll(Calls.layer, Routes.layerNone, ClusterActivity.layerAlone).pipe(
+    Layer.provideMerge(OwnLink.layer),
+    Layer.provide([PeerLinksNone.layer(place), FailureDetectorNone.layer])
+  )
 
 /**
  * Isolates a node from others in the same process and builds it once. With `Layer.fresh` alone, `Layer.provideMerge`

@@ -26,6 +26,7 @@ import * as SessionsServed from "../clients/sessions/SessionsServed.ts"
 import * as GatewayEngine from "../cluster/gateway/GatewayEngine.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Monitoring from "../cluster/Monitoring.ts"
+import { OwnLink } from "../cluster/OwnLink.ts"
 import * as RunnerEngine from "../cluster/runner/RunnerEngine.ts"
 import * as RunnerPlaces from "../cluster/RunnerPlaces.ts"
 import * as SharedLayers from "../cluster/SharedLayers.ts"
@@ -79,12 +80,28 @@ export interface GatewayOptions
 
 const { localOf, textOf } = RunnerPlaces
 
-const linksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDials = false) =>
+const tcpLinksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDials: boolean) =>
   SharedLayers.above.pipe(
     Layer.provideMerge(PeerLinksTcp.layer({ address, port, onlyDials })),
     Layer.provide([KnownRegistry.discovery, BeatChannelNone.layer]),
     Layer.provide(DiscoveryStatic.layer({ peers }))
   )
+
+type Links = ReturnType<typeof tcpLinksOf>
+
+const linksOf = (
+  place: Place,
+  peers: ReadonlyArray<string>,
+  onlyDials = false
+): Layer.Layer<
+  Layer.Layer.Success<ReturnType<typeof SharedLayers.alone>>,
+  Layer.Layer.Error<Links>,
+  Layer.Layer.Context<Links>
+> =>
+  Layer.unwrapEffect(Effect.map(OwnLink, (end) =>
+    end?.isAlone
+      ? SharedLayers.alone({ ...place, port: usualPorts.linksTcp })
+      : tcpLinksOf(place, peers, onlyDials)))
 
 const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity: Layer.Layer<NodeIdentity>) =>
   Layer.mergeAll(

@@ -65,7 +65,7 @@ export const server = (
 ) =>
   ShardedServer.run(
     ofRunner,
-    (peers) => ClusterNode.serverGatewayLayer({ ...ofGateway, peers }),
+    ClusterNode.serverGatewayLayer(ofGateway),
     (runnerFailure) =>
       NodeProgram.untilInterrupted(
         Commentary.showPage(setup).pipe(

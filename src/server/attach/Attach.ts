@@ -95,7 +95,7 @@ const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort
       } as const
       return ShardedServer.run(
         runner,
-        (peers) => Layer.provide(ClusterNode.gatewayLayer({ ...node, peers }), Layer.succeed(Mount, mount)),
+        Layer.provide(ClusterNode.gatewayLayer({ ...node, peers: [] }), Layer.succeed(Mount, mount)),
         (runnerFailure) =>
           Effect.zipRight(warnIfOpen(node), serve(onStart)).pipe(
             Effect.raceFirst(runnerFailure),

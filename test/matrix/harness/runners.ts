@@ -1,7 +1,9 @@
-/** Runners and gateways. Their storage is a virtual database. */
+/** Runners and gateways. Their storage is a virtual database. The node `server` is both, and has the storage to itself. */
+import { Context, Layer } from "effect"
 import * as VirtualCluster from "../../../src/layers/node/virtual/VirtualCluster.ts"
 import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
+import { ClusterStorage } from "../../../src/services/cluster/ClusterStorage.ts"
 import { VirtualDatabase } from "../../../src/tools/simulation/sharded/VirtualDatabase.ts"
 import { type Driver, isGateway } from "./Driver.ts"
 import { type Processes, settingsOf } from "./Processes.ts"
@@ -11,6 +13,10 @@ interface Machine {
   readonly peerId: PeerId
   starts: number
 }
+
+const exclusive = Layer.map((services: Context.Context<ClusterStorage>) =>
+  Context.make(ClusterStorage, { ...Context.get(services, ClusterStorage), isExclusive: true })
+)
 
 export const runners = (processes: Processes): Driver => {
   const { cuts, endpoints, freeze, isUp, join, lan, service, world } = processes
@@ -45,15 +51,24 @@ export const runners = (processes: Processes): Driver => {
       const [{ game, undoVersion }, settings] = [release, settingsOf(release)]
       const machine = machineOf(node)
       const options = { peerId: machine.peerId, name: node, incarnation: ++machine.starts, game, settings, undoVersion }
+      const { journalSync } = release
       const layerOf = () =>
-        isGateway(node)
-          ? VirtualCluster.gatewayLayer(lan, options)
-          : VirtualCluster.runnerLayer(lan, database.layer(machine.peerId), {
+        node === "server"
+          ? VirtualCluster.loneServerLayer(exclusive(database.layer(machine.peerId)), {
             ...options,
-            journalSync: release.journalSync
+            journalSync,
+            gatewayId: peerIdOf(100 + machine.starts)
           })
+          : isGateway(node)
+          ? VirtualCluster.gatewayLayer(lan, options)
+          : VirtualCluster.runnerLayer(lan, database.layer(machine.peerId), { ...options, journalSync })
       applyCuts()
-      return processes.start(node, { ...release, peerId: machine.peerId, servesClients: isGateway(node), layerOf })
+      return processes.start(node, {
+        ...release,
+        peerId: machine.peerId,
+        servesClients: isGateway(node) || node === "server",
+        layerOf
+      })
     },
     end: async (node, how) => {
       if (how === "stop") await processes.shutDown(node)

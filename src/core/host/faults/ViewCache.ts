@@ -79,9 +79,9 @@ export class ViewCache {
     cutAfter(entry.latest, statesMax - 1)
   }
 
-  /** Prepares the views of those rooms that are wanted, under one time limit. */
+  /** Prepares the views of those states that are wanted and not prepared yet, under one time limit. */
   prepareAll(states: ReadonlyArray<RoomState>): void {
-    const wanted = states.filter(({ room }) => this.isWanted(room))
+    const wanted = states.filter((state) => this.isWanted(state.room) && this.prepared(state) === undefined)
     attemptEach(wanted.map((state) => () => this.prepare(state))).forEach((result, at) => {
       if (result instanceof Failed) this.notPrepared(wanted[at]!, result)
     })

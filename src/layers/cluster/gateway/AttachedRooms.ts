@@ -28,7 +28,7 @@ import type { Registry } from "../../../protocol/Registry.ts"
 import type { ReignCause, ReignRef } from "../../../protocol/Reign.ts"
 import type { LogEvents } from "../../../protocol/Replication.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
-import type { ShardMessageOf } from "../../../protocol/Shards.ts"
+import { type ShardMessageOf, TrailCall } from "../../../protocol/Shards.ts"
 import { guard } from "../../../protocol/Validation.ts"
 import type { Measure } from "../ClusterMetrics.ts"
 import type { Post } from "../Post.ts"
@@ -41,6 +41,8 @@ const idleAgainMs = 30_000
 const doubtMs = 3_000
 /** How long a subscription outlives its last client, which leaves time to release that client's seat. */
 const lingerMs = 3_000
+
+const isTrailCall = guard(TrailCall)
 
 export interface Attached {
   readonly shard: number
@@ -252,10 +254,10 @@ export class AttachedRooms {
     for (const state of states) this.show(state, nowMs)
   }
 
-  private readonly isCall = (call: PublicCall): boolean =>
-    call[0] === "step"
+  private readonly isCall = (call: unknown): call is PublicCall =>
+    isTrailCall(call) && (call[0] === "step"
       ? call[1].every(({ input }) => this.isInput(input))
-      : call[0] === "timers" || isAction(this.deps.game, call[1])
+      : call[0] === "timers" || isAction(this.deps.game, call[1]))
 
   private takeIfValid(state: Room.RoomState): void {
     const isValid = load(this.deps.game, state, this.stateOf(state.room))._tag === "ready" && wear(state) <= wornMax

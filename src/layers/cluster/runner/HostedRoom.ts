@@ -219,6 +219,12 @@ export class HostedRoom extends LiveRoom {
     return drafts.length > 0 ? this.proposalOf(drafts) : null
   }
 
+  /** A player's moves, which the caller has to try and to `append` before anything else happens in the room. */
+  propose(from: PeerId, message: Extract<InputMessage, { readonly _tag: "actions" }>): Proposal | null {
+    const decision = this.isPaused ? [] : this.sequencer.request(this, from, message)
+    return typeof decision === "string" || decision.length === 0 ? null : this.proposalOf(decision)
+  }
+
   /** Handles a client request forwarded by a gateway. */
   handleRequest(from: PeerId, message: InputMessage): Pick<SeatRefused, "reason"> | void {
     if (message._tag === "open-room" || message._tag === "seat-refused") return

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { slowBeatEveryMs } from "../../../core/cluster/Idleness.ts"
 import type { Command } from "../../../protocol/Registry.ts"
+import { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { runner, supervised } from "../../../services/node/Supervisor.ts"
 import * as TwinCheck from "../../network/links/TwinCheck.ts"
@@ -24,6 +25,7 @@ const logWaiting = Effect.annotateLogs(Effect.logWarning("waiting for a handover
 export const make = Effect.fnUntraced(function*(context: RunnerContext, storing: Storing) {
   const { gateways, membership, post, ruleRunner } = context
   const clock = yield* Effect.clock
+  const { isExclusive } = yield* ClusterStorage
   const run = yield* runner("membership commits")
   const inFlight = new Set<Command["_tag"]>()
   let changedAtMs = post.nowMs()
@@ -39,7 +41,7 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
     const command = hasRead ? membership.next(post.nowMs(), Math.round(clock.unsafeCurrentTimeMillis())) : null
     if (command !== null) post.activity.stir()
     if (command === null || inFlight.has(command._tag)) return
-    if (post.nowMs() - changedAtMs < (calmMs[command._tag] ?? 0)) return
+    if (!isExclusive && post.nowMs() - changedAtMs < (calmMs[command._tag] ?? 0)) return
     // Rooms may have been deleted while this runner was not a member.
     if (command._tag === "join") ruleRunner.recorder.failures.find({ deletes: true })
     inFlight.add(command._tag)
@@ -61,6 +63,16 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
     for (const [to, message] of membership.pulsesAt(post.nowMs(), gateways.size)) post.send(to, message)
   }
 
+  const startAmongOthers = Effect.all([
+    supervised(TwinCheck.twinCheck, paced(renewEveryMs, idleMs, refuseIfTwin)),
+    // A storage that fails wakes an idle cluster, which leaves time for fresh echoes before the lease ends.
+    supervised("runner heartbeats", paced(renewEveryMs, slowBeatEveryMs, Effect.sync(pulse))),
+    supervised("lease renewal", paced(renewEveryMs, renewEveryMs, Effect.sync(() => run(read))))
+  ], { discard: true })
+  // Nobody else changes the registry, so a later read only shows that the storage has recovered.
+  const readIfNeeded = Effect.when(read, () => !hasRead || storing.problems().read !== null)
+  const startAlone = supervised("registry reader", Effect.zipRight(read, paced(renewEveryMs, idleMs, readIfNeeded)))
+
   return {
     look,
     /** Call when a runner's link or health has changed, or this runner has been removed. */
@@ -69,11 +81,6 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
       pulse()
       look()
     },
-    start: Effect.all([
-      supervised(TwinCheck.twinCheck, paced(renewEveryMs, idleMs, refuseIfTwin)),
-      // A storage that fails wakes an idle cluster, which leaves time for fresh echoes before the lease ends.
-      supervised("runner heartbeats", paced(renewEveryMs, slowBeatEveryMs, Effect.sync(pulse))),
-      supervised("lease renewal", paced(renewEveryMs, renewEveryMs, Effect.sync(() => run(read))))
-    ], { discard: true })
+    start: isExclusive ? startAlone : startAmongOthers
   }
 })

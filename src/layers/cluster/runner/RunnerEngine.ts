@@ -4,6 +4,7 @@ import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer, Schema } from "effect"
 import { Membership } from "../../../core/cluster/Membership.ts"
 import { memberOf, placementOf } from "../../../core/cluster/Registry.ts"
+import { SoleMembership } from "../../../core/cluster/SoleMembership.ts"
 import { rulesOf } from "../../../core/host/RulesId.ts"
 import { shardedLimit, suspendedMax } from "../../../core/host/sequencer/Lifecycle.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
@@ -210,6 +211,8 @@ const makeContext = Effect.fnUntraced(
     const logRefusal = StateAudit.refusals(game)
     const config = yield* ClusterConfig
     const measure = yield* ClusterMetrics.make
+    const { isExclusive, outageMs } = yield* ClusterStorage
+    const self = { peerId, name, group, address, port, ...advertised, process: nonce() }
     return {
       game,
       group,
@@ -219,11 +222,7 @@ const makeContext = Effect.fnUntraced(
       measure,
       rules: rulesOf(game),
       undoVersion: undoVersion ?? config.undoVersion,
-      membership: new Membership(
-        { peerId, name, group, address, port, ...advertised, process: nonce() },
-        (yield* ClusterStorage).outageMs,
-        post.health
-      ),
+      membership: isExclusive ? new SoleMembership(self) : new Membership(self, outageMs, post.health),
       gateways: new Set<PeerId>(),
       outage: { atMs: -Infinity },
       reigned: (state, reign, cause) => ({
@@ -330,7 +329,7 @@ const listen = Effect.fnUntraced(
       if (all.some(({ message }) => message._tag === "held")) placing.look()
     })
     yield* handleInline("input handler", "input", (all) => {
-      for (const { from, message } of all) shards.handleRequest(from, message)
+      shards.handleRequests(all)
       shards.flush()
     })
     yield* supervised(

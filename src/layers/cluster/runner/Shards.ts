@@ -20,6 +20,7 @@ import type { Epoch, PeerId, RoomId } from "../../../protocol/Ids.ts"
 import type { InputMessage } from "../../../protocol/Input.ts"
 import type { Lock, Registry } from "../../../protocol/Registry.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
+import type { Envelope } from "../../../services/MessageQueues.ts"
 import { shardOf } from "../Ring.ts"
 import { HostedRoom } from "./HostedRoom.ts"
 import { Replication } from "./Replication.ts"
@@ -156,7 +157,6 @@ export class Shards {
 
   tick(rooms: Iterable<HostedRoom>): void {
     const nowMs = this.context.nowMs()
-    const { ruleRunner } = this.context
     const proposals: Array<Proposal> = []
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
@@ -169,7 +169,7 @@ export class Shards {
         this.context.unloaded(state)
       }
     }
-    for (const verdict of ruleRunner.judge(proposals)) this.rooms.get(verdict.proposal.room)!.append(verdict, nowMs)
+    this.orderAll(proposals, nowMs)
     for (const shard of this.owned.values()) if (shard.isWaiting) this.touch(shard)
   }
 
@@ -178,10 +178,32 @@ export class Shards {
     this.replication.changed.add(shard)
   }
 
+  /** Handles the requests that have arrived together. The moves of different rooms run under one time limit. */
+  handleRequests(all: ReadonlyArray<Envelope<"input">>): void {
+    const nowMs = this.context.nowMs()
+    const moves = new Map<RoomId, Proposal>()
+    const orderMoves = (): void => {
+      this.orderAll([...moves.values()], nowMs)
+      for (const room of moves.keys()) this.touch(this.rooms.get(room)!.shard)
+      moves.clear()
+    }
+    for (const { from, message } of all) {
+      if (moves.has(message.room)) orderMoves()
+      if (message._tag !== "actions") {
+        this.handleRequest(from, message)
+        continue
+      }
+      const room = this.addressee(message)
+      const proposal = room !== null && this.mayOrder(room.shard, nowMs, room.id) ? room.propose(from, message) : null
+      if (proposal !== null) moves.set(message.room, proposal)
+    }
+    orderMoves()
+  }
+
   handleRequest(from: PeerId, message: InputMessage): void {
     const { reign, room } = message
-    const hosted = this.rooms.get(room)
-    if (hosted?.reign.epoch !== reign.epoch || hosted.state.ended) return
+    const hosted = this.addressee(message)
+    if (hosted === null) return
     if (message._tag === "inputs") return void hosted.handleRequest(from, message)
     if (!this.mayOrder(hosted.shard, this.context.nowMs(), room)) return
     const refusal = hosted.handleRequest(from, message)
@@ -195,6 +217,19 @@ export class Shards {
     this.standby.confirm()
     this.replication.flush()
     for (const observer of this.observers) observer()
+  }
+
+  private addressee({ reign, room }: InputMessage): HostedRoom | null {
+    const hosted = this.rooms.get(room)
+    return hosted?.reign.epoch !== reign.epoch || hosted.state.ended ? null : hosted
+  }
+
+  /** The gateway in this process will show these states, so its views are computed under the same time limit. */
+  private orderAll(proposals: ReadonlyArray<Proposal>, nowMs: number): void {
+    const { post, ruleRunner } = this.context
+    for (const verdict of ruleRunner.judge(proposals, post.ownLink?.otherViews ?? undefined)) {
+      this.rooms.get(verdict.proposal.room)!.append(verdict, nowMs)
+    }
   }
 
   private remove(room: RoomId): void {

@@ -2,11 +2,13 @@
  * Runners and gateways on a virtual LAN, for tests and simulations. They run the real code, except for sockets and
  * pages.
  */
-import { Layer } from "effect"
+import { Effect, Layer } from "effect"
 import type { AnyGame } from "../../../games/Game.ts"
+import { usualPorts } from "../../../protocol/Ports.ts"
 import type { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import { ClusterConfig, type ClusterSettings } from "../../../services/node/ClusterConfig.ts"
 import * as GatewayEngine from "../../cluster/gateway/GatewayEngine.ts"
+import { End, OwnLink } from "../../cluster/OwnLink.ts"
 import * as RunnerEngine from "../../cluster/runner/RunnerEngine.ts"
 import * as SharedLayers from "../../cluster/SharedLayers.ts"
 import * as BeatChannelNone from "../../network/health/BeatChannelNone.ts"
@@ -18,17 +20,18 @@ export interface Options extends NodeIdentityFixed.Options {
   readonly settings?: Partial<ClusterSettings> | undefined
 }
 
+const selfOf = (options: Options) =>
+  Layer.mergeAll(
+    SharedLayers.below(options.game),
+    NodeIdentityFixed.layer(options),
+    ClusterConfig.layer(options.settings)
+  )
+
 const baseLayerOf = (lan: VirtualLan, options: Options) =>
   SharedLayers.above.pipe(
     Layer.provideMerge(lan.links),
     Layer.provide([lan.discovery, BeatChannelNone.layer]),
-    Layer.provideMerge(
-      Layer.mergeAll(
-        SharedLayers.below(options.game),
-        NodeIdentityFixed.layer(options),
-        ClusterConfig.layer(options.settings)
-      )
-    )
+    Layer.provideMerge(selfOf(options))
   )
 
 /** A cluster storage layer, which may use the runner's game and settings. */
@@ -45,3 +48,22 @@ export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options 
 
 export const gatewayLayer = (lan: VirtualLan, options: Options) =>
   SharedLayers.apart(Layer.provideMerge(GatewayEngine.layer, baseLayerOf(lan, options)))
+
+/** A runner and its gateway in one process without other links. It provides the gateway's services. */
+export const loneServerLayer = (
+  storage: Layer.Layer<ClusterStorage>,
+  options: Options & RunnerEngine.Options & { readonly gatewayId: string }
+) =>
+  Layer.unwrapEffect(Effect.sync(() => {
+    const [runnerEnd, gatewayEnd] = End.pair(true)
+    const baseOf = (end: End, peerId: string) =>
+      SharedLayers.alone({ address: "127.0.0.1", port: usualPorts.linksTcp }).pipe(
+        Layer.provideMerge(selfOf({ ...options, peerId })),
+        Layer.provideMerge(Layer.succeed(OwnLink, end))
+      )
+    const runner = Layer.provide(Layer.provide(RunnerEngine.layer(options), storage), baseOf(runnerEnd, options.peerId))
+    return Layer.provide(
+      SharedLayers.apart(Layer.provideMerge(GatewayEngine.layer, baseOf(gatewayEnd, options.gatewayId))),
+      SharedLayers.apart(runner)
+    )
+  }))

@@ -14,3 +14,8 @@ export const duePerPage = 256
 export const keptDays = 30
 /** The most rooms that one step of a cleanup deletes. */
 export const roomsPerCleanup = 200
+
+export const largeBytes = 128 * 1024
+
+/** Such a row is written by itself, so that other rooms do not wait for it. */
+export const isLargeRow = ({ bytes }: { readonly bytes: Uint8Array }): boolean => bytes.length > largeBytes

@@ -13,6 +13,8 @@ const sources = {
   storageThread: "../../src/layers/consensus/raft/storageThreadMain.ts",
   /** The embedded cluster storage's thread. */
   sqliteThread: "../../src/layers/storage/sqlite/sqliteThreadMain.ts",
+  /** That thread on a disk that fails. */
+  sqliteFaultyThread: "../layers/storage/sqlite/faultyThread.ts",
   /** A process that writes to a storage. */
   storageChild: "../layers/consensus/raft/storageChild.ts",
   /** Preloaded by a process that should crash. */

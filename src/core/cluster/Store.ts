@@ -1,5 +1,5 @@
 /** A registry and its journals in memory, with the behaviour of every `ClusterStorage`. */
-import type { RoomId, Seq } from "../../protocol/Ids.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 import { type Listing, ownRoomsMax } from "../../protocol/Listing.ts"
 import {
   type Command,
@@ -11,13 +11,13 @@ import {
   movedEpoch,
   type NamesQuery,
   type Purge,
-  type PurgeTarget,
   type Search,
   type SearchPage,
   type Transfer
 } from "../../protocol/Registry.ts"
 import { byName, byTime, ListingIndex } from "../storage/sleep/Listings.ts"
-import { apply, empty, locksOf } from "./Registry.ts"
+import * as JournalRules from "./JournalRules.ts"
+import { apply, empty } from "./Registry.ts"
 
 const groupIn = (key: string): string => key.slice(0, key.indexOf("/"))
 const roomIn = (key: string): RoomId => key.slice(key.indexOf("/") + 1) as RoomId
@@ -29,14 +29,10 @@ export const containsBytes = (bytes: Uint8Array, part: Uint8Array): boolean => {
   return false
 }
 
-const markOf = (room: RoomId, shard: number): JournalRow => (
-  { room, shard, epoch: movedEpoch, seq: 0 as Seq, isSnapshot: false, bytes: new Uint8Array() }
-)
-
 /** A room's key, its rows, and its listing if it has one. */
 export type StoredRoom = readonly [key: string, rows: ReadonlyArray<JournalRow>, listing?: Listing]
 
-export class Store {
+export class Store implements JournalRules.Tables<Listing> {
   /** Keyed by group and room. */
   readonly journals = new Map<string, Array<JournalRow>>()
   readonly listings = new ListingIndex()
@@ -52,38 +48,20 @@ export class Store {
     this.registry = apply(this.registry, command)
   }
 
-  /** Stores the rows whose epoch matches their lock's. Returns false if any were rejected. */
   append(group: string, rows: ReadonlyArray<JournalRow>): boolean {
-    const locks = locksOf(this.registry, group)
-    const current = rows.filter(({ epoch, shard }) => locks[shard]?.epoch === epoch)
-    for (const row of current) this.keep(`${group}/${row.room}`, row)
-    return current.length === rows.length
+    return JournalRules.append(this, group, rows)
   }
 
   journal(group: string, room: RoomId): ReadonlyArray<JournalRow> {
     return [...this.journals.get(`${group}/${room}`) ?? []]
   }
 
-  /** See `StoredRooms`. */
-  transfer({ from, isSealed, last, row, to }: Transfer): boolean {
-    const key = `${from}/${row.room}`
-    const { room } = row
-    if (!this.mayTake({ group: from, room, last, isSealed })) return false
-    if (locksOf(this.registry, to)[row.shard]?.epoch !== row.epoch) return false
-    this.keep(key, markOf(room, last.shard))
-    this.listings.delete(key)
-    this.remove(`${to}/${room}`)
-    return this.append(to, [row])
+  transfer(transfer: Transfer): boolean {
+    return JournalRules.transfer(this, transfer)
   }
 
-  purge({ epoch, group, rows, shard, targets }: Purge): boolean {
-    if (locksOf(this.registry, group)[shard]?.epoch !== epoch) return false
-    if (!targets.every((target) => this.mayTake(target))) return false
-    for (const { group: from, last, leavesMark, room } of targets) {
-      this.remove(`${from}/${room}`)
-      if (leavesMark) this.keep(`${from}/${room}`, markOf(room, last.shard))
-    }
-    return this.append(group, rows)
+  purge(purge: Purge): boolean {
+    return JournalRules.purge(this, purge)
   }
 
   search({ account, after, before, containing, groups, limit }: Search): SearchPage {
@@ -130,32 +108,31 @@ export class Store {
       .map((key) => ({ room: roomIn(key), listing: this.listings.get(key)! })).sort(byName).slice(0, ownRoomsMax)
   }
 
-  private keysOf(accountId: string): ReadonlyArray<string> {
-    return this.listings.ofAccount(accountId).flatMap(([key, { players }]) =>
-      players.some(({ id }) => id === accountId) ? key : []
-    )
+  last(group: string, room: RoomId): JournalRow | null {
+    return this.journals.get(`${group}/${room}`)?.at(-1) ?? null
   }
 
-  private mayTake({ group: from, isSealed, last, room }: Omit<PurgeTarget, "leavesMark">): boolean {
-    const found = this.journals.get(`${from}/${room}`)?.at(-1)
-    if (found?.epoch !== last.epoch || found.seq !== last.seq) return false
-    return isSealed || locksOf(this.registry, from)[last.shard] === null
-  }
-
-  private remove(key: string): void {
-    this.journals.delete(key)
-    this.listings.delete(key)
-  }
-
-  private keep(key: string, { listing, ...row }: JournalRow): void {
-    const rows = this.journals.get(key) ?? []
-    const last = rows.at(-1)
-    // An abandoned write can arrive after the snapshot that replaced it.
-    if (last?.epoch === movedEpoch || (last?.epoch === row.epoch && last.seq > row.seq)) return
-    if (row.isSnapshot) rows.length = 0
+  add(group: string, { listing, ...row }: JournalRules.Row<Listing>): void {
+    const key = `${group}/${row.room}`
+    const rows = row.isSnapshot ? [] : this.journals.get(key) ?? []
     rows.push({ ...row, bytes: new Uint8Array(row.bytes) })
     this.journals.set(key, rows)
     if (listing?.wakeAtMs === null) this.listings.delete(key)
     else if (listing !== undefined) this.listings.set(key, listing)
+  }
+
+  unlist(group: string, room: RoomId): void {
+    this.listings.delete(`${group}/${room}`)
+  }
+
+  remove(group: string, room: RoomId): void {
+    this.journals.delete(`${group}/${room}`)
+    this.unlist(group, room)
+  }
+
+  private keysOf(accountId: string): ReadonlyArray<string> {
+    return this.listings.ofAccount(accountId).flatMap(([key, { players }]) =>
+      players.some(({ id }) => id === accountId) ? key : []
+    )
   }
 }

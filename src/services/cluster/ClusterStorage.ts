@@ -67,6 +67,11 @@ export interface ClusterStorageService {
    * same for all runners.
    */
   readonly outageMs: number
+  /**
+   * Whether large rows are travelling to or from the storage, which may take any time. The storage fails a transfer that
+   * stalls, so until then callers do not give up on requests for journals.
+   */
+  readonly isTransferring: () => boolean
   readonly registry: Effect.Effect<Registry, ClusterStorageError>
   /** Applies a command (see `core/cluster/Registry`) and returns a registry that includes its effect. */
   readonly commit: (command: Command) => Effect.Effect<Registry, ClusterStorageError>

@@ -1,9 +1,11 @@
 /** The PostgreSQL storage against real servers: fencing, faults, failover, TLS and PgBouncer. */
 import { Context, Effect, Exit, Layer, Logger, Scope } from "effect"
+import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import { readFileSync, writeFileSync } from "node:fs"
-import { type AddressInfo, createServer } from "node:net"
+import { type AddressInfo, connect, createServer, type Socket } from "node:net"
 import { join } from "node:path"
+import { setTimeout } from "node:timers/promises"
 import { assert, describe, onTestFinished, test } from "vitest"
 import { apply } from "../../../src/core/cluster/Registry.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
@@ -69,6 +71,28 @@ const takeOver = async ({ commit, registry }: ClusterStorage["Type"]): Promise<E
     Effect.flatMap(registry, ({ joined }) => commit({ _tag: "join", applicant, joined, atMs: 1 }))
   )
   return (await works(commit({ _tag: "acquire", by: joined, shards: [0] }))).locks[group]![0]!.epoch
+}
+
+/** Forwards each connection to the server at a megabyte a second. */
+const slowLink = async (address: string) => {
+  let isStalled = false
+  const forward = (from: Socket, to: Socket): void => {
+    from.on("error", () => {}).on("close", () => to.destroy())
+    from.on("data", async (data: Buffer) => {
+      from.pause()
+      await setTimeout(data.length / 1_000)
+      if (!isStalled) to.write(data)
+      from.resume()
+    })
+  }
+  const server = createServer((near) => {
+    const far = connect(5432, address)
+    forward(near, far)
+    forward(far, near)
+  }).listen(0, "127.0.0.1")
+  await once(server, "listening")
+  onTestFinished(() => void server.close())
+  return { port: (server.address() as AddressInfo).port, stall: () => void (isStalled = true) }
 }
 
 describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is installed)", () => {
@@ -332,10 +356,51 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     assert.notMatch([log, ...decoded].join(), /hidden word|account-ada|Ada Example/)
   })
 
+  test("carries a large row over a slow link beside small ones, and gives up only when the link stalls", async () => {
+    const { address, url } = await postgres()
+    const link = await slowLink(address)
+    const storage = await open(url.replace(address, `127.0.0.1:${link.port}`))
+    const epoch = await takeOver(storage)
+    const large = { ...row(epoch, 1), room: RoomId.make("large"), isSnapshot: true, bytes: randomBytes(3_000_000) }
+    const upload = Effect.runPromise(storage.append(group, [large]))
+    await eventually("the upload", async () => storage.isTransferring() || null, { everyMs: 10 })
+    assert.isTrue(await works(storage.append(group, [row(epoch, 1)])))
+    await works(storage.commit({ _tag: "say", by: 1, what: "known" }))
+    assert.isTrue(storage.isTransferring())
+    assert.isTrue(await upload)
+    const [found] = await Effect.runPromise(storage.journal(group, large.room))
+    assert.isTrue(large.bytes.equals(found!.bytes))
+
+    const requests: ReadonlyArray<Request<unknown>> = [
+      storage.journal(group, large.room),
+      storage.append(group, [large])
+    ]
+    const failures = requests.map((request) => Effect.runPromise(Effect.flip(request)))
+    await setTimeout(500)
+    link.stall()
+    for (const failure of failures) assert.match((await failure).detail, /not responding \(no answer for 2 s\)/)
+    assert.isFalse(storage.isTransferring())
+  })
+
+  test("writes less than 1 KB to the log for a small row", async () => {
+    const { url } = await postgres()
+    const [sql, storage] = [await session(url), await open(url)]
+    const epoch = await takeOver(storage)
+    const position = async () => Number((await sql("SELECT pg_current_wal_lsn() - '0/0' AS at"))[0]!["at"])
+    const before = await position()
+    for (let seq = 1; seq <= 500; seq++) {
+      await works(storage.append(group, [{ ...row(epoch, seq), bytes: randomBytes(100) }]))
+    }
+    assert.isBelow((await position() - before) / 500, 1_000)
+  })
+
   test.skipIf(!hasPgBouncer)("works behind PgBouncer in transaction mode (skipped without it)", async () => {
     const pooled = await pgBouncer(await postgres())
     for (const storage of [await open(pooled), await open(pooled)]) {
       assert.isTrue(await works(storage.append(group, [row(await takeOver(storage), 1)])))
+      const large = { ...row(await takeOver(storage), 1), isSnapshot: true, bytes: randomBytes(500_000) }
+      assert.isTrue(await works(storage.append(group, [large])))
+      assert.isTrue(large.bytes.equals((await works(storage.journal(group, mainRoom)))[0]!.bytes))
       await works(storage.probe!)
     }
     await fails(starting(pooled.replace("secret", "guess")), /authentication failed/, "refused")

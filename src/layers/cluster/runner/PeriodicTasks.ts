@@ -1,6 +1,7 @@
 /** A runner's periodic tasks: ticking rooms, writing the journal and checking states. */
 import { Duration, Effect } from "effect"
 import type { RoomState } from "../../../core/room/Room.ts"
+import { isLargeRow } from "../../../protocol/JournalLimits.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
 import { idleMs } from "../../../services/node/Activity.ts"
 import * as NodeLabels from "../../../services/node/NodeLabels.ts"
@@ -8,6 +9,7 @@ import { Pace } from "../../host/ticking/Pace.ts"
 import * as StateAudit from "../../host/ticking/StateAudit.ts"
 import { ticksBehindMax } from "../../host/ticking/TickLoop.ts"
 import { select } from "../../network/queues/Select.ts"
+import type { Write } from "./ActionWrites.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -44,43 +46,46 @@ export const ticking = Effect.fnUntraced(
   }
 )
 
-/**
- * Writes the pending events of these rooms, and returns whether it has left some for another write. Must
- * not run concurrently with itself.
- */
+/** Writes the pending events of rooms in one batch, and each large row apart. Must not run concurrently with itself. */
 export const journaling = (
   { group, nowMs }: RunnerContext,
   shards: Shards,
   { append, mayAppend, probedAtMs }: Storing,
-  index: OutboxIndex | null,
-  rooms: ReadonlyArray<HostedRoom>
-): Effect.Effect<boolean> =>
+  index: OutboxIndex | null
+): Write =>
+(rooms, writeApart) =>
   Effect.suspend(() => {
-    const taken = new Map<HostedRoom, JournalRow>()
-    let bytes = 0
     if (!mayAppend()) return Effect.succeed(false)
     const atMs = nowMs()
     const probedMs = probedAtMs()
+    /** Each write carries the lists that have changed, because a room must not be stored before its list. */
+    const write = (taken: ReadonlyMap<HostedRoom, JournalRow>): Effect.Effect<boolean> => {
+      const lists = index?.rows()
+      const rows = [...taken.values(), ...lists?.rows ?? []]
+      return rows.length === 0 ? Effect.succeed(false) : Effect.map(append(group, rows), (isKept) => {
+        if (isKept === true) lists?.stored()
+        for (const [room, row] of taken) {
+          room.journal.written(row, isKept === true)
+          room.noteWrite(isKept === true, probedMs)
+          if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
+        }
+        shards.flush()
+        return isKept === true
+      })
+    }
+    const batch = new Map<HostedRoom, JournalRow>()
+    let bytes = 0
     for (const room of rooms) {
       if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
-      taken.set(room, row)
       room.writtenAtMs = atMs
+      if (isLargeRow(row)) writeApart(room, write(new Map([[room, row]])))
+      else batch.set(room, row)
       bytes += row.bytes.length
       if (bytes > writeBytesMax) break
     }
-    const lists = index?.rows()
-    const rows = [...taken.values(), ...lists?.rows ?? []]
-    return rows.length === 0 ? Effect.succeed(false) : Effect.map(append(group, rows), (isKept) => {
-      if (isKept === true) lists?.stored()
-      for (const [room, row] of taken) {
-        room.journal.written(row, isKept === true)
-        room.noteWrite(isKept === true, probedMs)
-        if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
-      }
-      shards.flush()
-      return isKept === true && bytes > writeBytesMax
-    })
+    if (bytes <= writeBytesMax) return Effect.as(write(batch), false)
+    return batch.size === 0 ? Effect.succeed(true) : write(batch)
   })
 
 /** Checks some of the rooms' states for mistakes in the rules. */

@@ -43,7 +43,6 @@ import { away, Room as RoomEntity } from "../RoomEntity.ts"
 import * as RoomPortCalls from "../RoomPortCalls.ts"
 import * as ShardingLinks from "../ShardingLinks.ts"
 import { ActionWrites } from "./ActionWrites.ts"
-import type { HostedRoom } from "./HostedRoom.ts"
 import * as Lobby from "./Lobby.ts"
 import * as MembershipDriver from "./MembershipDriver.ts"
 import { OutboxIndex } from "./OutboxIndex.ts"
@@ -402,7 +401,7 @@ export const layer = (options: Options = {}) =>
       : typeof journalSync === "number"
       ? journalSync
       : usualWriteMs
-    const write = (rooms: ReadonlyArray<HostedRoom>) => PeriodicTasks.journaling(context, shards, storing, index, rooms)
+    const write = PeriodicTasks.journaling(context, shards, storing, index)
     yield* supervised("journal writer", paced(writeEveryMs, idleMs, actionWrites.includeAll))
     yield* supervised("action writer", actionWrites.run(shards, write))
     yield* Layer.build(

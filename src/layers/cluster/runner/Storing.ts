@@ -12,6 +12,7 @@ import {
   type StorageProblems
 } from "../../../core/cluster/StorageHealth.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
+import { isLargeRow, largeBytes } from "../../../protocol/JournalLimits.ts"
 import type { Command, JournalRow, Registry } from "../../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type StoredRooms } from "../../../services/cluster/ClusterStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
@@ -30,6 +31,9 @@ const retryEveryMs = 500
 
 /** A request that takes longer than this wakes an idle cluster, whose storage may need a new leader. */
 const slowAfterMs = 200
+
+const slowRoomAfterMs = 1_000
+const slowRoomEveryMs = 60_000
 
 const late = new ClusterStorageError({
   reason: "away",
@@ -58,12 +62,35 @@ const reporter = (health: StorageHealth, nowMs: () => number, measure: Measure) 
   }
 }
 
+/** Returns a function that logs a room if its rows are large and their transfer, which began at `askedMs`, was slow. */
+const slowRoomReporter = (nowMs: () => number) => {
+  /** The rooms that have been logged since `sinceMs`. */
+  const logged = new Set<RoomId>()
+  let sinceMs = -Infinity
+  return (access: Access, rows: ReadonlyArray<JournalRow>, askedMs: number): Effect.Effect<void> => {
+    const tookMs = Math.round(nowMs() - askedMs)
+    if (tookMs <= slowRoomAfterMs) return Effect.void
+    const bytes = rows.reduce((sum, row) => sum + row.bytes.length, 0)
+    if (bytes <= largeBytes) return Effect.void
+    const { room } = rows[0]!
+    if (nowMs() - sinceMs > slowRoomEveryMs) {
+      logged.clear()
+      sinceMs = nowMs()
+    }
+    if (logged.has(room)) return Effect.void
+    logged.add(room)
+    const advice = "Make the room's state smaller, or the link to the storage faster."
+    return Effect.annotateLogs(Effect.logWarning("slow room"), { room, access, bytes, took_ms: tookMs, advice })
+  }
+}
+
 export type Storing = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: () => number, measure: Measure) {
   const [storage, known, game] = yield* Effect.all([ClusterStorage, KnownRegistry, CurrentGame])
   const health = new StorageHealth()
   const report = reporter(health, nowMs, measure)
+  const reportSlow = slowRoomReporter(nowMs)
   const activity = yield* ClusterActivity.service
   const inTime = yield* SharedTimeout.make("storage timeouts", answerWithinMs, late)
   const pending = new Set<{ readonly askedMs: number }>()
@@ -76,7 +103,9 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
       const asked = { askedMs }
       pending.add(asked)
       health.asked(operation)
-      return inTime(request).pipe(
+      // A lease depends on the registry, so only the journals may wait for a large room.
+      const mayWait = operation === "journal" || operation === "append"
+      return inTime(request, mayWait ? storage.isTransferring : undefined).pipe(
         Effect.ensuring(Effect.sync(() => {
           pending.delete(asked)
           health.settled(operation)
@@ -134,8 +163,21 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
     probedAtMs: (): number => health.workedAtMs("probe"),
     read: learn("registry", storage.registry),
     commit: (command: Command) => learn("commit", storage.commit(command)),
-    append: (group: string, rows: ReadonlyArray<JournalRow>) => ask("append", storage.append(group, rows)),
-    journal: (group: string, room: RoomId) => ask("journal", storage.journal(group, room)),
+    append: (group: string, rows: ReadonlyArray<JournalRow>) => {
+      const request = ask("append", storage.append(group, rows))
+      return !rows.some(isLargeRow) ? request : Effect.suspend(() => {
+        const askedMs = nowMs()
+        return Effect.tap(request, () => reportSlow("write", rows.filter(isLargeRow), askedMs))
+      })
+    },
+    journal: (group: string, room: RoomId) =>
+      Effect.suspend(() => {
+        const askedMs = nowMs()
+        return Effect.tap(
+          ask("journal", storage.journal(group, room)),
+          (rows) => reportSlow("read", rows ?? [], askedMs)
+        )
+      }),
     /** A request to `StoredRooms`, which counts as a read or a write of the journal. */
     rooms: <A>(
       operation: "journal" | "append",

@@ -3,29 +3,27 @@
  * message and nothing is tied to a connection, so a paused runner blocks nobody, a database restart loses nothing, and
  * a pooler may sit in between.
  */
-import { Clock, Effect, Either, Layer, Schedule, Schema } from "effect"
+import { Clock, Effect, Layer, Schedule } from "effect"
 import { apply, empty } from "../../../core/cluster/Registry.ts"
 import { keepsTime } from "../../../core/room/RoomTime.ts"
-import { RoomId } from "../../../protocol/Ids.ts"
-import { Listing } from "../../../protocol/Listing.ts"
-import { bodyReader } from "../../../protocol/Reading.ts"
-import { DueRoom, JournalRows, ListedRoom, Registry, SearchPage, ShardGroup } from "../../../protocol/Registry.ts"
-import { formats, tooNew, Versioned } from "../../../protocol/StoredFormat.ts"
-import { decoder, guard } from "../../../protocol/Validation.ts"
+import { isLargeRow } from "../../../protocol/JournalLimits.ts"
+import { type JournalRow, JournalRows } from "../../../protocol/Registry.ts"
 import {
   ClusterStorage,
   ClusterStorageError,
-  type ClusterStorageService
+  type ClusterStorageService,
+  type StorageContents
 } from "../../../services/cluster/ClusterStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
 import { nonce } from "../../network/links/LinkPlace.ts"
 import { retry } from "../../network/queues/Retry.ts"
+import { cleanUp } from "../Cleanup.ts"
+import { type FoundRow, type ListedRow, readersOf } from "../StoredForms.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
-import { lackOf, refused } from "./PostgresErrors.ts"
-import type { Rows } from "./PostgresPool.ts"
-import { keptDays, roomsPerCleanup, statementsOf } from "./PostgresStatements.ts"
+import { lackOf } from "./PostgresErrors.ts"
+import { statementsOf } from "./PostgresStatements.ts"
 
 export interface Options {
   /**
@@ -40,64 +38,14 @@ export interface Options {
   readonly outageMs?: number | undefined
 }
 
-const cleanUpEveryMs = 3_600_000
 const cleanUpWithinMs = 60_000
-const retryCleanUpAfterMs = 30_000
+const fillWithinMs = 120_000
 
-const checked = <A, I>(schema: Schema.Schema<A, I>) => {
-  const decode = decoder(schema)
-  const detail =
-    "The tables hostless_registry and hostless_journal contain data that this release cannot read. Use another --cluster."
-  return (value: unknown) => Either.mapLeft(decode(value), () => refused(detail))
-}
-const decodeRegistry = checked(Registry)
-const asRows = checked(JournalRows)
-const isVersioned = guard(Versioned)
-const asGroups = checked(Schema.Array(ShardGroup))
-const asDue = checked(Schema.Array(DueRoom))
-const asNames = checked(Schema.Array(RoomId))
-const asListed = checked(Schema.Array(ListedRoom))
-const readListing = bodyReader(Listing)
-const asPage = checked(SearchPage)
-
-/** A damaged listing counts as missing, so that the room itself is read. */
-const pageOf = (rows: Rows, limit: number): Either.Either<SearchPage, ClusterStorageError> =>
-  asPage({
-    found: rows.flatMap(({ group, listing: bytes, room }) => {
-      const listing = bytes === null ? null : readListing(bytes as Uint8Array)
-      return group === null ? [] : { group, room, ...(listing && { listing }) }
-    }),
-    next: [...new Set(rows.map(({ room }) => room))][limit - 1] ?? null
-  })
-
-const asRegistry = (value: unknown): Either.Either<Registry, ClusterStorageError> => {
-  const detail = tooNew("The cluster registry in PostgreSQL", isVersioned(value) ? value.format : 1, formats.registry)
-  return detail === null ? decodeRegistry(value) : Either.left(refused(detail))
-}
-
-/** Deletes expired rooms as soon as the database responds, and then every hour. `batch` returns how many it deleted. */
-const cleanUp = Effect.fnUntraced(
-  function*(registry: Effect.Effect<unknown, unknown>, batch: Effect.Effect<number, ClusterStorageError>) {
-    for (let rooms = 0, hasFailed = false;;) {
-      // Reading the registry first ensures that the rooms of a newer release are never deleted.
-      yield* retry(registry, Schedule.spaced(1_000))
-      const deleted = yield* Effect.either(batch)
-      if (Either.isLeft(deleted)) {
-        hasFailed = true
-        yield* Effect.annotateLogs(Effect.logWarning("room cleanup failed"), { reason: deleted.left.detail })
-        yield* Effect.sleep(retryCleanUpAfterMs)
-        continue
-      }
-      rooms += deleted.right
-      if (deleted.right === roomsPerCleanup) continue
-      if (hasFailed) yield* Effect.logInfo("room cleanup recovered")
-      if (rooms > 0) yield* Effect.annotateLogs(Effect.logInfo("expired rooms deleted"), { rooms, idle_days: keptDays })
-      rooms = 0
-      hasFailed = false
-      yield* Effect.sleep(cleanUpEveryMs)
-    }
-  }
+const read = readersOf(
+  "PostgreSQL",
+  "The tables hostless_registry and hostless_journal contain data that this release cannot read. Use another --cluster."
 )
+const asRows = read.checked(JournalRows)
 
 /**
  * Requires the `pg` package. Fails if the address can never work or the database refuses access. If the database is
@@ -108,7 +56,10 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
     ClusterStorage,
     Effect.gen(function*() {
       const [game, { cluster }] = yield* Effect.all([CurrentGame, ClusterConfig])
-      const { lane, quote } = yield* PostgresDatabase.make(url, keepsTime(game) ? "listings" : "journals")
+      const { isTransferring, lane, quote } = yield* PostgresDatabase.make(
+        url,
+        keepsTime(game) ? "listings" : "journals"
+      )
       const lifetimeMs = keepsTime(game) ? game.lifetime?.roomMs ?? 0 : null
       const sql = statementsOf(quote, `${game.name}/${cluster}`, nonce(), lifetimeMs)
       const versions = [game.version, ...Object.keys(game.migrations ?? {}).map(Number)]
@@ -119,22 +70,26 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         listings: lane("read", 1),
         commit: lane("write", 1),
         append: lane("write", 1),
+        upload: lane("write", 1),
         probe: lane("write", 1),
         cleanUp: lane("write", 1, cleanUpWithinMs)
       }
+      const laneFor = (rows: ReadonlyArray<JournalRow>) => rows.some(isLargeRow) ? run.upload : run.append
 
       let last = empty
       const registry = Effect.gen(function*() {
         const before = last
         const [row] = yield* run.registry(sql.registry(before.version))
-        last = row === undefined ? empty : row["registry"] === null ? before : yield* asRegistry(row["registry"])
+        last = row === undefined ? empty : row["registry"] === null ? before : yield* read.registry(row["registry"])
         return last
       })
       yield* Effect.catchIf(registry, ({ reason }) => reason === "away", () => Effect.void)
-      yield* supervised(
-        "expired room cleanup",
-        cleanUp(registry, Effect.map(run.cleanUp(sql.cleanUp(versions)), ([row]) => Number(row!["count"])))
-      )
+      // Reading the registry first ensures that the rooms of a newer release are never deleted.
+      const deleteSome = Effect.zipRight(retry(registry, Schedule.spaced(1_000)), run.cleanUp(sql.cleanUp(versions)))
+      yield* supervised("expired room cleanup", cleanUp(Effect.map(deleteSome, ([row]) => Number(row!["count"]))))
+
+      const appendAny = (group: string, rows: ReadonlyArray<JournalRow>) =>
+        Effect.map(laneFor(rows)(sql.append(group, rows)), ([row]) => row!["count"] === rows.length)
 
       let restoredAtMs: number | null = null
       const noteRestore = Effect.gen(function*() {
@@ -145,6 +100,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
       return {
         isExclusive: false,
         outageMs,
+        isTransferring,
         registry,
         commit: Effect.fnUntraced(function*(command) {
           if (restoredAtMs === null) yield* noteRestore
@@ -158,30 +114,51 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
             before = yield* registry
           }
         }),
-        append: (group, rows) =>
-          Effect.map(run.append(sql.append(group, rows)), ([row]) => row!["count"] === rows.length),
+        append: (group, rows) => {
+          const plain = sql.appendPlain(group, rows)
+          if (plain === null) return appendAny(group, rows)
+          return Effect.flatMap(
+            laneFor(rows)(plain),
+            (stored) => stored.length === rows.length ? Effect.succeed(true) : appendAny(group, rows)
+          )
+        },
         journal: (group, room) => Effect.flatMap(run.journal(sql.journal(group, room)), asRows),
         probe: Effect.gen(function*() {
           const detail = lackOf(yield* run.probe(sql.probeRegistry))
           yield* detail === null ? run.probe(sql.probeJournal) : new ClusterStorageError({ reason: "away", detail })
         }),
         rooms: {
-          groups: Effect.flatMap(run.journal(sql.groups), (rows) => asGroups(rows.map(({ name }) => name))),
-          transfer: (transfer) => Effect.map(run.append(sql.transfer(transfer)), ([row]) => row!["count"] === 1),
+          groups: Effect.flatMap(run.journal(sql.groups), (rows) => read.groups(rows.map(({ name }) => name))),
+          transfer: (transfer) =>
+            Effect.map(laneFor([transfer.row])(sql.transfer(transfer)), ([row]) => row!["count"] === 1),
           due: (query) =>
-            lifetimeMs === null ? Effect.succeed([]) : Effect.flatMap(run.listings(sql.due(query)), asDue),
+            lifetimeMs === null ? Effect.succeed([]) : Effect.flatMap(run.listings(sql.due(query)), read.due),
           names: (query) =>
-            Effect.flatMap(run.listings(sql.names(query)), (rows) => asNames(rows.map(({ room }) => room))),
+            Effect.flatMap(run.listings(sql.names(query)), (rows) => read.names(rows.map(({ room }) => room))),
           listed: (accountId, after) =>
             Effect.flatMap(
               run.listings(sql.listed(accountId, after)),
-              (rows) =>
-                asListed(rows.map(({ listing, room }) => ({ room, listing: readListing(listing as Uint8Array) })))
+              (rows) => read.listed(rows as unknown as ReadonlyArray<ListedRow>)
             ),
-          search: (search) => Effect.flatMap(run.listings(sql.search(search)), (rows) => pageOf(rows, search.limit)),
-          purge: (purge) => Effect.map(run.append(sql.purge(purge)), ([row]) => row!["isDone"] === true),
+          search: (search) =>
+            Effect.flatMap(run.listings(sql.search(search)), (rows) =>
+              read.page(rows as unknown as ReadonlyArray<FoundRow>, search.limit)),
+          purge: (purge) =>
+            Effect.map(laneFor(purge.rows)(sql.purge(purge)), ([row]) => row!["isDone"] === true),
           restoredAtMs: () => restoredAtMs ?? 0
         }
       } satisfies ClusterStorageService
     })
   )
+
+/**
+ * Stores the contents in one transaction. Returns false, and changes nothing, if the cluster already has a registry.
+ * `clusterName` is the game's name, a slash and the cluster's name.
+ */
+export const fill = Effect.fnUntraced(function*(url: string, clusterName: string, contents: StorageContents) {
+  const hasListings = contents.rooms.some(({ listing }) => listing !== null)
+  const { lane, quote } = yield* PostgresDatabase.make(url, hasListings ? "listings" : "journals")
+  const sql = statementsOf(quote, clusterName, nonce(), hasListings ? 0 : null)
+  const [row] = yield* lane("write", 1, fillWithinMs)(sql.fill(contents))
+  return row!["isDone"] === true
+}, Effect.scoped)

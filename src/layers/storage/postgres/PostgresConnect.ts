@@ -80,6 +80,10 @@ const passwordOf = async ({ keywords: { dbname, passfile, password, user } }: Se
   throw new Problem(`PostgreSQL asks for a password, but none is in the address, in PGPASSWORD or in ${passfile}`, true)
 }
 
+const describeInstance = `
+  SELECT extract(epoch FROM pg_postmaster_start_time())::text AS instance, pg_is_in_recovery() AS "isStandby",
+    current_setting('transaction_read_only')::boolean AS "isReadOnly"`
+
 const unbound = (): Problem => new Problem("PostgreSQL did not use channel binding, which the address requires", true)
 
 const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: boolean): Promise<Connection> => {
@@ -96,7 +100,7 @@ const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: 
     options: keywords.options,
     application_name: keywords.application_name ?? keywords.fallback_application_name ?? "hostless",
     connectionTimeoutMillis: Math.max(answerWithinMs, 1_000 * Math.min(3_600, Number(keywords.connect_timeout ?? 0))),
-    query_timeout: settings.queryTimeoutMs ?? answerWithinMs,
+    query_timeout: settings.queryTimeoutMs ?? 0,
     pipeline: settings.isPipelined ?? true,
     ssl: withTls && await tlsOf(settings, server),
     sslnegotiation: withTls && keywords.sslnegotiation === "direct" ? "direct" : "postgres",
@@ -111,9 +115,9 @@ const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: 
   try {
     await client.connect()
     if (mustBind && !isBound) throw unbound()
-    const { rows: [{ instance, isReadOnly, isStandby }] } = await client.query(`
-      SELECT extract(epoch FROM pg_postmaster_start_time())::text AS instance, pg_is_in_recovery() AS "isStandby",
-        current_setting('transaction_read_only')::boolean AS "isReadOnly"`)
+    const { rows: [{ instance, isReadOnly, isStandby }] } = await client.query(
+      { text: describeInstance, query_timeout: settings.queryTimeoutMs ?? answerWithinMs } as Pg.QueryConfig
+    )
     if (isStandby) throw standby()
     const unverified = server.host.startsWith("/") ? null : whyUnverified(client.connection.stream, server.name)
     return { client, instance, isReadOnly, unverified }

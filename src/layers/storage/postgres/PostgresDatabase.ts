@@ -4,8 +4,10 @@ import type { Access } from "../../../core/cluster/StorageHealth.ts"
 import { formats, tooNew } from "../../../protocol/StoredFormat.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { isMissing } from "../../network/sockets/Missing.ts"
+import * as Lane from "../Lane.ts"
+import { refused } from "../StoredForms.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
-import { codeOf, lackOf, Problem, problemOf, refused } from "./PostgresErrors.ts"
+import { codeOf, lackOf, Problem, problemOf } from "./PostgresErrors.ts"
 import { findDefaultGrants, revocationOf, revokeDefaultGrants } from "./PostgresGrants.ts"
 import { createListings, findListings, missingListingPrivileges } from "./PostgresListings.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
@@ -135,18 +137,15 @@ export const make = Effect.fnUntraced(function*(address: string, use: Use = "jou
       : new ClusterStorageError({ reason: "away", detail: message })
   }
 
-  /**
-   * Runs up to `width` requests at once. One that its caller abandons keeps its slot until the server has answered or
-   * given up, so retries cannot pile up there.
-   */
   const lane = (access: Access, width: number, withinMs = answerWithinMs): Run => {
-    const slots = Effect.unsafeMakeSemaphore(width)
+    const inTurn = Lane.make(width)
     return (statements) =>
-      Effect.tryPromise({ try: () => run(access, statements, withinMs), catch: errorOf }).pipe(
-        Effect.uninterruptible,
-        slots.withPermits(1),
-        Effect.disconnect
+      inTurn<Rows, ClusterStorageError>((finish) =>
+        void run(access, statements, withinMs).then(
+          (rows) => finish(Effect.succeed(rows)),
+          (error: unknown) => finish(Effect.fail(errorOf(error)))
+        )
       )
   }
-  return { lane, quote: pg.escapeLiteral }
+  return { lane, quote: pg.escapeLiteral, isTransferring: (): boolean => pool.isTransferring }
 })

@@ -1,7 +1,4 @@
 /** Turns the driver's errors into causes that an operator can act on, and tells mistakes from outages. */
-import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-
-export const refused = (detail: string): ClusterStorageError => new ClusterStorageError({ reason: "refused", detail })
 
 /** A problem that hostless finds itself. Its message is the whole cause. */
 export class Problem extends Error {

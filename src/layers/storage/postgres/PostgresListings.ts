@@ -2,9 +2,9 @@
  * The SQL for `hostless_rooms`, which holds the listings of rooms. Only games that keep time use the table, so the
  * runners of other games need neither it nor privileges for it.
  */
-import { encodeBody } from "../../../protocol/Frame.ts"
 import { ownRoomsMax } from "../../../protocol/Listing.ts"
 import { duePerPage, type DueQuery, type JournalRow } from "../../../protocol/Registry.ts"
+import { storedListing } from "../StoredForms.ts"
 import { base64, type Bind, withValues } from "./PostgresValues.ts"
 
 export const findListings = `SELECT to_regclass('hostless_rooms') IS NOT NULL AS "hasListings"`
@@ -32,8 +32,8 @@ export const listingStatementsOf = (quote: (text: string) => string, cluster: st
   written: (bind: Bind, group: string, rows: ReadonlyArray<JournalRow>): string => {
     const values = rows.flatMap(({ epoch, listing, room, seq }) => {
       if (listing === undefined) return []
-      const accounts = listing.players.flatMap(({ id }) => id === null ? [] : base64(id))
-      return { room, epoch, seq, wake_at: listing.wakeAtMs, accounts, listing: base64(encodeBody(listing, "msgpack")) }
+      const { accounts, bytes, wakeAtMs } = storedListing(listing)
+      return { room, epoch, seq, wake_at: wakeAtMs, accounts: accounts.map(base64), listing: base64(bytes) }
     })
     // An abandoned write can arrive after a later one, hence the comparisons.
     return values.length === 0 ? "" : `,

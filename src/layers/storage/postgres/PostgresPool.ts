@@ -6,7 +6,7 @@ import type Pg from "pg"
 import type { Access } from "../../../core/cluster/StorageHealth.ts"
 import { close, type Connection } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, standby } from "./PostgresErrors.ts"
-import { type BoundStatements, settingsOf, type Statements } from "./PostgresValues.ts"
+import { type BoundStatements, pieceLength, type Statements, uploadsOf } from "./PostgresValues.ts"
 
 export type Rows = ReadonlyArray<Record<string, unknown>>
 
@@ -23,28 +23,56 @@ interface Idle {
  * The server gives up shortly before the client does, so an abandoned statement does not stay behind. The settings last
  * for one transaction, which suits a pooler. Fencing relies on each statement taking a new snapshot.
  */
-const prelude = (withinMs: number): string => `
-  SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
-  SET LOCAL lock_timeout = ${withinMs - 500};
-  SET LOCAL statement_timeout = ${withinMs - 250};
-  SELECT pg_is_in_recovery() AS "isStandby";`
+const limits = (withinMs: number): string =>
+  `SET LOCAL lock_timeout = ${withinMs - 500}; SET LOCAL statement_timeout = ${withinMs - 250}`
 
-type Results = ReadonlyArray<{ readonly rows: Rows }>
+interface Result {
+  readonly rows: Rows
+}
 
-const send = (client: Pg.Client, text: string, withinMs: number): Promise<Results> =>
-  client.query({ text: prelude(withinMs) + text, query_timeout: withinMs } as Pg.QueryConfig) as unknown as Promise<
-    Results
-  >
+/** A pooler can switch to a standby without closing the connection. */
+const checkPrimary = ({ rows }: Result): void => {
+  if (rows[0]!["isStandby"] === true) throw standby()
+}
 
-/** The three queries are pipelined, so they take one round trip. Only the last takes locks. */
-const sendBound = async (client: Pg.Client, statements: BoundStatements, withinMs: number): Promise<Results> => {
-  const begin = `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ${withinMs}`
-  const [, , results] = await Promise.all([
-    client.query(begin),
-    client.query(settingsOf(statements)),
-    send(client, `${statements.text};COMMIT`, withinMs)
-  ])
-  return results.slice(0, -1)
+/** The driver returns one result for each statement, if there are several. */
+const query = (client: Pg.Client, statements: string): Promise<ReadonlyArray<Result>> =>
+  client.query(statements) as unknown as Promise<ReadonlyArray<Result>>
+
+const send = async (client: Pg.Client, text: string, withinMs: number): Promise<Rows> => {
+  const results = await query(
+    client,
+    `SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ${
+      limits(withinMs)
+    }; SELECT pg_is_in_recovery() AS "isStandby";${text}`
+  )
+  checkPrimary(results[3]!)
+  return results.at(-1)!.rows
+}
+
+/**
+ * Only the last query takes locks. Small values travel with it, in one packet and one round trip. Larger ones go first, a
+ * piece at a time, so that they never fill a slow link's queue ahead of other connections.
+ */
+const sendBound = async (client: Pg.Client, statements: BoundStatements, withinMs: number): Promise<Rows> => {
+  const { stream } = client.connection
+  const uploads = uploadsOf(statements)
+  stream.cork()
+  const begun = client.query(
+    `BEGIN ISOLATION LEVEL READ COMMITTED; ${
+      limits(withinMs)
+    }; SET LOCAL idle_in_transaction_session_timeout = ${withinMs}`
+  )
+  for (const upload of uploads.slice(0, -1)) {
+    stream.uncork()
+    await Promise.all([begun, client.query(upload)])
+    stream.cork()
+  }
+  const answers = Promise.all([begun, client.query(uploads.at(-1)!), query(client, `${statements.text};COMMIT`)])
+  stream.uncork()
+  const [, uploaded, results] = await answers
+  checkPrimary(uploaded)
+  return results.at(-2)!.rows
 }
 
 /** It opens a connection for each concurrent request, so its callers limit how many they make. */
@@ -52,31 +80,36 @@ export class Pool {
   private readonly idle: Record<Access, Array<Idle>> = { read: [], write: [] }
   /** Open connections, and whether each may be used again. */
   private readonly open = new Map<Pg.Client, boolean>()
+  private readonly transfers = new Set<Pg.Client>()
   private instance = ""
   private isClosed = false
 
   constructor(private readonly connect: () => Promise<Connection>, private readonly nowMs: () => number) {}
 
+  /** Whether a large request or answer is on its way. */
+  get isTransferring(): boolean {
+    return this.transfers.size > 0
+  }
+
   /**
    * Runs the statements as one transaction, and returns the rows of the last. They travel in one message, so the server
-   * never holds a lock while it waits for this process.
+   * never holds a lock while it waits for this process. It fails once the server has been silent for `withinMs`.
    */
   async run(access: Access, statements: Statements, withinMs: number): Promise<Rows> {
-    const { text, values } = typeof statements === "string" ? { text: statements, values: [] } : statements
     const client = this.idle[access].pop()?.client ?? await this.add()
+    const unwatch = this.watch(client, withinMs)
+    const isBound = typeof statements !== "string"
+    if (isBound && statements.values.some(({ length }) => length >= pieceLength - 1)) this.transfers.add(client)
     try {
-      const results =
-        await (values.length === 0 ? send(client, text, withinMs) : sendBound(client, { text, values }, withinMs))
-      // A pooler can switch to a standby without closing this connection.
-      if (results[3]!.rows[0]!["isStandby"] === true) throw standby()
-      return results.at(-1)!.rows
+      return await (isBound ? sendBound(client, statements, withinMs) : send(client, statements, withinMs))
     } catch (error) {
       // If one connection is dead, the others probably are too. A read-only one may have a writable successor.
       if (!isFromServer(error)) this.retireAll()
       else if (/^(?:25006|08|57P)/.test(codeOf(error))) this.drop(client)
-      else if (values.length > 0) await this.rollBack(client, withinMs)
+      else if (isBound) await client.query("ROLLBACK").catch(() => this.drop(client))
       throw error
     } finally {
+      unwatch()
       this.release(access, client)
     }
   }
@@ -86,8 +119,22 @@ export class Pool {
     for (const client of this.open.keys()) this.drop(client)
   }
 
-  private rollBack(client: Pg.Client, withinMs: number): Promise<unknown> {
-    return client.query({ text: "ROLLBACK", query_timeout: withinMs } as Pg.QueryConfig).catch(() => this.drop(client))
+  /** Breaks the connection, which fails its queries, if nothing arrives for `withinMs`. Returns a function that stops this. */
+  private watch(client: Pg.Client, withinMs: number): () => void {
+    const { stream } = client.connection
+    const timer = setTimeout(() => stream.destroy(new Error(`no answer for ${withinMs / 1_000} s`)), withinMs)
+    let received = 0
+    const onData = ({ length }: Buffer): void => {
+      timer.refresh()
+      received += length
+      if (received > pieceLength) this.transfers.add(client)
+    }
+    stream.on("data", onData)
+    return () => {
+      clearTimeout(timer)
+      stream.off("data", onData)
+      this.transfers.delete(client)
+    }
   }
 
   private async add(): Promise<Pg.Client> {

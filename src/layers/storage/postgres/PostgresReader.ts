@@ -2,15 +2,17 @@
 import { Effect, Schema } from "effect"
 import { JournalRow, ShardGroup } from "../../../protocol/Registry.ts"
 import { decoder } from "../../../protocol/Validation.ts"
+import { refused } from "../StoredForms.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
-import { refused } from "./PostgresErrors.ts"
+import { withoutTimeLimit } from "./PostgresStatements.ts"
 
 const roomsPerPage = 200
 const pageWithinMs = 30_000
 const decodePage = decoder(Schema.Array(Schema.Struct({ ...JournalRow.fields, group: ShardGroup })))
 
 /** All arguments are string literals. */
-const pageAfter = (cluster: string, group: string, room: string): string => `
+const pageAfter = (cluster: string, group: string, room: string): string =>
+  `${withoutTimeLimit}
   SELECT shard_group AS "group", room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", bytes
   FROM hostless_journal WHERE cluster = ${cluster} AND (shard_group, room) IN (
     SELECT DISTINCT shard_group, room FROM hostless_journal

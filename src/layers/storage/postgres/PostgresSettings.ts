@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from "node:fs"
 import { homedir, userInfo } from "node:os"
 import { join } from "node:path"
 import { decodeText } from "../../../core/data/text/TextFile.ts"
+import { refused } from "../StoredForms.ts"
 import { addressOf, type Keyword, type Keywords, type Pair, parse, variables } from "./PostgresAddress.ts"
-import { refused } from "./PostgresErrors.ts"
 
 /** A server to try. `host` is what to connect to; `name` is what its certificate and the password file call it. */
 export interface Server {
@@ -19,7 +19,7 @@ export interface Settings {
   readonly servers: ReadonlyArray<Server>
   /** Whether the address asks for TLS without waiving verification. node-postgres verifies every such address in full. */
   readonly asksForTls: boolean
-  /** Replaces the runners' limit on a query. Zero means none. */
+  /** The driver's limit on each query. Without it there is none, as `PostgresPool` has its own. */
   readonly queryTimeoutMs?: number
   /** Runners send queries without waiting for the previous one, which rules out cursors. @default true */
   readonly isPipelined?: boolean

@@ -10,7 +10,7 @@
  * publish data that the replica lacks. Instead, each runner's journal writes queue behind its own lock, and registry changes
  * behind their row. Only the first is stuck, and the rest time out.
  */
-import { copiesListedFromMs } from "../../../protocol/ExpiredCopy.ts"
+import { keptDays, roomsPerCleanup } from "../../../protocol/JournalLimits.ts"
 import {
   duePerPage,
   type JournalRow,
@@ -22,6 +22,9 @@ import {
   type Transfer
 } from "../../../protocol/Registry.ts"
 import { formats } from "../../../protocol/StoredFormat.ts"
+import type { StorageContents } from "../../../services/cluster/ClusterStorage.ts"
+import { registryJson, rowsOf } from "../StoredForms.ts"
+import { appendStatementsOf } from "./PostgresAppend.ts"
 import { hasAccount, listingStatementsOf } from "./PostgresListings.ts"
 import { base64, type Bind, withValues } from "./PostgresValues.ts"
 
@@ -44,15 +47,22 @@ const archiveStatementsOf = (quote: (text: string) => string, cluster: string, h
     )
     SELECT name FROM found WHERE name <> ''`,
 
+  /** Looks up the last row once for each room. The OFFSET keeps the planner from doing so for each row. */
   names: ({ after, group, isUnfinished }: NamesQuery): string => `
-    SELECT DISTINCT room FROM hostless_journal AS own
-    WHERE (cluster, shard_group) = (${cluster}, ${quote(group)}) AND room > ${quote(after ?? "")}
-      AND NOT (${isUnfinished} AND is_snapshot)
-      AND NOT EXISTS (
-        SELECT FROM hostless_journal WHERE (cluster, shard_group, room) = (own.cluster, own.shard_group, own.room)
-          AND (epoch = ${movedEpoch} OR (${isUnfinished} AND is_snapshot AND (epoch, seq) >= (own.epoch, own.seq)))
+    SELECT room FROM (
+      SELECT room FROM (
+        SELECT DISTINCT room FROM hostless_journal
+        WHERE (cluster, shard_group) = (${cluster}, ${quote(group)}) AND room > ${quote(after ?? "")}
+          AND NOT (${isUnfinished} AND is_snapshot)
+        ORDER BY room OFFSET 0
+      ) AS own
+      WHERE (
+        SELECT epoch <> ${movedEpoch} AND NOT (${isUnfinished} AND is_snapshot) FROM hostless_journal
+        WHERE (cluster, shard_group, room) = (${cluster}, ${quote(group)}, own.room)
+        ORDER BY epoch DESC, seq DESC, is_snapshot DESC LIMIT 1
       )
-    ORDER BY room LIMIT ${duePerPage}`,
+      LIMIT ${duePerPage}
+    ) AS page ORDER BY room`,
 
   /** Returns every name that it has examined, with a null `group` if none of its rows match. */
   search: (bind: Bind, { account, after, before, containing, groups, limit }: Search): string => {
@@ -114,8 +124,8 @@ const archiveStatementsOf = (quote: (text: string) => string, cluster: string, h
   }
 })
 
-export const roomsPerCleanup = 200
-export const keptDays = 30
+/** Sending a large answer counts as part of its statement, so the client judges it by its progress instead. */
+export const withoutTimeLimit = "SET LOCAL statement_timeout = 0;"
 
 export const findTables = `
   SELECT to_regclass('hostless_format') IS NOT NULL AS "hasFormat",
@@ -140,74 +150,22 @@ export const missingPrivileges = `
     unnest(ARRAY['SELECT', 'INSERT', own]) AS privilege
   WHERE NOT has_table_privilege(name, privilege)`
 
-/**
- * Returns the query that stores those rows which pass the fence and meet `condition`. It drops an abandoned write that
- * arrives after a later snapshot or mark, which could otherwise bring back the bytes of a deleted room.
- */
-const appendingOf = (
-  quote: (text: string) => string,
-  cluster: string,
-  lifetimeMs: number | null,
-  listed: (bind: Bind, group: string, rows: ReadonlyArray<JournalRow>) => string
-) => {
-  // A room counts as written at the end of its lifetime, so that no runner deletes it in its sleep.
-  // PostgreSQL 14 cannot parse an interval literal of more than 2^31 milliseconds.
-  const writtenOf = ({ listing }: JournalRow): string =>
-    lifetimeMs === null || listing?.wakeAtMs === null || (listing?.wakeAtMs ?? 0) >= copiesListedFromMs
-      ? "now()"
-      : `greatest(now() + make_interval(secs => ${lifetimeMs / 1_000}), to_timestamp(${
-        (listing?.wakeAtMs ?? 0) / 1_000
-      }))`
-
-  return (bind: Bind, group: string, rows: ReadonlyArray<JournalRow>, condition = "true"): string => {
-    const column = (type: string, of: (row: JournalRow) => string | number | boolean): string =>
-      `ARRAY[${rows.map(of).join()}]::${type}[]`
-    // The space before each room's bytes, which `decode` skips, keeps a single empty row from becoming an empty array.
-    const columns = [
-      column("text", ({ room }) => quote(room)),
-      column("bigint", ({ epoch }) => epoch),
-      column("bigint", ({ seq }) => seq),
-      column("boolean", ({ isSnapshot }) => isSnapshot),
-      column("integer", ({ shard }) => shard),
-      `string_to_array(${bind(rows.map(({ bytes }) => ` ${base64(bytes)}`).join())}, ',')`,
-      column("timestamptz", writtenOf)
-    ]
-    return `
-      WITH held AS MATERIALIZED (
-        SELECT registry -> 'locks' -> ${quote(group)}::text AS locks FROM hostless_registry WHERE cluster = ${cluster}
-      ),
-      fresh AS (
-        SELECT room, epoch, seq, is_snapshot, shard, decode(bytes, 'base64') AS bytes, written
-        FROM held, unnest(${columns.join()}) AS given (room, epoch, seq, is_snapshot, shard, bytes, written)
-        WHERE (locks -> shard ->> 'epoch')::bigint = epoch AND ${condition}
-      ),
-      timely AS (
-        SELECT * FROM fresh WHERE (
-          SELECT true FROM hostless_journal AS kept
-          WHERE (cluster, shard_group, kept.room) = (${cluster}, ${quote(group)}, fresh.room)
-            AND (kept.epoch, kept.seq) > (fresh.epoch, fresh.seq) AND (kept.is_snapshot OR kept.epoch = ${movedEpoch})
-          LIMIT 1
-        ) IS NULL
-      ),
-      added AS (INSERT INTO hostless_journal SELECT ${cluster}, ${quote(group)}, * FROM timely ON CONFLICT DO NOTHING),
-      replaced AS (
-        DELETE FROM hostless_journal AS kept USING timely AS fresh
-        WHERE (cluster, shard_group) = (${cluster}, ${quote(group)})
-          AND kept.room = ANY (ARRAY(SELECT room FROM fresh WHERE is_snapshot))
-          AND kept.room = fresh.room AND fresh.is_snapshot AND (kept.epoch, kept.seq) < (fresh.epoch, fresh.seq)
-      )${listed(bind, group, rows)}
-      SELECT count(*)::integer FROM fresh`
-  }
-}
+const isOld = `written < now() - interval '${keptDays} days'`
 
 /** `isSpared` is a condition on the room `own`, or null if the game has no listings. */
 const cleaningUp = (cluster: string, version: number, isSpared: string | null): string => `
   WITH expired AS MATERIALIZED (
-    SELECT shard_group, room FROM hostless_journal AS own
-    WHERE cluster = ${cluster} AND (SELECT pg_try_advisory_xact_lock(hashtext(${cluster}), -1))
-      AND coalesce(substring(shard_group FROM '^v([0-9]+)-')::numeric, 0) <= ${version}
-    GROUP BY 1, 2 HAVING max(written) < now() - interval '${keptDays} days'
+    SELECT shard_group, room FROM (
+      SELECT DISTINCT shard_group, room FROM hostless_journal
+      WHERE cluster = ${cluster} AND (SELECT pg_try_advisory_xact_lock(hashtext(${cluster}), -1)) AND ${isOld}
+      OFFSET 0
+    ) AS own
+    WHERE coalesce(substring(shard_group FROM '^v([0-9]+)-')::numeric, 0) <= ${version}
       ${isSpared !== null ? `AND NOT ${isSpared}` : ""}
+      AND (
+        SELECT bool_and(${isOld}) FROM hostless_journal
+        WHERE (cluster, shard_group, room) = (${cluster}, own.shard_group, own.room)
+      )
     LIMIT ${roomsPerCleanup}
   ),
   deleted AS (DELETE FROM hostless_journal WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))
@@ -246,19 +204,19 @@ export const statementsOf = (
   const cluster = quote(clusterName)
   // A game's name has no spaces, so no cluster has this one.
   const marker = quote(`restore of ${clusterName}`)
-  const durably =
-    "SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off';"
+  const makeDurable =
+    "CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END"
+  const durably = `SELECT ${makeDurable};`
   // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
   const beforeWrite = `
-    ${durably}
-    SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
+    SELECT ${makeDurable}, pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
     LOCK hostless_journal IN ROW EXCLUSIVE MODE;
     LOCK hostless_registry IN SHARE MODE;`
   const listings = listingStatementsOf(quote, cluster)
   const archive = archiveStatementsOf(quote, cluster, hasListings)
   const lockRoom = (room: string): string =>
     `SELECT pg_advisory_xact_lock(hashtextextended(${cluster} || ${quote(room)}, 1));`
-  const appending = appendingOf(quote, cluster, lifetimeMs, hasListings ? listings.written : () => "")
+  const appending = appendStatementsOf(quote, cluster, lifetimeMs, hasListings ? listings.written : () => "")
 
   return {
     /** The registry, or null in its place if it still has this version. */
@@ -271,14 +229,39 @@ export const statementsOf = (
     commit: (next: Registry): string => `
       ${durably}
       INSERT INTO hostless_registry AS kept
-      SELECT ${cluster}, ${next.version}, ${quote(JSON.stringify({ format: 1, ...next }))}::jsonb
+      SELECT ${cluster}, ${next.version}, ${quote(registryJson(next))}::jsonb
       WHERE ${next.version} = 1 OR EXISTS (SELECT FROM hostless_registry WHERE cluster = ${cluster})
       ON CONFLICT (cluster) DO UPDATE SET version = excluded.version, registry = excluded.registry
       WHERE kept.version = excluded.version - 1 RETURNING version`,
 
     /** Returns the `count` of rows that were not fenced off. */
     append: (group: string, rows: ReadonlyArray<JournalRow>) =>
-      withValues((bind) => `${beforeWrite}${appending(bind, group, rows)}`),
+      withValues((bind) => `${beforeWrite}${appending.any(bind, group, rows)}`),
+
+    /** The cheap form of `append`, or null if the rows need more. It is done if it returns a row for each of `rows`. */
+    appendPlain: (group: string, rows: ReadonlyArray<JournalRow>) =>
+      rows.length > 0 && rows.every(appending.isPlain)
+        ? withValues((bind) => `${beforeWrite}${appending.plain(bind, group, rows)}`)
+        : null,
+
+    /** Returns whether it `isDone`, which it is only if the cluster had no registry. */
+    fill: ({ registry, rooms }: StorageContents) =>
+      withValues((bind) => {
+        const inserts = [...new Set(rooms.map(({ group }) => group))].map((group) => {
+          const rows = rooms.filter((room) => room.group === group).flatMap(rowsOf)
+          return `${appending.unfenced(bind, group, rows, isAllowed)};`
+        })
+        return `${durably}
+          WITH added AS (
+            INSERT INTO hostless_registry VALUES (${cluster}, ${registry.version}, ${
+          quote(registryJson(registry))
+        }::jsonb)
+            ON CONFLICT DO NOTHING RETURNING true
+          )
+          SELECT set_config('hostless.allowed', EXISTS (TABLE added)::text, true);
+          ${inserts.join("")}
+          SELECT ${isAllowed} AS "isDone"`
+      }),
 
     /**
      * Returns a `count` of 1 if the room was moved. The first statements leave their verdict in a setting, because the
@@ -301,10 +284,11 @@ export const statementsOf = (
         INSERT INTO hostless_journal
         SELECT ${cluster}, ${quote(from)}, ${
           quote(row.room)
-        }, ${movedEpoch}, 0, false, ${last.shard}, '' WHERE ${isAllowed} AND ${from !== to};
+        }, ${movedEpoch}, 0, false, ${last.shard}, '' WHERE ${isAllowed} AND ${from !== to}
+        ON CONFLICT DO NOTHING;
         DELETE FROM hostless_journal WHERE ${own(to)} AND ${isAllowed};
         ${hasListings ? `DELETE FROM hostless_rooms WHERE (${own(from)} OR ${own(to)}) AND ${isAllowed};` : ""}
-        ${appending(bind, to, [row], isAllowed)}`
+        ${appending.any(bind, to, [row], isAllowed)}`
       )
     },
 
@@ -313,7 +297,7 @@ export const statementsOf = (
       withValues((bind) => `
       ${purge.targets.map(({ room }) => room).sort().map(lockRoom).join("")}${beforeWrite}
       ${archive.deleteTargets(purge)}
-      ${appending(bind, purge.group, purge.rows, isAllowed)};
+      ${appending.any(bind, purge.group, purge.rows, isAllowed)};
       SELECT ${isAllowed} AS "isDone"`),
 
     groups: archive.groups,
@@ -322,7 +306,8 @@ export const statementsOf = (
     due: listings.due,
     listed: listings.listed,
 
-    journal: (group: string, room: string): string => `
+    journal: (group: string, room: string): string =>
+      `${withoutTimeLimit}
       SELECT room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", bytes FROM hostless_journal
       WHERE (cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(room)})
       ORDER BY epoch, seq, is_snapshot`,

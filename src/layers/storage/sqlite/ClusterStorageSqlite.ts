@@ -2,9 +2,10 @@
  * `ClusterStorage` in a SQLite file that one process owns. It keeps every room until 30 days after it has ended or moved,
  * and is limited only by the disk.
  */
-import { Clock, Effect, Either, Layer } from "effect"
+import { Clock, Effect, Layer } from "effect"
 import { existsSync } from "node:fs"
-import { apply, empty } from "../../../core/cluster/Registry.ts"
+import { apply } from "../../../core/cluster/Registry.ts"
+import { fieldsOf } from "../../../protocol/MsgpackField.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
 import {
   ClusterStorage,
@@ -14,8 +15,8 @@ import {
 } from "../../../services/cluster/ClusterStorage.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
 import { cleanUp } from "../Cleanup.ts"
-import { readersOf, refused, registryJson, rowsOf, storedListing } from "../StoredForms.ts"
-import type { Row } from "./SqliteOperations.ts"
+import { refused, registryJson, rowsOf, storedListing } from "../StoredForms.ts"
+import type { Row } from "./SqliteTables.ts"
 import * as SqliteThread from "./SqliteThread.ts"
 
 export type Options = SqliteThread.Options
@@ -25,25 +26,21 @@ const ownBytes = (bytes: Uint8Array): Uint8Array =>
   bytes.byteLength === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes)
 
 const storedRow = ({ listing, ...row }: JournalRow): Row => {
-  if (listing === undefined) return { ...row, bytes: ownBytes(row.bytes) }
-  const stored = storedListing(listing)
-  return { ...row, bytes: ownBytes(row.bytes), listing: { ...stored, bytes: ownBytes(stored.bytes) } }
+  const stored = listing && storedListing(listing)
+  return {
+    ...row,
+    bytes: ownBytes(row.bytes),
+    // The first byte of a snapshot names its format.
+    ...(row.isSnapshot && { hasEnded: fieldsOf(row.bytes.subarray(1), [], ["ended"])?.["ended"] === true }),
+    ...(stored && { listing: { ...stored, bytes: ownBytes(stored.bytes) } })
+  }
 }
 
 const make = Effect.fnUntraced(function*(options: Options) {
-  const { ask, json } = yield* SqliteThread.start(options)
+  const { ask, read, registry: stored } = yield* SqliteThread.start(options)
   const clock = yield* Effect.clock
-  const unreadable =
-    `${options.file} is damaged: it holds data that this release cannot read. Restore it from a backup.`
-  const read = readersOf(options.file, unreadable)
   // No other process can change the registry, so it is read once.
-  let registry = json === null
-    ? empty
-    : yield* Either.flatMap(
-      Either.try({ try: () => JSON.parse(json), catch: () => refused(unreadable) }),
-      read.registry
-    )
-  yield* ask("fence", registry)
+  let registry = stored
 
   let hasFailed = false
   const write = <A>(request: (nowMs: number) => Effect.Effect<A, ClusterStorageError>) =>
@@ -57,6 +54,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
   return {
     isExclusive: true,
     outageMs: 0,
+    isTransferring: () => false,
     registry: Effect.sync(() => registry),
     commit: (command) =>
       write((nowMs) => {

@@ -150,6 +150,8 @@ export class SqliteFile {
   private readonly db: Database
   private readonly statements = new Map<string, Statement>()
   private commits = 0
+  /** The pages of a checkpoint that has failed, which the log may no longer name. */
+  private readonly uncleared = new Set<number>()
 
   /** Creates the file with this `format` and `schema` if it is missing. Call `prepare` before the first write. */
   constructor(readonly path: string, format: number, schema: string) {
@@ -199,9 +201,10 @@ export class SqliteFile {
 
   /** Moves the write-ahead log into the database. The next commit reuses the log. */
   checkpoint(): void {
+    for (const page of withFile(`${this.path}-wal`, "r", pagesIn)) this.uncleared.add(page)
     this.db.all("pragma wal_checkpoint(full)")
-    const pages = withFile(`${this.path}-wal`, "r", pagesIn)
-    withFile(this.path, "r+", (database) => clearUnusedSpace(database, pages))
+    withFile(this.path, "r+", (database) => clearUnusedSpace(database, this.uncleared))
+    this.uncleared.clear()
   }
 
   /** On return, neither file holds the bytes of deleted rows. */

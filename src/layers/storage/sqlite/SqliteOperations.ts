@@ -4,9 +4,7 @@ import type { RoomId } from "../../../protocol/Ids.ts"
 import type { DueQuery, NamesQuery, Search } from "../../../protocol/Registry.ts"
 import type { StoredListing } from "../StoredForms.ts"
 import { SqliteFile } from "./SqliteFile.ts"
-import { schema, SqliteTables } from "./SqliteTables.ts"
-
-export type Row = JournalRules.Row<StoredListing>
+import { type Row, schema, SqliteTables } from "./SqliteTables.ts"
 
 export type Operations = ReturnType<typeof open>["operations"]
 
@@ -36,14 +34,16 @@ export const open = (path: string, format: number) => {
 
   const operations = {
     format: () => file.format,
-    /** Returns the registry as JSON, or null if there is none. Nothing is written before this. */
-    start: () => {
-      const json = tables.readRegistry()
-      file.prepare()
-      return json
+    /** Returns the registry as JSON, or null if there is none. */
+    registry: () => {
+      tables.check()
+      return tables.readRegistry()
     },
-    /** Passes the locks of the registry that `start` has returned, once the caller has checked it. */
-    fence: (registry: SqliteTables["registry"]) => void (tables.registry = registry),
+    /** Takes that registry once the caller has checked it. Nothing is written before this. */
+    start: (registry: SqliteTables["registry"]) => {
+      tables.registry = registry
+      file.prepare()
+    },
     commit: (nowMs: number, json: string) => write(nowMs, [], false, () => tables.writeRegistry(json)),
     append: (nowMs: number, group: string, rows: ReadonlyArray<Row>) =>
       write(nowMs, rows, false, () => JournalRules.append(tables, group, rows)),
@@ -82,12 +82,7 @@ export const open = (path: string, format: number) => {
     const bytes = writtenBytes
     writtenBytes = 0
     if (owesScrub) scrub()
-    else if (file.isCheckpointDue(bytes)) {
-      // If the checkpoint stops half-way, the next commit could reuse the log that names the pages to clear.
-      owesScrub = true
-      file.checkpoint()
-      owesScrub = false
-    }
+    else if (file.isCheckpointDue(bytes)) file.checkpoint()
   }
 
   return { operations, maintain }

@@ -4,14 +4,16 @@
  */
 import { createHash } from "node:crypto"
 import { crc32 } from "node:zlib"
-import type { Row, Tables } from "../../../core/cluster/JournalRules.ts"
+import type * as JournalRules from "../../../core/cluster/JournalRules.ts"
 import type { Epoch, RoomId, Seq } from "../../../protocol/Ids.ts"
 import { duePerPage, keptDays, movedEpoch, roomsPerCleanup } from "../../../protocol/JournalLimits.ts"
-import { fieldsOf } from "../../../protocol/MsgpackField.ts"
 import { ownRoomsMax } from "../../../protocol/OwnRoomOrder.ts"
 import type { DueQuery, DueRoom, JournalRow, NamesQuery, Registry, Search } from "../../../protocol/Registry.ts"
 import type { FoundRow, ListedRow, StoredListing } from "../StoredForms.ts"
 import { damaged, type SqliteFile } from "./SqliteFile.ts"
+
+/** `hasEnded` is set on the snapshot of a room that has ended. */
+export type Row = JournalRules.Row<StoredListing> & { readonly hasEnded?: boolean }
 
 /** `has_tail` is set if a room's last row is neither a snapshot nor a mark. `ended_at` is set if it has ended or moved. */
 export const schema = `
@@ -72,10 +74,7 @@ const digestOf = (accountId: string): Uint8Array => createHash("sha256").update(
 const sumOf = ({ bytes, epoch, seq }: Pick<JournalRow, "bytes" | "epoch" | "seq">): number =>
   (crc32(bytes) ^ epoch ^ seq) | 0
 
-/** The first byte of a snapshot names its format. */
-const hasEnded = (snapshot: Uint8Array): boolean => fieldsOf(snapshot.subarray(1), [], ["ended"])?.["ended"] === true
-
-export class SqliteTables implements Tables<StoredListing> {
+export class SqliteTables implements JournalRules.Tables<StoredListing> {
   registry: Pick<Registry, "locks"> = { locks: {} }
   private readonly heads = new Map<string, Head>()
   /** The time of the running transaction. */
@@ -93,6 +92,14 @@ export class SqliteTables implements Tables<StoredListing> {
       this.heads.clear()
       this.registry = registry
       throw error
+    }
+  }
+
+  /** Throws if a table is missing or its root is damaged. Reading the whole file would delay the start. */
+  check(): void {
+    for (const table of ["rooms", "journal", "listings", "seats"]) {
+      const isEmpty = this.file.all(`select 1 from ${table} limit 1`).length === 0
+      if (!isEmpty && this.readRegistry() === null) throw damaged(this.file.path, "its registry is missing")
     }
   }
 
@@ -114,7 +121,7 @@ export class SqliteTables implements Tables<StoredListing> {
     return head
   }
 
-  add(group: string, row: Row<StoredListing>): void {
+  add(group: string, row: Row): void {
     const { bytes, epoch, isSnapshot, listing, room, seq, shard } = row
     const head = this.last(group, room) ?? this.create(group, row)
     if (isSnapshot) this.file.run(`delete from journal where ${rowsOf("?1")}`, [head.id])
@@ -127,7 +134,7 @@ export class SqliteTables implements Tables<StoredListing> {
     )
     const isMoved = epoch === movedEpoch
     const hasTail = Number(!isSnapshot && !isMoved)
-    const endedAtMs = isMoved || (isSnapshot && hasEnded(bytes)) ? this.nowMs : null
+    const endedAtMs = isMoved || row.hasEnded ? this.nowMs : null
     if (hasTail !== head.hasTail || endedAtMs !== head.endedAtMs) {
       const values = [hasTail, isMoved, endedAtMs, head.id]
       this.file.run("update rooms set has_tail = ?, is_moved = ?, ended_at = ? where id = ?", values)
@@ -236,7 +243,7 @@ export class SqliteTables implements Tables<StoredListing> {
     ).map(({ room }) => room)
   }
 
-  private create(group: string, { epoch, room, seq }: Row<StoredListing>): Head {
+  private create(group: string, { epoch, room, seq }: Row): Head {
     const id = this.file.run("insert into rooms (shard_group, room) values (?, ?)", [group, room])
     const head: Head = { id, position: -1, epoch, seq, hasTail: 0, endedAtMs: null, isListed: 0 }
     this.heads.set(`${group}/${room}`, head)

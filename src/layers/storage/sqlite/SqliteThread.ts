@@ -1,14 +1,16 @@
 /** Takes ownership of the embedded storage's file, and runs it on a worker thread, so that a sync never delays a tick. */
-import { Effect, type Scope } from "effect"
+import { Effect } from "effect"
 import { mkdir } from "node:fs/promises"
 import { fileURLToPath } from "node:url"
 import { Worker } from "node:worker_threads"
+import { empty } from "../../../core/cluster/Registry.ts"
 import { formats, tooNew } from "../../../protocol/StoredFormat.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { apart } from "../../../services/node/Supervisor.ts"
 import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
 import { isMissing } from "../../network/sockets/Missing.ts"
-import { refused } from "../StoredForms.ts"
+import * as Lane from "../Lane.ts"
+import { readersOf, refused } from "../StoredForms.ts"
 import type { Operations } from "./SqliteOperations.ts"
 
 export interface Options {
@@ -27,7 +29,7 @@ export interface Start {
 export type Request = readonly [name: keyof Operations, ...values: ReadonlyArray<unknown>]
 export type Answer = { readonly value: unknown } | { readonly problem: string }
 
-/** A request runs even if its caller is interrupted. */
+/** A request may run even if its caller is interrupted. */
 export type Ask = <Name extends keyof Operations>(
   name: Name,
   ...values: Parameters<Operations[Name]>
@@ -37,6 +39,8 @@ const built = fileURLToPath(new URL("./sqliteThreadMain.js", import.meta.url))
 const driver = "node-sqlite3-wasm"
 /** How long shutdown waits for a thread whose disk hangs. */
 const closeMs = 5_000
+/** The most requests that the thread holds at once. */
+const requestsMax = 8
 
 const claim = Effect.fnUntraced(function*(file: string) {
   const directory = `${file}.owner`
@@ -58,6 +62,7 @@ const claim = Effect.fnUntraced(function*(file: string) {
 /** Once the thread has ended, every request is refused. */
 const askerOf = (worker: Worker, file: string): Ask => {
   const waiting: Array<(answer: Effect.Effect<never, ClusterStorageError>) => void> = []
+  const inTurn = Lane.make(requestsMax)
   let failure: ClusterStorageError | null = null
   const fail = (detail: string): void => {
     failure ??= refused(detail)
@@ -77,7 +82,7 @@ const askerOf = (worker: Worker, file: string): Ask => {
     ))
   worker.on("exit", () => fail(`The storage thread for ${file} has exited.`))
   return (name: keyof Operations, ...values: ReadonlyArray<unknown>) =>
-    Effect.async<never, ClusterStorageError>((resume) => {
+    inTurn<never, ClusterStorageError>((resume) => {
       if (failure !== null) return resume(Effect.fail(failure))
       worker.postMessage([name, ...values] satisfies Request)
       waiting.push(resume)
@@ -85,12 +90,10 @@ const askerOf = (worker: Worker, file: string): Ask => {
 }
 
 /**
- * Returns the way to the thread, and the stored registry as JSON. A file that cannot be opened is refused. It is then not
- * closed, because SQLite would delete a write-ahead log that it cannot read.
+ * Returns the function that sends requests, the stored registry, and the checks for other answers. A file that cannot be
+ * opened is refused. It is then not closed, because SQLite would delete a write-ahead log that it cannot read.
  */
-export const start = Effect.fnUntraced(function*(
-  { file, thread = built }: Options
-): Effect.fn.Return<{ readonly ask: Ask; readonly json: string | null }, ClusterStorageError, Scope.Scope> {
+export const start = Effect.fnUntraced(function*({ file, thread = built }: Options) {
   yield* claim(file)
   const workerData: Start = { file, format: formats.embedded }
   const worker = yield* Effect.acquireRelease(
@@ -102,7 +105,15 @@ export const start = Effect.fnUntraced(function*(
   const refusing = Effect.mapError(({ detail }: ClusterStorageError) => refused(detail))
   const refusal = tooNew(file, yield* refusing(ask("format")), formats.embedded)
   if (refusal !== null) return yield* refused(refusal)
-  const json = yield* refusing(ask("start"))
+  const unreadable = `${file} is damaged: it holds data that this release cannot read. Restore it from a backup.`
+  const read = readersOf(file, unreadable)
+  const json = yield* refusing(ask("registry"))
+  const registry = json === null
+    ? empty
+    : yield* read.registry(
+      yield* Effect.try({ try: (): unknown => JSON.parse(json), catch: () => refused(unreadable) })
+    )
+  yield* refusing(ask("start", registry))
   yield* Effect.addFinalizer(() => apart(Effect.timeout(ask("close"), closeMs)))
-  return { ask, json }
+  return { ask, read, registry }
 })

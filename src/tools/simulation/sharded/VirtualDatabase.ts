@@ -15,6 +15,7 @@ const retransmitMs = 200
 export const storageOver = (store: Store, ask: <A>(answer: () => A) => Effect.Effect<A>): ClusterStorageService => ({
   isExclusive: false,
   outageMs,
+  isTransferring: () => false,
   registry: ask(() => store.registry),
   commit: (command) =>
     ask(() => {

@@ -135,7 +135,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the mark of a room that has moved",
     edits: [
       edit("layers/cluster/runner/RoomJournal.ts", "rows.at(-1)?.epoch === movedEpoch", "false"),
-      edit("core/cluster/Store.ts", "this.keep(key, markOf(", "void (markOf(")
+      edit(
+        "core/cluster/JournalRules.ts",
+        "markMoved(tables, from, room, last.shard)\n  tables.unlist",
+        "tables.unlist"
+      )
     ],
     // The rows that a room leaves behind then count as a second room of its name.
     scenario: pulled(deploy(1, 7_000, 4_000)),

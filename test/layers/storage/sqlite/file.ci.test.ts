@@ -1,0 +1,212 @@
+/** The embedded storage's file: ownership, damage, crashes, a full disk, erasure and retention. */
+import { Clock, Effect, Layer } from "effect"
+import sqlite from "node-sqlite3-wasm"
+import * as Fs from "node:fs"
+import { dirname, join } from "node:path"
+import { assert, describe, it } from "vitest"
+import * as ClusterStorageSqlite from "../../../../src/layers/storage/sqlite/ClusterStorageSqlite.ts"
+import { encodeBody } from "../../../../src/protocol/Frame.ts"
+import { RoomId } from "../../../../src/protocol/Ids.ts"
+import type { JournalRow } from "../../../../src/protocol/Registry.ts"
+import type { ClusterStorageError } from "../../../../src/services/cluster/ClusterStorage.ts"
+import { temporaryDirectory } from "../../../journeys/process/nodes.ts"
+import { children } from "../../../setup/children.ts"
+import { dice, group, journalOf, listingOf, open, rowOf, run, takeOver } from "../journals.ts"
+
+const child = children()
+
+const place = (thread: "sqliteFaultyThread" | "sqliteThread" = "sqliteThread") => {
+  const home = temporaryDirectory()
+  const file = join(home, "data", "rooms.sqlite")
+  const layerAt = (path: string) => ClusterStorageSqlite.layer({ file: path, thread: child(thread) })
+  const files = () => [file, `${file}-wal`].filter((path) => Fs.existsSync(path))
+  return {
+    home,
+    file,
+    files,
+    layerAt,
+    layer: layerAt(file),
+    bytes: (): Buffer => Buffer.concat(files().map((path) => Fs.readFileSync(path))),
+    /** See `faultyThread.ts`. */
+    set: (name: string, value: number | null): void =>
+      value === null ? Fs.rmSync(join(home, name)) : Fs.writeFileSync(join(home, name), `${value}`)
+  }
+}
+
+const refusalOf = async (layer: ReturnType<typeof place>["layer"]): Promise<string> => {
+  const { detail, reason } = await run(Effect.flip(Effect.scoped(Layer.build(layer))))
+  assert.equal(reason, "refused")
+  return detail
+}
+
+const change = (sql: string) => (file: string): void => {
+  const db = new sqlite.Database(file)
+  db.exec(`pragma locking_mode = exclusive; ${sql}`)
+  db.close()
+}
+
+describe("the embedded storage's file", () => {
+  it("is private, and has one owner at a time", async () => {
+    const { file, files, layer } = place()
+    const first = await open(layer)
+    await takeOver(first)
+    assert.deepEqual([dirname(file), ...files()].map((path) => Fs.statSync(path).mode & 0o777), [0o700, 0o600, 0o600])
+    assert.include(await refusalOf(layer), `${file} is in use by another process`)
+    await takeOver(first)
+    await first.close()
+    assert.equal((await run((await open(layer)).registry)).joined, 2)
+  })
+
+  it.each<[string, (file: string) => void, RegExp]>([
+    ["newer", change("pragma user_version = 2"), /has format 2.*left untouched/],
+    ["from another program", change("pragma application_id = 7"), /not a storage of hostless/],
+    ["text", (file) => Fs.writeFileSync(file, "my notes"), /not a storage of hostless/],
+    ["empty", (file) => Fs.truncateSync(file), /damaged: the file is empty/],
+    ["cut short", (file) => Fs.truncateSync(file, 3 * 4_096), /damaged/],
+    ["missing beside its log", (file) => Fs.renameSync(file, `${file}-wal`), /damaged: the file is missing/],
+    ["without a table", change("drop table journal"), /damaged/],
+    ["without its registry", change("delete from registry"), /damaged/],
+    ["spoilt in its registry", change("update registry set json = '{'"), /damaged/],
+    ["newer in its registry", change("update registry set json = json_set(json, '$.format', 99)"), /has format 99/]
+  ])("is refused and left alone if it is %s", async (_, spoil, message) => {
+    const { bytes, file, layer } = place()
+    const storage = await open(layer)
+    await run(storage.append(group, [rowOf("a", await takeOver(storage), 1, true)]))
+    await storage.close()
+    spoil(file)
+    const before = bytes()
+    assert.match(await refusalOf(layer), message)
+    assert.isTrue(bytes().equals(before))
+  })
+
+  it("reports a damaged room, and still reads the others", async () => {
+    const { file, layer } = place()
+    const first = await open(layer)
+    const epoch = await takeOver(first)
+    await run(first.append(group, [rowOf("a", epoch, 1, true, "white wins"), rowOf("b", epoch, 1, true)]))
+    await first.close()
+    Fs.writeFileSync(file, Fs.readFileSync(file, "latin1").replace("white wins", "black wins"), "latin1")
+    const storage = await open(layer)
+    assert.match((await run(Effect.flip(storage.journal(group, RoomId.make("a"))))).detail, /damaged.*room "a"/)
+    assert.lengthOf(await journalOf(storage, "b"), 1)
+  })
+
+  it("has every acknowledged write after a power cut", async () => {
+    const { home, layer, layerAt, set } = place("sqliteFaultyThread")
+    set("power", 1)
+    const storage = await open(layer)
+    const epoch = await takeOver(storage)
+    const rows: Array<JournalRow> = []
+    // These pass a checkpoint.
+    for (let seq = 1; seq <= 6; seq++) {
+      rows.push(rowOf("a", epoch, seq, seq === 1, Buffer.alloc(1_000_000, seq)))
+      await run(storage.append(group, rows.slice(-1)))
+      await run(storage.rooms.groups)
+      const left = join(temporaryDirectory(), "data")
+      Fs.cpSync(join(home, "synced"), left, { recursive: true })
+      const restarted = await open(layerAt(join(left, "rooms.sqlite")))
+      assert.lengthOf(await journalOf(restarted, "a"), seq)
+      await restarted.close()
+    }
+  })
+
+  it("has all or nothing of an erasure after a kill at any write, and then finishes it", async () => {
+    for (let writes = 1, isDone = false; !isDone; writes += 2) {
+      const { bytes, layer, set } = place("sqliteFaultyThread")
+      const killed = await open(layer)
+      const epoch = await takeOver(killed)
+      const before = ["a", "b"].map((room) => rowOf(room, epoch, 1, true, "secret".repeat(500)))
+      const after = ["a", "b"].map((room) => rowOf(room, epoch, 2, true))
+      await run(killed.append(group, before))
+      set("die", writes)
+      isDone = await run(Effect.isSuccess(killed.append(group, after.map((row) => ({ ...row, erases: true })))))
+      await killed.close()
+      set("die", null)
+
+      const storage = await open(layer)
+      await takeOver(storage)
+      const found = [...await journalOf(storage, "a"), ...await journalOf(storage, "b")]
+      const isErased = found[0]!.seq === 2
+      assert.deepEqual(found, isDone || isErased ? after : before)
+      assert.equal(bytes().includes("secret"), !isErased)
+      await storage.close()
+    }
+  })
+
+  it("names a full disk, keeps reading, and recovers", async () => {
+    const { layer, set } = place("sqliteFaultyThread")
+    const storage = await open(layer)
+    const epoch = await takeOver(storage)
+    const rows = [rowOf("a", epoch, 1, true), rowOf("a", epoch, 2, false)]
+    await run(storage.append(group, rows.slice(0, 1)))
+    const registry = await run(storage.registry)
+    set("full", 1)
+    const writes: ReadonlyArray<Effect.Effect<unknown, ClusterStorageError>> = [
+      storage.append(group, [rowOf("a", epoch, 2, true), rowOf("b", epoch, 1, true)]),
+      storage.commit({ _tag: "say", by: 1, what: "leaving" }),
+      storage.probe!,
+      storage.probe!
+    ]
+    for (const write of writes) {
+      const { detail, reason } = await run(Effect.flip(write))
+      assert.match(`${reason}: ${detail}`, /^away: .*its disk is full/)
+    }
+    assert.deepEqual([await journalOf(storage, "a"), await run(storage.registry)], [rows.slice(0, 1), registry])
+    set("full", null)
+    await run(storage.probe!)
+    assert.isTrue(await run(storage.append(group, rows.slice(1))))
+    assert.deepEqual([await journalOf(storage, "a"), await journalOf(storage, "b")], [rows, []])
+  })
+
+  it("holds no bytes of erased or purged rooms, however their rows have moved between pages", async () => {
+    const { bytes, layer } = place()
+    const storage = await open(layer)
+    const epoch = await takeOver(storage)
+    const draw = dice(2)
+    const names = Array.from({ length: 150 }, (_, at) => RoomId.make(`r${at}`))
+    const steps = 300
+    for (let seq = 1; seq <= steps; seq++) {
+      const rows = names.filter(() => seq === steps || draw(4) === 0).map((room) => ({
+        ...rowOf(room, epoch, seq, draw(10) === 0, `<${room}>`.repeat(1 + draw(draw(50) === 0 ? 2_000 : 40))),
+        ...(draw(5) === 0 && { listing: listingOf(draw(1_000), `<${room}>`, "x".repeat(1 + draw(60))) })
+      }))
+      await run(storage.append(group, rows))
+    }
+    assert.isTrue(names.every((room) => bytes().includes(`<${room}>`)))
+    for (const [at, room] of names.entries()) {
+      const last = rowOf(room, epoch, steps, false)
+      const targets = [{ group, room, last, isSealed: true, leavesMark: false }]
+      const erasure = at % 2 === 0
+        ? storage.append(group, [{ ...rowOf(room, epoch, steps + 1, true), erases: true, listing: listingOf(1) }])
+        : storage.rooms.purge({ group, shard: 0, epoch, targets, rows: [] })
+      assert.isTrue(await run(erasure))
+      await run(storage.append(group, names.slice(at + 1, at + 9).map((next) => rowOf(next, epoch, steps, false))))
+      assert.notInclude(new Set(bytes().toString("latin1").match(/<r\d+>/g)), `<${room}>`)
+    }
+  })
+
+  it("deletes an unlisted room 30 days after it has ended, and no other", async () => {
+    const { layer } = place()
+    const first = await open(layer)
+    const epoch = await takeOver(first)
+    const stored = (room: string, seq: number, ended: boolean) =>
+      rowOf(room, epoch, seq, true, encodeBody({ room, ended }, "msgpack"))
+    const listed = { ...stored("listed", 1, true), listing: listingOf(1) }
+    await run(
+      first.append(group, [stored("ended", 1, true), stored("idle", 1, false), stored("reused", 1, true), listed])
+    )
+    await run(first.append(group, [stored("reused", 2, false)]))
+    await first.close()
+    const namesAfter = async (days: number) => {
+      const clock = Object.assign(Clock.make(), { unsafeCurrentTimeMillis: () => Date.now() + days * 86_400_000 })
+      const storage = await open(Layer.provide(layer, Layer.setClock(clock)))
+      // The cleanup starts with the storage, and the thread answers in order.
+      await run(Effect.sleep(10))
+      const names = await run(storage.rooms.names({ group, isUnfinished: false, after: null }))
+      await storage.close()
+      return names
+    }
+    assert.deepEqual<unknown>(await namesAfter(29), ["ended", "idle", "listed", "reused"])
+    assert.deepEqual<unknown>(await namesAfter(3_000), ["idle", "listed", "reused"])
+  })
+})

@@ -4,10 +4,12 @@ import { Console, Effect, Option } from "effect"
 import { expandHome } from "../../layers/network/identity/UserPath.ts"
 import * as EmbeddedStorage from "../../layers/node/EmbeddedStorage.ts"
 import { StartError } from "../../layers/node/StartChecks.ts"
+import { fill } from "../../layers/storage/postgres/ClusterStoragePostgres.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { gameOf } from "../look/replay/Files.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
+import * as ClusterOptions from "./ClusterOptions.ts"
 
 const options = {
   game: Options.text("game").pipe(
@@ -16,6 +18,7 @@ const options = {
   ),
   cluster: NodeOptions.cluster,
   dataDir: OptionChecks.optional(Options.text("data-dir"), "DIR", "fills the embedded storage in this directory"),
+  storage: ClusterOptions.storage("without --data-dir, fills this database, as postgres://… (or GAME_STORAGE)"),
   acceptLoss: Options.boolean("accept-loss").pipe(
     Options.withDescription("converts without a majority of the voters, and loses the moves that only the others held")
   ),
@@ -28,19 +31,25 @@ const options = {
 const convert = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>) {
   const { cluster } = given
   const dataDir = Option.getOrNull(given.dataDir)
-  if (dataDir === null) return yield* new StartError({ detail: "Give --data-dir DIR." })
+  const storage = Option.getOrNull(given.storage)
+  const url = storage !== null && "url" in storage ? storage.url : null
+  if ((dataDir === null) === (url === null)) {
+    return yield* new StartError({
+      detail: "Give either --data-dir DIR for one server, or --storage postgres://… (or GAME_STORAGE) for any number."
+    })
+  }
   const game = yield* gameOf(given.game)
   const { convertMajority, fillFile } = yield* Effect.promise(() =>
     import("../../layers/node/conversion/Conversion.ts")
   )
-  const file = EmbeddedStorage.fileIn(dataDir, game.name, cluster)
+  const file = dataDir && EmbeddedStorage.fileIn(dataDir, game.name, cluster)
   const { newest, paths } = yield* convertMajority(given.sources.map(expandHome), { game: game.name, cluster }, {
     allowsMinority: given.acceptLoss,
-    fill: fillFile({ file })
+    fill: url === null ? fillFile({ file: file! }) : (contents) => fill(url, `${game.name}/${cluster}`, contents)
   })
   yield* Console.log(
     [
-      `Converted the rooms in ${newest}, which has the newest log, to ${file}.`,
+      `Converted the rooms in ${newest}, which has the newest log, to ${file ?? "the database"}.`,
       "Never start the old runners again. Once the rooms play, delete their directories, including these:",
       ...paths.map((path) => `  ${path}`)
     ].join("\n")

@@ -96,8 +96,11 @@ export const cluster = (role: Role) =>
       RegistryEvents.between(before, known.now).forEach(log)
       before = known.now
     }
-    learn()
-    known.watch(learn)
+    // The runner in this process reports the same.
+    if (role === "runner" || ownLink === null) {
+      learn()
+      known.watch(learn)
+    }
 
     routes.watch((change) => change._tag !== "gone" && log(ofCut(change)))
 

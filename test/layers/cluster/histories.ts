@@ -33,7 +33,8 @@ const edition = (fingerprint: string, more: Definition): AnyGame =>
 
 const times = (factor: number): AnyGame =>
   edition(`times ${factor}`, {
-    moves: { play: move(Play, (state, { points }) => void (state.points1[1] += factor * points)) }
+    moves: { play: move(Play, (state, { points }) => void (state.points1[1] += factor * points)) },
+    step: (state) => void (state.missed = factor)
   })
 
 /** Removes the fields that release 0.4.0 does not store. */
@@ -113,6 +114,13 @@ export const histories = {
         }
       }
       assert.equal(new Set(totals.values()).size, 2)
+      for (const { run } of [old, edited]) {
+        for (const room of rooms) {
+          yield* run(viewOf(room))
+          yield* Effect.sleep(500)
+          assert.equal((yield* run(viewOf(room))).missed, totals.get(room), "the owner's step has run")
+        }
+      }
       yield* old.runners[0].kill
       for (const room of rooms) yield* edited.run(adds(1, totals.get(room)! + 100, room))
       const back = yield* machines.runner(times(1))

@@ -96,7 +96,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "removing a runner at once only if its shards have standbys",
     edits: [edit("core/cluster/Registry.ts", "lock?.owner !== number || lock.standby !== 0", "true")],
-    scenario: pairCutOff(4),
+    scenario: pairCutOff(5),
     caughtBy: /^one owner:/
   },
   {

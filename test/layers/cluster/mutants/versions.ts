@@ -158,8 +158,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^deadlines fire:/
   },
   {
-    lacks: "clearing a deadline that fires",
-    edits: [edit("core/room/RoomTime.ts", "withResult(withTime(state, { deadlineMs: null }),", "withResult(state,")],
+    lacks: "removing a timer that fires",
+    edits: [
+      edit("core/room/RoomTime.ts", "withResult(withTime(state, { deadlineMs: null }),", "withResult(state,"),
+      edit("games/form/Transitions.ts", "(other) => other !== timer", "() => true")
+    ],
     scenario: script(1, [{ kind: "no-storage", side: [0], atMs: 15_000, forMs: 10 }]),
     caughtBy: /^deadline once:/
   }

@@ -98,6 +98,9 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     return up(nodes.get(name)!)
   }
 
+  /** Without a database, the runner and its gateway are one server. */
+  const hasGateway = runnerAt !== undefined && isPostgres === true
+
   const addressOf = (runner: string): string =>
     runnerAt!.replace(/\d+$/, (last) => `${Number(last) + names.indexOf(runner)}`)
   const placeOf = (runner: string): string => `${addressOf(runner)}:${linkPort}`
@@ -109,17 +112,10 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
       const peers = ["--discovery-port", `${lan.discoveryPort}`, ...isBully ? ["--election", "bully"] : []]
       return launch(name, version, lan.nextAddress(), "serve", ...peers, ...own)
     }
-    return launch(
-      name,
-      version,
-      addressOf(name),
-      "runner",
-      "--link-port",
-      linkPort,
-      "--journal-sync",
-      "ack",
-      ...own
-    )
+    const command = hasGateway
+      ? ["runner", "--link-port", linkPort]
+      : ["serve", "--storage", "raft", "--discovery-port", `${lan.discoveryPort}`]
+    return launch(name, version, addressOf(name), ...command, "--journal-sync", "ack", ...own)
   }
 
   const launchGateway = (version: number) =>
@@ -127,7 +123,7 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
 
   /** Clients use the gateway, or else the last server. */
   const access = (token: string) => {
-    const name = runnerAt === undefined ? names.at(-1)! : "gateway"
+    const name = hasGateway ? "gateway" : runnerAt === undefined ? names.at(-1)! : names[0]!
     const game = kind === undefined ? letters(versions.get(name), ordering) : dice(versions.get(name), kind)
     return { game, url: nodes.get(name)!.url, key, token, timeoutMs, WebSocket: WebSocket as never }
   }
@@ -159,7 +155,7 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     start: (version: number, which = names, ...more: ReadonlyArray<string>) =>
       Promise.all([
         ...which.map((name) => launchNode(name, version, more)),
-        ...runnerAt === undefined || nodes.get("gateway")?.running ? [] : [launchGateway(version)]
+        ...!hasGateway || nodes.get("gateway")?.running ? [] : [launchGateway(version)]
       ]),
     stop: (signal: "SIGKILL" | "SIGTERM", which: ReadonlyArray<string> = [...nodes.keys()]) =>
       Promise.all(which.map((name) => {

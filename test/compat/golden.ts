@@ -68,7 +68,10 @@ export const start = async (root: string, scenario: Scenario, storage: string, b
   const port = `${lan.discoveryPort}`
   // The command line of the first release cannot load a game from a file.
   const runs = runnerAt !== undefined
-    ? [command("runner", "--game", file, "--link-port", linkPort), play("gateway", `${address}:${linkPort}`)]
+    ? [
+      isPostgres ? command("runner", "--game", file, "--link-port", linkPort) : play("runner", storage, linkPort),
+      play("gateway", `${address}:${linkPort}`)
+    ]
     : game === "raftian"
     ? [play("node", storage, port)]
     : [command("play", file, "--headless", "--bots", `${bots}`, "--discovery-port", port)]

@@ -132,8 +132,8 @@ const voters: Group = {
     const conversion = new Run(["convert", ...own, ...["Ada", "Cleo"].map((name) => join(directory, name))], env)
     assert.equal((await conversion.ended).code, 0, conversion.stderr)
     const address = lan.nextAddress()
-    const place = ["--ip", address, "--link-port", linkPort, "--http-port", "0"]
-    const runner = await up(new RealNode("Ada", address, ["runner", ...own, ...place], env, commandOf(root)))
+    const args = ["runner", address, "0", join(directory, "new"), linkPort]
+    const runner = await up(new RealNode("Ada", address, args, env, [node, join(project, "play.js")]))
     const gateway = new Run(
       ["gateway", lan.nextAddress(), "0", `${address}:${linkPort}`],
       { ...env, GOLDEN_ROOMS: `${rooms}` },

@@ -251,7 +251,7 @@ describe("several voters", () => {
     const lan = new Lan()
     const [own, other] = [lan.nextAddress(), lan.nextAddress()]
     for (const list of [[own, other], [other]]) {
-      const { code, stderr } = await run(["runner", "--ip", own, "--http-port", "0", "--storage", `raft:${list}`])
+      const { code, stderr } = await run(["serve", "--ip", own, "--http-port", "0", "--storage", `raft:${list}`])
       assert.equal(code, 1)
       assert.match(stderr, /no list of voters.*hostless convert/)
     }

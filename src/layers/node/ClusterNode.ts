@@ -48,7 +48,7 @@ import * as RuleTimeouts from "./RuleTimeouts.ts"
 interface Options
   extends
     Pick<LanNode.Options, "address" | "cluster" | "game" | "httpPort" | "name" | "perAddress" | "roomsMax" | "share">,
-    Pick<LanNode.Options, "guest" | "invitation">,
+    Pick<LanNode.Options, "guest" | "invitation" | "timeouts">,
     Pick<PageServerHttp.PageServerOptions, "backendToken" | "key" | "operatorToken">
 {}
 
@@ -108,6 +108,7 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
     identity,
     SharedLayers.below(options.game),
     ClusterConfig.layer({
+      ...options.timeouts,
       cluster: options.cluster ?? ClusterConfig.defaults.cluster,
       announceEveryMs: 500,
       invitation: options.invitation,
@@ -212,7 +213,10 @@ const warnIfAlone = ({ peers }: GatewayOptions) =>
     // A runner of another release has answered, and the links have logged its refusal.
     const isAlone = Effect.map(health, ({ size }) => size === 0 && otherProtocols().length === 0)
     const warn = Effect.annotateLogs(
-      Effect.logWarning("No runner has answered. If these runners were replaced, pass a current one with --peer."),
+      Effect.logWarning(
+        "No runner has answered. If these runners were replaced, pass a current one with --peer. "
+          + "Runners need PostgreSQL; without it, run \"hostless serve\"."
+      ),
       { peers: peers.join(",") }
     )
     yield* background("first link check", Effect.delay(Effect.whenEffect(warn, isAlone), reachWithinMs))

@@ -49,6 +49,13 @@ const votersIn = (dataDir: string, name: VoterDirectories.ClusterName) =>
       })
   })
 
+/** Whether the directory holds this game and cluster's storage, or one that opening it would convert. */
+export const existsIn = (dataDir: string, game: string, cluster: string): Effect.Effect<boolean, ClusterStorageError> =>
+  Effect.map(
+    votersIn(expandHome(dataDir), { game, cluster }),
+    (voters) => voters.length > 0 || existsSync(fileIn(dataDir, game, cluster))
+  )
+
 /** Deletes the originals of a conversion after 30 days, and before the storage erases anything that they may hold too. */
 const withOriginals = Effect.fnUntraced(
   function*(storage: ClusterStorageService, all: ReadonlyArray<VoterDirectories.VoterDirectory>) {

@@ -24,7 +24,7 @@ type Placement = Pick<RunnerOptions, "address" | "advertise" | "linkPort" | "sto
 const listRefused = new StartError({
   detail:
     "Runners no longer share a Raft storage, so --storage takes no list of voters. Stop all runners, and move their "
-    + "rooms with \"hostless convert\". Then give several runners --storage postgres://…, or a single one --storage raft."
+    + "rooms with \"hostless convert\". Then give several runners --storage postgres://…, or a single server --storage raft."
 })
 
 /** Where the runner listens. `asked` is its `--ip`. A list in `--storage` may name this runner, and no other. */

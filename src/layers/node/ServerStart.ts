@@ -38,11 +38,17 @@ export const onLinkPort = <E extends object, R>(
   return from(usualPorts.linksTcp)
 }
 
+export interface DataDirectory {
+  readonly dataDir: string
+  readonly game: string
+  readonly cluster: string
+}
+
 /** The folders in which a peer keeps its journal, its sleeping rooms and a committed game's log. */
 const peerFolders = ["journal", "sleeping", "raft"]
 
 /** Whether a node of a peer cluster has stored rooms in this data directory. */
-export const holdsPeerRooms = (dataDir: string): Effect.Effect<boolean, StartError> =>
+const holdsPeerRooms = (dataDir: string): Effect.Effect<boolean, StartError> =>
   Effect.exists(peerFolders, (name) => {
     const folder = join(expandHome(dataDir), name)
     const hasEntries = () =>
@@ -57,15 +63,38 @@ export const holdsPeerRooms = (dataDir: string): Effect.Effect<boolean, StartErr
     })
   })
 
-/** The embedded storage would start empty beside a peer's rooms, and their players would lose them. */
-export const refusePeerRooms = (dataDir: string): Effect.Effect<void, StartError> =>
-  Effect.flatMap(holdsPeerRooms(dataDir), (holds) =>
-    holds
-      ? new StartError({
-        detail: [
-          `${dataDir} holds the rooms of a peer cluster, which this server cannot open. Nothing was changed.`,
-          "  To keep them where they are, run \"hostless serve\" with \"--election bully\", or with the --election or --quorum that it had.",
-          "  To move them, start that server with a backend token, and run \"hostless backup FILE --stop\". Then start this one on a new data directory, and run \"hostless restore FILE\"."
-        ].join("\n")
-      })
-      : Effect.void)
+/** Imported lazily, because most peers do not need it. */
+const holdsStorage = Effect.fnUntraced(function*({ cluster, dataDir, game }: DataDirectory) {
+  const { existsIn } = yield* Effect.promise(() => import("./EmbeddedStorage.ts"))
+  return yield* existsIn(dataDir, game, cluster)
+}, Effect.mapError(({ detail }) => new StartError({ detail })))
+
+/**
+ * The embedded storage would start empty beside a peer's rooms, and their players would lose them. If the directory holds
+ * both, only a user who has asked for the embedded storage gets it.
+ */
+export const refusePeerRooms = Effect.fnUntraced(function*(place: DataDirectory, isAskedFor: boolean) {
+  if (!(yield* holdsPeerRooms(place.dataDir))) return
+  const holdsBoth = yield* holdsStorage(place)
+  if (holdsBoth && isAskedFor) return
+  const advice = holdsBoth ? "To open the embedded storage that is also there, add \"--storage raft\"." : (
+    "To move them, start that server with a backend token, and run \"hostless backup FILE --stop\". "
+    + "Then start this one on a new data directory, and run \"hostless restore FILE\"."
+  )
+  return yield* new StartError({
+    detail: [
+      `${place.dataDir} holds the rooms of a peer cluster, which this server cannot open. Nothing was changed.`,
+      "To keep them, run \"hostless serve\" with \"--election bully\", or with the --election or --quorum that it had.",
+      advice
+    ].join("\n  ")
+  })
+})
+
+/** Likewise, a peer would start empty beside the embedded storage. `reason` says why this server is a peer. */
+export const refuseStoredRooms = Effect.fnUntraced(function*(place: DataDirectory, reason: string) {
+  if ((yield* holdsPeerRooms(place.dataDir)) || !(yield* holdsStorage(place))) return
+  return yield* new StartError({
+    detail: `${place.dataDir} holds the embedded storage of ${place.game}, which a peer cannot open, and ${reason}. `
+      + "To continue its rooms, add --storage raft. For a peer cluster, choose another --data-dir."
+  })
+})

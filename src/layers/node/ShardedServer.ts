@@ -1,10 +1,20 @@
-/** A runner and a gateway in one process, as `serve --storage` and `attach` run them. */
+/** A runner and a gateway in one process, as `serve` and `attach` run them. */
 import { Context, Effect, Layer } from "effect"
 import type { Drain } from "../../services/cluster/Drain.ts"
+import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { Supervisor, type SupervisorError } from "../../services/node/Supervisor.ts"
 import * as OwnRunner from "../cluster/gateway/OwnRunner.ts"
 import { End, OwnLink } from "../cluster/OwnLink.ts"
+import * as PageStoreFile from "../http/page/PageStoreFile.ts"
 import * as ClusterNode from "./ClusterNode.ts"
+import * as EmbeddedStorage from "./EmbeddedStorage.ts"
+import { warnIfKeyChanges, warnIfOpen } from "./StartChecks.ts"
+
+/** The embedded storage's file, or null on PostgreSQL. */
+export const fileOf = ({ cluster, game, storage }: ClusterNode.RunnerOptions): string | null =>
+  "url" in storage
+    ? null
+    : EmbeddedStorage.fileIn(storage.dataDir, game.name, cluster ?? ClusterConfig.defaults.cluster)
 
 /** Runs `use` with the gateway's services. When it ends, the gateway stops, and then the runner hands its rooms over. */
 export const run = <Services, GatewayError, E, R>(
@@ -13,12 +23,18 @@ export const run = <Services, GatewayError, E, R>(
   use: (runnerFailure: Effect.Effect<never, SupervisorError>) => Effect.Effect<void, E, R>
 ) =>
   Effect.scoped(Effect.gen(function*() {
-    const [runnerEnd, gatewayEnd] = End.pair(!("url" in runner.storage))
+    const file = fileOf(runner)
+    if (file === null) yield* Effect.zipRight(warnIfKeyChanges(runner), warnIfOpen(runner))
+    const [runnerEnd, gatewayEnd] = End.pair(file !== null)
     const services = yield* Layer.build(
       Layer.provide(ClusterNode.runnerLayer(runner), Layer.succeed(OwnLink, runnerEnd))
     )
+    // The runner owns the file by now, so no other server writes beside it.
+    const keys = file === null || (runner.key ?? runner.invitation) !== undefined
+      ? Layer.empty
+      : PageStoreFile.layerBeside(file, EmbeddedStorage.peerId)
     yield* use(Context.get(services, Supervisor).failure).pipe(
-      Effect.provide(Layer.provide(gateway, Layer.succeed(OwnLink, gatewayEnd))),
+      Effect.provide(Layer.provide(gateway, [Layer.succeed(OwnLink, gatewayEnd), keys])),
       Effect.provide(OwnRunner.from(services) as Context.Context<Drain>)
     )
   }))

@@ -1,6 +1,7 @@
 /** `hostless runner`, `gateway` and `drain`: rooms spread over many machines (docs/run-a-cluster.md). */
 import { Command, Options } from "@effect/cli"
-import { Console, Effect, Option, Struct } from "effect"
+import { Config, Console, Effect, Option, Struct } from "effect"
+import { onLinkPort } from "../../layers/node/ServerStart.ts"
 import { warnIfKeyChanges } from "../../layers/node/StartChecks.ts"
 import type { Status } from "../../protocol/Status.ts"
 import { games } from "../../showcase/games/BuiltIn.ts"
@@ -53,18 +54,18 @@ const runnerOptions = {
   ...both,
   private: Invitations.options.private,
   storage: ClusterOptions.storage(
-    "where the runners keep their shared state: postgres://… names a database, and raft selects the embedded storage of a single runner (or GAME_STORAGE; default: this runner runs alone)"
+    "the database that all runners share, as postgres://… (or GAME_STORAGE); required"
   ),
   linkPort: OptionChecks.optional(
     OptionChecks.integer("link-port", 1, NodeOptions.portMax),
     "PORT",
-    "the TCP port for other runners and gateways (default: 43234)"
+    "the TCP port for other runners and gateways (default: 43234, or the next free port)"
   ),
   advertise: ClusterOptions.advertise,
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
-    "where the embedded storage is kept (default: your state directory)"
+    "where this runner keeps the invitation of a private cluster"
   ),
   journalSync: OptionChecks.optional(
     OptionChecks.parsed(
@@ -73,7 +74,7 @@ const runnerOptions = {
       (text) => text === "ack" || text === "actions" ? text : /^[1-9]\d{1,3}ms$/.test(text) ? parseInt(text) : null
     ),
     "TIME|actions|ack",
-    "what waits for the storage; actions: everything but plain ticks; ack: everything; a time: nothing, and that much play is lost if a room's owner and standby fail together; actions always wait for the embedded storage (default: actions)"
+    "what waits for the storage; actions: everything but plain ticks; ack: everything; a time: nothing, and that much play is lost if a room's owner and standby fail together (default: actions)"
   ),
   undoVersion: OptionChecks.optional(
     OptionChecks.integer("undo-version", 2, Number.MAX_SAFE_INTEGER),
@@ -87,8 +88,16 @@ const runnerOptions = {
   )
 }
 
+const needsDatabase = new NodeProgram.StartError({
+  detail: "Runners and gateways need PostgreSQL: give the runners --storage postgres://…. "
+    + "Without a database, run \"hostless serve --storage raft\", which is a runner and a gateway in one process. "
+    + "It continues a single runner's rooms, given the same --game, --cluster and --data-dir. "
+    + "Move those of several voters with \"hostless convert\"."
+})
+
 export const runner = Command.make("runner", runnerOptions, (given) =>
   Effect.gen(function*() {
+    if (!Option.exists(given.storage, (storage) => "url" in storage)) return yield* needsDatabase
     const options = yield* shared(given)
     const { version } = options.game
     if (Option.exists(given.undoVersion, (undone) => undone <= version)) {
@@ -100,15 +109,17 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
     const privacy = yield* Invitations.choose(given)
     const { guest, invitation } = privacy
     const { placed, runner } = yield* running
-    const run = placed(given, (where) =>
-      runner({
-        ...options,
-        ...where,
-        invitation,
-        guest,
-        journalSync: Option.getOrUndefined(given.journalSync),
-        undoVersion: Option.getOrUndefined(given.undoVersion)
-      }, privacy))
+    const links = { linkPort: Option.getOrUndefined(given.linkPort), advertise: Option.getOrUndefined(given.advertise) }
+    const run = onLinkPort(links, (port) =>
+      placed({ ...given, linkPort: Option.fromNullable(port) }, (where) =>
+        runner({
+          ...options,
+          ...where,
+          invitation,
+          guest,
+          journalSync: Option.getOrUndefined(given.journalSync),
+          undoVersion: Option.getOrUndefined(given.undoVersion)
+        }, privacy)))
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")
@@ -141,6 +152,8 @@ const gatewayOptions = {
 
 export const gateway = Command.make("gateway", gatewayOptions, (given) =>
   Effect.gen(function*() {
+    const storage = yield* Effect.orDie(Config.withDefault(Config.string("GAME_STORAGE"), ""))
+    if (/^raft\b/i.test(storage)) return yield* needsDatabase
     yield* NodeProgram.checkScene(given.scene)
     yield* NodeProgram.checkApp(given.app)
     const options = yield* shared(given)

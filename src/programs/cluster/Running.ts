@@ -70,8 +70,7 @@ export const server = (
       NodeProgram.untilInterrupted(
         Commentary.showPage(setup).pipe(
           Effect.zipRight(Invitations.show(setup.privacy, true)),
-          Effect.zipRight(warnIfOpen(ofRunner)),
-          Effect.zipRight(Commentary.start(setup)),
+          Effect.zipRight(Commentary.start({ ...setup, file: ShardedServer.fileOf(ofRunner) })),
           Effect.zipRight(runnerFailure)
         )
       )

@@ -1,12 +1,16 @@
 /** Reads the rooms of a cluster, which may be running. It writes, locks and creates nothing in the storage. */
 import { Effect } from "effect"
+import { existsSync } from "node:fs"
 import { rulesOf } from "../../core/host/RulesId.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { groupOf, versionOf } from "../../layers/cluster/Ring.ts"
 import * as Namesakes from "../../layers/cluster/runner/Namesakes.ts"
 import { isReserved } from "../../layers/cluster/runner/RoomJournal.ts"
+import * as EmbeddedStorage from "../../layers/node/EmbeddedStorage.ts"
 import * as PostgresReader from "../../layers/storage/postgres/PostgresReader.ts"
+import * as ClusterStorageSqlite from "../../layers/storage/sqlite/ClusterStorageSqlite.ts"
+import { copyOf } from "../../layers/storage/sqlite/SqliteCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
 import type { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
@@ -33,6 +37,8 @@ const statesOf = (game: AnyGame, journals: Journals): ReadonlyArray<StoredState>
   )
 }
 
+export const { defaultDirectory } = EmbeddedStorage
+
 export const inDatabase = (
   url: string,
   game: AnyGame,
@@ -47,7 +53,9 @@ export const inDirectory = (
   cluster: string
 ): Effect.Effect<ReadonlyArray<StoredState> | null, ClusterStorageError> =>
   Effect.gen(function*() {
+    const file = EmbeddedStorage.fileIn(dataDir, game.name, cluster)
+    if (existsSync(file)) return statesOf(game, yield* ClusterStorageSqlite.journals({ file: yield* copyOf(file) }))
     const { peek } = yield* Effect.promise(() => import("../../layers/node/conversion/Conversion.ts"))
     const contents = yield* peek(dataDir, { game: game.name, cluster })
     return contents && statesOf(game, contents.rooms.map(({ group, rows }) => [group, rows]))
-  })
+  }).pipe(Effect.scoped)

@@ -7,6 +7,7 @@ import { markOf, outranksIn } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { scan } from "../../layers/host/sleeping/Scanning.ts"
 import * as SleeperFile from "../../layers/host/sleeping/SleeperFile.ts"
+import * as RoomFile from "../../layers/http/rooms/RoomFile.ts"
 import { expandHome } from "../../layers/network/identity/UserPath.ts"
 import * as RuleTimeouts from "../../layers/node/RuleTimeouts.ts"
 import type { Disk, FileInfo } from "../../layers/storage/journal/Disk.ts"
@@ -21,7 +22,9 @@ import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as ClusterOptions from "../cluster/ClusterOptions.ts"
 import type { StoredState } from "../cluster/StoredStates.ts"
 import { gameOf } from "../look/replay/Files.ts"
+import * as BackendToken from "../node/BackendToken.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
+import * as Calling from "./backend/Calling.ts"
 import { describe, failed, type Judge, judgeOf, type Result } from "./RehearsalReport.ts"
 
 /** A running node may replace a file between the listing and the read. */
@@ -102,9 +105,15 @@ const options = {
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
-    "the data directory of a server, or of a runner"
+    "the server's data directory (default: that of a server without --data-dir)"
   ),
-  storage: ClusterOptions.storage("without --data-dir, the runners' database, as postgres://… (or GAME_STORAGE)"),
+  storage: ClusterOptions.storage("without --data-dir, the servers' database, as postgres://… (or GAME_STORAGE)"),
+  url: OptionChecks.optional(
+    Options.text("url"),
+    "URL",
+    "reads the rooms through this running server instead, as a backup does; needs the backend token"
+  ),
+  token: BackendToken.ofCaller,
   cluster: NodeOptions.cluster,
   json: Options.boolean("json").pipe(Options.withDescription("prints the result of every room as JSON"))
 }
@@ -130,34 +139,57 @@ const ofCommitted = Effect.fnUntraced(function*(directory: string, game: AnyGame
 })
 
 const inDirectory = Effect.fnUntraced(function*(directory: string, game: AnyGame, cluster: string, judge: Judge) {
-  if (!existsSync(directory)) return yield* new RehearsalError({ detail: `${directory} does not exist.` })
+  if (!existsSync(directory)) {
+    return yield* new RehearsalError({
+      detail: `${directory} does not exist. Give the server's --data-dir or --storage.`
+    })
+  }
   const own = game.ordering === "committed"
     ? yield* ofCommitted(directory, game, judge)
     : yield* ofTicking(directory, game, judge)
   return [...own, ...judgeAll(yield* (yield* runners).inDirectory(directory, game, cluster), judge)]
 })
 
+const throughServer = Effect.fnUntraced(
+  function*(server: Parameters<typeof Calling.connect>[0], game: AnyGame, judge: Judge) {
+    const ask = yield* Calling.connect(server)
+    const results: Array<Result> = []
+    for (let page = yield* ask("backup", { after: null });; page = yield* ask("backup", { after: page.next })) {
+      if (page.game !== game.name) return yield* Effect.fail(`The server runs ${page.game}, not ${game.name}.`)
+      for (const line of page.rooms) {
+        const saved = RoomFile.savedIn(game, line)
+        if (typeof saved === "string") {
+          return yield* Effect.fail(`The server has sent a room that cannot be read. ${saved}`)
+        }
+        results.push(judge(saved.state))
+      }
+      results.push(...page.unreadable.map(({ detail, id }) => failed(id, detail)))
+      if (page.next === null) return results
+    }
+  },
+  Effect.mapError((detail) => new RehearsalError({ detail }))
+)
+
 export const command = Command.make("rehearse", options, (given) =>
   Effect.gen(function*() {
     const { cluster } = given
-    const dataDir = Option.getOrNull(given.dataDir)
-    const storage = Option.getOrNull(given.storage)
-    const url = storage !== null && "url" in storage ? storage.url : null
-    if (dataDir === null && url === null) {
-      return yield* new RehearsalError({
-        detail: "Give --data-dir DIR or --storage postgres://…."
-      })
+    if (Option.isSome(given.url) && Option.isSome(given.dataDir)) {
+      return yield* new RehearsalError({ detail: "Give only one of --url and --data-dir." })
     }
+    const storage = Option.getOrNull(given.storage)
+    const database = storage !== null && "url" in storage && Option.isNone(given.dataDir) ? storage.url : null
     const game = yield* gameOf(given.game)
     const judge = judgeOf(game, yield* Clock.currentTimeMillis)
-    const rooms = dataDir === null
-      ? judgeAll(yield* (yield* runners).inDatabase(url!, game, cluster), judge)
-      : yield* inDirectory(expandHome(dataDir), game, cluster, judge)
+    const directory = Option.getOrNull(given.dataDir) ?? (yield* (yield* runners).defaultDirectory)
+    const { place, rooms } = Option.isSome(given.url)
+      ? { place: "The server", rooms: yield* throughServer(given, game, judge) }
+      : database === null
+      ? { place: directory, rooms: yield* inDirectory(expandHome(directory), game, cluster, judge) }
+      : { place: "The database", rooms: judgeAll(yield* (yield* runners).inDatabase(database, game, cluster), judge) }
     if (rooms.length === 0) {
       return yield* new RehearsalError({
-        detail:
-          `${dataDir ?? "The database"} holds no room that version ${game.version} of ${game.name} would continue. `
-          + "Check the location and the game's migrations, and for runners also --cluster."
+        detail: `${place} holds no room that version ${game.version} of ${game.name} would continue. `
+          + "Check the game's migrations, and give the server's --data-dir or --storage, and its --cluster."
       })
     }
     const isSound = () => rooms.every(({ outcome }) => outcome !== "failed")

@@ -8,7 +8,6 @@ import * as Networks from "../../layers/network/sockets/Networks.ts"
 import * as LanNode from "../../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import * as ServerStart from "../../layers/node/ServerStart.ts"
-import { warnIfKeyChanges } from "../../layers/node/StartChecks.ts"
 import type { Storage } from "../../layers/node/StorageAddress.ts"
 import { ClientGateway } from "../../services/clients/ClientGateway.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
@@ -44,17 +43,18 @@ type Given = Omit<Asked, "game" | "transport"> & {
 /** Runs a runner and a gateway in one process. */
 const onStorage = Effect.fnUntraced(
   function*(given: Given, storage: Storage, node: LanNode.Options, setup: Commentary.Setup) {
-    yield* warnIfKeyChanges(node)
+    const timeouts = yield* Timeouts.forStorage
     const { placed, server } = yield* Effect.promise(() => import("../cluster/Running.ts"))
     const sync = node.journal?.sync
     const runner = {
       ...node,
+      timeouts,
       httpPort: 0,
       share: false,
       stopDelayMs: 0,
       journalSync: sync === "100ms" || sync === "off" ? 100 : sync
     } as const
-    const gateway = { ...node, clientPort: Option.getOrUndefined(given.clientPort) }
+    const gateway = { ...node, timeouts, clientPort: Option.getOrUndefined(given.clientPort) }
     const links = {
       linkPort: Option.getOrUndefined(given.controlPort),
       advertise: Option.getOrUndefined(given.advertise)
@@ -107,8 +107,14 @@ const serve = (asked: Asked) =>
     }
     const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
     yield* NodeProgram.check(given, game)
-    if (storage !== undefined && !("url" in storage) && Option.isSome(given.dataDir)) {
-      yield* ServerStart.refusePeerRooms(given.dataDir.value)
+    const selectedBy = mode._tag === "peers" ? mode.selectedBy : null
+    if (Option.isSome(given.dataDir)) {
+      const place = { dataDir: given.dataDir.value, game: game.name, cluster: given.cluster }
+      const reason = selectedBy === null
+        ? "this game runs among peers by default"
+        : `${selectedBy} selects a peer cluster`
+      if (storage === undefined) yield* ServerStart.refuseStoredRooms(place, reason)
+      else if (!("url" in storage)) yield* ServerStart.refusePeerRooms(place, Option.isSome(asked.storage))
     }
     const hooks = yield* ServerOption.layerOf(given.server, game, site === null ? "host" : "tabs")
     const address = yield* NodeProgram.ownAddress(given)
@@ -125,7 +131,7 @@ const serve = (asked: Asked) =>
       address,
       privacy,
       storage: storage && ("url" in storage ? "PostgreSQL" : "embedded"),
-      selectedBy: mode._tag === "peers" ? mode.selectedBy : null
+      selectedBy
     }
     const archive = yield* Hosting.archiveOf(node, storage)
     const running = Effect.gen(function*() {

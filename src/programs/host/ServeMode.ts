@@ -125,7 +125,7 @@ const onStorage = (asked: Asked, storage: StorageAddress.Storage): Mode => {
       `${ofPeers} is for a peer cluster, and cannot be combined with --storage (or GAME_STORAGE). Remove one of them.${reason}`
     )
   }
-  const ofLinks = "url" in storage || storage.voters.length > 0 ? null : firstWith(asked, "links", "database")
+  const ofLinks = "url" in storage ? null : firstWith(asked, "links", "database")
   return ofLinks === null ? { _tag: "stored", storage } : refused(
     `${ofLinks} is for links between servers, but the embedded storage has only one. Remove it, or use --storage postgres://….`
   )

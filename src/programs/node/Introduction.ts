@@ -1,5 +1,6 @@
 /** The lines that a node prints when it starts: what is running, which address is for whom, and how to stop. */
 import { Option } from "effect"
+import { resolve } from "node:path"
 import * as Networks from "../../layers/network/sockets/Networks.ts"
 import { quoted } from "../play/List.ts"
 import type * as Invitations from "./Invitations.ts"
@@ -18,6 +19,8 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly relay?: ReadonlyArray<string>
   /** Undefined in a peer cluster. */
   readonly storage?: "embedded" | "PostgreSQL" | undefined
+  /** The embedded storage's file. */
+  readonly file?: string | null
   /** The option that has selected the peer cluster for a game that would otherwise run on a storage. */
   readonly selectedBy?: string | null
   readonly app?: Option.Option<string>
@@ -94,8 +97,9 @@ const continuation = ({ command, storage }: Setup): string =>
     ? "when you start the server again"
     : `on any other ${command === "play" ? "nodes" : "servers"}`
 
-/** Where the rooms of your own game are, unless they are in a database. */
-const roomsOf = ({ dataDir = Option.none(), selectedBy }: Setup): ReadonlyArray<string> => {
+/** Where the embedded storage is, or why your own game has none. */
+const roomsOf = ({ dataDir = Option.none(), file, selectedBy }: Setup): ReadonlyArray<string> => {
+  if (file) return [`Rooms are saved in ${resolve(file)}`]
   if (!selectedBy) return []
   const place = Option.isSome(dataDir) ? `saves its rooms in ${dataDir.value}` : "saves nothing without --data-dir"
   return [`${selectedBy} selects a peer cluster. This server ${place}.`]

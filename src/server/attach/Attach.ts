@@ -1,22 +1,17 @@
 /** Starts and stops an attached node for a program that uses promises. */
-import { Cause, ConfigProvider, Effect, Exit, Fiber, Layer, Option, Schedule, type Scope } from "effect"
-import { mkdir } from "node:fs/promises"
+import { Cause, ConfigProvider, Effect, Exit, Fiber, Layer, Option, Schedule } from "effect"
 import type * as Http from "node:http"
 import type * as Https from "node:https"
-import { join } from "node:path"
 import { setTimeout } from "node:timers/promises"
 import type { AnyGame } from "../../games/Game.ts"
 import * as HookRooms from "../../layers/host/backend/HookRooms.ts"
 import * as ServerFile from "../../layers/host/backend/ServerFile.ts"
 import { Mount, type MountPoint, nowhere, take as takeMount } from "../../layers/http/Mount.ts"
-import * as DirectoryLock from "../../layers/network/identity/DirectoryLock.ts"
-import { expandHome } from "../../layers/network/identity/UserPath.ts"
 import { schemeOf } from "../../layers/network/sockets/Guarded.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import { placed } from "../../layers/node/Placement.ts"
 import * as ServerStart from "../../layers/node/ServerStart.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
-import { StartError, warnIfKeyChanges, warnIfOpen } from "../../layers/node/StartChecks.ts"
 import { invoke, methodsOver } from "../../services/backend/CallArguments.ts"
 import { type RoomsClient, RoomsFailure } from "../../services/backend/RoomsClient.ts"
 import { Rooms } from "../../services/clients/Rooms.ts"
@@ -35,7 +30,7 @@ const stopped = (): RoomsFailure =>
 
 /** The app's client of the rooms. It lets the calls in flight finish before the node stops, and refuses later ones. */
 class CallTracker<G extends AnyGame> {
-  /** The running node's client. A node that corrects its address starts again, with another one. */
+  /** The running node's client. */
   target: RoomsClient | null = null
   private isClosed = false
   private readonly rejects = new Map<Promise<unknown>, (error: Error) => void>()
@@ -97,7 +92,7 @@ const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort
         runner,
         Layer.provide(ClusterNode.gatewayLayer({ ...node, peers: [] }), Layer.succeed(Mount, mount)),
         (runnerFailure) =>
-          Effect.zipRight(warnIfOpen(node), serve(onStart)).pipe(
+          serve(onStart).pipe(
             Effect.raceFirst(runnerFailure),
             Effect.raceFirst(Effect.flatMap(Supervisor, ({ failure }) => failure))
           )
@@ -105,28 +100,14 @@ const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort
     }
   )
 
-/** A second process would otherwise take the next port, and begin a cluster of its own with no rooms. */
-const lockData = ({ dataDir, game }: Settings): Effect.Effect<void, StartError, Scope.Scope> => {
-  const directory = join(expandHome(dataDir!), "attached", game.name)
-  return Effect.tryPromise({
-    try: () => mkdir(directory, { recursive: true, mode: 0o700 }),
-    catch: (error) => ({ detail: (error as Error).message })
-  }).pipe(
-    Effect.zipRight(DirectoryLock.acquire(directory)),
-    Effect.mapError(({ detail }) => new StartError({ detail: `Cannot use the dataDir ${dataDir}: ${detail}.` }))
-  )
-}
-
 /** Runs the runner and the gateway of `serve` on a mount. Runs until it is interrupted, or the node fails. */
 const runNode = Effect.fnUntraced(
-  function*(settings: Settings, mount: MountPoint, onStart: OnStart): Effect.fn.Return<void, Error, Scope.Scope> {
-    yield* warnIfKeyChanges(settings)
-    if ("voters" in settings.storage && settings.storage.voters.length === 0) yield* lockData(settings)
-    const { advertise, dataDir, linkPort, storage } = settings
-    if (!("url" in storage)) yield* ServerStart.refusePeerRooms(dataDir!)
+  function*(settings: Settings, mount: MountPoint, onStart: OnStart): Effect.fn.Return<void, Error> {
+    const { advertise, cluster, dataDir, game, linkPort, storage } = settings
+    // `settingsOf` has refused the embedded storage without a directory.
+    if (!("url" in storage)) yield* ServerStart.refusePeerRooms({ dataDir: dataDir!, game: game.name, cluster }, true)
     yield* ServerStart.onLinkPort({ advertise, linkPort }, (port) => runAt(settings, mount, onStart, port))
-  },
-  Effect.scoped
+  }
 )
 
 /** A game that runs inside your server. */

@@ -35,7 +35,7 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
   readonly name?: string | undefined
   /**
    * The players' key, as 32 hexadecimal digits. Give all processes the same.
-   * @default GAME_KEY, or else the invitation's key, or else a random key at each start
+   * @default GAME_KEY, or else the invitation's key, or else a random key, which only the embedded storage keeps
    */
   readonly key?: string | undefined
   /**
@@ -71,7 +71,7 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
    */
   readonly backendToken?: string | undefined
   /**
-   * The address at which this process listens for the cluster's other processes.
+   * With PostgreSQL, the address at which this process listens for the cluster's other processes.
    * @default GAME_IP, or else 127.0.0.1 unless `advertise` is given
    */
   readonly ip?: string | undefined

@@ -10,7 +10,8 @@ import { refuse } from "../../layers/http/LimitedServer.ts"
 
 const secretVariables = ["GAME_BACKEND_TOKEN_FILE", "GAME_OPERATOR_TOKEN_FILE", "GAME_JOIN_FILE"]
 const tokenNames = /(?:^|[._-])(?:tokens?|invitation)(?:\.txt)?$/i
-const storeNames = /\/raft\.(?:sqlite[^/]*|mark)$|\/(?:journal|sleeping)\/[^/]+\/[^/]+\.(?:log|room|kept|index)$/i
+const storeNames =
+  /(?:\/raft|-[\da-f]{8})\.sqlite[^/]*$|\/raft\.mark$|\/(?:journal|sleeping)\/[^/]+\/[^/]+\.(?:log|room|kept|index)$/i
 /** For a data directory that is the project itself. */
 const storeFolders = /^(?:journal|sleeping|raft|election)\//
 

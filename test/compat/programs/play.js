@@ -1,6 +1,6 @@
 /**
  * Keeps the rooms in GOLDEN_ROOMS, or the main room, in use: `play.js node ADDRESS BOTS DIRECTORY DISCOVERY_PORT`, or `play.js gateway ADDRESS BOTS
- * RUNNER`. It is copied into a project, so that it runs on whichever version of hostless is installed there.
+ * RUNNER`. `play.js runner ADDRESS 0 DIRECTORY LINK_PORT` is a runner for that gateway, on the embedded storage. It is copied into a project, so that it runs on whichever version of hostless is installed there.
  */
 import { Console, Effect, Stream } from "effect"
 import * as Layers from "hostless/layers"
@@ -8,7 +8,7 @@ import { RoomId } from "hostless/protocol"
 import { GameClient, WebGateway } from "hostless/services"
 import game from "./game.js"
 
-const [role, address = "", bots, storage = "", discoveryPort] = process.argv.slice(2)
+const [role, address = "", bots, storage = "", port] = process.argv.slice(2)
 const options = { game, address, cluster: "golden", httpPort: 0 }
 const rooms = (process.env["GOLDEN_ROOMS"] ?? "main").split(",").map((room) => RoomId.make(room))
 
@@ -22,11 +22,20 @@ const program = Effect.all([
   ])
 ], { concurrency: "unbounded" })
 
-await (role === "node"
+const runner = () => {
+  const httpPort = Number(port) + 1
+  const own = { ...options, name: "golden", httpPort, linkPort: Number(port), storage: { dataDir: storage } }
+  return Effect.provide(
+    Effect.zipRight(Console.log(`http://${address}:${httpPort}/`), Effect.never),
+    Layers.ClusterNode.runnerLayer(own)
+  )
+}
+
+await (role === "runner" ? Effect.runPromise(runner()) : role === "node"
   ? Effect.runPromise(
     Effect.provide(
       program,
-      Layers.LanNode.layer({ ...options, dataDir: storage, discoveryPort: Number(discoveryPort) })
+      Layers.LanNode.layer({ ...options, dataDir: storage, discoveryPort: Number(port) })
     )
   )
   : Effect.runPromise(Effect.provide(program, Layers.ClusterNode.gatewayLayer({ ...options, peers: [storage] }))))

@@ -84,7 +84,7 @@ test("leaves the app's routes, upgrades and process alone", async () => {
   const [first, second] = await Promise.all([start(), start({ path: "/api/", game: { ...game, name: "other" } })])
   expect(handlers()).toEqual(before)
   await expect(start({ path: "/game/two" })).rejects.toThrow("overlaps")
-  await expect(start({ path: "/twin" })).rejects.toThrow("another process holds the lock")
+  await expect(start({ path: "/twin" })).rejects.toThrow("is in use by another process")
 
   expect(await ask("/game/alive")).toBe("204 ")
   expect(await ask("/game")).toBe("307 ")

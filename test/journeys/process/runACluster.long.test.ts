@@ -56,7 +56,8 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
   "a cluster (skipped without root, curl and PostgreSQL)",
   () => {
     test("on one machine", async () => {
-      const { follow, until } = await setUp()
+      const { enter, follow, until } = await setUp()
+      await postgres("10.0.0.9", ["nsenter", enter("edge")])
       await follow("Try it on one machine")
       await until("one", ({ sharding }) => sharding!.isReady, 8081)
     })

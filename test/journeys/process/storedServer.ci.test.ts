@@ -1,6 +1,7 @@
 /** `hostless serve game.js` keeps its rooms in the embedded storage. */
+import { cpSync, existsSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { assert, test } from "vitest"
+import { assert, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
 import { connect } from "../../../src/browser/client/connect.ts"
 import { projectWith } from "./gameFile.ts"
@@ -52,15 +53,62 @@ const stop = async (server: RealNode): Promise<void> => {
   assert.equal((await server.end()).code, 0, server.stderr)
 }
 
-test("a server without options keeps every move through Ctrl-C and a crash", async () => {
-  const { add, serve } = setUp()
+test("a server without options keeps every move and its links through Ctrl-C and a crash", async () => {
+  const { add, env, serve } = setUp()
   const first = await serve()
+  const [, file] = await eventually("the introduction", async () => /Rooms are saved in (.+)/.exec(first.stderr))
+  assert.isTrue(file!.startsWith(env.XDG_STATE_HOME) && existsSync(file!))
+  assert.notMatch(first.stderr, /level=WARN/)
   await add(first.page, "a")
   await stop(first)
   const second = await serve()
-  await add(second.page, "b")
+  await add(first.page, "b")
   await second.kill()
-  assert.deepEqual(await add((await serve()).page, "c"), ["a", "b", "c"])
+  await serve()
+  assert.deepEqual(await add(first.page, "c"), ["a", "b", "c"])
+})
+
+test("rehearsals and backups work while the server runs, and when it is stopped", async () => {
+  const { add, env, file, serve } = setUp()
+  const [data, copy, backup] = [temporaryDirectory(), temporaryDirectory(), join(temporaryDirectory(), "rooms.backup")]
+  const stricter = join(file, "../stricter.js")
+  writeFileSync(stricter, rules.replace("Schema.Array(Schema.String)", "Schema.Array(Schema.Int)"))
+  const server = await serve("--data-dir", data)
+  await add(server.page, "a")
+  const { cluster } = await server.status()
+  const rehearses = async (...source: ReadonlyArray<string>): Promise<void> => {
+    const { code, stderr, stdout } = await run(["rehearse", stricter, "--cluster", cluster, ...source], env)
+    assert.deepEqual([code, stdout.split(":")[0]], [1, "table"], stderr)
+  }
+  await rehearses("--data-dir", data)
+  await rehearses("--url", server.url)
+  assert.match((await run(["backup", backup], env)).stdout, /Saved 1 room/)
+  await add(server.page, "b")
+  await server.kill()
+  await rehearses("--data-dir", data)
+
+  // Node cannot copy the socket of a lock.
+  cpSync(data, copy, { recursive: true, filter: (path) => !statSync(path).isSocket() })
+  assert.deepEqual(await add((await serve("--data-dir", copy)).page, "c"), ["a", "b", "c"])
+})
+
+test("a server with a storage uses the timeouts about players, and names the others", async () => {
+  const { env, file, serve } = setUp()
+  Object.assign(env, { HOSTLESS_SEAT_KEPT_MS: "1", HOSTLESS_SEAT_KEPT_AFTER_RESTART_MS: "1", HOSTLESS_LISTEN_MS: "5" })
+  const server = await serve()
+  assert.match(server.stderr, /only to a peer cluster.* variables=HOSTLESS_LISTEN_MS\n/)
+  const game = (await import(file)).default
+  const enter = (name: string) => connect({ game, url: server.page, room: "table", name, WebSocket })
+  const [ada, bo] = [await enter("Ada"), await enter("Bo")]
+  onTestFinished(ada.close)
+  await eventually("two players", async () => ada.players.length === 2 || null)
+  bo.close()
+  await eventually("the seat to be free", async () => ada.players.length === 1 || null, { timeoutMs: 8_000 })
+})
+
+test("runners and gateways without PostgreSQL point to serve", async () => {
+  const results = [await run(["runner"]), await run(["gateway"], { GAME_STORAGE: "raft" })]
+  for (const { code, stderr } of results) assert.deepEqual([code, /"hostless serve/.test(stderr)], [1, true], stderr)
 })
 
 test("a peer's rooms are never hidden, and can be kept or moved as the refusal says", async () => {
@@ -81,4 +129,6 @@ test("a peer's rooms are never hidden, and can be kept or moved as the refusal s
   const third = await serve("--data-dir", fresh)
   assert.equal((await run(["restore", backup], env)).code, 0)
   assert.deepEqual(await add(third.page, "c"), ["a", "b", "c"])
+  await stop(third)
+  assert.match(await refusal("--data-dir", fresh, "--quorum"), /holds the embedded storage.* --quorum selects a peer/)
 })

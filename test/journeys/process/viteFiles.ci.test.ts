@@ -42,7 +42,7 @@ test("the dev server serves no token, data directory or recording, even if it is
     await server.kill()
   }
   const stored = ["saved", "other"].flatMap((name) => filesIn(join(project, name)).map((path) => `${name}/${path}`))
-  expect(stored.filter((path) => path.endsWith("raft.sqlite"))).toHaveLength(2)
+  expect(stored.filter((path) => path.endsWith(".sqlite"))).toHaveLength(2)
 
   for (const path of [...Object.keys(secrets), ...stored]) {
     const spellings = [

@@ -442,6 +442,11 @@ const make = (options: PageServerOptions) =>
 /** The app may be behind a proxy that it has not named, so local requests have no special rights. */
 const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: MountPoint) {
   const { keys } = yield* addressOf(options)
+  const store = yield* PageStore
+  // The port is the app's.
+  if (store?.found.access === null) {
+    yield* store.save({ access: { key: keys.key, ownKey: keys.ownKey, port: 0, requestedPort: 0 } })
+  }
   const tokens = yield* tokensOf(options, keys)
   const { allowsOther, outside } = yield* originsOf(options)
   const allowed = (): AllowLists => ({ ...allowListsAt(mount, outside), allowsOther })

@@ -1,6 +1,6 @@
 /** `PageStore` in the data directory, in a file that only this user can read. */
 import { Effect, Layer, Option, Schema } from "effect"
-import { join } from "node:path"
+import { basename, dirname, join } from "node:path"
 import { PeerId } from "../../../protocol/Ids.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { Contents, PageStore, type Store } from "../../clients/sessions/PageStore.ts"
@@ -15,18 +15,18 @@ const File = Schema.parseJson(Schema.Struct({ hostless: Schema.Literal(1), peerI
 
 const empty: Contents = { access: null, bots: [] }
 
-const load = Effect.fnUntraced(function*(directory: string, peerId: PeerId) {
+const load = Effect.fnUntraced(function*(directory: string, name: string, peerId: PeerId) {
   const text = yield* Effect.tryPromise({
-    try: () => WholeFile.read(directory, fileName, fileBytesMax),
+    try: () => WholeFile.read(directory, name, fileBytesMax),
     catch: (error) =>
-      `Cannot read ${join(directory, fileName)} (${(error as Error).message}), so the page has a temporary link. `
+      `Cannot read ${join(directory, name)} (${(error as Error).message}), so the page has a temporary link. `
       + "The file is left as it is. Make it readable and restart the node to get the earlier link back."
   })
   if (text === null) return empty
   const file = Schema.decodeOption(File)(text)
   if (Option.isNone(file)) {
     yield* Effect.logWarning(
-      `${join(directory, fileName)} cannot be read, so the page has a new link. Open the link that this node prints.`
+      `${join(directory, name)} cannot be read, so the page has a new link. Open the link that this node prints.`
     )
     return empty
   }
@@ -34,20 +34,19 @@ const load = Effect.fnUntraced(function*(directory: string, peerId: PeerId) {
   return file.value.peerId === peerId ? { access: file.value.access, bots: file.value.bots } : empty
 })
 
-const make = Effect.fnUntraced(function*(directory: string): Effect.fn.Return<Store, never, NodeIdentity> {
-  const { peerId } = yield* NodeIdentity
-  yield* Effect.ignore(Effect.tryPromise(() => WholeFile.sweep(directory, fileName)))
+const make = Effect.fnUntraced(function*(directory: string, name: string, peerId: PeerId): Effect.fn.Return<Store> {
+  yield* Effect.ignore(Effect.tryPromise(() => WholeFile.sweep(directory, name)))
   const found = yield* Effect.catchAll(
-    load(directory, peerId),
+    load(directory, name, peerId),
     (problem) => Effect.as(Effect.logWarning(problem), null)
   )
   if (found === null) return { found: empty, save: () => Effect.void }
   let contents: Contents = found
   const oneAtATime = yield* Effect.makeSemaphore(1)
   const write = Effect.tryPromise({
-    try: () => WholeFile.replace(directory, fileName, `${JSON.stringify({ hostless: 1, peerId, ...contents })}\n`),
+    try: () => WholeFile.replace(directory, name, `${JSON.stringify({ hostless: 1, peerId, ...contents })}\n`),
     catch: (error) =>
-      `Cannot write ${join(directory, fileName)} (${(error as Error).message}). `
+      `Cannot write ${join(directory, name)} (${(error as Error).message}). `
       + "Open pages and their bots may not resume after a restart."
   }).pipe(Effect.catchAll(Effect.logWarning), Effect.uninterruptible, oneAtATime.withPermits(1))
   return {
@@ -62,4 +61,17 @@ const make = Effect.fnUntraced(function*(directory: string): Effect.fn.Return<St
 
 /** `directory` is the data directory of the `NodeIdentity`, whose lock also protects this file. */
 export const layer = (directory: string): Layer.Layer<never, never, NodeIdentity> =>
-  Layer.effect(PageStore, make(expandHome(directory)))
+  Layer.effect(PageStore, Effect.flatMap(NodeIdentity, ({ peerId }) => make(expandHome(directory), fileName, peerId)))
+
+/**
+ * For a server that owns the storage in `file`. It keeps no bots, because a gateway has a new id at each start, and so
+ * could not find their seats.
+ */
+export const layerBeside = (file: string, peerId: PeerId): Layer.Layer<never> =>
+  Layer.effect(
+    PageStore,
+    Effect.map(make(dirname(file), `${basename(file)}.${fileName}`, peerId), ({ found, save }): Store => ({
+      found,
+      save: ({ access }) => access === undefined ? Effect.void : save({ access })
+    }))
+  )

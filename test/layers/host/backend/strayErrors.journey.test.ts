@@ -7,7 +7,8 @@ import { WebSocket } from "ws"
 import { connect } from "../../../../src/browser/client/index.ts"
 import { preloaded } from "../../../journeys/process/broken.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
-import { eventually, Lan, RealNode, temporaryDirectory } from "../../../journeys/process/nodes.ts"
+import { eventually, Lan, RealNode } from "../../../journeys/process/nodes.ts"
+import { postgres } from "../../../journeys/process/postgres.ts"
 
 const game = `import { game, move, Schema } from "hostless/games"
 export default game({
@@ -59,7 +60,7 @@ test.each(["serve", "play", "runner"])(
       address,
       ...command === "play" ? [command, rules, "--headless"] : [command, "--game", rules],
       ...command === "runner"
-        ? ["--storage", "raft", "--data-dir", temporaryDirectory()]
+        ? ["--storage", (await postgres()).url]
         : ["--discovery-port", `${lan.discoveryPort}`]
     )
     const door = command === "runner"

@@ -16,6 +16,7 @@ import {
   temporaryDirectory,
   untilAll
 } from "../../../journeys/process/nodes.ts"
+import { postgres } from "../../../journeys/process/postgres.ts"
 import { invitation as given, otherInvitation } from "./nodes.ts"
 
 const printed = (node: Run, stream: "stdout" | "stderr", pattern: RegExp): Promise<string> =>
@@ -105,7 +106,7 @@ test("a gateway without the invitation reaches no room of a private runner", asy
   const lan = new Lan()
   const start = (args: ReadonlyArray<string>, address = lan.nextAddress()) =>
     new RealNode(address, address, [...args, "--ip", address, "--http-port", "0"], {}).up()
-  const runner = await start(["runner", "--private", "--data-dir", temporaryDirectory()])
+  const runner = await start(["runner", "--private", "--storage", (await postgres()).url])
   const gateway = (...args: ReadonlyArray<string>) => start(["gateway", "--peer", runner.address, ...args])
   const [invited, open, other] = await Promise.all([
     gateway("--join", await invitationOf(runner)),

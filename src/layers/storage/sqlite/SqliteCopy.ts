@@ -1,0 +1,58 @@
+/**
+ * Copies the embedded storage's file while its server may be writing, without a lock.
+ *
+ * A commit only appends to the write-ahead log, and SQLite ignores an incomplete commit at its end. So a copy is whole
+ * unless a checkpoint has changed the database meanwhile, or the log has begun again, which changes its header.
+ */
+import { Effect, type Scope } from "effect"
+import * as Fs from "node:fs/promises"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
+import { refused } from "../StoredForms.ts"
+
+const logHeaderBytes = 32
+const attempts = 8
+
+const unlessMissing = (error: NodeJS.ErrnoException): null => {
+  if (error.code === "ENOENT") return null
+  throw error
+}
+
+/** It changes with every checkpoint and every restart of the log. */
+const stampOf = async (file: string): Promise<string> => {
+  const log = await Fs.open(`${file}-wal`, "r").catch(unlessMissing)
+  const header = await log?.read(Buffer.alloc(logHeaderBytes), 0, logHeaderBytes, 0).finally(() => log.close())
+  return `${header?.buffer.toString("hex")} ${(await Fs.stat(file, { bigint: true })).mtimeNs}`
+}
+
+const copyWhole = async (file: string, copy: string): Promise<boolean> => {
+  for (let left = attempts; left > 0; left--) {
+    const before = await stampOf(file)
+    await Fs.rm(`${copy}-wal`, { force: true })
+    await Fs.copyFile(file, copy, Fs.constants.COPYFILE_FICLONE)
+    await Fs.copyFile(`${file}-wal`, `${copy}-wal`).catch(unlessMissing)
+    if (await stampOf(file) === before) return true
+  }
+  return false
+}
+
+/** The path of a private copy, which has every commit from before the call. It is deleted when the scope closes. */
+export const copyOf = Effect.fnUntraced(
+  function*(file: string): Effect.fn.Return<string, ClusterStorageError, Scope.Scope> {
+    const attempt = <A>(run: () => Promise<A>): Effect.Effect<A, ClusterStorageError> =>
+      Effect.tryPromise({
+        try: run,
+        catch: (error) => refused(`Cannot copy ${file} to ${tmpdir()} (${(error as Error).message}).`)
+      })
+    const directory = yield* Effect.acquireRelease(
+      attempt(() => Fs.mkdtemp(join(tmpdir(), "hostless-copy-"))),
+      (path) => Effect.promise(() => Fs.rm(path, { recursive: true, force: true }))
+    )
+    const copy = join(directory, "rooms.sqlite")
+    if (yield* Effect.uninterruptible(attempt(() => copyWhole(file, copy)))) return copy
+    return yield* refused(
+      `${file} changes faster than it can be copied. Read its rooms through the server, with --url.`
+    )
+  }
+)

@@ -34,12 +34,12 @@ const refusesNewer = async (url: string): Promise<void> => {
       url,
       `SELECT format.version, registry -> 'format' AS registry FROM hostless_format AS format, hostless_registry ${ofClusters}`
     ),
-    [{ version: 1, registry: 1 }]
+    [{ version: 1, registry: 2 }]
   )
   const newer = {
     "The PostgreSQL storage": "UPDATE hostless_format SET version = 2",
     "The cluster registry in PostgreSQL":
-      `UPDATE hostless_format SET version = 1; UPDATE hostless_registry SET registry = registry || '{ "format": 2 }' ${ofClusters}`
+      `UPDATE hostless_format SET version = 1; UPDATE hostless_registry SET registry = registry || '{ "format": 3 }' ${ofClusters}`
   }
   for (const [what, sql] of Object.entries(newer)) {
     await query(url, sql)
@@ -47,7 +47,7 @@ const refusesNewer = async (url: string): Promise<void> => {
     const place = ["--ip", "127.3.9.3", "--link-port", "23939", "--http-port", "0", "--cluster", "golden"]
     const { code, stderr } = await run(["runner", ...place, "--storage", url])
     assert.equal(code, 1, stderr)
-    assert.match(stderr, new RegExp(`^hostless: ${what} has format 2, .* left untouched\\. Upgrade hostless`))
+    assert.match(stderr, new RegExp(`^hostless: ${what} has format [23], .* left untouched\\. Upgrade hostless`))
     assert.deepEqual(await contents(), before)
   }
 }

@@ -77,7 +77,7 @@ const takeOver = async ({ commit, registry }: ClusterStorage["Type"]): Promise<E
 const slowLink = async (address: string) => {
   let isStalled = false
   const forward = (from: Socket, to: Socket): void => {
-    from.on("error", () => {}).on("close", () => to.destroy())
+    from.on("error", () => {}).on("close", () => isStalled || to.destroy())
     from.on("data", async (data: Buffer) => {
       from.pause()
       await setTimeout(data.length / 1_000)

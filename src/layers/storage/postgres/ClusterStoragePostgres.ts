@@ -122,7 +122,11 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
             (stored) => stored.length === rows.length ? Effect.succeed(true) : appendAny(group, rows)
           )
         },
-        journal: (group, room) => Effect.flatMap(run.journal(sql.journal(group, room)), asRows),
+        journal: (group, room) =>
+          Effect.flatMap(
+            run.journal(sql.journal(group, room)),
+            (rows) => asRows(rows.map((row) => ({ ...row, bytes: Buffer.from(row["bytes"] as string, "base64") })))
+          ),
         probe: Effect.gen(function*() {
           const detail = lackOf(yield* run.probe(sql.probeRegistry))
           yield* detail === null ? run.probe(sql.probeJournal) : new ClusterStorageError({ reason: "away", detail })

@@ -306,10 +306,11 @@ export const statementsOf = (
     due: listings.due,
     listed: listings.listed,
 
+    /** The bytes are in Base64, which is a third shorter than the hexadecimal form of `bytea`. */
     journal: (group: string, room: string): string =>
       `${withoutTimeLimit}
-      SELECT room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", bytes FROM hostless_journal
-      WHERE (cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(room)})
+      SELECT room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", encode(bytes, 'base64') AS bytes
+      FROM hostless_journal WHERE (cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(room)})
       ORDER BY epoch, seq, is_snapshot`,
 
     /**

@@ -213,10 +213,7 @@ export class RuleRunner {
     const nowMs = this.deps.nowMs()
     if (nowMs - this.surveyedAtMs < surveyEveryMs) return
     this.surveyedAtMs = nowMs
-    const states = hosted()
-    const suspended = states.filter((state) => state.suspended !== undefined && !state.ended)
-    this.retries.limit(suspended)
-    this.trial.states.keepOnly(new Set(states.map(({ room }) => room)))
+    this.retries.limit(hosted().filter((state) => state.suspended !== undefined && !state.ended))
   }
 
   /** The result of the game's `outcome` for each room, or null where it fails. */

@@ -1,11 +1,9 @@
 /** Checks that other nodes and the disk could take a room's next state. It looks only at the objects that have changed. */
 import type { Schema } from "effect"
-import { roomsMax, type RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
+import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../../protocol/Frame.ts"
-import type { RoomId } from "../../../protocol/Ids.ts"
 import { schemaProblem, withoutValue } from "../../../protocol/SchemaProblem.ts"
 import { hasSecrets } from "../../../protocol/View.ts"
-import { setBounded } from "../../data/BoundedMap.ts"
 import { changeGuard, exactChangeGuard } from "../../data/checks/ChangeValidation.ts"
 import { generatedChecks } from "../../data/checks/GeneratedCheck.ts"
 import { growthOf } from "../../data/checks/Growth.ts"
@@ -37,8 +35,11 @@ const growthOfList = (list: unknown, before: unknown): number =>
   list === before || list === undefined ? 0 : changeBytes + (growthOf(list, before, stateDepthMax) || 0)
 
 export class StateCheck {
-  /** For each room's last game state, how much the room may grow before it has to be measured again. */
-  private readonly margins = new Map<RoomId, { game: unknown; bytes: number }>()
+  /**
+   * For each room's last game state, how much the room may grow before it has to be measured again. A lineage keeps its identity
+   * while one host has the room in memory.
+   */
+  private readonly margins = new WeakMap<RoomState["lineage"], { game: unknown; bytes: number }>()
   private last: { readonly game: unknown; readonly before: unknown; readonly bytes: number } | null = null
 
   /** `onExtraField` is called with each valid game state that has gained a field which `State` does not name. */
@@ -55,11 +56,6 @@ export class StateCheck {
       + growthOfList(state.outbox, before?.outbox) + growthOfList(state.backend, before?.backend)
       + growthOfList(state.events, before?.events) + growthOfList(state.seatEvents, before?.seatEvents)
     if (growth > 0 && this.bytesMax < Infinity) this.checkSize(state, before, growth)
-  }
-
-  /** Releases what is known of the other rooms. */
-  keepOnly(rooms: ReadonlySet<RoomId>): void {
-    for (const room of this.margins.keys()) if (!rooms.has(room)) this.margins.delete(room)
   }
 
   /** The first part of `check`, which keeps its result. It never throws: `check` reports the problem. */
@@ -100,7 +96,7 @@ export class StateCheck {
   }
 
   private checkSize(state: RoomState, before: RoomState | null, growth: number): void {
-    const margin = this.margins.get(state.room)
+    const margin = this.margins.get(state.lineage)
     if (margin !== undefined && margin.game === before?.game && (margin.bytes -= growth) >= 0) {
       margin.game = state.game
       return
@@ -112,7 +108,7 @@ export class StateCheck {
     if (bytes > this.bytesMax && isLarger()) {
       throw new RangeError(`The room's state is too large: it has ${bytes} bytes, and the limit is ${this.bytesMax}.`)
     }
-    setBounded(this.margins, state.room, { game: state.game, bytes: (this.bytesMax - bytes) / 2 }, roomsMax)
+    this.margins.set(state.lineage, { game: state.game, bytes: (this.bytesMax - bytes) / 2 })
   }
 }
 

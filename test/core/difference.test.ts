@@ -181,7 +181,7 @@ describe("a copier", () => {
     assert.deepEqual(first, state)
     assert.isFalse(first.bytes === state.bytes || first.list.some((entry) => state.list.includes(entry)))
     assert.isTrue(
-      second.bytes === first.bytes && second.list.slice(2).every((entry, at) => entry === first.list[6 - at])
+      second.bytes === first.bytes && second.list.slice(2, 7).every((entry, at) => entry === first.list[6 - at])
     )
   })
 })

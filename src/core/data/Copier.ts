@@ -13,8 +13,18 @@ type List = ReadonlyArray<unknown>
 interface Copied {
   readonly source: unknown
   readonly copy: unknown
-  /** The objects in a list by their indexes, or in a record by their keys. Null if it has none. */
-  readonly parts: Array<Copied | undefined> | Map<string, Copied> | null
+  /** Those of a list, or the objects in a record by their keys. Null if it contains no objects. */
+  readonly parts: Entries | Map<string, Copied> | null
+}
+
+/**
+ * For each index of a list: the entry, its copy, and its `Copied` if it is an object. The next copy of the list updates them in
+ * place. Separate arrays let it skip the unchanged entries without visiting them.
+ */
+class Entries {
+  readonly sources: Array<unknown> = []
+  readonly copies: Array<unknown> = []
+  readonly parts: Array<Copied | undefined> = []
 }
 
 /** Up to this many entries of a list are taken to have changed in their places. */
@@ -51,24 +61,31 @@ export class Copier {
   }
 
   private list(source: List, known: Copied | undefined): Copied {
-    const earlier = Array.isArray(known?.parts) ? known.parts : []
-    const copy = source.slice()
-    let parts: Array<Copied | undefined> | null = null
+    const entries = known?.parts instanceof Entries ? known.parts : source.some(isObject) ? new Entries() : null
+    if (entries !== null) this.update(entries, source)
+    const copies = entries?.copies ?? source
+    return { source, copy: isSameList(known?.copy, copies) ? known?.copy : copies.slice(), parts: entries }
+  }
+
+  private update({ copies, parts, sources }: Entries, list: List): void {
+    const { trustsIdentity } = this
+    const knownLength = sources.length
     let bySource: Map<unknown, Copied | undefined> | undefined
-    for (let at = 0, misses = 0; at < source.length; at++) {
-      const entry = source[at]
-      if (!isObject(entry)) continue
-      let before = earlier[at]
-      if (before?.source !== entry && ++misses > changedInPlaceMax) {
-        bySource ??= new Map(Array.from(earlier, (part) => [part?.source, part]))
-        before = bySource.get(entry) ?? before
+    for (let at = 0, misses = 0; at < list.length; at++) {
+      const entry = list[at]
+      const isKnown = at < knownLength && entry === sources[at]
+      if (isKnown && trustsIdentity) continue
+      let part: Copied | undefined
+      if (isObject(entry)) {
+        const mayHaveMoved = !isKnown && knownLength > 0 && ++misses > changedInPlaceMax
+        if (mayHaveMoved) bySource ??= new Map(parts.map((one) => [one?.source, one]))
+        part = this.object(entry, (mayHaveMoved ? bySource?.get(entry) : undefined) ?? parts[at])
       }
-      const part = this.object(entry, before)
-      parts ??= new Array<Copied | undefined>(source.length)
+      sources[at] = entry
       parts[at] = part
-      copy[at] = part.copy
+      copies[at] = part === undefined ? entry : part.copy
     }
-    return { source, copy: isSameList(known?.copy, copy) ? known?.copy : copy, parts }
+    sources.length = copies.length = parts.length = list.length
   }
 
   private record(source: Fields, known: Copied | undefined): Copied {

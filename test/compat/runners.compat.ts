@@ -166,6 +166,16 @@ describe("a sole voter", () => {
     assert.match(await refusalOf(opened(dataDir, "gather", summaryOf)), /have been converted, but .* does not exist/)
   })
 
+  test("converts in the directory that ClusterNode.runnerLayer was given, which outlives the original", async () => {
+    const dataDir = join(temporaryDirectory(), "data")
+    Fs.renameSync(voterIn(await dataDirOf(name)), dataDir)
+    assert.equal(await promise(opened(dataDir, "gather", summaryOf)), expected[name])
+    Fs.writeFileSync(join(dataDir, "converted.json"), JSON.stringify({ atMs: 0 }))
+    assert.equal(await promise(opened(dataDir, "gather", summaryOf)), expected[name])
+    assert.deepEqual(Fs.readdirSync(dataDir).filter((file) => !file.includes(".sqlite")), [])
+    assert.equal(await promise(opened(dataDir, "gather", summaryOf)), expected[name])
+  })
+
   test("is deleted after 30 days", async () => {
     const dataDir = await dataDirOf(name)
     const voter = voterIn(dataDir)

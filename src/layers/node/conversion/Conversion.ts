@@ -167,10 +167,7 @@ export const settle = ({ path }: VoterDirectory, file: string): Effect.Effect<vo
 /** A source is a voter's own directory, or the data directory that contains it. */
 const directoriesIn = Effect.fnUntraced(function*(source: string, name: ClusterName) {
   if (!Fs.existsSync(source)) return yield* refused(`${source} does not exist.`)
-  const found = yield* attempt(source, () => {
-    const own = VoterDirectories.at(resolve(source), name)
-    return own === null ? VoterDirectories.within(resolve(source), name) : [own]
-  })
+  const found = yield* attempt(source, () => VoterDirectories.within(resolve(source), name))
   return found.length > 0 ? found : yield* refused(
     `${source} holds no Raft storage of game "${name.game}" and cluster "${name.cluster}". Check --game and --cluster, `
       + "and keep the names of the directories that you copy."

@@ -33,6 +33,8 @@ const readPlace = jsonReader(Schema.Struct({ address: IpAddress, port: Port }), 
 
 export const logIn = (path: string): string => join(path, "runners")
 
+const isThere = (path: string): boolean => Fs.statSync(path, { throwIfNoEntry: false }) !== undefined
+
 /** Both files are only hints, so a damaged one counts as missing. The log itself says whether it is converted. */
 const hintIn = <A>(file: string, read: (bytes: Uint8Array) => A | null): A | null =>
   Fs.existsSync(file) ? read(Fs.readFileSync(file)) : null
@@ -49,23 +51,34 @@ const placeInName = (name: string, { cluster, game }: ClusterName): Place | null
 const hashedPrefixOf = ({ cluster, game }: ClusterName): string =>
   `runner-${createHash("sha256").update(JSON.stringify([game, cluster])).digest("hex").slice(0, 16)}-`
 
-/** Null unless the path is a voter's directory of this game and cluster. Throws the file system's errors. */
-export const at = (path: string, name: ClusterName): VoterDirectory | null => {
-  const first = placeInName(basename(path), name)
-  if (first === null && !basename(path).startsWith(hashedPrefixOf(name))) return null
-  if (!Fs.statSync(path).isDirectory()) return null
+/** The two names above, for any game and cluster. */
+const generatedName = /(?:\.\d+|%3A[\da-f]*)-\d+-\d+$|^runner-[\da-f]{16}-/
+
+/** Null if the directory has neither a log nor a note. */
+const described = (path: string, first: Place | null): VoterDirectory | null => {
   const convertedAtMs = hintIn(join(path, noteName), readNote)?.atMs ?? null
   // Unlike `existsSync`, this throws if the directory may not be read.
-  const hasLog = Fs.statSync(logIn(path), { throwIfNoEntry: false }) !== undefined
+  const hasLog = ["raft.mark", "raft.sqlite"].some((file) => isThere(join(logIn(path), file)))
   const place = hintIn(join(path, "runner.json"), readPlace) ?? first
   return hasLog || convertedAtMs !== null ? { path, place, convertedAtMs } : null
 }
 
-/** Throws the file system's errors. */
-export const within = (dataDir: string, name: ClusterName): ReadonlyArray<VoterDirectory> =>
-  Fs.statSync(dataDir, { throwIfNoEntry: false }) === undefined
-    ? []
-    : Fs.readdirSync(dataDir).sort().flatMap((entry) => at(join(dataDir, entry), name) ?? [])
+const named = (path: string, name: ClusterName): VoterDirectory | null => {
+  const first = placeInName(basename(path), name)
+  const isOurs = first !== null || basename(path).startsWith(hashedPrefixOf(name))
+  return isOurs && Fs.statSync(path).isDirectory() ? described(path, first) : null
+}
+
+/**
+ * The voters' directories of this game and cluster. That may be `dataDir` itself, because `ClusterNode.runnerLayer` took a
+ * directory for one game alone. Throws the file system's errors.
+ */
+export const within = (dataDir: string, name: ClusterName): ReadonlyArray<VoterDirectory> => {
+  if (!isThere(dataDir)) return []
+  const itself = named(dataDir, name) ?? (generatedName.test(basename(dataDir)) ? null : described(dataDir, null))
+  const inside = Fs.readdirSync(dataDir).sort().map((entry) => named(join(dataDir, entry), name))
+  return [itself, ...inside].filter((one) => one !== null)
+}
 
 /** Call only once the log is marked, because the note allows the directory's deletion. */
 export const noteConversion = (path: string, atMs: number): Promise<void> =>
@@ -78,5 +91,7 @@ export const remove = async (path: string): Promise<void> => {
   await noteConversion(path, 0).catch(() => {})
   await Fs.promises.rm(logIn(path), { recursive: true, force: true })
   await WholeFile.syncDirectory(path)
-  await Fs.promises.rm(path, { recursive: true, force: true })
+  for (const name of ["runner.json", noteName]) await Fs.promises.rm(join(path, name), { force: true })
+  // It may be the data directory itself.
+  if (Fs.readdirSync(path).length === 0) await Fs.promises.rmdir(path)
 }

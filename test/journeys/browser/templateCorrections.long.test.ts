@@ -15,7 +15,9 @@ describe.skipIf(findChromium() === null)("a faulty update of two servers (needs 
   test.each(Object.keys(plays))("%s says that the match is saved, and returns to it by itself", async (name) => {
     const [lan, project] = [new Lan(), await builtTemplate(name)]
     const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
-    const [one, two] = ["one", "two"].map((own) => server(lan, own, "--game", rules, "--app", app))
+    const [one, two] = ["one", "two"].map((own) =>
+      server(lan, own, "--game", rules, "--app", app, "--election", "bully")
+    )
     const nodes = [await one!(), await two!()] as const
     await untilAll("one cluster", nodes, agreed)
     const link = nodes[0].page

@@ -1,13 +1,14 @@
 /** The npm scripts with which a developer works on an app template. */
 import { strict as assert } from "node:assert"
-import { describe, test } from "vitest"
+import { describe, onTestFinished, test } from "vitest"
 import { complete } from "../process/commands.ts"
+import { Lan } from "../process/nodes.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { press } from "./tabs.ts"
 import { desktop } from "./templateApp.ts"
 import { againstBots } from "./templateBots.ts"
-import { installTemplate, startDevServer } from "./templateProject.ts"
+import { crash, installTemplate, startDevServer } from "./templateProject.ts"
 
 test.each(["arena", "blank", "cards", "duel", "party", "swarm"])(
   "%s passes its tests and a simulation",
@@ -18,7 +19,7 @@ test.each(["arena", "blank", "cards", "duel", "party", "swarm"])(
   }
 )
 
-describe.skipIf(findChromium() === null)("npm run dev (skipped without Chromium)", () => {
+describe.skipIf(findChromium() === null)("npm run dev and npm start (skipped without Chromium)", () => {
   const { open } = browsing()
 
   test("blank plays between two pages, and shows a refusal", async () => {
@@ -31,6 +32,22 @@ describe.skipIf(findChromium() === null)("npm run dev (skipped without Chromium)
     await press(bo.page, "Add 2")
     await ada.page.getByText("5 of 21").waitFor()
     assert.deepEqual([...ada.errors, ...bo.errors], [])
+  })
+
+  test("blank keeps its game through a restart of npm start", async () => {
+    const [project, lan] = [await installTemplate("blank"), new Lan()]
+    await complete(project, "npm", "run", "build")
+    const launcher = ["setsid", "npm", "start", "--silent", "--prefix", project, "--"] as const
+    const options = { launcher, command: [], address: lan.nextAddress() }
+    onTestFinished(async () => void await Promise.all(lan.nodes.map(crash)))
+    const first = await lan.start(options)
+    const [ada, bo] = [await open(first.page, desktop), await open(first.page, desktop)]
+    await press(ada.page, "Add 3")
+    await bo.page.getByText("3 of 21").waitFor()
+    await crash(first)
+    await lan.start(options)
+    await press(bo.page, "Add 2")
+    await ada.page.getByText("5 of 21").waitFor()
   })
 
   test.each(["arena", "cards", "swarm"] as const)("%s plays against bots", async (template) => {

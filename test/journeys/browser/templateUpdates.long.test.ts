@@ -59,7 +59,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
 
   test("the built-in page moves to a server that has the rules in force", async () => {
     const [edit, lan] = [await newProject(), new Lan()]
-    const [old, other] = ["old", "other"].map((name) => server(lan, name, "--game", edit()))
+    const [old, other] = ["old", "other"].map((name) => server(lan, name, "--game", edit(), "--election", "bully"))
     await old!()
     const stale = readFileSync(edit(), "utf8")
     edit(...updated)

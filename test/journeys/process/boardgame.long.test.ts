@@ -16,7 +16,7 @@ import { fromBoardgameIO } from "hostless/boardgame"
 
 export const Stamps = {
   name: "stamps",
-  setup: (_, data) => ({ title: data?.table.title ?? "", stamps: [] }),
+  setup: (_, data) => ({ title: data?.table?.title ?? "", stamps: [] }),
   moves: {
     stamp: ({ G }) => G.stamps.length > 50 ? INVALID_MOVE : void G.stamps.push([Date.now(), Math.random()])
   },

@@ -122,7 +122,7 @@ export const ShardingStatus = Schema.Struct({
   notReady: optional(Schema.String),
   /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
-  /** With `serve --storage`: the id that this server has in `runners`. */
+  /** On a storage: the id that this server has in `runners`. */
   runner: optional(PeerId),
   runners: Schema.Array(
     Schema.Struct({

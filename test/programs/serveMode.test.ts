@@ -77,8 +77,8 @@ describe("your own game", () => {
     assert.deepEqual(await onEach(option), ["peers", "refused", "refused"])
   })
 
-  it.each(["--control-port 5000", "--control-port 0", "--transport tcp"])(
-    "needs other servers for %s",
+  it.each(["--control-port 5000", "--control-port 0", "--transport tcp", "--journal-sync off"])(
+    "does not run on the embedded storage with %s",
     async (option) => {
       assert.deepEqual(await onEach(option), ["peers", "PostgreSQL", "refused"])
     }

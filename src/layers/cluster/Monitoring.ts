@@ -39,7 +39,7 @@ export const makeOperatorLog: Effect.Effect<(event: LogEvent) => void> = Effect.
   }
 })
 
-/** A label of the gauges, because `serve --storage` has both in one process. */
+/** A label of the gauges, because a server has both in one process. */
 type Role = "runner" | "gateway"
 
 const checkEveryMs = 250

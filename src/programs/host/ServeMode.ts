@@ -19,13 +19,14 @@ export type Mode =
  * | `any`        | works               | works           | works                     |
  * | `invitation` | selects peers       | works           | works                     |
  * | `links`      | selects peers       | works           | refused                   |
+ * | `unsynced`   | selects peers       | works           | refused                   |
  * | `peers`      | selects peers       | refused         | refused                   |
  * | `database`   | refused             | works           | refused                   |
  */
-type Use = "any" | "invitation" | "links" | "peers" | "database"
+type Use = "any" | "invitation" | "links" | "unsynced" | "peers" | "database"
 
 /** It names every option, so a new one does not compile until its use is decided. */
-const usesOf = ({ join, transport, wire }: Asked): Readonly<Record<keyof Asked, Use>> => ({
+const usesOf = ({ join, journalSync, transport, wire }: Asked): Readonly<Record<keyof Asked, Use>> => ({
   election: "peers",
   quorum: "peers",
   peer: "peers",
@@ -45,6 +46,7 @@ const usesOf = ({ join, transport, wire }: Asked): Readonly<Record<keyof Asked, 
   private: "invitation",
   controlPort: "links",
   advertise: "database",
+  journalSync: Option.contains(journalSync, "off" as const) ? "unsynced" : "any",
   allowEmbed: "any",
   allowOrigin: "any",
   app: "any",
@@ -57,7 +59,6 @@ const usesOf = ({ join, transport, wire }: Asked): Readonly<Record<keyof Asked, 
   httpPort: "any",
   hz: "any",
   ip: "any",
-  journalSync: "any",
   logFile: "any",
   name: "any",
   // Only peers record a trace.
@@ -125,7 +126,13 @@ const onStorage = (asked: Asked, storage: StorageAddress.Storage): Mode => {
       `${ofPeers} is for a peer cluster, and cannot be combined with --storage (or GAME_STORAGE). Remove one of them.${reason}`
     )
   }
-  const ofLinks = "url" in storage ? null : firstWith(asked, "links", "database")
+  if ("url" in storage) return { _tag: "stored", storage }
+  if (firstWith(asked, "unsynced") !== null) {
+    return refused(
+      "--journal-sync off cannot be combined with the embedded storage, for which moves always wait. Remove it."
+    )
+  }
+  const ofLinks = firstWith(asked, "links", "database")
   return ofLinks === null ? { _tag: "stored", storage } : refused(
     `${ofLinks} is for links between servers, but the embedded storage has only one. Remove it, or use --storage postgres://….`
   )
@@ -140,7 +147,7 @@ export const modeOf = (asked: Asked, { file, game }: Chosen): Mode => {
     )
   }
   if (file === undefined || game.ordering === "committed") return { _tag: "peers", selectedBy: null }
-  const selectedBy = firstWith(asked, "peers", "links", "invitation")
+  const selectedBy = firstWith(asked, "peers", "links", "unsynced", "invitation")
   if (selectedBy !== null) return { _tag: "peers", selectedBy }
   const opening = Option.isNone(asked.dataDir) ? openedBy(asked) : null
   if (opening === null) return { _tag: "stored", storage: StorageAddress.parse("raft")! }

@@ -26,7 +26,7 @@ interface Snapshot {
   readonly host: PeerId | null
 }
 
-/** With `serve --storage`, the nodes are the runners and each room has its own host. */
+/** On a storage, the nodes are the runners and each room has its own host. */
 const snapshotOf = ({ host, name, peerId, peers, sharding }: Status): Snapshot => ({
   self: peerId,
   nodes: new Map(

@@ -1,4 +1,4 @@
-/** With `serve --storage`, a runner shares its process with a gateway, and operators reach both through the gateway's page. */
+/** In a server with a storage, a runner shares its process with a gateway, and operators reach both through the gateway's page. */
 import { Context, Effect, Option } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
 import { Drain } from "../../../services/cluster/Drain.ts"

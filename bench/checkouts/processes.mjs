@@ -5,10 +5,12 @@ import { basename, join, resolve } from "node:path"
 
 const children = new Set()
 
-export const stopAll = () => {
-  for (const child of children) child.kill("SIGKILL")
-  children.clear()
+export const stop = (child) => {
+  children.delete(child)
+  child.kill("SIGKILL")
 }
+
+export const stopAll = () => children.forEach(stop)
 
 const folder = mkdtempSync(join(tmpdir(), "hostless-bench-"))
 process.on("exit", () => {
@@ -25,7 +27,7 @@ export const projectFor = (checkout, files) => {
   return project
 }
 
-/** The benchmark fails if the child exits before `stopAll`. */
+/** The benchmark fails if the child exits before it is stopped. */
 export const watched = (child) => {
   children.add(child)
   return child.on("exit", (code) => {

@@ -1,13 +1,13 @@
 // Fills a server's 28 rooms with 8 players each, who turn twice a second. They use the protocol of the build in the given
-// checkout, and do not decode the views. Each message from the parent is answered with the number of messages received so far.
+// checkout, and do not decode the views. The parent asks for the `count` of messages per player so far, or
+// for the times of the `failovers`, after which a server may go away. The players are spread over the given servers.
 import { existsSync, readFileSync } from "node:fs"
 import { resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { WebSocket } from "ws"
 import { gameOf } from "./rules.mjs"
 
-const [checkout, address] = process.argv.slice(2)
-const page = new URL(address)
+const [checkout, ...addresses] = process.argv.slice(2)
 const rooms = 28
 const seats = 8
 const turns = [{ dx: 1, dy: 0 }, { dx: 0, dy: 1 }, { dx: -1, dy: 0 }, { dx: 0, dy: -1 }]
@@ -25,9 +25,12 @@ const views = viewCodec(gameOf(await built(exports["./games"].default))).hash
 const hasEditions = existsSync(resolve(checkout, "dist/protocol/Edition.js"))
 
 let received = 0
+/** Null until the parent has asked for them. */
+let failoversMs = null
 
 const play = (room, player) =>
   new Promise((seated) => {
+    const page = new URL(addresses[player % addresses.length])
     const headers = { "hostless-key": page.hash.slice("#key=".length) }
     const socket = new WebSocket(`ws://${page.host}/session`, { headers })
     const post = (message) => socket.send(encodeBody(message, "msgpack"))
@@ -59,18 +62,19 @@ const play = (room, player) =>
           `The server sent "${message._tag}": ${message.detail ?? "it does not share the players' codec."}`
         )
       }
+      if (message._tag === "host-changed") failoversMs?.push(message.failoverMs)
       if (message._tag === "seated") seated()
       if (message._tag !== "view") return
       epoch = message.epoch
       setTimeout(turn, 500 * Math.random())
     })
     socket.on("close", () => {
-      throw new Error("The server closed a player's connection.")
+      if (failoversMs === null) throw new Error("The server closed a player's connection.")
     })
   })
 
 await Promise.all(Array.from({ length: rooms }, async (_, room) => {
   for (let seat = 1; seat <= seats; seat++) await play(room, room * seats + seat)
 }))
-process.on("message", () => process.send(received / (rooms * seats)))
+process.on("message", (question) => process.send(question === "count" ? received / (rooms * seats) : failoversMs ??= []))
 process.send("seated")

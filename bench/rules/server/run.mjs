@@ -1,15 +1,16 @@
 // The CPU time of `hostless serve` with 28 rooms of one game file, in two built checkouts. It needs Linux.
-//   node bench/rules/server/run.mjs OTHER_CHECKOUT [ROUNDS]
-// Both servers run at the same time, so that a change in the machine's speed affects them alike.
+//   node bench/rules/server/run.mjs OTHER_CHECKOUT [ROUNDS] [peer | default | POSTGRES_URL]
+// Both checkouts run at the same time, so that a change in the machine's speed affects them alike. With PostgreSQL, each has two
+// servers, and one of them is killed at the end. The database's CPU time is not counted, and the rooms are left behind in it.
 import { fork, spawn } from "node:child_process"
 import { once } from "node:events"
-import { join, resolve } from "node:path"
+import { basename, dirname, join, resolve } from "node:path"
 import { createInterface } from "node:readline"
 import { setTimeout as sleep } from "node:timers/promises"
 import { fileURLToPath } from "node:url"
-import { cpuMs, median, projectFor, stopAll, watched } from "../../checkouts/processes.mjs"
+import { cpuMs, median, projectFor, stop, stopAll, watched } from "../../checkouts/processes.mjs"
 
-const [other, rounds = "3"] = process.argv.slice(2)
+const [other, rounds = "3", setup = "peer"] = process.argv.slice(2)
 if (other === undefined) throw new Error("Name the built checkout to compare with.")
 const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 const warmUpMs = 15_000
@@ -17,31 +18,48 @@ const measureMs = 8_000
 
 const gameFor = (checkout) => join(projectFor(checkout, [at("game.mjs"), at("rules.mjs")]), "game.mjs")
 
-/** Resolves, once all players have a seat, to a function that reads the counters. */
-const start = async (checkout, index) => {
-  const options = ["--ip", `127.0.0.${index + 1}`, "--http-port", "0", "--cluster", `bench-${process.pid}-${index}`]
-  const command = [
-    resolve(checkout, "bin/hostless.js"),
-    "serve",
-    "--game",
-    gameFor(checkout),
-    "--election",
-    "bully",
-    ...options
-  ]
-  const env = { ...process.env, GAME_QUIET: "1" }
-  const server = watched(spawn(process.execPath, command, { env, stdio: ["ignore", "pipe", "inherit"] }))
-  const [line] = await once(createInterface(server.stdout), "line")
-  const players = watched(fork(at("players.mjs"), [checkout, line.split(" ")[0]]))
+const optionsOf = { peer: ["--election", "bully"], default: [] }
+const hasDatabase = !(setup in optionsOf)
+let started = 0
+
+const serve = async (checkout, file, cluster) => {
+  const options = ["--ip", `127.0.1.${++started}`, "--http-port", "0", "--cluster", cluster]
+  const command = [resolve(checkout, "bin/hostless.js"), "serve", "--game", file, ...options]
+  const env = { ...process.env, GAME_QUIET: "1", GAME_KEY: "0".repeat(32), XDG_STATE_HOME: dirname(file) }
+  const stdio = ["ignore", "pipe", "inherit"]
+  const child = watched(spawn(process.execPath, [...command, ...optionsOf[setup] ?? ["--storage", setup]], { env, stdio }))
+  const [line] = await once(createInterface(child.stdout), "line")
+  return { child, page: line.split(" ")[0] }
+}
+
+/** Resolves once all players have a seat. */
+const start = async (checkout) => {
+  const file = gameFor(checkout)
+  const cluster = `bench-${process.pid}-${basename(dirname(file)).toLowerCase()}`
+  const servers = await Promise.all(Array.from({ length: hasDatabase ? 2 : 1 }, () => serve(checkout, file, cluster)))
+  const players = watched(fork(at("players.mjs"), [checkout, ...servers.map(({ page }) => page)]))
   await once(players, "message")
-  return async () => {
-    players.send("count")
-    const [messages] = await once(players, "message")
-    return { atMs: performance.now(), cpuMs: cpuMs(server.pid), messages }
+  const ask = async (question) => {
+    players.send(question)
+    return (await once(players, "message"))[0]
+  }
+  return {
+    read: async () => ({
+      messages: await ask("count"),
+      atMs: performance.now(),
+      cpuMs: servers.reduce((sum, { child }) => sum + cpuMs(child.pid), 0)
+    }),
+    /** The median for the rooms of the killed server, as the other reports it to its players. */
+    failoverMs: async () => {
+      await ask("failovers")
+      stop(servers[1].child)
+      await sleep(2_000)
+      return median(await ask("failovers"))
+    }
   }
 }
 
-const measure = async (read) => {
+const measure = async ({ read }) => {
   await sleep(warmUpMs)
   const before = await read()
   await sleep(measureMs)
@@ -54,10 +72,16 @@ const shown = ({ cores, rate }) => `${cores.toFixed(3)} cores (${rate.toFixed(1)
 
 const ratios = []
 for (let round = 0; round < Number(rounds); round++) {
-  const servers = await Promise.all([other, at("../../..")].map(start))
-  const [theirs, ours] = await Promise.all(servers.map(measure))
-  stopAll()
+  const both = await Promise.all([other, at("../../..")].map(start))
+  const [theirs, ours] = await Promise.all(both.map(measure))
   ratios.push(ours.cores / theirs.cores)
   console.log(`other ${shown(theirs)}, this ${shown(ours)}, ratio ${ratios.at(-1).toFixed(2)}`)
+  if (hasDatabase) {
+    const failoversMs = []
+    // The second failover has the machine more to itself, so the two take turns at going first.
+    for (const index of round % 2 === 0 ? [0, 1] : [1, 0]) failoversMs[index] = await both[index].failoverMs()
+    console.log(`failover: other ${Math.round(failoversMs[0])} ms, this ${Math.round(failoversMs[1])} ms`)
+  }
+  stopAll()
 }
 console.log(`median ratio ${median(ratios).toFixed(2)}`)

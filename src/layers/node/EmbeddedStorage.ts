@@ -111,7 +111,7 @@ export const layer = ({ dataDir: given, thread }: Options, place: Place) =>
     Effect.gen(function*() {
       const dataDir = expandHome(given)
       const name = { game: (yield* CurrentGame).name, cluster: (yield* ClusterConfig).cluster }
-      const options = { file: fileIn(dataDir, name.game, name.cluster), thread }
+      const options = { file: fileIn(dataDir, name.game, name.cluster), game: name.game, thread }
       const voters = yield* votersIn(dataDir, name)
       if (voters.length > 0 && !existsSync(options.file)) {
         yield* (yield* conversion).convertOwn(voters, name, place, options)

@@ -10,8 +10,8 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { refused } from "../StoredForms.ts"
+import { logHeaderBytes } from "./WriteAheadLog.ts"
 
-const logHeaderBytes = 32
 const attempts = 8
 
 const unlessMissing = (error: NodeJS.ErrnoException): null => {

@@ -10,6 +10,7 @@
 import sqlite, { type Database, type JSValue, type Statement } from "node-sqlite3-wasm"
 import * as Fs from "node:fs"
 import { dirname } from "node:path"
+import { damageIn, pageBytes, pagesIn } from "./WriteAheadLog.ts"
 
 export type Values = ReadonlyArray<JSValue>
 
@@ -18,9 +19,6 @@ export class Refusal extends Error {}
 
 /** "hscs", the application id of these files (SQLite file format, offset 68). */
 const applicationId = 0x68736373
-const pageBytes = 4_096
-const logHeaderBytes = 32
-const frameHeaderBytes = 24
 /** The first byte of a page that holds rows. */
 const tableLeaf = 0x0d
 const checkpointAfterBytes = 4 * 1024 * 1024
@@ -91,16 +89,13 @@ const checkHeader = (file: string): void => {
   }
 }
 
-/** The numbers of the pages in the write-ahead log. */
-const pagesIn = (log: number): ReadonlySet<number> => {
-  const pages = new Set<number>()
-  const header = Buffer.alloc(4)
-  const { size } = Fs.fstatSync(log)
-  for (let at = logHeaderBytes; at + frameHeaderBytes + pageBytes <= size; at += frameHeaderBytes + pageBytes) {
-    Fs.readSync(log, header, 0, header.length, at)
-    pages.add(header.readUInt32BE(0))
-  }
-  return pages
+const checkLog = (log: string): void => {
+  const offset = Fs.existsSync(log) ? damageIn(Fs.readFileSync(log)) : null
+  if (offset === null) return
+  throw new Refusal(
+    `${log} is damaged at byte ${offset}, so the moves that were saved after it cannot be read. Restore a backup. `
+      + `Or, to continue without those moves, shorten that file to ${offset} bytes.`
+  )
 }
 
 const zeros = Buffer.alloc(pageBytes)
@@ -160,6 +155,7 @@ export class SqliteFile {
       create(path, format, schema)
     }
     checkHeader(path)
+    checkLog(`${path}-wal`)
     this.db = connect(path)
     this.db.all(`pragma ${pragmas[0]}`)
     this.format = this.db.get("pragma user_version")!["user_version"] as number

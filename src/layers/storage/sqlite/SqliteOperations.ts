@@ -44,6 +44,12 @@ export const open = (path: string, format: number) => {
       tables.registry = registry
       file.prepare()
     },
+    /** Returns the name of the file's game. A file without one gets this one. */
+    game: (name: string): string => {
+      const [known] = file.all<{ readonly name: string }>("select name from game")
+      if (known === undefined) file.transaction(() => file.run("insert into game values (?)", [name]))
+      return known?.name ?? name
+    },
     commit: (nowMs: number, json: string) => write(nowMs, [], false, () => tables.writeRegistry(json)),
     append: (nowMs: number, group: string, rows: ReadonlyArray<Row>) =>
       write(nowMs, rows, false, () => JournalRules.append(tables, group, rows)),

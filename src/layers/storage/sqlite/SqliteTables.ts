@@ -18,6 +18,7 @@ export type Row = JournalRules.Row<StoredListing> & { readonly hasEnded?: boolea
 /** `has_tail` is set if a room's last row is neither a snapshot nor a mark. `ended_at` is set if it has ended or moved. */
 export const schema = `
   create table registry (id integer primary key, json text not null) strict;
+  create table game (name text not null) strict;
   create table rooms (
     id integer primary key, shard_group text not null, room text not null,
     has_tail integer not null default 0, is_moved integer not null default 0, ended_at integer,

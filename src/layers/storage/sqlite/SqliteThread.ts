@@ -16,6 +16,8 @@ import type { Operations } from "./SqliteOperations.ts"
 export interface Options {
   /** The SQLite file of one game and cluster. It and its directory are created if they are missing. */
   readonly file: string
+  /** The name of the game. If it is given, the file of another game is refused. */
+  readonly game?: string | undefined
   /** Path of the worker script. Defaults to the one built next to this module. */
   readonly thread?: string | undefined
 }
@@ -93,7 +95,7 @@ const askerOf = (worker: Worker, file: string): Ask => {
  * Returns the function that sends requests, the stored registry, and the checks for other answers. A file that cannot be
  * opened is refused. It is then not closed, because SQLite would delete a write-ahead log that it cannot read.
  */
-export const start = Effect.fnUntraced(function*({ file, thread = built }: Options) {
+export const start = Effect.fnUntraced(function*({ file, game, thread = built }: Options) {
   yield* claim(file)
   const workerData: Start = { file, format: formats.embedded }
   const worker = yield* Effect.acquireRelease(
@@ -115,5 +117,11 @@ export const start = Effect.fnUntraced(function*({ file, thread = built }: Optio
     )
   yield* refusing(ask("start", registry))
   yield* Effect.addFinalizer(() => apart(Effect.timeout(ask("close"), closeMs)))
+  const owner = game === undefined ? game : yield* refusing(ask("game", game))
+  if (owner !== game) {
+    return yield* refused(
+      `${file} holds the rooms of the game "${owner}", not of "${game}". Give it back its own name, or move it away.`
+    )
+  }
   return { ask, read, registry }
 })

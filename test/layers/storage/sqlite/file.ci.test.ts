@@ -79,6 +79,40 @@ describe("the embedded storage's file", () => {
     assert.isTrue(bytes().equals(before))
   })
 
+  it("is refused by another game", async () => {
+    const layerOf = (game: string) => ClusterStorageSqlite.layer({ file, game, thread: child("sqliteThread") })
+    const { file } = place()
+    await (await open(layerOf("chess"))).close()
+    assert.include(await refusalOf(layerOf("go")), `the game "chess", not of "go"`)
+    await (await open(layerOf("chess"))).close()
+  })
+
+  it("tells a damaged write-ahead log from a torn last write", async () => {
+    const { file, layer, layerAt } = place()
+    const running = await open(layer)
+    const epoch = await takeOver(running)
+    const ends: Array<number> = []
+    for (let seq = 1; seq <= 20; seq++) {
+      await run(running.append(group, [rowOf("a", epoch, seq, seq === 1, Buffer.alloc(seq < 20 ? 50 : 9_000, seq))]))
+      ends.push(Fs.statSync(`${file}-wal`).size)
+    }
+    const spoiltAt = (offset: number): string => {
+      const copy = join(temporaryDirectory(), "rooms.sqlite")
+      Fs.copyFileSync(file, copy)
+      Fs.writeFileSync(`${copy}-wal`, Fs.readFileSync(`${file}-wal`).fill(7, offset, offset + 64))
+      return copy
+    }
+    for (const offset of [0, ends[3]!, ends[9]! + 2_000]) {
+      assert.match(await refusalOf(layerAt(spoiltAt(offset))), /-wal is damaged at byte/)
+    }
+    const copy = spoiltAt(ends[9]! + 2_000)
+    Fs.truncateSync(`${copy}-wal`, Number(/shorten that file to (\d+)/.exec(await refusalOf(layerAt(copy)))![1]))
+    assert.lengthOf(await journalOf(await open(layerAt(copy)), "a"), 10)
+    for (let offset = ends[18]!; offset < ends[19]!; offset += 4_120) {
+      assert.isAtLeast((await journalOf(await open(layerAt(spoiltAt(offset + 100))), "a")).length, 19)
+    }
+  })
+
   it("reports a damaged room, and still reads the others", async () => {
     const { file, layer } = place()
     const first = await open(layer)

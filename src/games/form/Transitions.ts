@@ -10,7 +10,7 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import type { Stage } from "../../protocol/Match.ts"
 import type { Envelope, Facts } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
-import { adopted, changed, handOver, mutableCopy } from "../twin/Twin.ts"
+import { adopted, changed, forget, mutableCopy } from "../twin/Twin.ts"
 import { Call, type Occasion, refused } from "./Call.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
 import type { Plan } from "./Plan.ts"
@@ -133,7 +133,8 @@ class Progress {
       if (isWithoutDraft) {
         const next = invoke(before, given)
         if (!isContainer(next)) throw new TypeError(`${rule} uses withoutDraft, so it must return the next state.`)
-        handOver(before, next)
+        // The rule may have changed the state in place by mistake, which the twin would not notice and later undo.
+        forget(before)
         return next
       }
       let hasReturnedState = false

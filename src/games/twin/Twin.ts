@@ -73,13 +73,7 @@ export const changed = <A extends object>(state: A, rule: (twin: A) => void): A 
   return next
 }
 
-/** Passes the twin on to a state that was built without it. */
-export const handOver = (state: object, next: object): void => {
-  const twin = twins.get(state)
-  if (twin !== undefined) twins.set(next, twin)
-}
-
-/** Call it if a state has been changed in place, as a test may do. */
+/** Call it if a state may have been changed in place. */
 export const forget = (state: unknown): void => void twins.delete(state as object)
 
 /** A value that a rule has built, as a restart would load it. It shares no object with the rule. */

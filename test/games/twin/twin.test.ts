@@ -4,7 +4,7 @@ import { inspect } from "node:util"
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext, runInThisContext } from "node:vm"
 import * as Random from "../../../src/core/data/Random.ts"
-import { changed, handOver } from "../../../src/games/twin/Twin.ts"
+import { changed } from "../../../src/games/twin/Twin.ts"
 import { fc } from "../../setup/chance.ts"
 
 /** What a restart makes of a value. It is written without the product's code. */
@@ -118,9 +118,7 @@ it("gives the same states as plain copies do, whatever happens between the rules
         if (kind === "throw") assert.throws(() => changed(state, (twin) => (rule(twin), assert.fail("Bug."))), "Bug.")
         if (kind === "stop") interrupt((hang) => changed(state, (twin) => (rule(twin), hang())))
         if (kind === "rebuild" && objectsIn(state).length < 40) {
-          const next = { ...state, b: older.a ?? null, c: older.a ?? null }
-          handOver(state, next)
-          state = next
+          state = { ...state, b: older.a ?? null, c: older.a ?? null }
         }
         const expected = reloaded(state)
         ruleOf(seed + 1)(expected)

@@ -79,7 +79,8 @@ export const refusePeerRooms = Effect.fnUntraced(function*(place: DataDirectory,
   if (holdsBoth && isAskedFor) return
   const advice = holdsBoth ? "To open the embedded storage that is also there, add \"--storage raft\"." : (
     "To move them, start that server with a backend token, and run \"hostless backup FILE --stop\". "
-    + "Then start this one on a new data directory, and run \"hostless restore FILE\"."
+    + "Then start this one on a new data directory, and run \"hostless restore FILE\". "
+    + "To keep the players' links working, set GAME_KEY to the key in them."
   )
   return yield* new StartError({
     detail: [
@@ -90,11 +91,14 @@ export const refusePeerRooms = Effect.fnUntraced(function*(place: DataDirectory,
   })
 })
 
-/** Likewise, a peer would start empty beside the embedded storage. `reason` says why this server is a peer. */
-export const refuseStoredRooms = Effect.fnUntraced(function*(place: DataDirectory, reason: string) {
+/** Likewise, a peer would start empty beside the embedded storage. `selectedBy` is the option that makes this server a peer, if any. */
+export const refuseStoredRooms = Effect.fnUntraced(function*(place: DataDirectory, selectedBy: string | null) {
   if ((yield* holdsPeerRooms(place.dataDir)) || !(yield* holdsStorage(place))) return
+  const cause = selectedBy === null
+    ? "this game runs among peers by default. To continue its rooms, add --storage raft"
+    : `${selectedBy} selects a peer cluster. To continue its rooms, remove that option`
   return yield* new StartError({
-    detail: `${place.dataDir} holds the embedded storage of ${place.game}, which a peer cannot open, and ${reason}. `
-      + "To continue its rooms, add --storage raft. For a peer cluster, choose another --data-dir."
+    detail: `${place.dataDir} holds the embedded storage of ${place.game}, which a peer cannot open, and ${cause}. `
+      + "For a peer cluster, choose another --data-dir."
   })
 })

@@ -110,10 +110,7 @@ const serve = (asked: Asked) =>
     const selectedBy = mode._tag === "peers" ? mode.selectedBy : null
     if (Option.isSome(given.dataDir)) {
       const place = { dataDir: given.dataDir.value, game: game.name, cluster: given.cluster }
-      const reason = selectedBy === null
-        ? "this game runs among peers by default"
-        : `${selectedBy} selects a peer cluster`
-      if (storage === undefined) yield* ServerStart.refuseStoredRooms(place, reason)
+      if (storage === undefined) yield* ServerStart.refuseStoredRooms(place, selectedBy)
       else if (!("url" in storage)) yield* ServerStart.refusePeerRooms(place, Option.isSome(asked.storage))
     }
     const hooks = yield* ServerOption.layerOf(given.server, game, site === null ? "host" : "tabs")

@@ -6,7 +6,7 @@ import { numbered, type RoomState } from "../../../src/core/room/Room.ts"
 import { groupOf, shardOf } from "../../../src/layers/cluster/Ring.ts"
 import { snapshotRow } from "../../../src/layers/cluster/runner/RoomJournal.ts"
 import { statementsOf } from "../../../src/layers/storage/postgres/PostgresStatements.ts"
-import { settingsOf } from "../../../src/layers/storage/postgres/PostgresValues.ts"
+import { uploadsOf } from "../../../src/layers/storage/postgres/PostgresValues.ts"
 import { decodeBody } from "../../../src/protocol/Frame.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
 import { statusOf } from "../../layers/host/backend/project.ts"
@@ -65,9 +65,10 @@ export const withOneRoom = async (url: string, size: number) => {
           })
         })
       )
-      const settings = settingsOf(statements)
-      const given = settings.text.replace(/\$(\d+)/g, (_, number) => pg.escapeLiteral(settings.values[number - 1]!))
-      await sql(`${given};${statements.text}`)
+      const given = uploadsOf(statements).map(({ text, values }) =>
+        text.replace(/\$(\d+)/g, (_, number) => pg.escapeLiteral(values[number - 1]!))
+      )
+      await sql([...given, statements.text].join(";"))
     }
   }
   return { ...own, ...pool, copy, name: cluster }

@@ -1,6 +1,6 @@
 /** One process with a runner, a gateway and a storage of its own, as `serve` and `attach` run by default. */
 import { assert, it } from "vitest"
-import { game, Schema } from "../../src/entries/games.ts"
+import { game, Schema, withoutDraft } from "../../src/entries/games.ts"
 import { audited, story } from "./ways.ts"
 
 const alone = { nodes: ["server"] }
@@ -77,3 +77,33 @@ it("an edited move on a gateway and a standby changes no result, although their 
     await room.moves.earn!()
     assert.deepEqual(room.view, { rewards: [first, 11 - first] })
   }, { nodes: ["A"] }))
+
+it.each([
+  ["a view that reverses the state's list", { view: (state) => ({ last: state.log.reverse().length }) }],
+  ["a rule without a draft that changes its argument", {}]
+])("%s loses no move, and leaves their order", (_, members) => {
+  const buggy = game({
+    name: "log",
+    State: Schema.Struct({ log: Schema.Array(Schema.Int) }),
+    setup: () => ({ log: [] }),
+    moves: {
+      add: (state) => void state.log.push(state.log.length),
+      addInPlace: withoutDraft((state) => {
+        state.log.push(state.log.length)
+        return { ...state }
+      })
+    },
+    ...members
+  })
+  return story("runners", buggy, null, async (running) => {
+    const room = await running.join("Ada")
+    for (const end of ["kill", "stop", "kill"] as const) {
+      for (const move of ["add", "addInPlace", "add"]) await room.moves[move]!()
+      await running[end]("server")
+      await running.restart("server")
+      await running.settle()
+    }
+    const { state } = await running.backend("server").read("table")
+    assert.deepEqual(state, { log: [0, 1, 2, 3, 4, 5, 6, 7, 8] })
+  }, alone)
+})

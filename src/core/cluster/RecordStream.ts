@@ -111,9 +111,13 @@ export class RecordReader {
     return known.copier.copy(base)
   }
 
+  baseOf(room: RoomId): RoomState | null {
+    return this.rooms.get(room)?.base ?? null
+  }
+
   /** Null unless the record follows the room's base. */
   read(room: RoomId, record: Uint8Array): RoomState | null {
-    const state = stateAfter(this.rooms.get(room)?.base ?? null, [record])
+    const state = stateAfter(this.baseOf(room), [record])
     return state?.room === room ? this.whole(state) : null
   }
 

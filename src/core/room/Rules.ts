@@ -93,6 +93,7 @@ export type Feature =
   | "onAnswer"
   | "onCommand"
   | "onErase"
+  | "views"
   | "withoutDraft"
 
 /** Every `state` here is a room's `game`: an envelope around the game's own state (`protocol/RuleEnvelope.ts`). */

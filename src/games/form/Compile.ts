@@ -82,6 +82,7 @@ const membersOf = ({ form, lobbyMoves, moves, predicts, timers }: Plan): Pick<An
       onAnswer: form.onAnswer !== undefined,
       onCommand: form.onCommand !== undefined,
       onErase: form.onErase !== undefined,
+      views: form.view !== undefined || form.privateView !== undefined,
       withoutDraft: functions.some(([, rule]) => marksOf(rule as Run).isWithoutDraft) ||
         [...allMoves, ...timers].some(([, { isWithoutDraft }]) => isWithoutDraft)
     },

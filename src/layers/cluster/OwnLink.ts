@@ -3,7 +3,6 @@
  * Like a socket's messages, those of one turn of the event loop are handled together, and never inside the sender's call.
  */
 import { Context, Effect, Layer, Stream } from "effect"
-import type { ViewCache } from "../../core/host/faults/ViewCache.ts"
 import type { Conversation, MessageOf } from "../../protocol/Conversation.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { ClientPort } from "../../services/clients/ClientPort.ts"
@@ -21,8 +20,6 @@ const changesMax = 2
 
 export class End {
   readonly changes = new Subscribers<LinkChange>("own link", changesMax, "dying")
-  /** Set on the gateway's end. */
-  views: ViewCache | null = null
   private node: { readonly peer: Peer; readonly queues: Queues } | null = null
   private isDeliveryDue = false
   private other: End = this
@@ -43,10 +40,6 @@ export class End {
     return this.other.node?.peer ?? null
   }
 
-  get otherViews(): ViewCache | null {
-    return this.other.views
-  }
-
   open(peer: Peer, queues: Queues): void {
     this.node = { peer, queues }
     this.other.changes.publish({ _tag: "up", peer })
@@ -54,7 +47,6 @@ export class End {
 
   close(peerId: PeerId): void {
     this.node = null
-    this.views = null
     this.other.changes.publish({ _tag: "down", peerId, reason: "left" })
   }
 

@@ -37,7 +37,6 @@ export const make = Effect.gen(function*() {
     health: health as ReadonlyMap<PeerId, "up" | "suspect">,
     versions,
     activity,
-    ownLink,
     /** Whether the peer is the runner or gateway in this same process. */
     isOwn: (peer: PeerId): boolean => peer === ownLink?.peer?.peerId,
     /** Monotonic time. */

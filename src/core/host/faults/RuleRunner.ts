@@ -137,14 +137,14 @@ export class RuleRunner {
     return suspended === undefined && this.awaitsPeer(room)
   }
 
-  /** Tries the proposals, which must be for different rooms, and prepares the `views` of their results. */
-  judge(proposals: ReadonlyArray<Proposal>, views: ViewCache = this.views): ReadonlyArray<Verdict> {
+  /** Tries the proposals, which must be for different rooms. */
+  judge(proposals: ReadonlyArray<Proposal>): ReadonlyArray<Verdict> {
     const { trial } = this
     if (!proposals.some(({ drafts }) => callsRules(drafts))) {
       return proposals.map((proposal) => this.logged(trial.decide(this.marked(proposal), this.policy())))
     }
     const verdicts = proposals.map((proposal) => new Verdict(this.marked(proposal)))
-    this.reporting((enter) => this.tryAll(verdicts, views, enter))
+    this.reporting((enter) => this.tryAll(verdicts, enter))
     for (const verdict of verdicts) this.record(this.logged(verdict))
     if (this.game.Summary !== undefined) this.checkSummaries(verdicts)
     return verdicts
@@ -226,8 +226,8 @@ export class RuleRunner {
     })
   }
 
-  private tryAll(verdicts: ReadonlyArray<Verdict>, views: ViewCache, enter: (room: RoomId) => void): void {
-    const { trial } = this
+  private tryAll(verdicts: ReadonlyArray<Verdict>, enter: (room: RoomId) => void): void {
+    const { trial, views } = this
     const policy = this.policy()
     const watched = verdicts.filter(({ proposal }) => views.isWanted(proposal.room))
     const results = attemptEach<void>([

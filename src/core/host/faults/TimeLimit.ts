@@ -62,7 +62,8 @@ export const install = (interrupter: Interrupter): () => void => {
 /** Zero if nothing can be interrupted. */
 export const limitMs = (): number => installed[0]?.limitMs ?? 0
 
-const caught = <A>(task: () => A): A | Failed => {
+/** Runs a task without a limit. */
+export const caught = <A>(task: () => A): A | Failed => {
   try {
     return task()
   } catch (thrown) {

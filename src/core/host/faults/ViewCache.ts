@@ -8,7 +8,7 @@ import { ViewChecks } from "../../data/checks/ViewChecks.ts"
 import type { AnyRules } from "../../room/Rules.ts"
 import * as Secrets from "../../room/Secrets.ts"
 import { developmentOf } from "./Development.ts"
-import { attempt, attemptEach, Failed, limitMs, RuleTimeout } from "./TimeLimit.ts"
+import { attempt, attemptEach, caught, Failed, limitMs, RuleTimeout } from "./TimeLimit.ts"
 
 /** A state is shown within a few ticks. */
 const statesMax = 8
@@ -79,10 +79,12 @@ export class ViewCache {
     cutAfter(entry.latest, statesMax - 1)
   }
 
-  /** Prepares the views of those states that are wanted and not prepared yet, under one time limit. */
+  /** Prepares the views of those rooms that are wanted. They share one time limit, if any code of the game runs for them. */
   prepareAll(states: ReadonlyArray<RoomState>): void {
-    const wanted = states.filter((state) => this.isWanted(state.room) && this.prepared(state) === undefined)
-    attemptEach(wanted.map((state) => () => this.prepare(state))).forEach((result, at) => {
+    const wanted = states.filter(({ room }) => this.isWanted(room))
+    const tasks = wanted.map((state) => () => this.prepare(state))
+    const results = this.rules.has.views ? attemptEach(tasks) : tasks.map(caught)
+    results.forEach((result, at) => {
       if (result instanceof Failed) this.notPrepared(wanted[at]!, result)
     })
   }

@@ -18,7 +18,7 @@ import { isAction } from "../../../core/room/Actions.ts"
 import { matchesDigest } from "../../../core/room/Digests.ts"
 import * as Room from "../../../core/room/Room.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
-import { type PublicCall, rememberAll } from "../../../core/room/Trail.ts"
+import { callsBetween, type PublicCall, rememberAll } from "../../../core/room/Trail.ts"
 import { wear, wornMax } from "../../../core/room/Wear.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { load } from "../../../games/Load.ts"
@@ -224,10 +224,10 @@ export class AttachedRooms {
     if (!isAdded) read.logs.forEach(({ room }) => this.watch(room, null))
   }
 
-  /** The runner in this process has checked its states, and sends each of them whole. */
+  /** The runner in this process sends its own objects, which it has checked. */
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
     if (!this.isOwner(from, state.room, epoch)) return
-    if (this.deps.post.isOwn(from)) this.take(state)
+    if (this.deps.post.isOwn(from)) this.take(this.deps.game.has.views ? this.copyOf(state) : state)
     else this.takeIfValid(this.records.whole(state))
   }
 
@@ -252,6 +252,17 @@ export class AttachedRooms {
     this.arrived.clear()
     this.deps.views.prepareAll(states)
     for (const state of states) this.show(state, nowMs)
+  }
+
+  /** A `view` that changes its argument by mistake must not reach the runner's state. */
+  private copyOf(state: Room.RoomState): Room.RoomState {
+    const base = this.records.baseOf(state.room)
+    const before = this.stateOf(state.room)
+    const copy = this.records.whole(state)
+    if (this.deps.game.prediction && base !== null && base.seq === before?.seq) {
+      rememberAll(before.game, callsBetween(base.game, state.game) ?? [], copy.game)
+    }
+    return copy
   }
 
   private readonly isCall = (call: unknown): call is PublicCall =>

@@ -156,7 +156,6 @@ export const make = Effect.fnUntraced(
     const keepUndone = yield* UndoneRooms.sender(group)
     const { applier, recorder, views } = (yield* Supervision).ruleRunner
     recorder.isOn = false
-    if (post.ownLink !== null) post.ownLink.views = views
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({
       game,

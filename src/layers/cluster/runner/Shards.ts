@@ -224,10 +224,8 @@ export class Shards {
     return hosted?.reign.epoch !== reign.epoch || hosted.state.ended ? null : hosted
   }
 
-  /** The gateway in this process will show these states, so its views are computed under the same time limit. */
   private orderAll(proposals: ReadonlyArray<Proposal>, nowMs: number): void {
-    const { post, ruleRunner } = this.context
-    for (const verdict of ruleRunner.judge(proposals, post.ownLink?.otherViews ?? undefined)) {
+    for (const verdict of this.context.ruleRunner.judge(proposals)) {
       this.rooms.get(verdict.proposal.room)!.append(verdict, nowMs)
     }
   }

@@ -48,6 +48,8 @@ export class StateGuard {
   validated: unknown
   private copies = new FrozenCopies()
   private readonly states: StateCheck
+  /** The check knows a room by this. */
+  private readonly lineage: RoomState["lineage"] = []
   private hasWarnedOfField = false
 
   constructor(private readonly game: AnyGame) {
@@ -84,7 +86,7 @@ export class StateGuard {
   /** Applies a node's check to a state. `before` is a valid one. */
   checked(what: string, state: unknown, before?: unknown): unknown {
     const { State } = this.game
-    const roomWith = (game: unknown): RoomState => ({ room: mainRoom, game }) as RoomState
+    const roomWith = (game: unknown): RoomState => ({ room: mainRoom, lineage: this.lineage, game }) as RoomState
     try {
       this.states.check(roomWith(state), before === undefined ? null : roomWith(before))
     } catch (cause) {

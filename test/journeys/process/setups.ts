@@ -82,8 +82,7 @@ export const setup = async (
   const urls = name === "runners and gateways" ? allUrls.slice(2) : allUrls
   let running: ReadonlyArray<Run> = []
 
-  const launch = (file: string, at: number): Run => {
-    const ip = addresses[at]!
+  const launch = (file: string, at: number, ip = addresses[at]!): Run => {
     const all = { ...relaxed(), ...withToken, GAME_KEY: key, ...env }
     if (name === "attach") {
       return new Run([file, ip, database!.url], all, [process.execPath, join(project, "attach.mjs")])
@@ -126,6 +125,9 @@ export const setup = async (
         timeoutMs: 150_000
       })
     },
+    signal: (at: number, signal: NodeJS.Signals): void => running[at]!.signal(signal),
+    /** Starts one more process like the first, at another address. */
+    twin: (): Run => launch(join(project, "1.mjs"), 0, lan.nextAddress()),
     kill: () => Promise.all(running.map((one) => one.kill())),
     stop: (withinMs = 30_000) => {
       running.forEach((one) => one.signal("SIGTERM"))

@@ -89,3 +89,48 @@ describe.each(setupNames)("%s (skipped without PostgreSQL or the right to mount)
     await audit(2)
   })
 })
+
+test.skipIf(!hasPostgres)("an owner that is deposed while it is paused can store nothing afterwards", async () => {
+  const servers = await setup("runners and gateways")
+  const { audit, move } = ledgerOf(servers)
+  await servers.start()
+  const ada = await audit()
+  // One of the two owns the room, and has a move to store when it continues.
+  for (const runner of [0, 1, 0]) {
+    await move(ada)
+    servers.signal(runner, "SIGSTOP")
+    for (let moves = 0; moves < 5; moves++) assert.isTrue(await move(ada))
+    servers.signal(runner, "SIGCONT")
+    await eventually("the runner to rejoin", async () => {
+      assert.isTrue(await move(ada))
+      return servers.logs().split("considered this runner dead").length > 1 &&
+          (await servers.answers("ready")).every(Boolean)
+        || null
+    }, { timeoutMs: 60_000 })
+    await sleep(4_000)
+  }
+  const seen = ada.view
+  await servers.kill()
+  ada.close()
+  await servers.start()
+  assert.deepEqual((await audit()).view, seen)
+})
+
+test("a paused server keeps the embedded storage to itself", async () => {
+  const servers = await setup("one server")
+  const { audit, move } = ledgerOf(servers)
+  await servers.start()
+  const ada = await audit()
+  await move(ada)
+  servers.signal(0, "SIGSTOP")
+  const late = move(ada)
+  const twin = servers.twin()
+  assert.equal((await twin.end(60_000)).code, 1)
+  servers.signal(0, "SIGCONT")
+  assert.match(twin.stderr, /is in use by another process/)
+  assert.isTrue(await late)
+  await servers.kill()
+  ada.close()
+  await servers.start()
+  await audit()
+})

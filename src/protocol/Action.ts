@@ -3,10 +3,12 @@
  *
  * Each sender (a client session or a bot) has one numbered batch in flight and repeats it until it gets the result. A
  * batch becomes a single event, and the room's state keeps a receipt for each sender's latest batch. Any host can
- * therefore recognise a repeat, and any node can report the result (client sessions: Ongaro's thesis, section 6.3).
+ * therefore recognise a repeat, and any node can report the result (client sessions: Ongaro's thesis, section 6.3). The
+ * receipt has a digest of the batch, so that another batch with the same number is refused.
  */
 import { Schema } from "effect"
 import { Count, Profile, SeatId, Seq, TokenHash } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 /** The maximum size of one action as MessagePack, unless the game sets its own. */
 export const actionBytesMax = 1_024
@@ -31,8 +33,11 @@ export const Batch = Schema.Struct({
 })
 export type Batch = typeof Batch.Type
 
-/** A batch on its way from a node into the log. `sender` is the hash of the sender's secret. */
-export const Request = Schema.Struct({ ...Batch.fields, sender: TokenHash, by: Actor })
+/** The hash of a batch as it was sent, before its actions were parsed. Missing in what 0.6.0 or earlier stored. */
+export const digest = optional(Count)
+
+/** A batch on its way from a node into the log. `sender` is the hash of the sender's secret. The parser sets `digest`. */
+export const Request = Schema.Struct({ ...Batch.fields, sender: TokenHash, by: Actor, digest })
 export type Request = typeof Request.Type
 
 /** `[index in the batch, reason]` for each refused action. */
@@ -44,7 +49,7 @@ const Refusals = Schema.Array(Schema.Tuple(Count, Schema.String.pipe(Schema.maxL
 export const Result = Schema.Struct({ number: Count, seq: Seq, refusals: Schema.NullOr(Refusals) })
 export type Result = typeof Result.Type
 
-export const Receipt = Schema.Struct({ sender: TokenHash, number: Count, seq: Seq, refusals: Refusals })
+export const Receipt = Schema.Struct({ sender: TokenHash, number: Count, digest, seq: Seq, refusals: Refusals })
 export type Receipt = typeof Receipt.Type
 
 export const Receipts = Schema.Struct({

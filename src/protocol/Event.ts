@@ -6,7 +6,7 @@
  */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
-import { Actions, actionsPerBatchMax, Actor, Receipts } from "./Action.ts"
+import { Actions, actionsPerBatchMax, Actor, digest, Receipts } from "./Action.ts"
 import { announcedFields } from "./Announced.ts"
 import { BackendRecord, FormerAccounts, keyBytes } from "./BackendRecord.ts"
 import { bodyBytesMax } from "./Frame.ts"
@@ -171,7 +171,7 @@ export const ActionsTaken = Schema.TaggedStruct("actions", {
   ...numbered,
   by: Actor,
   actions: Actions,
-  batch: optional(Schema.Struct({ sender: TokenHash, number: Count })),
+  batch: optional(Schema.Struct({ sender: TokenHash, number: Count, digest })),
   /** `[index, action]` for each action at which the rules have failed. `actions` has a placeholder there. */
   failed: optional(Schema.Array(Schema.Tuple(Count, Schema.Unknown)).pipe(Schema.maxItems(actionsPerBatchMax))),
   /** The errors of the first few of those, with which every node can save a recording. */

@@ -131,6 +131,38 @@ describe("a batch of actions", () => {
     assert.deepStrictEqual(ownState(room.state.game), { 1: [1, 3] })
   })
 
+  it.each<[string, number, number, Array<number>]>([
+    ["other actions", 2, 2, [7]],
+    ["more actions", 2, 2, [2, 2]],
+    ["the same actions, sent later", 2, 9, [2]],
+    ["an earlier number, sent later", 1, 9, [1]]
+  ])("is refused if it reuses a number: %s", (_, number, since, notes) => {
+    const room = hosted(notebook("tick"))
+    for (const used of [1, 2]) room.request(batchOf(1, used, 2))
+    const other = batchOf(1, number, since, 1, notes)
+    room.request(other)
+    const { refusals } = Actions.resultOf(room.state, other.sender, other)!
+    assert.deepEqual(refusals!.map(([, reason]) => /already used.*unchanged\.$/.test(reason)), notes.map(() => true))
+    assert.deepEqual(Actions.resultOf(room.state, other.sender, batchOf(1, 2, 2))!.refusals, [])
+    assert.deepStrictEqual(ownState(room.state.game), { 1: [1, 2] })
+  })
+
+  it("gets its own result again although the host has parsed its argument", () => {
+    const write = move(Schema.NumberFromString, () => {})
+    const room = hosted(notebook("tick", { moves: { write } }))
+    const batch = { ...batchOf(1, 1, 2), actions: [{ move: "write", arg: "7" }] }
+    room.request(batch)
+    assert.deepEqual(Actions.resultOf(room.state, batch.sender, batch)!.refusals, [])
+  })
+
+  it("is reported as applied by a receipt of 0.6.0 only if it may be a repeat", () => {
+    const room = hosted(notebook("tick"))
+    const { actions, number, sender } = batchOf(1, 1, 2)
+    room.append([{ _tag: "actions", by: 1 as never, actions, batch: { sender, number } }])
+    assert.deepEqual(Actions.resultOf(room.state, sender, batchOf(1, 1, 2))!.refusals, [])
+    assert.isNull(Actions.resultOf(room.state, sender, batchOf(1, 1, room.state.seq))!.refusals)
+  })
+
   it("is not applied again after its receipt was dropped", () => {
     const room = hosted(notebook("tick"))
     const first = batchOf(0, 1, room.state.seq)

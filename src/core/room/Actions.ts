@@ -6,6 +6,7 @@ import {
   type Receipt,
   type Receipts,
   receiptsMax,
+  type Request,
   type Result
 } from "../../protocol/Action.ts"
 import type { EventOf, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
@@ -13,6 +14,7 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../../protocol/Ids.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
 import { check, fitsExactly } from "../data/ClientValues.ts"
+import { hash } from "../data/StateHash.ts"
 import { type Applying, around, callIn, withResult } from "./Applying.ts"
 import { isFinished } from "./BackendRecord.ts"
 import { moveProblem } from "./context/RuleNames.ts"
@@ -35,19 +37,39 @@ const including = ({ forgottenUpTo, kept }: Receipts, receipt: Receipt): Receipt
 }
 
 /**
+ * Tells a repeat from another batch with the same number. It covers `since`, because a program that has restarted may
+ * well make the same move again. The actions must be in normal form, and not parsed yet.
+ */
+export const digestOf = ({ actions, since }: Pick<Batch, "actions" | "since">): number => hash([since, actions])
+
+const reusedNumber = "This client has already used this batch number for another batch. " +
+  "Make a new clientId whenever the program starts, and repeat a batch unchanged."
+
+/** The result of a batch whose sender has already had this number, or a higher one, applied. */
+const resultBy = (receipt: Receipt, seq: Seq, batch: Batch & Pick<Request, "digest">): Result => {
+  const { number, since } = batch
+  const unknown = { number, seq, refusals: null }
+  const repeated = { number, seq: receipt.seq, refusals: receipt.refusals }
+  // A repeat was first sent before the receipt's event, unless a rollback or an import has renumbered the log.
+  const isLater = since >= receipt.seq
+  if (number < receipt.number) return isLater ? refusing(batch, reusedNumber) : unknown
+  if (receipt.digest === undefined) return isLater ? unknown : repeated
+  return receipt.digest === (batch.digest ?? digestOf(batch)) ? repeated : refusing(batch, reusedNumber)
+}
+
+/**
  * The result of a batch, or null if it is still to be applied. A batch whose receipt may have been dropped has an unknown
  * result. One from before a seal is refused, because its sender may have been told that the seal has cancelled it.
  */
 export const resultOf = (
   { receipts, seq, unsealedAt = 0 as Seq }: RoomState,
   sender: TokenHash,
-  batch: Batch
+  batch: Batch & Pick<Request, "digest">
 ): Result | null => {
   const { number, since } = batch
   const receipt = receipts?.kept.find((one) => one.sender === sender)
-  if (receipt?.number === number) return { number, seq: receipt.seq, refusals: receipt.refusals }
-  const isUnknown = receipt === undefined ? since < (receipts?.forgottenUpTo ?? 0) : number < receipt.number
-  if (isUnknown) return { number, seq, refusals: null }
+  if (receipt !== undefined && number <= receipt.number) return resultBy(receipt, seq, batch)
+  if (receipt === undefined && since < (receipts?.forgottenUpTo ?? 0)) return { number, seq, refusals: null }
   return since < unsealedAt ? refusing(batch, "An update of the game interrupted this action.") : null
 }
 
@@ -195,5 +217,5 @@ export const apply = (
   if (batch === undefined) return state
   // A room has no receipts if its game gained actions after it was opened.
   const receipts = state.receipts ?? noReceipts(0 as Seq)
-  return { ...state, receipts: including(receipts, { sender: batch.sender, number: batch.number, seq, refusals }) }
+  return { ...state, receipts: including(receipts, { ...batch, seq, refusals }) }
 }

@@ -4,13 +4,13 @@
  * the logs of earlier releases are applied as they were written.
  */
 import type { Schema } from "effect"
-import { isReadable, nameOf, Profile, type SeatId } from "../../../protocol/Ids.ts"
+import { isReadable, nameOf, Profile, type SeatId, type Seq } from "../../../protocol/Ids.ts"
 import { type Applicant, RoomOptions } from "../../../protocol/Match.ts"
 import { check, type Checked, fitsExactly, stripped } from "../../data/ClientValues.ts"
 import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
 import { logsCodec } from "../../data/codec/Logs.ts"
 import { firstDifferences } from "../../data/StateHash.ts"
-import { type ActionRules, parsed } from "../../room/Actions.ts"
+import { type ActionRules, digestOf, parsed } from "../../room/Actions.ts"
 import { type AnyRules, optionRulesOf } from "../../room/Rules.ts"
 
 type AnySchema = Schema.Schema.AnyNoContext
@@ -109,16 +109,21 @@ interface Chosen {
   readonly profile?: Applicant
   readonly by?: SeatId | string
   readonly actions?: ReadonlyArray<unknown>
+  readonly since?: Seq
 }
 
-/** A request with its profile, actions and spectator's name in normal form, and its actions parsed. Null if an action has none. */
+/**
+ * A request with its profile, actions and spectator's name in normal form, and its actions digested and parsed. Null if an
+ * action has no normal form.
+ */
 export const request = <R extends Chosen>(given: R, rules: ActionRules): R | null => {
   if (given.profile !== undefined) return { ...given, profile: profile(given.profile) }
-  if (given.actions === undefined) return given
+  if (given.actions === undefined || given.since === undefined) return given
   const checked = actions(given.actions, rules.actionBytesMax)
   if (typeof checked === "string") return null
   const by = typeof given.by === "string" ? playerName(given.by) : given.by
-  return { ...given, actions: checked.value.map((action) => parsed(rules, action)), by }
+  const digest = digestOf({ actions: checked.value, since: given.since })
+  return { ...given, actions: checked.value.map((action) => parsed(rules, action)), by, digest }
 }
 
 /** Effect lets a struct without fields accept anything. */

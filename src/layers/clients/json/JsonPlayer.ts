@@ -11,6 +11,7 @@ import type { Clock } from "../../../browser/webrtc/Clock.ts"
 import type { Heard } from "../../../core/client/session/Hearing.ts"
 import { continues } from "../../../core/client/session/Views.ts"
 import { check } from "../../../core/data/ClientValues.ts"
+import { isEqual } from "../../../core/data/StateHash.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
@@ -103,7 +104,7 @@ export class JsonPlayer {
   /** The requests that came before the player was in the room. Null once it is. */
   private waiting: Array<JsonRequest> | null = []
   private token: string | null = null
-  private batch: { readonly number: number; isSettled: boolean } = { number: 0, isSettled: true }
+  private batch: { readonly number: number; unsettled: Actions | null } = { number: 0, unsettled: null }
   /** The latest view, if it shows the player's seat at this node. */
   private seatedIn: RoomView | null = null
   private servers = "[]"
@@ -316,13 +317,13 @@ export class JsonPlayer {
       continues(seatedIn, shown.view)
   }
 
-  private act(room: ConnectedRoom, { actions, number, since }: Actions): string | void {
+  private act(room: ConnectedRoom, request: Actions): string | void {
+    const { actions, number, since } = request
     const { batch: last } = this
-    if (number === last.number && !last.isSettled) return
-    if (!last.isSettled) return `number: Wait for the results of batch ${last.number} before sending another.`
+    if (isEqual(request, last.unsettled)) return
+    if (last.unsettled !== null) return `number: Wait for the results of batch ${last.number} before sending another.`
     if (number < last.number) return `number: Expected a number above ${last.number}.`
-    const batch = { number, isSettled: false }
-    this.batch = batch
+    this.batch = { number, unsettled: request }
     this.soon(async () => {
       const { game } = this.node
       // A node would refuse the whole batch for one action that is too large. Every server leaves out the same ones.
@@ -330,7 +331,7 @@ export class JsonPlayer {
       const fitting = actions.filter((_, at) => typeof checked[at] !== "string")
       const sent = fitting.length === 0 ? [] : room.client.sendBatch({ actions: fitting, number, since })
       const settled = await Promise.allSettled(sent)
-      batch.isSettled = true
+      this.batch = { number, unsettled: null }
       // On another server, the batch still has its true result.
       if (this.isOver) return
       this.flush(true)

@@ -116,7 +116,8 @@ class ClientActions implements Watcher {
   receive(sent: SendActions): boolean {
     if (sent.sender !== (this.batch ?? sent).sender) return false
     const checked = Boundary.actions(sent.actions, this.game.actionBytesMax)
-    const batch = typeof checked === "string" ? sent : { ...sent, actions: checked.value }
+    // Actions without a normal form cannot be digested, and their refusal needs only their number.
+    const batch = { ...sent, actions: typeof checked === "string" ? sent.actions.map(() => null) : checked.value }
     const { gameClient, game, session } = this
     const { room } = batch
     const spectator = batch.spectator && Boundary.playerName(session.access?.name ?? batch.spectator)

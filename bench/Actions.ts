@@ -78,7 +78,8 @@ const isReady = (status: Status | null): boolean =>
 const start = Effect.fnUntraced(function*({ program }: Against.Build, storage: string | null) {
   const file = yield* gameFor(program)
   const ground = yield* BenchCluster.loopback
-  const mode = storage === null ? ["--election", "raft"] : ["--storage", storage]
+  const peers = [0, 1, 2].flatMap((index) => ["--peer", ground.address(index)])
+  const mode = storage === null ? ["--election", "raft", ...BenchCluster.invited, ...peers] : ["--storage", storage]
   const cluster = yield* BenchCluster.make(3, {
     program,
     ground,

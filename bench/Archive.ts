@@ -78,7 +78,7 @@ const measure = Effect.fnUntraced(function*({ directory, game, ground, program }
     botLog: "",
     env: { GAME_WARM_UP: "0" },
     command: ["serve", "--game", join(directory, "game.mjs"), "--server", join(directory, "server.mjs")],
-    more: ["--election", "bully", "--data-dir", join(directory, `${count}`), "--log-level", "error"]
+    more: ["--private", "--election", "bully", "--data-dir", join(directory, `${count}`), "--log-level", "error"]
   })
   const list = Effect.filterOrDieMessage(
     Effect.promise(() => listOwnRooms({ game, url: page, token: "ann", WebSocket: WebSocket as never })),

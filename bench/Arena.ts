@@ -43,7 +43,7 @@ const served = Effect.fnUntraced(function*(directory: string, definition: Templa
   const game = Template.gameOf(definition)
   yield* Effect.orDie(files.writeFileString(join(directory, "timed.js"), timedGame))
   const cluster = yield* BenchCluster.make(1, {
-    command: ["serve", "--game", join(directory, "timed.js"), "--election", "bully"],
+    command: ["serve", "--game", join(directory, "timed.js"), "--private", "--election", "bully"],
     isSettled: () => true
   })
   yield* cluster.settle

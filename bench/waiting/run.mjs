@@ -89,7 +89,9 @@ const start = async (kind, build, rooms) => {
   const isColyseus = kind === "colyseus"
   const server = run(
     isColyseus ? fileAt("../hosted/colyseusWaitingServer.mjs") : join(build, "bin/hostless.js"),
-    isColyseus ? [] : ["serve", ...serveFlags(kind, project, rooms)],
+    isColyseus
+      ? []
+      : ["serve", ...kind === "memory" || kind === "disk" ? ["--private"] : [], ...serveFlags(kind, project, rooms)],
     {
       env: { ...process.env, GAME_KEY: key, GAME_QUIET: "1", XDG_STATE_HOME: project },
       execArgv: [...process.execArgv, "--expose-gc", "--import", new URL("probe.mjs", import.meta.url).href],

@@ -4,7 +4,7 @@
  * small packets (a VPN, a wrong MTU), and a link over one would carry heartbeats but no room state. So `hello` and
  * `welcome` are padded, like QUIC's first packets (RFC 9000, section 14.1).
  *
- * In a private cluster these messages follow a Noise handshake and are encrypted.
+ * In a private cluster, and between processes with a database, these messages follow a Noise handshake and are encrypted.
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
@@ -37,6 +37,8 @@ export const Introduction = Schema.Struct({
   quorum: Schema.Boolean,
   /** Set if the node admits only clients that have signed in. */
   accounts: optional(Schema.Literal(true)),
+  /** Set if the node has a database, and so wants links only with nodes that use the same one. */
+  hasDatabase: optional(Schema.Literal(true)),
   peerId: PeerId,
   /** Increases with each restart of a node that keeps its id. */
   incarnation: Count,
@@ -65,14 +67,14 @@ export type Introduction = typeof Introduction.Type
  * - `cluster`, `game`: the cluster, or the game or its version differs.
  * - `settings`: a setting that must be the same on all nodes differs.
  * - `locked`, `removed`: a private cluster admits no new nodes, or has removed this one.
- * - `key`: the node's id belongs to another key.
+ * - `key`: the node's id belongs to another key, or its key is not in the other's database.
  * - `self`: the node dialled itself.
  * - `duplicate`: a node with this id is already linked.
  * - `full`: the cluster has reached its member limit.
  * - `direction`: both sides dialled, and the other connection takes precedence.
  * - `invalid`: the handshake was malformed.
  * - `twin`: another running process has the receiver's id, and the receiver must stop. `detail` names that process.
- * - `later`: the link was dropped a moment ago; retry later.
+ * - `later`: the link was dropped a moment ago, or the key has yet to be looked up; retry later.
  */
 export const RefusalReason = Schema.Literal(
   "version",

@@ -93,6 +93,14 @@ export const Registry = Schema.Struct({
 })
 export type Registry = typeof Registry.Type
 
+/** A storage keeps this many keys, which is twice as many as two full clusters need during a deploy. */
+export const keysMax = 4 * membersMax
+
+/** The X25519 keys that runners and gateways have registered, newest first; see `core/cluster/KeyRing`. */
+export const PublicKeys = Schema.Array(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/))).pipe(
+  Schema.maxItems(keysMax)
+)
+
 /**
  * Sets a shard's standby, or swaps owner and standby if `standby` is null. Ignored unless the lock is still at `turn`.
  */
@@ -115,6 +123,8 @@ export const Command = Schema.Union(
   Schema.TaggedStruct("remove", { by: Count, whom: Count, cause: ReignCause }),
   Schema.TaggedStruct("challenge", { whom: Count, isSuccessor: flag }),
   Schema.TaggedStruct("expel", { whom: Count, challenged: Count, ifUnused: flag }),
+  // The storage has been restored from a dump, so its members hold no lease in it.
+  Schema.TaggedStruct("restored", { joined: Count }),
   Schema.TaggedStruct("acquire", { by: Count, shards: Schema.Array(Shard).pipe(Schema.maxItems(shardCount)) }),
   Schema.TaggedStruct("change", { by: Count, changes: Schema.Array(LockChange).pipe(Schema.maxItems(shardCount)) })
 )

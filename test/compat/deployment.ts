@@ -8,9 +8,10 @@ import type { Status } from "../../src/protocol/Status.ts"
 import type * as Server from "../../src/server/index.ts"
 import { relaxed } from "../journeys/process/machine.ts"
 import { eventually, Lan, RealNode, Run } from "../journeys/process/nodes.ts"
+import { invited, listed } from "../journeys/process/peers.ts"
 import { linkPort, programsFor } from "./golden.ts"
 import { importFrom } from "./project.ts"
-import { commandOf, up } from "./releases.ts"
+import { commandOf, head, up } from "./releases.ts"
 
 export type DiceKind = "tick" | "committed" | "predicted"
 
@@ -75,6 +76,7 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     // A committed game has no lifetime, so its seats would expire on a slow machine.
     HOSTLESS_SEAT_KEPT_AFTER_RESTART_MS: "600000",
     GAME_KEY: key,
+    ...isPostgres && { GAME_STORAGE: storage },
     GAME_OPERATOR_TOKEN: operatorToken,
     GAME_BACKEND_TOKEN: backendToken,
     GOLDEN_BUG: phase === "record" ? "answer" : "",
@@ -89,6 +91,7 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
   }
   writeFileSync(join(project, "deliveries"), "")
   const nodes = new Map<string, RealNode>()
+  const addresses = new Map(names.map((name) => [name, lan.nextAddress()]))
   const versions = new Map<string, number>()
 
   const launch = (name: string, version: number, address: string, ...first: ReadonlyArray<string>) => {
@@ -110,7 +113,9 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     if (runnerAt === undefined) {
       const isBully = ordering === "tick" && !own.includes("--storage") && !own.includes("--election")
       const peers = ["--discovery-port", `${lan.discoveryPort}`, ...isBully ? ["--election", "bully"] : []]
-      return launch(name, version, lan.nextAddress(), "serve", ...peers, ...own)
+      // The releases up to 0.6.0 record an open cluster.
+      const access = root !== head ? [] : isBully && !own.includes("--quorum") ? invited : listed(addresses.values())
+      return launch(name, version, addresses.get(name)!, "serve", ...peers, ...access, ...own)
     }
     const command = hasGateway
       ? ["runner", "--link-port", linkPort]

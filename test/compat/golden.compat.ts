@@ -22,8 +22,8 @@ const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> 
   }
 }
 
-/** Leaves out the row that shows a restored dump. */
-const ofClusters = "WHERE cluster NOT LIKE 'restore of %'"
+/** Leaves out the row that shows a restored dump, and the one with the servers' keys. */
+const ofClusters = "WHERE cluster NOT LIKE '% of %'"
 
 /** Marks the tables and then the registry as newer, and checks that a runner refuses each without changing it. */
 const refusesNewer = async (url: string): Promise<void> => {

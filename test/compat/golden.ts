@@ -53,7 +53,7 @@ export const start = async (root: string, scenario: Scenario, storage: string, b
   const lan = new Lan()
   const address = runnerAt ?? lan.nextAddress()
   const project = programsFor(root)
-  const env = { GOLDEN_GAME: game }
+  const env = { GOLDEN_GAME: game, ...isPostgres && { GAME_STORAGE: storage } }
   const play = (role: string, ...rest: ReadonlyArray<string>): Run =>
     new Run([role, address, `${bots}`, ...rest], env, [node, join(project, "play.js")])
   const command = (...first: ReadonlyArray<string>): Run => {

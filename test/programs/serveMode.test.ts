@@ -3,8 +3,10 @@ import { Command } from "@effect/cli"
 import { NodeContext } from "@effect/platform-node"
 import { ConfigProvider, Effect, Redacted, Struct } from "effect"
 import { assert, describe, it } from "vitest"
+import * as OwnPeers from "../../src/programs/host/OwnPeers.ts"
 import { modeOf } from "../../src/programs/host/ServeMode.ts"
-import { options } from "../../src/programs/host/ServeOptions.ts"
+import { type Asked, options } from "../../src/programs/host/ServeOptions.ts"
+import * as Invitations from "../../src/programs/node/Invitations.ts"
 import type { Chosen } from "../../src/programs/rules/OwnGame.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { games } from "../../src/showcase/games/BuiltIn.ts"
@@ -13,17 +15,16 @@ const own: Chosen = { game: games["gather"]!, file: "game.ts" }
 const postgres = "--storage postgres://db/game"
 const invitation = Redacted.value(Invitation.create())
 
-/** The server for these options and `NAME=value` variables, or the reason why there is none. */
-const served = async (line: string, chosen: Chosen = own): Promise<string> => {
+/** Parses options and `NAME=value` variables. */
+const parse = async (line: string, chosen: Chosen): Promise<Asked> => {
   const words = line.split(" ").filter(Boolean)
   const variables = words.filter((word) => word.startsWith("GAME_"))
-  let result = ""
-  const command = Command.make("serve", Struct.omit(options, "game"), (asked) =>
-    Effect.sync(() => {
-      const mode = modeOf({ ...asked, game: chosen }, chosen)
-      if (mode._tag === "stored") result = "url" in mode.storage ? "PostgreSQL" : "embedded"
-      else result = mode._tag === "peers" ? "peers" : mode.detail
-    }))
+  let result!: Asked
+  const command = Command.make(
+    "serve",
+    Struct.omit(options, "game"),
+    (asked) => Effect.sync(() => void (result = { ...asked, game: chosen }))
+  )
   const args = words.filter((word) => !variables.includes(word))
   await Command.run(command, { name: "serve", version: "0" })(["node", "serve", ...args]).pipe(
     Effect.withConfigProvider(
@@ -33,6 +34,13 @@ const served = async (line: string, chosen: Chosen = own): Promise<string> => {
     Effect.runPromise
   )
   return result
+}
+
+/** The server for these options, or the reason why there is none. */
+const served = async (line: string, chosen: Chosen = own): Promise<string> => {
+  const mode = modeOf(await parse(line, chosen), chosen)
+  if (mode._tag === "stored") return "url" in mode.storage ? "PostgreSQL" : "embedded"
+  return mode._tag === "peers" ? "peers" : mode.detail
 }
 
 /** Without `--storage`, with PostgreSQL and with the embedded storage. A refusal must name the option. */
@@ -118,4 +126,52 @@ it.each<[string, Chosen]>([
 ])("a %s game runs among peers unless it is given a storage", async (_, chosen) => {
   const all = await Promise.all(["", "--share", postgres, "--storage raft"].map((line) => served(line, chosen)))
   assert.deepEqual(all, ["peers", "peers", "PostgreSQL", "embedded"])
+})
+
+describe("a peer cluster", () => {
+  const committed: Chosen = { game: games["raftian"]!, file: "game.ts" }
+  const majority = "--data-dir data --peer 10.0.0.1,10.0.0.2"
+
+  /** How the cluster plays, or the refusal. */
+  const played = async (line: string, chosen: Chosen = own): Promise<string> => {
+    const asked = await parse(line, chosen)
+    const peers = OwnPeers.of(asked, "--peer")
+    if (peers === null) return "as asked"
+    return peers.problem(Invitations.isAvailable(asked)) ?? (peers.hasMajority ? "majority" : "both sides")
+  }
+
+  it.each([
+    [`--private ${majority}`, "majority"],
+    [`GAME_JOIN=${invitation} --quorum --election bully ${majority}`, "majority"],
+    ["--private --election bully", "both sides"],
+    ["--transport amqp://ada:secret@broker --election bully", "both sides"],
+    ["--transport nats://token@broker --data-dir data --name a --peer a,b,c", "majority"],
+    [`--join https://game.example/#join=${invitation}`, "as asked"]
+  ])("starts with %s", async (line, result) => assert.equal(await played(line), result))
+
+  it.each<[string, RegExp, Chosen?]>([
+    ["--election bully", /needs an invitation\./],
+    [majority, /needs an invitation\./],
+    ["--transport nats://broker --election bully", /or the broker's credentials/],
+    ["--transport amqp://ada@broker --election bully", /or the broker's credentials/],
+    ["--private", /a data directory on each server, and the addresses/],
+    ["--private --election raft --peer 10.0.0.1", /a data directory on each server\./],
+    ["--private --quorum --election bully --data-dir data", /needs the addresses/],
+    ["--transport nats://token@broker --data-dir data", /needs the names/],
+    ["--private --relay wss://relay.example --relay-only --data-dir data --name d --peer a,b", /needs the names/],
+    ["--share", /an invitation[^]*a data directory/, committed]
+  ])("refuses %s, and every command in the refusal works", async (line, reason, chosen = own) => {
+    const refusal = await played(line, chosen)
+    assert.match(refusal, reason)
+    const commands = [...refusal.matchAll(/^ {2}hostless serve game\.ts … (.*)$/gm)]
+    assert.isNotEmpty(commands)
+    for (const [, added] of commands) {
+      const filled = added!.replace("INVITATION", invitation).replace("--name NAME", "--name NAME1")
+      assert.oneOf(await played(`${line.replace(/ --name .*/, "")} ${filled}`, chosen), ["majority", "both sides"])
+    }
+  })
+
+  it("stays open for a built-in game", async () => {
+    assert.equal(await played("--election raft", { game: games["gather"]! }), "as asked")
+  })
 })

@@ -76,5 +76,8 @@ const play = (room, player) =>
 await Promise.all(Array.from({ length: rooms }, async (_, room) => {
   for (let seat = 1; seat <= seats; seat++) await play(room, room * seats + seat)
 }))
-process.on("message", (question) => process.send(question === "count" ? received / (rooms * seats) : failoversMs ??= []))
+process.on(
+  "message",
+  (question) => process.send(question === "count" ? received / (rooms * seats) : failoversMs ??= [])
+)
 process.send("seated")

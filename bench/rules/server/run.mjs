@@ -18,7 +18,7 @@ const measureMs = 8_000
 
 const gameFor = (checkout) => join(projectFor(checkout, [at("game.mjs"), at("rules.mjs")]), "game.mjs")
 
-const optionsOf = { peer: ["--election", "bully"], default: [] }
+const optionsOf = { peer: ["--private", "--election", "bully"], default: [] }
 const hasDatabase = !(setup in optionsOf)
 let started = 0
 
@@ -27,7 +27,9 @@ const serve = async (checkout, file, cluster) => {
   const command = [resolve(checkout, "bin/hostless.js"), "serve", "--game", file, ...options]
   const env = { ...process.env, GAME_QUIET: "1", GAME_KEY: "0".repeat(32), XDG_STATE_HOME: dirname(file) }
   const stdio = ["ignore", "pipe", "inherit"]
-  const child = watched(spawn(process.execPath, [...command, ...optionsOf[setup] ?? ["--storage", setup]], { env, stdio }))
+  const child = watched(
+    spawn(process.execPath, [...command, ...optionsOf[setup] ?? ["--storage", setup]], { env, stdio })
+  )
   const [line] = await once(createInterface(child.stdout), "line")
   return { child, page: line.split(" ")[0] }
 }

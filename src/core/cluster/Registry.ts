@@ -120,10 +120,17 @@ const change = (registry: Registry, by: Member, { changes }: CommandOf<"change">
       : { ...lock, turn: next, standby: other.number }
   })
 
+/** A dump's members are gone, or use the original storage. One that does run clears `isUnused` again. */
+const restored = (registry: Registry, { joined }: CommandOf<"restored">): Registry =>
+  joined !== registry.joined || registry.members.every(({ isUnused }) => isUnused)
+    ? registry
+    : { ...registry, members: registry.members.map((member) => ({ ...member, isUnused: true })) }
+
 const said = { known: { isKnown: true }, alive: { challenged: 0 }, draining: { isDraining: true } }
 
 const changed = (registry: Registry, command: Command): Registry => {
   if (command._tag === "join") return join(registry, command)
+  if (command._tag === "restored") return restored(registry, command)
   const member = memberOf(registry, "whom" in command ? command.whom : command.by)
   if (member === undefined) return registry
   switch (command._tag) {

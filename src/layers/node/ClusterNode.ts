@@ -5,7 +5,6 @@
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Clock, Effect, Layer } from "effect"
-import { randomUUID } from "node:crypto"
 import { nameOf } from "../../protocol/Ids.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"
@@ -16,6 +15,7 @@ import { Deployment } from "../../services/host/RuleErrors.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
 import { FailureDetector } from "../../services/network/FailureDetector.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import { TrustedKeys } from "../../services/network/TrustedKeys.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { labelled } from "../../services/node/NodeLabels.ts"
 import { background } from "../../services/node/Supervisor.ts"
@@ -30,6 +30,7 @@ import { OwnLink } from "../cluster/OwnLink.ts"
 import * as RunnerEngine from "../cluster/runner/RunnerEngine.ts"
 import * as RunnerPlaces from "../cluster/RunnerPlaces.ts"
 import * as SharedLayers from "../cluster/SharedLayers.ts"
+import * as TrustedKeysStored from "../cluster/TrustedKeysStored.ts"
 import * as PageOperations from "../http/page/PageOperations.ts"
 import * as PageServerHttp from "../http/page/PageServerHttp.ts"
 import * as WebGatewayHttp from "../http/page/WebGatewayHttp.ts"
@@ -41,9 +42,11 @@ import * as NodeIdentityFixed from "../network/identity/NodeIdentityFixed.ts"
 import * as NodeIdentityFresh from "../network/identity/NodeIdentityFresh.ts"
 import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
 import * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
+import * as PostgresKeys from "../storage/postgres/PostgresKeys.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
 import * as LanNode from "./LanNode.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
+import { StartError } from "./StartChecks.ts"
 
 interface Options
   extends
@@ -64,7 +67,10 @@ export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "jour
    * @example "game-1.internal:43234"
    */
   readonly advertise?: string | undefined
-  /** Where the rooms are stored: in PostgreSQL, which any number of runners can share, or in a file of this runner's own. */
+  /**
+   * Where the rooms are stored: in PostgreSQL, which any number of runners can share, or in a file of this runner's own. With
+   * a file, the runner accepts links only if it has an `invitation`.
+   */
   readonly storage: ClusterStoragePostgres.Options | EmbeddedStorage.Options
 }
 
@@ -76,6 +82,8 @@ export interface GatewayOptions
 {
   /** The link addresses of runners, each as `HOST:PORT` or `HOST`. One live runner is enough to discover the others. */
   readonly peers: ReadonlyArray<string>
+  /** The runners' database, where the gateway registers its key and finds theirs. It needs this, or their `invitation`. */
+  readonly storage?: Pick<ClusterStoragePostgres.Options, "url"> | undefined
 }
 
 const { localOf, textOf } = RunnerPlaces
@@ -151,7 +159,7 @@ const operations = Layer.scopedDiscard(Effect.gen(function*() {
  * const runner = ClusterNode.runnerLayer({
  *   game: MyGame,
  *   address: "10.0.0.1",
- *   storage: { dataDir: "./data" }
+ *   storage: { url: "postgres://ada@10.0.0.9/game" }
  * })
  * ```
  */
@@ -164,18 +172,20 @@ export const runnerLayer = (options: RunnerOptions) => {
 
 const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPlace) => {
   const { name = nameOf(textOf(advertised), 48), storage } = options
-  const peerId = "url" in storage ? randomUUID() : EmbeddedStorage.peerId
+  const own = "url" in storage ? NodeIdentityFresh.generate() : { peerId: EmbeddedStorage.peerId }
+  const admitsNobody = !("url" in storage) && options.invitation === undefined
   const identity = Effect.map(
     Clock.currentTimeMillis,
-    (incarnation) => NodeIdentityFixed.make({ peerId, name, incarnation })
+    (incarnation) => NodeIdentityFixed.make({ ...own, name, incarnation })
   )
   return operations.pipe(
     Layer.provide(Monitoring.readiness("runner")),
     Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(RunnerEngine.layer({ ...options, advertised })),
     Layer.provide(Monitoring.cluster("runner")),
+    Layer.provide(linksOf(bound, [], admitsNobody)),
+    Layer.provideMerge(TrustedKeysStored.layer),
     Layer.provide(storageOf(options, bound)),
-    Layer.provide(linksOf(bound, [])),
     labelled,
     Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity)))
   )
@@ -186,7 +196,12 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
  *
  * @example
  * ```ts
- * const gateway = ClusterNode.gatewayLayer({ game: MyGame, address: "10.0.0.9", peers: ["10.0.0.1"], share: true })
+ * const gateway = ClusterNode.gatewayLayer({
+ *   game: MyGame,
+ *   address: "10.0.0.9",
+ *   peers: ["10.0.0.1"],
+ *   storage: { url: "postgres://ada@10.0.0.9/game" }
+ * })
  * ```
  */
 export const gatewayLayer = (options: GatewayOptions) =>
@@ -198,9 +213,26 @@ export const gatewayLayer = (options: GatewayOptions) =>
     Layer.provideMerge(GatewayEngine.layer),
     Layer.provide(Monitoring.cluster("gateway")),
     Layer.provideMerge(dialling(options)),
+    Layer.provide(trustedKeysOf(options)),
     labelled,
     Layer.provideMerge(selfOf(options, NodeIdentityFresh.layer({ name: options.name }))),
     SharedLayers.apart
+  )
+
+/** A gateway that shares its process with a runner uses the runner's keys. */
+const trustedKeysOf = ({ game, invitation, storage }: GatewayOptions) =>
+  TrustedKeysStored.layerOf(
+    Effect.gen(function*() {
+      if ((yield* OwnLink) !== null) return yield* TrustedKeys
+      if (storage !== undefined) {
+        const { cluster } = yield* ClusterConfig
+        return yield* TrustedKeysStored.make(yield* PostgresKeys.open(storage.url, `${game.name}/${cluster}`))
+      }
+      return invitation !== undefined ? null : yield* new StartError({
+        detail: "Runners link only with a gateway that proves itself. Give gatewayLayer their storage: { url }, "
+          + "or give both layers the same invitation."
+      })
+    })
   )
 
 const reachWithinMs = 5_000
@@ -215,6 +247,7 @@ const warnIfAlone = ({ peers }: GatewayOptions) =>
     const warn = Effect.annotateLogs(
       Effect.logWarning(
         "No runner has answered. If these runners were replaced, pass a current one with --peer. "
+          + "They must have the same release of hostless as this gateway, and the same database or invitation. "
           + "Runners need PostgreSQL; without it, run \"hostless serve\"."
       ),
       { peers: peers.join(",") }

@@ -18,6 +18,7 @@ import * as DiscoveryStatic from "../network/discovery/DiscoveryStatic.ts"
 import * as DiscoveryUdp from "../network/discovery/DiscoveryUdp.ts"
 import * as BeatChannelNone from "../network/health/BeatChannelNone.ts"
 import * as BeatChannelUdp from "../network/health/BeatChannelUdp.ts"
+import * as NamedPeers from "../network/links/NamedPeers.ts"
 import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
 import * as PeerLinksUdp from "../network/links/PeerLinksUdp.ts"
 import * as MessageQueuesBounded from "../network/queues/MessageQueuesBounded.ts"
@@ -53,7 +54,8 @@ export interface Options {
    */
   readonly beatPort?: number | undefined
   /**
-   * The link addresses of nodes that broadcast does not reach, each as `HOST:PORT` or `HOST`. Not used with a broker.
+   * The link addresses of nodes that broadcast does not reach, each as `HOST:PORT` or `HOST`. With a broker or `relayOnly`,
+   * nodes have no such address, and these are the names of the servers that found a cluster with a majority.
    * @default []
    */
   readonly peers?: ReadonlyArray<string> | undefined
@@ -110,7 +112,14 @@ const throughBroker = (options: Options, url: BrokerUrl, servesClients: boolean)
  * const transport = NodeTransport.layer({ address: "0.0.0.0", transport: "udp", peers: ["10.0.1.7"] })
  * ```
  */
-export const layer = (options: Options, servesClients = false): Transport =>
+export const layer = (options: Options, servesClients = false): Transport => {
+  const { peers = [], transport, webrtc } = options
+  const links = linksOf(options, servesClients)
+  const isNamed = peers.length > 0 && (typeof transport === "object" || webrtc?.relayOnly === true)
+  return isNamed ? Layer.provideMerge(NamedPeers.layer(peers), links) : links
+}
+
+const linksOf = (options: Options, servesClients: boolean): Transport =>
   labelled(
     options.webrtc === undefined
       ? transportOf(options, servesClients)

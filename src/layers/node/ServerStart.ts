@@ -85,7 +85,7 @@ export const refusePeerRooms = Effect.fnUntraced(function*(place: DataDirectory,
   return yield* new StartError({
     detail: [
       `${place.dataDir} holds the rooms of a peer cluster, which this server cannot open. Nothing was changed.`,
-      "To keep them, run \"hostless serve\" with \"--election bully\", or with the --election or --quorum that it had.",
+      "To keep them, run \"hostless serve\" with \"--election bully\" or the --election or --quorum that it had, and with \"--private\".",
       advice
     ].join("\n  ")
   })

@@ -1,6 +1,7 @@
 /** A runner and a gateway in one process, as `serve` and `attach` run them. */
 import { Context, Effect, Layer } from "effect"
 import type { Drain } from "../../services/cluster/Drain.ts"
+import { TrustedKeys } from "../../services/network/TrustedKeys.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { Supervisor, type SupervisorError } from "../../services/node/Supervisor.ts"
 import * as OwnRunner from "../cluster/gateway/OwnRunner.ts"
@@ -8,7 +9,7 @@ import { End, OwnLink } from "../cluster/OwnLink.ts"
 import * as PageStoreFile from "../http/page/PageStoreFile.ts"
 import * as ClusterNode from "./ClusterNode.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
-import { warnIfKeyChanges, warnIfOpen } from "./StartChecks.ts"
+import { warnIfKeyChanges } from "./StartChecks.ts"
 
 /** The embedded storage's file, or null on PostgreSQL. */
 export const fileOf = ({ cluster, game, storage }: ClusterNode.RunnerOptions): string | null =>
@@ -24,7 +25,7 @@ export const run = <Services, GatewayError, E, R>(
 ) =>
   Effect.scoped(Effect.gen(function*() {
     const file = fileOf(runner)
-    if (file === null) yield* Effect.zipRight(warnIfKeyChanges(runner), warnIfOpen(runner))
+    if (file === null) yield* warnIfKeyChanges(runner)
     const [runnerEnd, gatewayEnd] = End.pair(file !== null)
     const services = yield* Layer.build(
       Layer.provide(ClusterNode.runnerLayer(runner), Layer.succeed(OwnLink, runnerEnd))
@@ -33,8 +34,9 @@ export const run = <Services, GatewayError, E, R>(
     const keys = file === null || (runner.key ?? runner.invitation) !== undefined
       ? Layer.empty
       : PageStoreFile.layerBeside(file, EmbeddedStorage.peerId)
+    const trusted = Layer.succeed(TrustedKeys, Context.get(services, TrustedKeys))
     yield* use(Context.get(services, Supervisor).failure).pipe(
-      Effect.provide(Layer.provide(gateway, [Layer.succeed(OwnLink, gatewayEnd), keys])),
+      Effect.provide(Layer.provide(gateway, [Layer.succeed(OwnLink, gatewayEnd), keys, trusted])),
       Effect.provide(OwnRunner.from(services) as Context.Context<Drain>)
     )
   }))

@@ -3,7 +3,6 @@ import { Effect } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ServerHooks } from "../../services/backend/ServerHooks.ts"
 import { DetailedError } from "../../services/node/DetailedError.ts"
-import { isLoopback } from "../network/sockets/Networks.ts"
 import type * as LanNode from "./LanNode.ts"
 
 /** The program cannot start as requested. `detail` says why, and what to do. */
@@ -33,11 +32,3 @@ export const warnIfKeyChanges = (
     "GAME_KEY is not set, so the players' key changes at every start and differs between servers. Links and open pages "
       + "will stop working. Give all servers the same GAME_KEY, from \"openssl rand -hex 16\"."
   )
-
-export const warnIfOpen = (
-  { address, invitation }: Pick<LanNode.Options, "address" | "invitation">
-): Effect.Effect<void> =>
-  invitation !== undefined || isLoopback(address) ? Effect.void : Effect.logWarning(
-    "This cluster has no invitation, so anybody who can reach a runner's link port can read, take over or close its "
-      + "rooms. Start one runner with --private, and the other runners and the gateways with --join."
-  ).pipe(Effect.annotateLogs({ address }))

@@ -1,6 +1,6 @@
 /** `hostless runner`, `gateway` and `drain`: rooms spread over many machines (docs/run-a-cluster.md). */
 import { Command, Options } from "@effect/cli"
-import { Config, Console, Effect, Option, Struct } from "effect"
+import { Console, Effect, Option, Struct } from "effect"
 import { onLinkPort } from "../../layers/node/ServerStart.ts"
 import { warnIfKeyChanges } from "../../layers/node/StartChecks.ts"
 import type { Status } from "../../protocol/Status.ts"
@@ -128,6 +128,9 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
 const gatewayOptions = {
   ...both,
   httpPort: Hosting.httpPort,
+  storage: ClusterOptions.storage(
+    "the runners' database, as postgres://…, where the gateway registers its key (or GAME_STORAGE); required without --join"
+  ),
   peer: OptionChecks.places("peer").pipe(
     Options.withPseudoName("HOST:PORT"),
     Options.withDescription(
@@ -150,10 +153,20 @@ const gatewayOptions = {
   )
 }
 
+const needsProof = new NodeProgram.StartError({
+  detail: [
+    "Runners link only with a gateway that proves itself. Give it their database, as --storage or GAME_STORAGE:",
+    "  hostless gateway … --storage postgres://USER:PASSWORD@HOST/DATABASE",
+    "If the runners have an invitation, give it that instead, as --join or GAME_JOIN:",
+    "  hostless gateway … --join INVITATION"
+  ].join("\n")
+})
+
 export const gateway = Command.make("gateway", gatewayOptions, (given) =>
   Effect.gen(function*() {
-    const storage = yield* Effect.orDie(Config.withDefault(Config.string("GAME_STORAGE"), ""))
-    if (/^raft\b/i.test(storage)) return yield* needsDatabase
+    const storage = Option.getOrUndefined(given.storage)
+    if (storage !== undefined && !("url" in storage)) return yield* needsDatabase
+    if (storage === undefined && given.join === undefined) return yield* needsProof
     yield* NodeProgram.checkScene(given.scene)
     yield* NodeProgram.checkApp(given.app)
     const options = yield* shared(given)
@@ -164,6 +177,7 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
       ...yield* Hosting.pageOptions(given),
       invitation: given.join?.invitation,
       guest: given.join !== undefined,
+      storage,
       address: yield* NodeProgram.ownAddress(given),
       peers: given.peer.length > 0 ? given.peer : [Option.getOrElse(given.ip, () => "127.0.0.1")]
     }

@@ -1,11 +1,10 @@
 /** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
 import { Console, Effect, Layer } from "effect"
 import * as StaticPlaces from "../../layers/network/discovery/StaticPlaces.ts"
-import { everywhere, withPort } from "../../layers/network/sockets/Networks.ts"
+import { withPort } from "../../layers/network/sockets/Networks.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
-import { warnIfOpen } from "../../layers/node/StartChecks.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import * as Commentary from "../node/Commentary.ts"
@@ -36,8 +35,7 @@ export const runner = (options: ClusterNode.RunnerOptions, privacy: Invitations.
     Effect.all([
       registerRunner,
       Console.log(`gateways: --peer ${publicAddressOf(options)}`),
-      Invitations.show(privacy, false),
-      warnIfOpen(options)
+      Invitations.show(privacy, false)
     ], { discard: true })
   ).pipe(
     Effect.provide(ClusterNode.runnerLayer(options)),
@@ -45,13 +43,7 @@ export const runner = (options: ClusterNode.RunnerOptions, privacy: Invitations.
   )
 
 export const gateway = (options: ClusterNode.GatewayOptions) =>
-  NodeProgram.untilInterrupted(
-    // Without an address and without --share, a gateway listens on loopback only.
-    Effect.zipRight(
-      NodeProgram.showPage,
-      options.address === everywhere && !options.share ? Effect.void : warnIfOpen(options)
-    )
-  ).pipe(
+  NodeProgram.untilInterrupted(NodeProgram.showPage).pipe(
     Effect.provide(ClusterNode.gatewayLayer(options)),
     around("gateway"),
     RunningNodes.known

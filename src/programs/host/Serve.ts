@@ -32,6 +32,7 @@ import * as ServerOption from "../node/ServerOption.ts"
 import * as Timeouts from "../node/Timeouts.ts"
 import * as WebRtcOptions from "../node/WebRtcOptions.ts"
 import type { Chosen } from "../rules/OwnGame.ts"
+import * as OwnPeers from "./OwnPeers.ts"
 import { modeOf } from "./ServeMode.ts"
 import { type Asked, options } from "./ServeOptions.ts"
 
@@ -95,27 +96,35 @@ const serve = (asked: Asked) =>
     const mode = modeOf(asked, asked.game ?? usual)
     if (mode._tag === "refused") return yield* new NodeProgram.StartError(mode)
     const storage = mode._tag === "stored" ? mode.storage : undefined
-    const site = yield* WebRtcOptions.siteOf(asked)
+    const own = mode._tag === "peers" ? OwnPeers.of(asked, mode.selectedBy) : null
+    // Names are not addresses, so they do not conflict with a broker or with --relay-only.
+    const addresses = own?.hasNames ? [] : asked.peer
+    const site = yield* WebRtcOptions.siteOf({ ...asked, peer: addresses })
     const isLocal = storage !== undefined && Option.isNone(asked.storage) && Option.isNone(asked.dataDir)
     const given: Given = {
       ...asked,
       game: (yield* WebRtcOptions.gameOf(site, asked.game)) ?? usual,
       cluster: WebRtcOptions.clusterOf(site, asked.cluster),
       ip: isLocal ? Option.orElseSome(asked.ip, () => "127.0.0.1") : asked.ip,
+      election: own?.election ?? asked.election,
       storage: Option.fromNullable(storage),
       transport: asked.transport ?? "udp"
     }
     const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
-    yield* NodeProgram.check(given, game)
+    yield* NodeProgram.check({ ...given, peer: addresses }, game)
     const selectedBy = mode._tag === "peers" ? mode.selectedBy : null
     if (Option.isSome(given.dataDir)) {
       const place = { dataDir: given.dataDir.value, game: game.name, cluster: given.cluster }
       if (storage === undefined) yield* ServerStart.refuseStoredRooms(place, selectedBy)
       else if (!("url" in storage)) yield* ServerStart.refusePeerRooms(place, Option.isSome(asked.storage))
     }
+    const problem = own?.problem(Invitations.isAvailable(asked)) ?? null
+    if (problem !== null) return yield* new NodeProgram.StartError({ detail: problem })
     const hooks = yield* ServerOption.layerOf(given.server, game, site === null ? "host" : "tabs")
     const address = yield* NodeProgram.ownAddress(given)
-    const privacy = yield* NodeOptions.invitationOf(given, game)
+    const privacy = yield* own === null
+      ? NodeOptions.invitationOf(given, game)
+      : Invitations.choose(given, own.hasMajority ? "continues" : "journal")
     const node = {
       ...NodeOptions.layerOptions(given, { address, game, privacy }),
       ...yield* Hosting.pageOptions(given),

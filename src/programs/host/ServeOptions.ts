@@ -16,6 +16,12 @@ export const options = {
   httpPort: Hosting.httpPort,
   server: ServerOption.server,
   quiet: Commentary.quiet,
+  peer: OptionChecks.places("peer").pipe(
+    Options.withPseudoName("HOST:PORT"),
+    Options.withDescription(
+      "the address and link port of a server of the peer cluster, or its --name if there is a broker; repeat it for every server (or GAME_PEERS, comma-separated)"
+    )
+  ),
   game: Options.choice("game", Object.keys(games)).pipe(
     Options.withDescription(
       "the game to run, or your own game's file, such as ./game.js (default: pong, or the link's game)"

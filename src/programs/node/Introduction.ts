@@ -62,7 +62,7 @@ const nodeCommand = (setup: Setup): string => {
     ...discoveryOptions(setup),
     ...link === (command === "play" ? "tcp" : "udp") ? [] : ["--transport", link],
     ...quorum ? ["--quorum"] : [],
-    ...election._tag === "Some" ? ["--election", election.value] : setup.selectedBy ? ["--election", "bully"] : []
+    ...election._tag === "Some" ? ["--election", election.value] : []
   ].join(" ")
 }
 
@@ -70,11 +70,7 @@ const nodeCommand = (setup: Setup): string => {
 const serverCommand = (setup: Setup): string => {
   const { dataDir = Option.none(), peer = [], transport } = setup
   if (Option.isNone(dataDir)) return nodeCommand(setup)
-  const peers = typeof transport === "object"
-    ? []
-    : peer.length === 0
-    ? ["EACH_SERVER"]
-    : peer.map((one) => quoted(one))
+  const peers = peer.length > 0 || typeof transport === "object" ? peer.map((one) => quoted(one)) : ["EACH_SERVER"]
   return [nodeCommand(setup), "--data-dir NEW_DIRECTORY", ...peers.map((one) => `--peer ${one}`)].join(" ")
 }
 
@@ -87,6 +83,12 @@ export const joinCommand = (setup: Setup): string =>
 const accessOf = (setup: Setup): string =>
   isPrivate(setup)
     ? "private: a node needs the invitation, and links are encrypted."
+    : setup.storage === "PostgreSQL"
+    ? "closed: a server needs the database, and links are encrypted."
+    : setup.storage === "embedded"
+    ? "closed to other servers."
+    : typeof setup.transport === "object"
+    ? "open to everybody who can use the broker, which can read all traffic. To change that, add --private."
     : `open to everybody ${
       Networks.isLoopback(setup.address) ? "on this machine" : "on the network"
     }, without encryption. `
@@ -163,7 +165,6 @@ const sharing = ({ dataDir = Option.none(), storage }: Setup): string =>
 export const brief = (setup: Setup, { game, hasAccounts = false, isShared }: Running): ReadonlyArray<string> => [
   `Serving ${game}. ${isShared ? "" : `To let other machines connect, use ${sharing(setup)}. `}Press Ctrl-C to stop.`,
   ...roomsOf(setup),
-  // A server with a storage logs a warning about this.
   ...isPrivate(setup) || setup.storage !== undefined || Networks.isLoopback(setup.address)
     ? []
     : [`${hasAccounts ? "onAuth admits players. For nodes, the" : "The"} cluster is ${accessOf(setup)}`]

@@ -118,22 +118,35 @@ export interface Chosen {
   readonly showsInvitation: boolean
 }
 
+/** Whether `choose` will find or create an invitation. */
+export const isAvailable = ({ dataDir = Option.none(), join, private: founds = false }: Given): boolean =>
+  founds || join !== undefined || Option.exists(dataDir, (given) => existsSync(joinPath(expandHome(given), fileName)))
+
+/**
+ * What a node does with the play in its data directory when it is given another invitation with `--join` alone.
+ * - `sets-aside`: its journal does that by itself.
+ * - `continues`: it is a server with a list of members, which keeps it from founding or replacing a cluster by mistake.
+ * - Otherwise it refuses to start if the subdirectory of that name exists.
+ */
+export type EarlierPlay = "sets-aside" | "continues" | "raft" | "election" | "journal"
+
 /**
  * Takes the given invitation, or else the stored one, or else creates one for `--private`, and stores the result.
- * `raftLog` is the subdirectory that holds the node's Raft group, if it has one.
  */
 export const choose = Effect.fnUntraced(function*(
   { dataDir = Option.none(), join, private: founds = false }: Given,
-  raftLog: "raft" | "election" | null = null
+  earlierPlay: EarlierPlay = "sets-aside"
 ): Effect.fn.Return<Chosen, InvitationError> {
   const directory = Option.getOrNull(Option.map(dataDir, expandHome))
   const stored = directory === null ? null : yield* readStored(directory)
   const invitation = join?.invitation ?? stored?.invitation ?? (founds ? Invitation.create() : undefined)
   if (invitation === undefined) return { invitation, guest: false, showsInvitation: false }
-  const guest = !founds && (join !== undefined || stored?.guest === true)
+  const guest = !founds && earlierPlay !== "continues" && (join !== undefined || stored?.guest === true)
   const isNew = stored === null || !isSame(stored.invitation, invitation)
-  // A journal sets another cluster's matches aside by itself, but a Raft group would resume and compete.
-  if (directory !== null && isNew && guest && raftLog !== null && existsSync(joinPath(directory, raftLog))) {
+  // A Raft group would resume and compete.
+  if (
+    directory !== null && isNew && guest && earlierPlay !== "sets-aside" && existsSync(joinPath(directory, earlierPlay))
+  ) {
     return yield* new InvitationError({
       detail: `${directory} holds the log of a cluster that did not have this invitation. Use another --data-dir, `
         + "or add --private to continue that log with this invitation."

@@ -207,7 +207,7 @@ export const all = {
   election: OptionChecks.optional(
     Options.choice("election", ["bully", "raft"]),
     "NAME",
-    "how the host is elected: bully, or raft, which needs a majority; must be the same on all nodes (default: bully)"
+    "how the host is elected: bully, or raft, which needs a majority; must be the same on all nodes (default: bully, but raft where serve runs your own game)"
   ),
   wire: Options.choice("wire", ["msgpack", "json"]).pipe(
     Options.withDescription(
@@ -279,7 +279,11 @@ export const pageOptions = (
 export const invitationOf = (given: Given, game: AnyGame) =>
   Invitations.choose(
     given,
-    game.ordering === "committed" ? "raft" : Option.contains(given.election, "raft" as const) ? "election" : null
+    game.ordering === "committed"
+      ? "raft"
+      : Option.contains(given.election, "raft" as const)
+      ? "election"
+      : "sets-aside"
   )
 
 /** Converts the parsed options to those of the node's layer. */

@@ -90,7 +90,10 @@ const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort
       } as const
       return ShardedServer.run(
         runner,
-        Layer.provide(ClusterNode.gatewayLayer({ ...node, peers: [] }), Layer.succeed(Mount, mount)),
+        Layer.provide(
+          ClusterNode.gatewayLayer({ ...node, storage: undefined, peers: [] }),
+          Layer.succeed(Mount, mount)
+        ),
         (runnerFailure) =>
           serve(onStart).pipe(
             Effect.raceFirst(runnerFailure),

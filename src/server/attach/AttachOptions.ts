@@ -86,7 +86,7 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
    */
   readonly advertise?: string | undefined
   /**
-   * The invitation (`h1-…`) with which the processes authenticate and encrypt their links.
+   * An invitation (`h1-…`) that all processes need besides the database. It admits gateways that have no database.
    * @default GAME_JOIN
    */
   readonly invitation?: string | undefined

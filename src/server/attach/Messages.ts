@@ -4,11 +4,7 @@ import type { AttachOptions, LogEntry } from "./AttachOptions.ts"
 
 const terms: ReadonlyArray<readonly [ofCommand: string, ofAttach: string]> = [
   ["Add --server with a file that has onEffect", "Add onEffect to the option hooks"],
-  ["The server file has", "The option hooks has"],
-  [
-    "Start one runner with --private, and the other runners and the gateways with --join",
-    "Give all processes the same invitation (or GAME_JOIN)"
-  ]
+  ["The server file has", "The option hooks has"]
 ]
 
 const flags = /--(advertise|cluster|data-dir|ip|journal-sync|origin|per-address|storage|undo-version)\b/g

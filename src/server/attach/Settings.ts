@@ -48,7 +48,10 @@ const checks: Readonly<Record<keyof AttachOptions, Check>> = {
     (value) => Predicate.isRecord(value) && value.constructor === Object
   ],
   path: ["a path such as /game", textThat((text) => /^(?:\/[\w@~-][\w@~.-]*)+\/?$/.test(text))],
-  storage: ["postgres://USER:PASSWORD@HOST:PORT/DATABASE, or raft for the embedded storage", textThat(StorageAddress.parse)],
+  storage: [
+    "postgres://USER:PASSWORD@HOST:PORT/DATABASE, or raft for the embedded storage",
+    textThat(StorageAddress.parse)
+  ],
   dataDir: anyText,
   cluster: shortName,
   name: shortName,

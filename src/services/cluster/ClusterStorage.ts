@@ -47,6 +47,13 @@ export interface StoredRooms {
   readonly restoredAtMs: () => number
 }
 
+/** The public keys of the processes that use a storage, in hex and newest first. It keeps only the newest `keysMax`. */
+export interface StoredKeys {
+  readonly all: Effect.Effect<ReadonlyArray<string>, ClusterStorageError>
+  /** Makes these keys the newest, and returns all. */
+  readonly add: (keys: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<string>, ClusterStorageError>
+}
+
 /** What an unused storage is filled with. The rooms' retention counts from then. */
 export interface StorageContents {
   readonly registry: Registry
@@ -88,6 +95,8 @@ export interface ClusterStorageService {
    */
   readonly probe: Effect.Effect<void, ClusterStorageError> | null
   readonly rooms: StoredRooms
+  /** Null if the storage has no say in who may link. */
+  readonly keys: StoredKeys | null
 }
 
 export class ClusterStorage extends Context.Tag("hostless/ClusterStorage")<ClusterStorage, ClusterStorageService>() {}

@@ -2,7 +2,7 @@
  * Keeps the rooms in GOLDEN_ROOMS, or the main room, in use: `play.js node ADDRESS BOTS DIRECTORY DISCOVERY_PORT`, or `play.js gateway ADDRESS BOTS
  * RUNNER`. `play.js runner ADDRESS 0 DIRECTORY LINK_PORT` is a runner for that gateway, on the embedded storage. It is copied into a project, so that it runs on whichever version of hostless is installed there.
  */
-import { Console, Effect, Stream } from "effect"
+import { Console, Effect, Redacted, Stream } from "effect"
 import * as Layers from "hostless/layers"
 import { RoomId } from "hostless/protocol"
 import { GameClient, WebGateway } from "hostless/services"
@@ -10,6 +10,10 @@ import game from "./game.js"
 
 const [role, address = "", bots, storage = "", port] = process.argv.slice(2)
 const options = { game, address, cluster: "golden", httpPort: 0 }
+const url = process.env["GAME_STORAGE"]
+const proof = url === undefined
+  ? { invitation: Redacted.make("h1-0w3ge1r70w3ge1r70w3ge1r70yqxp5qs") }
+  : { storage: { url } }
 const rooms = (process.env["GOLDEN_ROOMS"] ?? "main").split(",").map((room) => RoomId.make(room))
 
 const program = Effect.all([
@@ -24,7 +28,7 @@ const program = Effect.all([
 
 const runner = () => {
   const httpPort = Number(port) + 1
-  const own = { ...options, name: "golden", httpPort, linkPort: Number(port), storage: { dataDir: storage } }
+  const own = { ...options, ...proof, name: "golden", httpPort, linkPort: Number(port), storage: { dataDir: storage } }
   return Effect.provide(
     Effect.zipRight(Console.log(`http://${address}:${httpPort}/`), Effect.never),
     Layers.ClusterNode.runnerLayer(own)
@@ -38,4 +42,6 @@ await (role === "runner" ? Effect.runPromise(runner()) : role === "node"
       Layers.LanNode.layer({ ...options, dataDir: storage, discoveryPort: Number(port) })
     )
   )
-  : Effect.runPromise(Effect.provide(program, Layers.ClusterNode.gatewayLayer({ ...options, peers: [storage] }))))
+  : Effect.runPromise(
+    Effect.provide(program, Layers.ClusterNode.gatewayLayer({ ...options, ...proof, peers: [storage] }))
+  ))

@@ -24,6 +24,7 @@ import { createRoot } from "react-dom/client"
 import { Board } from "./Board.tsx"
 import game from "./game.ts"
 import { HighCard } from "./HighCard.ts"
+import { withoutMajority } from "../process/peers.ts"
 
 const query = new URLSearchParams(location.search)
 const onError = ({ message }) => document.body.append(message)
@@ -104,7 +105,8 @@ describe.skipIf(findChromium() === null)("a boardgame.io game (skipped without C
       "--app",
       join(project, "dist"),
       "--share",
-      "--no-preempt"
+      "--no-preempt",
+      ...withoutMajority
     ]
     const nodes = await new Lan().startAll(3, { command, env: relaxed() })
     const { host, others } = split(nodes, await untilAll("one host", nodes, agreed))

@@ -93,7 +93,7 @@ describe("a chess match survives illegal moves", () => {
       new RealNode(ip, ip, [...args, "--game", gameFile, "--http-port", "0", "--ip", ip], env).up()
     const ips = [1, 2, 3].map(() => lan.nextAddress())
     const all = await Promise.all([
-      start(lan.nextAddress(), "gateway", ...ips.flatMap((ip) => ["--peer", ip])),
+      start(lan.nextAddress(), "gateway", "--storage", url, ...ips.flatMap((ip) => ["--peer", ip])),
       ...ips.map((ip) => start(ip, "runner", "--storage", url))
     ])
     await untilAll("a whole cluster", all, ({ sharding }) => sharding!.isReady && sharding!.runners.length === 3, {

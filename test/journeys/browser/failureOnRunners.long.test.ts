@@ -31,7 +31,16 @@ it.skipIf(findChromium() === null || !hasPostgres)(
     const { url: database } = await postgres()
     const runner = (address: string) => start(address, "runner", "--storage", database)
     const runners = await Promise.all(addresses.map(runner))
-    const gateway = await start(lan.nextAddress(), "gateway", "--peer", addresses[0], "--app", join(production, "dist"))
+    const gateway = await start(
+      lan.nextAddress(),
+      "gateway",
+      "--storage",
+      database,
+      "--peer",
+      addresses[0],
+      "--app",
+      join(production, "dist")
+    )
     await ready(gateway, ...runners)
     const inspect = ["inspect", gateway.url, "--headless"]
     const refused = await run(inspect, { GAME_BACKEND_TOKEN: "another-token-of-sufficient-length" })

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
 import { agreed, Lan, untilAll } from "../process/nodes.ts"
+import { withoutMajority } from "../process/peers.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { buildApp, builtTemplate } from "./templatePages.ts"
@@ -15,9 +16,7 @@ describe.skipIf(findChromium() === null)("a faulty update of two servers (needs 
   test.each(Object.keys(plays))("%s says that the match is saved, and returns to it by itself", async (name) => {
     const [lan, project] = [new Lan(), await builtTemplate(name)]
     const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
-    const [one, two] = ["one", "two"].map((own) =>
-      server(lan, own, "--game", rules, "--app", app, "--election", "bully")
-    )
+    const [one, two] = ["one", "two"].map((own) => server(lan, own, "--game", rules, "--app", app, ...withoutMajority))
     const nodes = [await one!(), await two!()] as const
     await untilAll("one cluster", nodes, agreed)
     const link = nodes[0].page

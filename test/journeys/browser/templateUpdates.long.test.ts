@@ -5,6 +5,7 @@ import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { eventually, Lan } from "../process/nodes.ts"
+import { withoutMajority } from "../process/peers.ts"
 import { browsing, comes, join as joinAs, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { newProject } from "./party.ts"
@@ -59,7 +60,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
 
   test("the built-in page moves to a server that has the rules in force", async () => {
     const [edit, lan] = [await newProject(), new Lan()]
-    const [old, other] = ["old", "other"].map((name) => server(lan, name, "--game", edit(), "--election", "bully"))
+    const [old, other] = ["old", "other"].map((name) => server(lan, name, "--game", edit(), ...withoutMajority))
     await old!()
     const stale = readFileSync(edit(), "utf8")
     edit(...updated)

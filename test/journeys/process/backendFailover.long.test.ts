@@ -9,6 +9,7 @@ import { contains } from "../../matrix/backendTraces.ts"
 import { projectWith } from "./gameFile.ts"
 import { relaxed } from "./machine.ts"
 import { eventually, Lan, RealNode, temporaryDirectory } from "./nodes.ts"
+import { listed } from "./peers.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 
 const files = {
@@ -36,13 +37,13 @@ const deploy = async (storage: string | null) => {
   const nodes: Array<RealNode> = []
   const start = async (at: number): Promise<void> => {
     const { disk, ip } = machines[at]!
-    const peers = machines.map((peer) => `--peer ${peer.ip}`).join(" ")
     const args = [
       ...`serve --ip ${ip} --http-port 0 --cluster ${lan.cluster}`.split(" "),
       ...["game", "server"].flatMap((name) => [`--${name}`, join(project, `${name}.mjs`)]),
       ...storage === null
         ? [
-          ...`--election raft --control-port 50010 --discovery-port ${lan.discoveryPort} ${peers}`.split(" "),
+          ...`--control-port 50010 --discovery-port ${lan.discoveryPort}`.split(" "),
+          ...listed(machines.map((peer) => peer.ip)),
           "--data-dir",
           disk
         ]

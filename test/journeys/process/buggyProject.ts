@@ -14,6 +14,7 @@ import { postgres } from "./postgres.ts"
 const rules = (isCommitted: boolean) =>
   `import { game, move, Schema } from "hostless/games"
 import { draw, late } from "./deck.mjs"
+import { listed, withoutMajority } from "./peers.ts"
 export default game({
   name: "bugs", tickRate: 10, players: { max: 2 },
   ${
@@ -68,10 +69,10 @@ export const buggyServers = async (kind: Kind, count: number, moreArgs: Readonly
         .flat(),
       ...database === null ? ["--data-dir", temporaryDirectory()] : [],
       ...{
-        Raft: ["--election", "raft"],
-        bully: ["--election", "bully"],
-        UDP: ["--transport", "udp"],
-        committed: [],
+        Raft: listed(addresses),
+        bully: withoutMajority,
+        UDP: [...withoutMajority, "--transport", "udp"],
+        committed: listed(addresses),
         runners: ["--storage", database ?? "raft"]
       }[kind],
       ...moreArgs

@@ -53,6 +53,7 @@ const project = (): string => {
     "committed.mjs": `${imported}\nexport default notebook("committed")`,
     "checkpoints.mjs": `import { move, Schema } from "hostless/games"
 import { Note, notebook, write } from "./notebook.mjs"
+import { listed } from "./peers.ts"
 export default notebook("tick", {
   Effect: Schema.Int,
   moves: { write: move(Note, (notes, arg, ctx) => arg.note === ${checkpoint.note} ? ctx.emit(0) : write(notes, arg, ctx)) }
@@ -75,11 +76,14 @@ interface NodeOptions {
 export const nodes = async (options: NodeOptions): Promise<Deployment> => {
   const { args = [], command, env, founderArgs = [], isApart = false, ordering = "tick" } = options
   const [lan, gameFile] = [new Lan(), join(project(), `${ordering}.mjs`)]
+  const addresses = [1, 2, 3].map(() => lan.nextAddress())
   const machines = [1, 2, 3].map((number) => {
     const own = {
-      command: command === "play" ? ["play", gameFile, "--headless"] : ["serve", "--game", gameFile],
+      command: command === "play"
+        ? ["play", gameFile, "--headless"]
+        : ["serve", "--game", gameFile, ...listed(addresses)],
       name: `n${number}`,
-      address: lan.nextAddress(),
+      address: addresses[number - 1]!,
       discoveryPort: (isApart ? new Lan() : lan).discoveryPort,
       args: ["--no-preempt", "--data-dir", temporaryDirectory(), ...args, ...number === 1 ? founderArgs : []],
       env
@@ -106,7 +110,7 @@ export const runners = async (env: Record<string, string>, database: string): Pr
   const addresses = [1, 2, 3].map(() => lan.nextAddress())
   const hosts = addresses.map((address) => machine(address, "runner", "--storage", database))
   const peers = addresses.flatMap((address) => ["--peer", address])
-  const gateways = [1, 2].map(() => machine(lan.nextAddress(), "gateway", ...peers))
+  const gateways = [1, 2].map(() => machine(lan.nextAddress(), "gateway", "--storage", database, ...peers))
   const machines = [...hosts, ...gateways]
   const isReady = ({ sharding }: Status): boolean => sharding!.isReady && sharding!.runners.length === hosts.length
   const ready = () => untilAll("a whole cluster", nodesOf(machines), isReady, patiently)

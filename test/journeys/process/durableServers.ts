@@ -9,6 +9,7 @@ import { projectWith } from "./gameFile.ts"
 import { keptSeats } from "./journey.ts"
 import { relaxed } from "./machine.ts"
 import { agreed, Lan, RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { listed } from "./peers.ts"
 
 /** The migration of a room with this move never returns. */
 export const poison = -13
@@ -40,7 +41,7 @@ const server = (sink: string) =>
   `import { appendFileSync } from "node:fs"
 export default { onEffect: (move, { key }) => appendFileSync(${JSON.stringify(sink)}, move + " " + key + "\\n") }`
 
-const flags = { Raft: ["--election", "raft"], quorum: ["--quorum"], committed: [] }
+const flags = { Raft: [], quorum: ["--quorum"], committed: [] }
 export const patiently = { timeoutMs: 90_000 }
 
 export const threeServers = (kind: keyof typeof flags) => {
@@ -64,7 +65,7 @@ export const threeServers = (kind: keyof typeof flags) => {
       ...`--discovery-port ${new Lan().discoveryPort} --control-port 50010`.split(" "),
       ...Object.entries({ "--game": file, "--server": join(file, "../server.mjs"), "--data-dir": disk })
         .flat(),
-      ...[...machines.values()].flatMap((peer) => ["--peer", peer.ip]),
+      ...listed(Array.from(machines.values(), (peer) => peer.ip)),
       ...flags[kind]
     ]
     nodes[name] = await new RealNode(name, ip, args, { ...relaxed(), ...keptSeats }).up()

@@ -4,6 +4,7 @@ import { join } from "node:path"
 import { assert, test } from "vitest"
 import { siteWith } from "../nat/sites.ts"
 import { node, program, Run, run, temporaryDirectory } from "./nodes.ts"
+import { invitation } from "./peers.ts"
 
 const secret = "correct-horse-battery"
 const meet = ["meet", "--ip", "127.0.0.1", "--port", "0"]
@@ -45,6 +46,7 @@ test.each(["play", "serve", "gateway", "meet"])("%s lets a named site embed its 
   const args = command === "meet"
     ? [site, "--port", "0"]
     : ["--app", site, "--http-port", "0", ...command === "play" ? ["gather", "--headless"] : []]
+  if (command === "gateway") args.push("--join", invitation)
   const started = new Run([command, ...args, "--allow-embed", "https://portal.example"], { GAME_IP: "127.60.0.1" })
   const { headers } = await fetch(await started.firstLine())
   assert.equal(headers.get("content-security-policy"), "frame-ancestors 'self' https://portal.example")

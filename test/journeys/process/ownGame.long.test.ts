@@ -5,6 +5,7 @@ import { join } from "node:path"
 import { test } from "vitest"
 import { gameFile } from "./gameFile.ts"
 import { eventually, Lan, Run, run, untilAll } from "./nodes.ts"
+import { withoutMajority } from "./peers.ts"
 
 /** Writes a project whose game counts clicks. `changes` replaces some of its members, and begins on line 8. */
 const gameWith = (changes = ""): string =>
@@ -58,7 +59,7 @@ test("serve prepares the game and runs it on two servers", async () => {
   const file = gameWith(
     "prepare: async () => void (globalThis.first = await 0), setup: () => ({ n: globalThis.first })"
   )
-  const nodes = await new Lan().startAll(2, { command: ["serve", "--game", file, "--election", "bully"] })
+  const nodes = await new Lan().startAll(2, { command: ["serve", "--game", file, ...withoutMajority] })
   await untilAll("the servers to link", nodes, ({ game, peers }) => game === "clicks" && peers.length === 1)
 })
 

@@ -56,7 +56,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       await Promise.all([
         start("one", `serve --game gather --storage ${url} --control-port 5001 --advertise one`),
         start("two", `runner --storage ${url} --link-port 5002 --advertise two`),
-        start("three", "gateway --peer two:5002")
+        start("three", `gateway --storage ${url} --peer two:5002`)
       ])
       publish(addresses)
       for (const machine of Object.keys(addresses)) await ready(machine, 2)
@@ -76,7 +76,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       await at("two", "iptables -t nat -A PREROUTING -p tcp --dport 5000 -j REDIRECT --to-ports 43234")
       await start("two", `serve --game gather --storage ${storage} --advertise 10.0.0.2:5000`)
       await ready("two", 2)
-      await start("three", "gateway --peer 10.0.0.1")
+      await start("three", `gateway --storage ${storage} --peer 10.0.0.1`)
       await until("three", ({ peers }) => peers.filter(({ via }) => via === null).length === 2)
     })
   }

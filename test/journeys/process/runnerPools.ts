@@ -72,6 +72,8 @@ export const project = async (storage: string, lifetime: boolean) => {
     const runners = await Promise.all(Array.from({ length: size }, (_, at) => runner(version, addresses[at])))
     const gateway = await start(version, [
       "gateway",
+      "--storage",
+      storage,
       ...runners.flatMap(({ address }) => ["--peer", address])
     ])
     await ready([...runners, gateway])

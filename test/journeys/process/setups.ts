@@ -38,6 +38,7 @@ export default {
   "attach.mjs": `import { attach } from "hostless/attach"
 import { createServer } from "node:http"
 import hooks from "./server.mjs"
+import { listed } from "./peers.ts"
 const [file, ip, storage] = process.argv.slice(2)
 const server = createServer()
 const { close } = await attach(server, { game: (await import(file)).default, path: "/game", ip, storage, hooks })
@@ -87,14 +88,13 @@ export const setup = async (
     if (name === "attach") {
       return new Run([file, ip, database!.url], all, [process.execPath, join(project, "attach.mjs")])
     }
-    const peers = (some: ReadonlyArray<string>) => some.flatMap((one) => ["--peer", one])
     const dataDir = () => ["--data-dir", join(disks[at]!, "data")]
     const own = name === "one server"
       ? ["serve", "--storage", "raft", ...dataDir()]
       : name === "three servers"
-      ? ["serve", "--election", "raft", "--discovery-port", `${lan.discoveryPort}`, ...dataDir(), ...peers(addresses)]
+      ? ["serve", "--discovery-port", `${lan.discoveryPort}`, ...dataDir(), ...listed(addresses)]
       : at === 2
-      ? ["gateway", ...peers(addresses.slice(0, 2))]
+      ? ["gateway", "--storage", database!.url, "--peer", addresses.slice(0, 2).join()]
       : [name === "PostgreSQL" ? "serve" : "runner", "--storage", database!.url]
     return new Run([
       ...own,

@@ -118,6 +118,8 @@ describe.skipIf(findChromium() === null || !has("nats-server") || !hasPostgres)(
         )
         const gateway = await start(lan.nextAddress(), [
           "gateway",
+          "--storage",
+          url,
           "--game",
           file,
           "--scene",

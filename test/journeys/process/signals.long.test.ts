@@ -78,7 +78,7 @@ describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
       const runner = (number: number) => start(`r${number}`, number, `runner --storage ${url}`)
       const [r1, r2, first] = [runner(1), runner(2), runner(3)]
       let r3 = first
-      const gateway = start("g", 9, "gateway --peer 127.0.1.1 --peer 127.0.1.2")
+      const gateway = start("g", 9, `gateway --storage ${url} --peer 127.0.1.1 --peer 127.0.1.2`)
       const settled = async () => {
         await answers(gateway, "/api/status", /(?:"owns":[1-9][^]*){3}/)
         await ready([r1, r2, r3, gateway])
@@ -133,7 +133,7 @@ describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
       const { answers, enter, inside, ready, shows, start } = await setUp()
       const { signal, url } = await postgres("127.0.1.5", ["nsenter", enter("lab")])
       const runner = start("r1", 1, `runner --storage ${url}`)
-      const gateway = start("g", 9, "gateway --peer 127.0.1.1")
+      const gateway = start("g", 9, `gateway --storage ${url} --peer 127.0.1.1`)
       await ready([runner, gateway])
       assert.notInclude(await runner.get("/api/status"), "bully")
       const readOnly = (value: string) => () =>

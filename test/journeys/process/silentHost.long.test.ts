@@ -10,6 +10,7 @@ import { copyTemplate } from "../browser/templatePages.ts"
 import { edit } from "../browser/templateProject.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, Lan, now, sleep, split, untilAll } from "./nodes.ts"
+import { withoutMajority } from "./peers.ts"
 
 /** The duel, with a list of each seat's applied moves in its state. Returns the game's file. */
 const recordedDuel = (): string => {
@@ -61,7 +62,10 @@ test.each([
 ])("fighters respond while the host is silent, and each input counts once, with %s", async (_, env) => {
   const file = recordedDuel()
   const { default: game }: { readonly default: Duel } = await import(file)
-  const nodes = await new Lan().startAll(3, { command: ["serve", "--game", file, "--no-preempt"], env })
+  const nodes = await new Lan().startAll(3, {
+    command: ["serve", "--game", file, "--no-preempt", ...withoutMajority],
+    env
+  })
   const running = () => untilAll("one host", nodes, (status, all) => agreed(status, all) && status.clock > 120)
   const { host, others } = split(nodes, await running())
   const rooms = await Promise.all(others.map(({ name, page }) =>

@@ -12,6 +12,7 @@ import { bodyReader } from "../../../src/protocol/Reading.ts"
 import { rarely } from "../../setup/slow.ts"
 import { projectWith } from "./gameFile.ts"
 import { eventually, Lan, temporaryDirectory } from "./nodes.ts"
+import { withoutMajority } from "./peers.ts"
 
 const limits = {
   action: 1_024,
@@ -142,4 +143,4 @@ const stories = (storage: ReadonlyArray<string>) => (): void => {
 }
 
 describe("a server with a storage", stories([]))
-rarely(() => describe("a peer that hosts all rooms", stories(["--election", "bully"])))
+rarely(() => describe("a peer that hosts all rooms", stories(withoutMajority)))

@@ -111,15 +111,23 @@ test("runners and gateways without PostgreSQL point to serve", async () => {
   for (const { code, stderr } of results) assert.deepEqual([code, /"hostless serve/.test(stderr)], [1, true], stderr)
 })
 
+test("a gateway needs the runners' database or invitation", async () => {
+  const { code, stderr } = await run(["gateway"])
+  assert.deepEqual([code, /gateway … --storage postgres:[^]*gateway … --join/.test(stderr)], [1, true], stderr)
+})
+
 test("a peer's rooms are never hidden, and can be kept or moved as the refusal says", async () => {
   const { add, env, refusal, serve } = setUp()
   const [old, fresh, backup] = [temporaryDirectory(), temporaryDirectory(), join(temporaryDirectory(), "rooms.backup")]
-  const asPeer = ["--data-dir", old, "--election", "bully"]
+  const asPeer = ["--data-dir", old, "--election", "bully", "--private"]
   const first = await serve(...asPeer)
   await add(first.page, "a")
   await stop(first)
   for (const storage of [[], ["--storage", "raft"]]) {
-    assert.match(await refusal("--data-dir", old, ...storage), /peer cluster[^]*--election bully[^]*hostless restore/)
+    assert.match(
+      await refusal("--data-dir", old, ...storage),
+      /peer cluster[^]*--election bully[^]*--private[^]*hostless restore/
+    )
   }
 
   const second = await serve(...asPeer)

@@ -11,6 +11,7 @@ import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { copyTemplate } from "../browser/templatePages.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, figure, Lan, now, type RealNode, split, untilAll } from "./nodes.ts"
+import { withoutMajority } from "./peers.ts"
 
 type Swarm = typeof swarm
 
@@ -18,7 +19,7 @@ const tickMs = 50
 
 export const serveSwarm = async (servers: number) => {
   const file = join(copyTemplate("swarm"), "game.ts")
-  const command = ["serve", "--game", file, "--share", "--no-preempt"]
+  const command = ["serve", "--game", file, "--share", "--no-preempt", ...withoutMajority]
   const nodes = await new Lan().startAll(servers, { command, env: relaxed() })
   return { file, ...split(nodes, await untilAll("one host", nodes, agreed)) }
 }

@@ -14,6 +14,7 @@ const rulesOf = (version: number, migration: string) => {
   const [field, step] = version === 1 ? ["counts", 1] : ["points", 1_000]
   return `
 import { game, Schema } from "hostless/games"
+import { listed, withoutMajority } from "./peers.ts"
 const State = Schema.Struct({ ${field}: Schema.Record({ key: Schema.String, value: Schema.Int }) })
 const thousands = (counts) => Object.fromEntries(Object.entries(counts).map(([seat, count]) => [seat, count * 1000]))
 export default game({
@@ -72,7 +73,7 @@ it("a server keeps its match through a crash, a bad migration, a good one and it
   const serve = async (game: string, ...more: ReadonlyArray<string>) => {
     const node = await lan.start({
       command: ["serve", "--game", game],
-      args: ["--election", "bully", "--data-dir", directory, ...more],
+      args: [...withoutMajority, "--data-dir", directory, ...more],
       env
     })
     await untilAll(
@@ -108,9 +109,11 @@ it.each(["bully", "raft"])(
   "three servers (%s) are updated one by one, while the old ones play on",
   async (election) => {
     const [lan, home, { v1, v2 }] = [new Lan(), new Map(), project()]
-    const starts = ["a", "b", "c"].map((name) => {
-      const args = ["--data-dir", temporaryDirectory(), "--election", election]
-      return (game: string) => lan.start({ command: ["serve", "--game", game], name, args, env })
+    const addresses = [1, 2, 3].map(() => lan.nextAddress())
+    const starts = ["a", "b", "c"].map((name, at) => {
+      const args = ["--data-dir", temporaryDirectory(), ...election === "raft" ? listed(addresses) : withoutMajority]
+      return (game: string) =>
+        lan.start({ command: ["serve", "--game", game], name, address: addresses[at]!, args, env })
     })
     const nodes = await Promise.all(starts.map((start) => start(v1)))
     await untilAll("one cluster", nodes, election === "raft" ? allVote : agreed)

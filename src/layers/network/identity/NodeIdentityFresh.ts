@@ -3,7 +3,7 @@ import { Layer } from "effect"
 import { randomBytes } from "node:crypto"
 import { hostname } from "node:os"
 import { idOfKey } from "../../../core/network/noise/KeyedId.ts"
-import { keyBytes, keyPairOf } from "../../../core/network/noise/KeyPair.ts"
+import { keyBytes, type KeyPair, keyPairOf } from "../../../core/network/noise/KeyPair.ts"
 import { nameOf, type PeerId } from "../../../protocol/Ids.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import * as NodeIdentityFixed from "./NodeIdentityFixed.ts"
@@ -22,10 +22,15 @@ export const defaultName = (peerId: PeerId): string => {
   return `${machine === "" ? "node" : machine}-${peerId.slice(0, 4)}`
 }
 
-/** The id is the hash of a key from the system's secure generator. `accept` stores nothing. */
+/** A key from the system's secure generator, and the id that is its hash. */
+export const generate = (): { readonly keyPair: KeyPair; readonly peerId: PeerId } => {
+  const keyPair = keyPairOf(randomBytes(keyBytes))
+  return { keyPair, peerId: idOfKey(keyPair.publicKey) }
+}
+
+/** `accept` stores nothing. */
 export const layer = ({ name }: Options = {}): Layer.Layer<NodeIdentity> =>
   Layer.sync(NodeIdentity, () => {
-    const keyPair = keyPairOf(randomBytes(keyBytes))
-    const peerId = idOfKey(keyPair.publicKey)
+    const { keyPair, peerId } = generate()
     return NodeIdentityFixed.make({ peerId, keyPair, name: name ?? defaultName(peerId) })
   })

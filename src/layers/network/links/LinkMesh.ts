@@ -109,7 +109,7 @@ export interface MeshOptions {
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
   readonly overlay?: OverlayService | null
-  /** Set in a private cluster. */
+  /** Set if links are encrypted. */
   readonly privacy?: Privacy.Privacy | undefined
   readonly otherProtocols?: OtherProtocols
 }
@@ -202,8 +202,8 @@ export class LinkMesh implements LinkOwner {
     const link = new Link(this, role, expected, this.queues.outbox(), ++this.serial, me, settled, via, noise)
     link.beganAtNanos = this.nowNanos()
     link.wire = wire(link)
-    if (this.closed) {
-      this.drop(link, "this node is leaving", "destroy")
+    if (this.closed || this.options.privacy?.mayLink === false) {
+      this.drop(link, this.closed ? "this node is leaving" : "this node has not registered its key yet", "destroy")
       return link
     }
     const oldest = this.table.addPending(link)

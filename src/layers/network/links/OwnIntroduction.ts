@@ -10,6 +10,7 @@ import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { SharedPage } from "../../../services/http/SharedPage.ts"
 import { BeatChannel } from "../../../services/network/BeatChannel.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
+import { TrustedKeys } from "../../../services/network/TrustedKeys.ts"
 import { Application } from "../../../services/node/Application.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 
@@ -38,6 +39,7 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     quorum: config.quorum,
     // Runners serve no clients and gateways never link with each other, so neither has to agree with its peers.
     ...(application.version > 0 && (yield* Accounts) !== null && { accounts: true }),
+    ...((yield* TrustedKeys) !== null && { hasDatabase: true }),
     peerId: identity.peerId,
     incarnation: identity.incarnation,
     process: identity.incarnation > 0 ? processOf(clock.unsafeCurrentTimeMillis(), nonce()) : nonce(),

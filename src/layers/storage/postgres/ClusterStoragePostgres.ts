@@ -7,7 +7,7 @@ import { Clock, Effect, Layer, Schedule } from "effect"
 import { apply, empty } from "../../../core/cluster/Registry.ts"
 import { keepsTime } from "../../../core/room/RoomTime.ts"
 import { isLargeRow } from "../../../protocol/JournalLimits.ts"
-import { type JournalRow, JournalRows } from "../../../protocol/Registry.ts"
+import { type Command, type JournalRow, JournalRows } from "../../../protocol/Registry.ts"
 import {
   ClusterStorage,
   ClusterStorageError,
@@ -23,6 +23,7 @@ import { cleanUp } from "../Cleanup.ts"
 import { type FoundRow, type ListedRow, readersOf } from "../StoredForms.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
 import { lackOf } from "./PostgresErrors.ts"
+import * as PostgresKeys from "./PostgresKeys.ts"
 import { statementsOf } from "./PostgresStatements.ts"
 
 export interface Options {
@@ -91,10 +92,24 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
       const appendAny = (group: string, rows: ReadonlyArray<JournalRow>) =>
         Effect.map(laneFor(rows)(sql.append(group, rows)), ([row]) => row!["count"] === rows.length)
 
+      const commit = Effect.fnUntraced(function*(command: Command) {
+        // The cached registry is almost always current. Trying it first saves a round trip during a takeover.
+        for (let before = last, isFresh = false;; isFresh = true) {
+          const next = apply(before, command)
+          if (next === before ? isFresh : (yield* run.commit(sql.commit(next))).length > 0) {
+            last = next
+            return next
+          }
+          before = yield* registry
+        }
+      })
+
       let restoredAtMs: number | null = null
       const noteRestore = Effect.gen(function*() {
-        const [row] = yield* run.commit(sql.noteRestore(Math.round(yield* Clock.currentTimeMillis)))
+        const nowMs = Math.round(yield* Clock.currentTimeMillis)
+        const [row] = yield* run.commit(sql.noteRestore(nowMs))
         restoredAtMs = Number(row!["restoredAtMs"])
+        if (restoredAtMs === nowMs) yield* commit({ _tag: "restored", joined: last.joined })
       })
 
       return {
@@ -102,18 +117,9 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         outageMs,
         isTransferring,
         registry,
-        commit: Effect.fnUntraced(function*(command) {
-          if (restoredAtMs === null) yield* noteRestore
-          // The cached registry is almost always current. Trying it first saves a round trip during a takeover.
-          for (let before = last, isFresh = false;; isFresh = true) {
-            const next = apply(before, command)
-            if (next === before ? isFresh : (yield* run.commit(sql.commit(next))).length > 0) {
-              last = next
-              return next
-            }
-            before = yield* registry
-          }
-        }),
+        commit: (command) =>
+          Effect.suspend(() => restoredAtMs === null ? Effect.zipRight(noteRestore, commit(command)) : commit(command)),
+        keys: PostgresKeys.over({ read: run.registry, write: run.probe }, quote, `${game.name}/${cluster}`),
         append: (group, rows) => {
           const plain = sql.appendPlain(group, rows)
           if (plain === null) return appendAny(group, rows)

@@ -54,6 +54,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
   return {
     isExclusive: true,
     outageMs: 0,
+    keys: null,
     isTransferring: () => false,
     registry: Effect.sync(() => registry),
     commit: (command) =>

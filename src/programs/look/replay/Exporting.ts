@@ -36,7 +36,7 @@ const kept = Effect.fnUntraced(function*(directory: string) {
   const logs = yield* AsideRetention.list(join(expandHome(directory), "raft"))
   if (recordings.length + logs.length > 0) return { recordings, logs }
   const detail =
-    `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play" or "serve --election bully" `
+    `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play" or "serve --private --election bully" `
     + "with this --data-dir. Committed games, servers with a storage and runners record no replays."
   return yield* new Files.ReplayError({ detail })
 })

@@ -1,6 +1,7 @@
 /** A cluster of real node processes with one bot each. By default it runs on loopback addresses of its own. */
 import * as FileSystem from "@effect/platform/FileSystem"
-import { Effect, ExecutionStrategy, Exit, Random, Scope } from "effect"
+import { Effect, ExecutionStrategy, Exit, Random, Redacted, Scope } from "effect"
+import * as Invitation from "../../../protocol/Invitation.ts"
 import type { Status } from "../../../protocol/Status.ts"
 import * as NodeProcess from "./NodeProcess.ts"
 import * as Spares from "./Spares.ts"
@@ -34,6 +35,10 @@ export const loopback: Effect.Effect<NodeProcess.NodePlacement> = Effect.map(
     read: () => undefined
   })
 )
+
+/** `serve` runs a game file among peers only in a private cluster. */
+export const invitation: Invitation.Invitation = Invitation.create()
+export const invited: ReadonlyArray<string> = ["--private", "--join", Redacted.value(invitation)]
 
 export interface ClusterOptions {
   /** The command that the nodes run. By default they play `game`, with one bot each. */

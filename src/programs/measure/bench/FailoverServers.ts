@@ -8,6 +8,7 @@ import * as BotsPlaying from "../../../layers/clients/BotsPlaying.ts"
 import * as GameClientRemote from "../../../layers/clients/GameClientRemote.ts"
 import * as ServerListUdp from "../../../layers/network/discovery/ServerListUdp.ts"
 import type { PeerId, Profile, RoomId } from "../../../protocol/Ids.ts"
+import { type PlayerKey, playerKeyOf } from "../../../protocol/Invitation.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { GameClient } from "../../../services/clients/GameClient.ts"
 import { games } from "../../../showcase/games/BuiltIn.ts"
@@ -42,15 +43,16 @@ interface PlayerOptions {
   readonly address: string
   readonly cluster: string
   readonly discoveryPort: number
+  readonly playerKey?: PlayerKey | undefined
 }
 
 /** A bot on a thin client in this process. It records when its views arrive. Plays until the scope closes. */
 export const startPlayer = Effect.fnUntraced(
   function*(options: PlayerOptions): Effect.fn.Return<ThinPlayer, never, Scope.Scope> {
-    const { address, cluster, discoveryPort, game, name, room } = options
+    const { address, cluster, discoveryPort, game, name, playerKey, room } = options
     const context = yield* Layer.build(
-      GameClientRemote.layer({ address, games: game === undefined ? games : { [game.name]: game } }).pipe(
-        Layer.provide(ServerListUdp.layer({ address, cluster, port: discoveryPort })),
+      GameClientRemote.layer({ address, playerKey, games: game === undefined ? games : { [game.name]: game } }).pipe(
+        Layer.provide(ServerListUdp.layer({ address, cluster, port: discoveryPort, playerKey })),
         Layer.orDie
       )
     )
@@ -102,10 +104,17 @@ const lostPoints = (before: RoomView, after: RoomView): number => {
 export const run = Effect.fnUntraced(
   function*(servers: number, kills: number, { env, name }: Transport.Linked, { file, game }: Chosen = { game: Pong }) {
     const election = game.ordering === "committed" ? "raft" : "bully"
-    const command = ["serve", "--game", file ?? game.name, "--election", election]
+    const command = ["serve", "--game", file ?? game.name, "--election", election, ...file ? BenchCluster.invited : []]
     const { max, min } = game.match?.players(game.match.defaults) ?? game.seats
     const perRoom = Math.min(Math.max(min, 2), max)
-    const cluster = yield* BenchCluster.make(servers, { command, env, isSettled: () => true })
+    const ground = yield* BenchCluster.loopback
+    const hasBroker = env["GAME_TRANSPORT"]?.includes("://") === true
+    const peers = Array.from({ length: servers }, (_, index) => hasBroker ? `node-${index + 1}` : ground.address(index))
+    const more = (index: number, directory: string): ReadonlyArray<string> =>
+      file === undefined || election === "bully"
+        ? []
+        : ["--name", `node-${index + 1}`, "--data-dir", `${directory}/${index}`, "--peer", peers.join()]
+    const cluster = yield* BenchCluster.make(servers, { command, env, ground, more, isSettled: () => true })
     yield* cluster.settle
     const players = yield* Effect.forEach(
       Array.from({ length: servers * roomsPerServer * perRoom }, (_, i) => i),
@@ -116,7 +125,8 @@ export const run = Effect.fnUntraced(
           room: `bench-${Math.floor(i / perRoom)}` as RoomId,
           address: cluster.ground.address(200 + i % 50),
           cluster: cluster.cluster,
-          discoveryPort: cluster.discoveryPort
+          discoveryPort: cluster.discoveryPort,
+          playerKey: file === undefined ? undefined : playerKeyOf(BenchCluster.invitation)
         }),
       { concurrency: "unbounded" }
     )

@@ -72,7 +72,7 @@ const commandOf = (
     "--ip": ground.address(index),
     "--cluster": cluster,
     ...(discoveryPort !== null && { "--discovery-port": String(discoveryPort) }),
-    "--name": `node ${index + 1}`
+    ...(!more.includes("--name") && { "--name": `node ${index + 1}` })
   }
   return [
     ...ground.runner(index),

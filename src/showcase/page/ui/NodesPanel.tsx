@@ -65,19 +65,21 @@ export const NodesPanel = (): JSX.Element => {
   const log = cluster?.log ?? null
   const { online, total, unlisted } = attendanceOf(cluster ?? { nodes })
   const isPrivate = node?.isPrivate === true
+  // Servers with a storage admit no strangers, and need no invitation for that.
+  const showsAccess = node !== null && (isPrivate || cluster?.servers === undefined)
   return (
     <details className="nodes" open={openAtFirst && !isInSite}>
       <summary>
         <h2>{isInSite ? words.nodes.details : words.nodes.title}</h2>
         <span className="nodes-count">{cluster !== null && words.nodes.up(online, total)}</span>
-        {node !== null && !isInSite && (
+        {showsAccess && !isInSite && (
           <span className="tag">{isPrivate ? words.members.private : words.members.public}</span>
         )}
       </summary>
       <div className="nodes-body">
         <p className="quiet">
           {words.nodes.about(node?.cluster ?? "…")}{" "}
-          {node !== null && (isPrivate ? words.members.aboutPrivate : words.members.aboutPublic)}
+          {showsAccess && (isPrivate ? words.members.aboutPrivate : words.members.aboutPublic)}
         </p>
         {log !== null && (
           <p className="quiet">

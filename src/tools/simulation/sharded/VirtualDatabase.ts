@@ -25,6 +25,7 @@ export const storageOver = (store: Store, ask: <A>(answer: () => A) => Effect.Ef
   append: (group, rows) => ask(() => store.append(group, rows)),
   journal: (group, room) => ask(() => store.journal(group, room)),
   probe: null,
+  keys: null,
   rooms: {
     restoredAtMs: () => 0,
     groups: ask(() => store.groups()),

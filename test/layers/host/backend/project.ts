@@ -25,6 +25,7 @@ export default game({
 /** With FAILING, two calls in ten fail. One fails after the write, so that only the key prevents a second row. */
 const server = `import { defineServer, refuse } from "hostless/server"
 import pg from "pg"
+import { listed } from "../../../journeys/process/peers.ts"
 const pool = process.env.RESULTS && new pg.Pool({ connectionString: process.env.RESULTS, max: 4 }).on("error", () => {})
 let calls = 0
 export default defineServer({
@@ -64,8 +65,7 @@ export const deploy = async (shape: "servers" | "runners", env: Record<string, s
       ? start(
         address,
         "serve",
-        "--election",
-        "raft",
+        ...listed(addresses),
         "--data-dir",
         join(data, address),
         "--discovery-port",
@@ -76,7 +76,7 @@ export const deploy = async (shape: "servers" | "runners", env: Record<string, s
   const peers = addresses.flatMap((address) => ["--peer", address])
   const doors = shape === "servers"
     ? hosts
-    : await Promise.all([1, 2].map(() => start(lan.nextAddress(), "gateway", ...peers)))
+    : await Promise.all([1, 2].map(() => start(lan.nextAddress(), "gateway", "--storage", database!.url, ...peers)))
   const ready = () =>
     eventually("a whole cluster", async () => {
       const all = await Promise.all([...new Set([...hosts, ...doors])].map(statusOf))

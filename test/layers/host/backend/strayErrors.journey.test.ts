@@ -56,15 +56,16 @@ test.each(["serve", "play", "runner"])(
       const common = ["--server", join(project, "server.mjs"), "--ip", ip, "--http-port", "0", "--cluster", lan.cluster]
       return new RealNode(ip, ip, [...args, ...common], env).up()
     }
+    const storage = command === "runner" ? ["--storage", (await postgres()).url] : []
     const host = await start(
       address,
       ...command === "play" ? [command, rules, "--headless"] : [command, "--game", rules],
       ...command === "runner"
-        ? ["--storage", (await postgres()).url]
+        ? storage
         : ["--discovery-port", `${lan.discoveryPort}`]
     )
     const door = command === "runner"
-      ? await start(lan.nextAddress(), "gateway", "--game", rules, "--peer", address)
+      ? await start(lan.nextAddress(), "gateway", "--game", rules, "--peer", address, ...storage)
       : host
     const { default: played } = await import(pathToFileURL(rules).href)
     const options = { game: played, url: door.page, WebSocket: WebSocket as never, timeoutMs: 60_000 }

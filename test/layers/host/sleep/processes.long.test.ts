@@ -24,6 +24,7 @@ export default game({
 
 const server = `import { appendFileSync } from "node:fs"
 import { defineServer } from "hostless/server"
+import { withoutMajority } from "../../../journeys/process/peers.ts"
 export default defineServer({
   onAuth: ({ token }) => ({ id: token }),
   onEffect: (_, { key, room }) => appendFileSync(process.env.TURNS, room + " " + key + "\\n")
@@ -42,8 +43,7 @@ const deploy = () => {
     start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "", ...flags: Array<string>) =>
       new RealNode("server", address, [
         "serve",
-        "--election",
-        "bully",
+        ...withoutMajority,
         ...flags,
         "--game",
         join(project, `${version}.mjs`),

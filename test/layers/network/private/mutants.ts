@@ -41,6 +41,24 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     )
   ),
   mutant(
+    "the lookup of a key in the database",
+    "a server on a copy of the database gets no link",
+    "a copy was linked",
+    edit("core/cluster/KeyRing.ts", "if (this.has(key)) return", "if (true) return")
+  ),
+  mutant(
+    "the lookup of a key that comes with the invitation",
+    "a server on a copy of the database gets no link, even with the invitation",
+    "a copy was linked",
+    edit("layers/network/links/Privacy.ts", "hasDatabase ? this.lookUp(key) : null", "null")
+  ),
+  mutant(
+    "the pause between lookups",
+    "strangers cause at most one read of the database a second, and keep no server out",
+    "strangers kept the database busy",
+    edit("layers/cluster/TrustedKeysStored.ts", "hasChanged ? pauseMs.changed : pauseMs.unchanged", "pauseMs.changed")
+  ),
+  mutant(
     "a link key that players cannot derive",
     "a player key opens no link and announces no node",
     "a player key opened a link",

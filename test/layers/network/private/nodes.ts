@@ -1,6 +1,7 @@
 /** Nodes of private clusters on a virtual LAN. */
 import { Context, Effect, Layer, Schedule, type Scope, Stream } from "effect"
 import type { KeyPair } from "../../../../src/core/network/noise/KeyPair.ts"
+import * as TrustedKeysStored from "../../../../src/layers/cluster/TrustedKeysStored.ts"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import * as MessageQueuesBounded from "../../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import type { VirtualLan } from "../../../../src/layers/node/virtual/VirtualLan.ts"
@@ -8,6 +9,7 @@ import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
 import type { Conversation } from "../../../../src/protocol/Conversation.ts"
 import type { PeerId } from "../../../../src/protocol/Ids.ts"
 import * as Invitation from "../../../../src/protocol/Invitation.ts"
+import { ClusterStorageError, type StoredKeys } from "../../../../src/services/cluster/ClusterStorage.ts"
 import { Discovery, type Place } from "../../../../src/services/Discovery.ts"
 import { MessageQueues } from "../../../../src/services/MessageQueues.ts"
 import { BeatChannel } from "../../../../src/services/network/BeatChannel.ts"
@@ -21,6 +23,30 @@ const invitationOf = (byte: number) => Invitation.create((length) => new Uint8Ar
 export const invitation = invitationOf(1)
 export const otherInvitation = invitationOf(2)
 
+/** The keys in a database. `copy` is a restored dump. */
+export class Database implements StoredKeys {
+  isUp = true
+  requests = 0
+
+  constructor(public keys: ReadonlyArray<string> = []) {}
+
+  readonly all = this.add([])
+
+  add(keys: ReadonlyArray<string>): Effect.Effect<ReadonlyArray<string>, ClusterStorageError> {
+    const answer = Effect.suspend(() => {
+      this.requests++
+      if (!this.isUp) return new ClusterStorageError({ reason: "away", detail: "down" })
+      this.keys = [...new Set([...keys, ...this.keys])]
+      return Effect.succeed(this.keys)
+    })
+    return Effect.delay(answer, 2)
+  }
+
+  copy(): Database {
+    return new Database(this.keys)
+  }
+}
+
 export interface Options extends Partial<ClusterSettings> {
   readonly peerId?: PeerId
   readonly keyPair?: KeyPair
@@ -30,15 +56,27 @@ export interface Options extends Partial<ClusterSettings> {
   /** Addresses to dial although nothing announces them. */
   readonly dials?: ReadonlyArray<Place>
   readonly tap?: Tap
+  /** It needs a `keyPair`. */
+  readonly database?: Database
 }
 
 /** A node's links, discovery and heartbeat channel, and nothing above them. It has `invitation` by default. */
 export const linksNode = Effect.fnUntraced(function*(lan: VirtualLan, rank: number, options: Options = {}) {
-  const { dials = [], disk = {}, gameVersion = 1, keyPair, peerId = peerIdOf(rank), tap = null, ...settings } = options
+  const {
+    database,
+    dials = [],
+    disk = {},
+    gameVersion = 1,
+    keyPair,
+    peerId = peerIdOf(rank),
+    tap = null,
+    ...settings
+  } = options
   const places = Stream.repeat(Stream.fromIterable(dials), Schedule.spaced(1_000))
   const discovery = Layer.effect(Discovery, Effect.map(Discovery, (service) => ({ ...service, places })))
   const context = yield* Layer.build(lan.links.pipe(
     Layer.provideMerge(Layer.merge(Layer.provide(discovery, lan.discovery), lan.heartbeats)),
+    Layer.provide(TrustedKeysStored.layerOf(database ? TrustedKeysStored.make(database) : Effect.succeed(null))),
     Layer.provideMerge(Layer.mergeAll(
       Layer.fresh(MessageQueuesBounded.layer),
       Layer.succeed(MessageTap, tap),

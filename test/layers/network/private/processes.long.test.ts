@@ -106,11 +106,12 @@ test("a gateway without the invitation reaches no room of a private runner", asy
   const lan = new Lan()
   const start = (args: ReadonlyArray<string>, address = lan.nextAddress()) =>
     new RealNode(address, address, [...args, "--ip", address, "--http-port", "0"], {}).up()
-  const runner = await start(["runner", "--private", "--storage", (await postgres()).url])
+  const { url } = await postgres()
+  const runner = await start(["runner", "--private", "--storage", url])
   const gateway = (...args: ReadonlyArray<string>) => start(["gateway", "--peer", runner.address, ...args])
   const [invited, open, other] = await Promise.all([
     gateway("--join", await invitationOf(runner)),
-    gateway(),
+    gateway("--storage", url),
     gateway("--join", Redacted.value(otherInvitation))
   ])
   await untilAll("the invited gateway", [invited], ({ sharding }) => sharding!.isReady)

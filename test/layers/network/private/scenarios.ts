@@ -23,7 +23,16 @@ import { Gather } from "../../../../src/showcase/games/gather/Gather.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import { large, probe } from "../../../../src/tools/transportkit/LinkMessages.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
-import { capture, invitation, type LinksNode, linksNode, otherInvitation, pair } from "./nodes.ts"
+import {
+  capture,
+  Database,
+  invitation,
+  type LinksNode,
+  linksNode,
+  type Options,
+  otherInvitation,
+  pair
+} from "./nodes.ts"
 
 const { peerIdOf } = VirtualNode
 const keyPair = (byte: number) => keyPairOf(new Uint8Array(32).fill(byte))
@@ -119,6 +128,21 @@ const guestWaits = (election: "bully" | "raft") =>
     yield* founder.kill
     yield* Effect.sleep(1_000)
     assert.ok((yield* hosts).every((host) => host !== null && host !== founder.peerId), "no guest took over")
+  })
+
+/** A node with a database, and by default no invitation. */
+const server = (lan: VirtualLan.VirtualLan, rank: number, database: Database, options: Options = {}) =>
+  linksNode(lan, rank, { invitation: undefined, keyPair: keyPair(rank), database, ...options })
+
+const copyStaysApart = (given: Invitation.Invitation | undefined) =>
+  Effect.gen(function*() {
+    const lan = yield* VirtualLan.make()
+    const database = new Database()
+    const production = yield* server(lan, 2, database, { invitation: given })
+    // Production dials the higher id, and is dialled by the lower.
+    const staging = yield* Effect.forEach([1, 3], (rank) => server(lan, rank, database.copy(), { invitation: given }))
+    yield* Effect.sleep(12_000)
+    for (const node of [production, ...staging]) assert.deepEqual(yield* node.peerIds, [], "a copy was linked")
   })
 
 export const scenarios = {
@@ -320,6 +344,74 @@ export const scenarios = {
       Effect.provide(Logger.replace(Logger.defaultLogger, logger))
     )
     assert.equal(warnings.filter((line) => line.includes("version of none 2 here, 1 there")).length, 2)
+  }),
+
+  "servers with one database link within half a second, and nothing can be read": Effect.gen(function*() {
+    const lan = yield* VirtualLan.make({ format: "json" })
+    const sent = capture(lan)
+    const database = new Database()
+    const first = yield* server(lan, 1, database)
+    yield* Effect.sleep(3_000)
+    const second = yield* server(lan, 2, database)
+    yield* Effect.sleep(500)
+    assert.deepEqual(yield* first.peerIds, [second.peerId])
+    const frames = sent.filter(({ kind }) => kind === "frame")
+    assert.ok(frames.length > 0 && frames.every(({ bytes }) => !bytes.includes("hello")), "read in clear")
+  }),
+
+  "a server on a copy of the database gets no link": copyStaysApart(undefined),
+  "a server on a copy of the database gets no link, even with the invitation": copyStaysApart(invitation),
+
+  "an invitation admits a gateway without a database": Effect.gen(function*() {
+    const lan = yield* VirtualLan.make()
+    const runner = yield* server(lan, 1, new Database(), { invitation })
+    const gateway = yield* linksNode(lan, 2)
+    yield* linksNode(lan, 3, { invitation: undefined, dials: [runner.links.place] })
+    yield* Effect.sleep(3_000)
+    assert.deepEqual(yield* runner.peerIds, [gateway.peerId])
+  }),
+
+  "strangers cause at most one read of the database a second, and keep no server out": Effect.gen(function*() {
+    const lan = yield* VirtualLan.make()
+    const database = new Database()
+    const production = yield* server(lan, 1, database)
+    const before = database.requests
+    for (let rank = 2; rank < 14; rank++) {
+      yield* server(lan, rank, database.copy(), { cluster: `other-${rank}`, dials: [production.links.place] })
+      yield* Effect.sleep(250)
+    }
+    assert.ok(database.requests - before <= 4, "strangers kept the database busy")
+    const member = yield* server(lan, 14, database)
+    yield* Effect.sleep(1_500)
+    assert.deepEqual(yield* production.peerIds, [member.peerId])
+  }),
+
+  "known keys link again during an outage, and a new server links after it": Effect.gen(function*() {
+    const lan = yield* VirtualLan.make()
+    const database = new Database()
+    const first = yield* server(lan, 1, database)
+    const second = yield* server(lan, 2, database)
+    yield* Effect.sleep(500)
+    database.isUp = false
+    const third = yield* server(lan, 3, database)
+    yield* Effect.sleep(10_000)
+    yield* first.links.disconnect(second.peerId, "abandoned")
+    assert.deepEqual(yield* first.peerIds, [])
+    yield* Effect.sleep(3_000)
+    assert.deepEqual(yield* first.peerIds, [second.peerId])
+    database.isUp = true
+    yield* Effect.sleep(3_000)
+    assert.deepEqual(yield* third.peerIds, [first.peerId, second.peerId])
+  }),
+
+  "a server registers its key again if the database has lost it": Effect.gen(function*() {
+    const lan = yield* VirtualLan.make()
+    const database = new Database()
+    const first = yield* server(lan, 2, database)
+    database.keys = []
+    const second = yield* server(lan, 1, database)
+    yield* Effect.sleep(10_000)
+    assert.deepEqual(yield* second.peerIds, [first.peerId])
   }),
 
   "a guest founds no game, with bully elections": guestWaits("bully"),

@@ -65,7 +65,14 @@ export const colyseusPlayers: Effect.Effect<Players, BenchError> = load("/colyse
 export const hostless = Effect.fnUntraced(function*(row: Row) {
   const { playersAt } = yield* load<Players>("/../world/players.mjs")
   const cluster = yield* BenchCluster.make(row.isDurable ? 2 : 1, {
-    command: ["serve", "--game", fileURLToPath(Others.fileOf("/../world/game.mjs")), "--election", "bully"],
+    command: [
+      "serve",
+      "--game",
+      fileURLToPath(Others.fileOf("/../world/game.mjs")),
+      "--election",
+      "bully",
+      ...BenchCluster.invited
+    ],
     env: { WORLD_ROW: JSON.stringify(row) },
     more: (index, directory) => row.isDurable ? ["--data-dir", `${directory}/${index}`] : [],
     isSettled: () => true,

@@ -66,7 +66,7 @@ describe.skipIf(!hasPostgres || !has("micromamba"))("(skipped without PostgreSQL
       assert.deepEqual([await score(limited, 1), await score(limited, 2)], [1, 2])
     })
 
-    test("revokes default grants on new tables, and prints the SQL for existing ones", async () => {
+    test("revokes default grants on new tables, and on existing ones at each start", async () => {
       const { url } = await start(spec)
       const [sql, owner] = [await session(url), url.replace("ada", "bo")]
       await sql(`
@@ -85,8 +85,7 @@ describe.skipIf(!hasPostgres || !has("micromamba"))("(skipped without PostgreSQL
       await sql(`GRANT SELECT ON ALL TABLES IN SCHEMA public TO PUBLIC, anon, "Web API", backup`)
       // This game adds a fourth table.
       const log = await open(owner)
-      assert.deepEqual(await counts(), [3, 3, 3])
-      await sql(JSON.parse(/sql=(".*?;")/.exec(log)![1]!))
+      assert.include(log, "revoked other PostgreSQL roles' access")
       assert.deepEqual(await counts(), [0, 0, 3])
       assert.notInclude(await open(owner), "WARN")
     })

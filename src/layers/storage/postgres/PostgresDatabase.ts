@@ -8,7 +8,13 @@ import * as Lane from "../Lane.ts"
 import { refused } from "../StoredForms.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
 import { codeOf, lackOf, Problem, problemOf } from "./PostgresErrors.ts"
-import { findDefaultGrants, revocationOf, revokeDefaultGrants } from "./PostgresGrants.ts"
+import {
+  findBorrowedPrivileges,
+  findDefaultGrants,
+  grantingOf,
+  revocationOf,
+  revokeDefaultGrants
+} from "./PostgresGrants.ts"
 import { createListings, findListings, missingListingPrivileges } from "./PostgresListings.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve, type Settings } from "./PostgresSettings.ts"
@@ -33,13 +39,31 @@ const checkServer = async (read: Read, warn: Warn): Promise<void> => {
   }
 }
 
-const checkGrants = async (read: Read, warn: Warn): Promise<void> => {
-  const rows = await read(findDefaultGrants)
-  if (rows.length === 0) return
-  warn("other PostgreSQL roles have access to the rooms", {
-    advice: "The tables hold hidden state, account ids and the scripts that players run. "
-      + "Unless these roles need them, run this SQL as the tables' owner.",
-    sql: revocationOf(rows)
+const insufficientPrivilege = "42501"
+
+/** Servers that start together revoke in turn, because PostgreSQL fails concurrent changes of one table's grants. */
+const lockGrants = "SELECT pg_advisory_xact_lock(hashtext('hostless_grants'));"
+
+/** Revokes the grants that open the tables to other roles. Refuses to start if any of them remains. */
+const closeTables = async (read: Read, write: Read, warn: Warn): Promise<void> => {
+  const found = await read(findDefaultGrants)
+  if (found.length === 0) return
+  const sql = revocationOf(found.filter(({ delegate }) => delegate === null))
+  // For a role that does not own a table, PostgreSQL may also report success and revoke nothing.
+  await write(lockGrants + sql).catch((error: unknown) => {
+    if (codeOf(error) !== insufficientPrivilege) throw error
+  })
+  const remaining = await read(findDefaultGrants)
+  if (remaining.length > 0) {
+    const statements = [...grantingOf(await read(findBorrowedPrivileges)), revocationOf(remaining)]
+    throw refused(
+      "Other PostgreSQL roles have access to the tables of hostless, which hold hidden state and account ids, and this "
+        + `role cannot revoke it. Run this SQL as an administrator, then start again: ${statements.join(" ")}`
+    )
+  }
+  warn("revoked other PostgreSQL roles' access to the rooms", {
+    advice: "To let a backup role read the tables, grant it pg_read_all_data.",
+    sql
   })
 }
 
@@ -73,7 +97,7 @@ const prepare = async (pool: Pool, use: Use, warn: Warn): Promise<void> => {
   if (needsListings && !(await read(findListings))[0]!["hasListings"]) await create(createListings)
   const lack = lackOf([...await read(missingPrivileges), ...needsListings ? await read(missingListingPrivileges) : []])
   if (lack !== null) throw new Problem(lack, true)
-  await checkGrants(read, warn)
+  await closeTables(read, (statements) => pool.run("write", statements, answerWithinMs), warn)
 }
 
 /** Logs each distinct warning once. */

@@ -5,13 +5,16 @@
  */
 import type { Rows } from "./PostgresPool.ts"
 
+const isOwnTable = `pg_table_is_visible(own.oid)
+  AND own.relname IN ('hostless_format', 'hostless_registry', 'hostless_journal', 'hostless_rooms', 'hostless_files')`
+
 const grants = `
   SELECT DISTINCT own.oid::regclass::text AS name,
     CASE given.grantee WHEN 0 THEN 'PUBLIC' ELSE given.grantee::regrole::text END AS role,
-    CASE own.relname WHEN 'hostless_files' THEN given.privilege_type ELSE 'ALL' END AS privilege
+    CASE own.relname WHEN 'hostless_files' THEN given.privilege_type ELSE 'ALL' END AS privilege,
+    NULLIF(given.grantor, own.relowner)::regrole::text AS delegate
   FROM pg_class AS own, aclexplode(own.relacl) AS given
-  WHERE own.relname IN ('hostless_format', 'hostless_registry', 'hostless_journal', 'hostless_rooms', 'hostless_files')
-    AND pg_table_is_visible(own.oid) AND given.grantee <> own.relowner
+  WHERE ${isOwnTable} AND given.grantee <> own.relowner
     AND (own.relname <> 'hostless_files' OR given.privilege_type <> 'SELECT')`
 
 /** Run it in the transaction that creates tables. Its exclusive locks tell those from the tables that existed. */
@@ -33,12 +36,31 @@ export const findDefaultGrants = `${grants}
     )
   END`
 
-const statementOf = (rows: Rows): string => {
-  const all = (column: string): string => [...new Set(rows.map((row) => String(row[column])))].sort().join(", ")
-  return `REVOKE ${all("privilege")} ON ${all("name")} FROM ${all("role")};`
+/** The privileges that this user has only because everybody has them. It needs its own once those are revoked. */
+export const findBorrowedPrivileges = `
+  SELECT own.oid::regclass::text AS name, quote_ident(current_user) AS role,
+    string_agg(DISTINCT given.privilege_type, ', ') AS privilege
+  FROM pg_class AS own, aclexplode(own.relacl) AS given
+  WHERE ${isOwnTable} AND NOT pg_has_role(own.relowner, 'USAGE')
+    AND given.grantee = 0 AND given.privilege_type IN ('SELECT', 'INSERT', 'UPDATE', 'DELETE')
+    AND NOT EXISTS (
+      SELECT FROM aclexplode(own.relacl) AS other
+      WHERE other.privilege_type = given.privilege_type
+        AND CASE other.grantee WHEN 0 THEN false ELSE pg_has_role(other.grantee, 'USAGE') END
+    )
+  GROUP BY 1, 2 ORDER BY 1`
+
+/** The statements that turn the result of `findBorrowedPrivileges` into grants. */
+export const grantingOf = (rows: Rows): ReadonlyArray<string> =>
+  rows.map(({ name, privilege, role }) => `GRANT ${privilege} ON ${name} TO ${role};`)
+
+/** One statement for each role and table, so that nothing else is revoked. Only its grantor can revoke a grant. */
+const statementOf = ({ delegate, name, privilege, role }: Rows[number]): string => {
+  const revoke = `REVOKE ${privilege} ON ${name} FROM ${role} CASCADE;`
+  return delegate === null ? revoke : `SET ROLE ${delegate}; ${revoke} RESET ROLE;`
 }
 
-/** The statements that remove the result of `findDefaultGrants`. */
+/** The statements that remove the result of `findDefaultGrants`. A delegate's come first, while it still has its rights. */
 export const revocationOf = (rows: Rows): string =>
-  [rows.filter(({ privilege }) => privilege === "ALL"), rows.filter(({ privilege }) => privilege !== "ALL")]
-    .filter((some) => some.length > 0).map(statementOf).join(" ")
+  [rows.filter(({ delegate }) => delegate !== null), rows.filter(({ delegate }) => delegate === null)]
+    .flatMap((some) => some.map(statementOf).sort()).join(" ")

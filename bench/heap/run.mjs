@@ -54,10 +54,15 @@ const patient = {
   HOSTLESS_STALLED_AFTER_MS: "12000",
   GAME_WARM_UP: "0"
 }
+const operatorToken = crypto.randomUUID()
 const server = fork(
   fileAt("../../bin/hostless.js"),
   ["serve", ...Object.entries(flags).flatMap(([name, value]) => [`--${name}`, `${value}`])],
-  { env: { ...patient, ...process.env }, execArgv: ["--expose-gc"], stdio: ["ignore", "pipe", "inherit", "ipc"] }
+  {
+    env: { ...patient, ...process.env, GAME_OPERATOR_TOKEN: operatorToken },
+    execArgv: ["--expose-gc"],
+    stdio: ["ignore", "pipe", "inherit", "ipc"]
+  }
 )
 process.on("exit", () => server.kill("SIGKILL"))
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(2))
@@ -67,7 +72,7 @@ const reports = new EventEmitter().setMaxListeners(0)
 server.on("message", ({ room, usage }) => reports.emit(room ?? "usage", usage))
 server.stdout.on("data", (text) => `${text}`.match(/http:\/\/\S+/)?.forEach((page) => reports.emit("page", page)))
 const [url] = await once(reports, "page")
-const headers = { "hostless-key": /key=(\w+)/.exec(url)[1] }
+const headers = { authorization: `Bearer ${operatorToken}` }
 const get = (path) => fetch(new URL(path, url), { headers })
 while (!(await get("/ready")).ok) await sleep(500)
 

@@ -86,6 +86,7 @@ const serveFlags = (kind, project, rooms) => {
 const start = async (kind, build, rooms) => {
   const project = projectOf(build)
   const key = randomBytes(16).toString("hex")
+  const token = randomBytes(16).toString("hex")
   const isColyseus = kind === "colyseus"
   const server = run(
     isColyseus ? fileAt("../hosted/colyseusWaitingServer.mjs") : join(build, "bin/hostless.js"),
@@ -93,7 +94,7 @@ const start = async (kind, build, rooms) => {
       ? []
       : ["serve", ...kind === "memory" || kind === "disk" ? ["--private"] : [], ...serveFlags(kind, project, rooms)],
     {
-      env: { ...process.env, GAME_KEY: key, GAME_QUIET: "1", XDG_STATE_HOME: project },
+      env: { ...process.env, GAME_KEY: key, GAME_OPERATOR_TOKEN: token, GAME_QUIET: "1", XDG_STATE_HOME: project },
       execArgv: [...process.execArgv, "--expose-gc", "--import", new URL("probe.mjs", import.meta.url).href],
       stdio: ["ignore", "pipe", "pipe", "ipc"]
     }
@@ -126,7 +127,7 @@ const start = async (kind, build, rooms) => {
     return measure(() => sleep(seconds * 1_000))
   }
   const expectPlayers = async (count) => {
-    const headers = { "hostless-key": key }
+    const headers = { authorization: `Bearer ${token}` }
     const { players } = await (await fetch(new URL("/api/status", url), { headers })).json()
     const present = players.filter(({ away }) => !away).length
     if (present !== count) throw new Error(`The server has ${present} of ${count} players.`)

@@ -81,7 +81,7 @@ export const writeImage = (program, file, { node, scratch }) => {
     Cmd: ["play", "gather", "--headless", "--share"],
     ExposedPorts: { "8080/tcp": {}, "43234/tcp": {}, "50010/udp": {}, "50020/udp": {} },
     Healthcheck: {
-      Test: ["CMD", "/usr/bin/hostless", "status"],
+      Test: ["CMD", "/usr/bin/hostless", "status", "--alive"],
       Interval: 30 * second,
       Timeout: 15 * second,
       Retries: 2

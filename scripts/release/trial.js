@@ -14,16 +14,20 @@ const timeoutMs = 60_000
 export const playOnce = async ([program, ...first], scratch) => {
   const home = mkdtempSync(join(scratch, "home-"))
   const args = `play raftian --headless --bots 1 --ip 127.0.0.1 --http-port 0 --cluster trial-${process.pid}`.split(" ")
+  const token = crypto.randomUUID()
   const node = spawn(program, [...first, ...args, "--data-dir", join(home, "data")], {
     stdio: ["ignore", "pipe", "inherit"],
-    env: { ...process.env, XDG_CACHE_HOME: home, XDG_STATE_HOME: home },
+    env: { ...process.env, XDG_CACHE_HOME: home, XDG_STATE_HOME: home, GAME_OPERATOR_TOKEN: token },
     timeout: timeoutMs,
     killSignal: "SIGKILL"
   })
   const ended = once(node, "close")
   const plays = async () => {
     const page = String(await once(node.stdout, "data")).trim()
-    while ((await (await fetch(new URL("api/status", page))).json()).players.length === 0) await setTimeout(100)
+    const headers = { authorization: `Bearer ${token}` }
+    while ((await (await fetch(new URL("api/status", page), { headers })).json()).players.length === 0) {
+      await setTimeout(100)
+    }
     return (await fetch(page)).ok
   }
   const hasPlayed = await Promise.race([plays().catch(() => false), ended.then(() => false)])

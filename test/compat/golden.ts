@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import type { Status } from "../../src/protocol/Status.ts"
 import { succeed } from "../journeys/process/commands.ts"
-import { Lan, node, Run, temporaryDirectory } from "../journeys/process/nodes.ts"
+import { keyHeaderOf, Lan, node, Run, temporaryDirectory } from "../journeys/process/nodes.ts"
 import { postgres, session } from "../journeys/process/postgres.ts"
 import { filesIn, install } from "./project.ts"
 import { commandOf, frozen, frozenIn, frozenJson, printed, whileRunning } from "./releases.ts"
@@ -77,12 +77,16 @@ export const start = async (root: string, scenario: Scenario, storage: string, b
     : [command("play", file, "--headless", "--bots", `${bots}`, "--discovery-port", port)]
   const run = runs[0]!
   const [url] = await printed(run, /http:\/\/[\d.]+:\d+(?=\D)/)
+  const link = await run.ownerLink()
+  const headers = URL.canParse(link) ? keyHeaderOf(link) : {}
   return {
     run,
     url,
     until: (what, holds) =>
       whileRunning(run, what, async () => {
-        const status = await fetch(`${url}/api/status`).then((response) => response.json() as Promise<Status>)
+        const status = await fetch(`${url}/api/status`, { headers }).then((response) =>
+          response.json() as Promise<Status>
+        )
           .catch(() => null)
         return status !== null && holds(status) ? status : null
       }),

@@ -7,7 +7,7 @@ import { complete } from "../journeys/process/commands.ts"
 import { relaxed } from "../journeys/process/machine.ts"
 import { agreed, Lan, node, RealNode, Run, untilAll } from "../journeys/process/nodes.ts"
 import { essentials, linkPort, programsFor } from "./golden.ts"
-import { commandOf, printed, up } from "./releases.ts"
+import { commandOf, up } from "./releases.ts"
 
 /** Both functions run the checkout at `root`, and return what must survive. */
 export interface Group {
@@ -80,12 +80,10 @@ const quorum: Group = {
 const members = (root: string, at: RealNode, command: string, ...args: ReadonlyArray<string>): Promise<string> =>
   complete(root, ...commandOf(root), "members", command, "--url", at.page, ...args)
 
-const invitationOf = async (founder: RealNode): Promise<string> => (await printed(founder, /\bh1-[\w-]+(?=\s)/))[0]
-
 const rosterOf = async (root: string, founder: RealNode) => {
   const { isLocked, members: all, removed }: MemberList = JSON.parse(await members(root, founder, "list", "--json"))
   return {
-    invitation: await invitationOf(founder),
+    invitation: await founder.invitation(),
     isLocked,
     members: all.map(({ isModerator, key, name, peerId }) => ({ name, peerId, key, isModerator }))
       .sort((a, b) => a.name.localeCompare(b.name, "en")),
@@ -98,7 +96,7 @@ const privateRoster: Group = {
   record: async (root, directory) => {
     const launch = mesh(root, directory)
     const ada = await up(launch("Ada", 1, "--private"))
-    const guest = ["--join", await invitationOf(ada), "--no-preempt"]
+    const guest = ["--join", await ada.invitation(), "--no-preempt"]
     const [bo, cleo] = await Promise.all([up(launch("Bo", 1, ...guest)), up(launch("Cleo", 0, ...guest))])
     await untilAll("three nodes", [ada, bo, cleo], agreed, patience)
     await members(root, ada, "remove", "Cleo")

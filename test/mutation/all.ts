@@ -15,6 +15,7 @@ import { mutants as effects } from "../layers/host/backend/mutants.ts"
 import { mutants as checks } from "../layers/host/checks/mutants.ts"
 import { mutants as verdicts } from "../layers/host/committed/mutants.ts"
 import { mutants as sleep } from "../layers/host/sleep/mutants.ts"
+import { mutants as administration } from "../layers/http/page/administrationMutants.ts"
 import { mutants as proxies } from "../layers/http/page/mutants.ts"
 import { mutants as internet } from "../layers/network/internet/mutants.ts"
 import { mutants as members } from "../layers/network/members/mutants.ts"
@@ -81,6 +82,7 @@ const suites = {
   sleep,
   ledger,
   proxies,
+  administration,
   inspector,
   webrtc,
   heirs,

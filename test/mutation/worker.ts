@@ -15,6 +15,7 @@ import { play as api } from "../layers/host/backend/api/stories.ts"
 import { play as checks } from "../layers/host/checks/rules.ts"
 import { play as verdicts } from "../layers/host/committed/verdicts.ts"
 import { play as sleep } from "../layers/host/sleep/stories.ts"
+import { administer as administration } from "../layers/http/page/administration.ts"
 import { play as proxies } from "../layers/http/page/forwarding.ts"
 import { play as internet } from "../layers/network/internet/scenarios.ts"
 import { play as members } from "../layers/network/members/scenarios.ts"
@@ -91,6 +92,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   sleep,
   ledger,
   proxies,
+  administration,
   inspector,
   webrtc,
   heirs,

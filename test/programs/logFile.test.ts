@@ -5,6 +5,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, it, onTestFinished } from "vitest"
 import * as LogFile from "../../src/programs/cli/LogFile.ts"
+import * as Redaction from "../../src/programs/cli/Redaction.ts"
 
 it("leaves out the contents of effects and results", async () => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-log-"))
@@ -17,4 +18,19 @@ it("leaves out the contents of effects and results", async () => {
     Effect.runPromise
   )
   assert.deepEqual(JSON.parse(readFileSync(file, "utf8")).annotations, { key: "abc-1" })
+})
+
+it("hides the command's secrets, as standard error does", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "hostless-log-"))
+  onTestFinished(() => rmSync(directory, { recursive: true }))
+  const file = join(directory, "log")
+  const url = "postgres://ada:hunter22@db/game"
+  const hide = Redaction.hiding(["--storage", url], { GAME_BACKEND_TOKEN: "the-backend-token" })
+  const log = Effect.annotateLogs(Effect.logInfo("a hook failed"), { detail: `${url} the-backend-token` })
+  await Effect.flatMap(LogFile.layerOf(Option.some(file)), (layer) => Effect.provide(log, layer)).pipe(
+    Redaction.onStandardError(hide),
+    Effect.provide(Logger.remove(Logger.defaultLogger)),
+    Effect.runPromise
+  )
+  assert.deepEqual(JSON.parse(readFileSync(file, "utf8")).annotations, { detail: "postgres://ada:***@db/game ***" })
 })

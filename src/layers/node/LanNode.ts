@@ -77,8 +77,7 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
   readonly originAliases?: ReadonlyArray<string> | undefined
   /**
    * The addresses or CIDR ranges of trusted proxies. If set, client addresses are read from the forwarding headers of requests from
-   * these addresses or from this machine, and no request gets a local user's privileges. By default those headers are
-   * ignored.
+   * these addresses or from this machine. By default those headers are ignored.
    */
   readonly proxies?: ReadonlyArray<string> | undefined
   /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
@@ -91,8 +90,8 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
    */
   readonly stopDelayMs?: number | undefined
   /**
-   * A secret of at least 16 characters, sent as `Authorization: Bearer …`. If set, the status, the metrics and
-   * administrative actions require it or the owner's key, and the players' key only lets them play.
+   * A secret of at least 16 characters, sent as `Authorization: Bearer …`. The status, the metrics and
+   * administrative actions require it or the owner's key.
    */
   readonly operatorToken?: string | undefined
   /**

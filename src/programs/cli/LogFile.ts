@@ -10,6 +10,7 @@ import { LoggedAccounts } from "../../services/clients/LoggedAccounts.ts"
 import { StartError } from "../node/NodeProgram.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Logging from "./Logging.ts"
+import * as Redaction from "./Redaction.ts"
 
 /** The size at which a file is rotated, and the number of rotated files that are kept. */
 const fileBytesMax = 8 * 1024 * 1024
@@ -83,11 +84,12 @@ export const layerOf = (file: Option.Option<string>): Effect.Effect<Layer.Layer<
   Option.match(file, {
     onNone: () => Effect.succeed(Layer.empty),
     onSome: (name) =>
-      Effect.map(
+      Effect.zipWith(
         Effect.try({
           try: () => open(name),
           catch: (error) => new StartError({ detail: ExitCode.unwritable(name, error, "--log-file") })
         }),
-        (write) => layer(write, new Pseudonyms())
+        Redaction.Hide,
+        (write, hide) => layer((lines) => write(lines.map(hide)), new Pseudonyms())
       )
   })

@@ -36,6 +36,9 @@ class IsChosen
 /** Whether a person is reading the output, rather than a script or a log collector. */
 export const isTerminal = (): boolean => process.stdout.isTTY === true && process.stderr.isTTY === true
 
+/** Whether a secret may be printed on standard output. Anything but a terminal may end up in a log. */
+export const mayPrintSecrets = (): boolean => process.stdout.isTTY === true
+
 /** Logs at `info` unless the user chose a level. */
 export const withInfoByDefault = <A, E, R>(command: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.flatMap(IsChosen, (isChosen) => isChosen ? command : Logger.withMinimumLogLevel(command, LogLevel.Info))

@@ -2,7 +2,7 @@
  * Keeps secrets out of errors and logs, which often end up in a service's journal or a bug report. A secret in the
  * wrong place is quoted by whichever check rejects it, so secrets are recognised by their form and hidden on output.
  */
-import { Console, type Effect } from "effect"
+import { Console, Context, Effect } from "effect"
 
 /** `value` is hidden wherever it follows `lead`. The lead keeps a short password from matching ordinary words. */
 interface Secret {
@@ -90,12 +90,17 @@ export const hiding = (
   return (text) => secrets.reduce(without, text)
 }
 
-/** Runs a command with `hide` applied to its standard error, log lines included. */
+/** Hides the running command's secrets. A logger that does not write to standard error must apply it. */
+export class Hide extends Context.Reference<Hide>()("hostless/Redaction/Hide", {
+  defaultValue: (): (text: string) => string => (text) => text
+}) {}
+
+/** Runs a command with `hide` applied to its standard error, log lines included, and provided as `Hide`. */
 export const onStandardError =
   (hide: (text: string) => string) => <A, E, R>(command: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
     Console.consoleWith((base) => {
       const hidden = (parts: ReadonlyArray<unknown>) => parts.map((one) => typeof one === "string" ? hide(one) : one)
-      return Console.withConsole(command, {
+      return Console.withConsole(Effect.provideService(command, Hide, hide), {
         ...base,
         error: (...parts) => base.error(...hidden(parts)),
         unsafe: { ...base.unsafe, error: (...parts) => base.unsafe.error(...hidden(parts)) }

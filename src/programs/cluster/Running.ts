@@ -7,6 +7,7 @@ import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
+import * as Logging from "../cli/Logging.ts"
 import * as Commentary from "../node/Commentary.ts"
 import * as Invitations from "../node/Invitations.ts"
 import * as NodeProgram from "../node/NodeProgram.ts"
@@ -25,9 +26,10 @@ const around = (role: string) => Effect.provide(Layer.merge(Telemetry.layer(`hos
 
 /** Registers the runner so that `hostless drain` and `hostless status` can find it. */
 const registerRunner = Effect.gen(function*() {
-  const [{ page }, { peerId }] = yield* Effect.all([PageServer, NodeIdentity])
-  yield* RunningNodes.register({ page, peerId, playersPage: "" })
-  yield* Console.log(page)
+  const { page, sharedPages } = yield* PageServer
+  const { peerId } = yield* NodeIdentity
+  yield* RunningNodes.register({ page, peerId, playersPage: "", sharedPages })
+  yield* Console.log(Logging.mayPrintSecrets() ? page : new URL("/", page).href)
 })
 
 export const runner = (options: ClusterNode.RunnerOptions, privacy: Invitations.Chosen) =>

@@ -2,7 +2,7 @@
  * `hostless status`: the cluster as one node sees it.
  */
 import { Command, Options } from "@effect/cli"
-import { Console, Effect, Option } from "effect"
+import { Config, Console, Effect, Option } from "effect"
 import * as Advice from "../../core/diagnosis/Advice.ts"
 import { english } from "../../core/diagnosis/English.ts"
 import { paragraphOf, routeText } from "../../core/diagnosis/Explain.ts"
@@ -300,17 +300,26 @@ export const formatStatus = (status: Status, ink: Ink): string => {
   ].join("\n")
 }
 
+const configuredPort: Effect.Effect<number | undefined> = Effect.orElseSucceed(
+  Config.orElse(Config.port("GAME_HTTP_PORT"), () => Config.port("PORT")),
+  () => undefined
+)
+
 const options = {
   url: NodePage.urlOption,
   ...OperatorToken.options,
-  json: Options.boolean("json").pipe(Options.withDescription("prints the same JSON as GET /api/status"))
+  json: Options.boolean("json").pipe(Options.withDescription("prints the same JSON as GET /api/status")),
+  alive: Options.boolean("alive").pipe(
+    Options.withDescription("only checks GET /alive, which needs no secret; for a container's health check")
+  )
 }
 
 export const command = Command.make(
   "status",
   options,
-  ({ json, operatorToken, url }) =>
+  ({ alive, json, operatorToken, url }) =>
     Effect.gen(function*() {
+      if (alive) return yield* NodePage.alive(Option.getOrUndefined(url), yield* configuredPort)
       const status = yield* NodePage.status(Option.getOrUndefined(url))
       yield* Console.log(json ? JSON.stringify(status, null, 2) : formatStatus(status, ofOutput()))
       const [, ...others] = Option.isSome(url) ? [] : yield* RunningNodes.all

@@ -15,6 +15,7 @@ import * as Logging from "../cli/Logging.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as Introduction from "./Introduction.ts"
 import * as NodeProgram from "./NodeProgram.ts"
+import * as RunningNodes from "./RunningNodes.ts"
 
 /** The part of a node's status that is reported. */
 interface Snapshot {
@@ -145,7 +146,14 @@ export const start = Effect.fnUntraced(function*(setup: Setup) {
   const { page, sharedPages } = yield* WebGateway
   const { name } = yield* NodeIdentity
   const { name: game } = yield* CurrentGame
-  const running = { game, name, page, isShared: sharedPages.length > 0, hasAccounts: (yield* Accounts) !== null }
+  const running: Introduction.Running = {
+    game,
+    name,
+    page,
+    isShared: sharedPages.length > 0,
+    hasAccounts: (yield* Accounts) !== null,
+    keyFile: Logging.mayPrintSecrets() ? undefined : yield* RunningNodes.ownFile
+  }
   yield* Console.error((showsLinks(setup) ? Introduction.brief : Introduction.lines)(setup, running).join("\n"))
   yield* Effect.forkScoped(follow)
 })

@@ -35,6 +35,8 @@ export interface Running {
   readonly page: string
   readonly isShared: boolean
   readonly hasAccounts?: boolean
+  /** Set if the owner's link was not printed: the file that holds it, or null if none could be written. */
+  readonly keyFile?: string | null | undefined
 }
 
 const isPrivate = ({ privacy }: Setup): boolean => privacy.invitation !== undefined
@@ -107,10 +109,17 @@ const roomsOf = ({ dataDir = Option.none(), file, selectedBy }: Setup): Readonly
   return [`${selectedBy} selects a peer cluster. This server ${place}.`]
 }
 
-export const lines = (
-  setup: Setup,
-  { game, hasAccounts = false, isShared, name, page }: Running
-): ReadonlyArray<string> => {
+const ownerAdvice = ({ keyFile, page }: Running): string =>
+  keyFile === undefined
+    ? `open the full ${new URL(page).host} address above. Keep it private: it contains your key.`
+    : `the address above is for players. ${
+      keyFile === null
+        ? "To administer this node, set GAME_OPERATOR_TOKEN."
+        : `The owner's link is on the first line of ${keyFile}`
+    }`
+
+export const lines = (setup: Setup, running: Running): ReadonlyArray<string> => {
+  const { game, hasAccounts = false, isShared, name } = running
   const isLocal = Networks.isLoopback(setup.address)
   const where = isLocal ? "in another terminal on this machine" : "on another machine in this network"
   const hasLink = setup.join?.link !== undefined
@@ -144,7 +153,7 @@ export const lines = (
       ]
     ]
   const rows = [
-    ["You", `open the full ${new URL(page).host} address above. Keep it private: it contains your key.`],
+    ["You", ownerAdvice(running)],
     ...others,
     ["Phones", browsers],
     ["Access", `${hasAccounts ? "onAuth admits players. For nodes, the cluster is " : ""}${accessOf(setup)}`],

@@ -1,6 +1,6 @@
 /** `--private` and `--join`: decides which invitation a node uses, and shows a new one. */
 import { Options } from "@effect/cli"
-import { Console, Effect, Either, Option, Redacted, Schema } from "effect"
+import { Console, Effect, Either, Option, Redacted, Schema, type Scope } from "effect"
 import { existsSync } from "node:fs"
 import { mkdir } from "node:fs/promises"
 import { join, join as joinPath } from "node:path"
@@ -12,7 +12,9 @@ import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import { plainUrl } from "../../protocol/Pasted.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
 import { DetailedError } from "../../services/node/DetailedError.ts"
+import * as Logging from "../cli/Logging.ts"
 import * as SecretOption from "../cli/SecretOption.ts"
+import * as RunningNodes from "./RunningNodes.ts"
 
 class InvitationError extends DetailedError<InvitationError>()("InvitationError", {}) {}
 
@@ -41,7 +43,7 @@ const attempt = <A>(problem: string, run: () => Promise<A>): Effect.Effect<A, In
 const readStored = Effect.fnUntraced(function*(directory: string) {
   const path = join(directory, fileName)
   const text = yield* attempt(
-    `${path} cannot be readStored`,
+    `${path} cannot be read`,
     () =>
       WholeFile.read(directory, fileName, 1024 * 1024).catch((error: NodeJS.ErrnoException) =>
         // The node reports a data directory that is not a directory.
@@ -99,7 +101,7 @@ export const joinOption = (description: string): Options.Options<Joining | undef
 export const options = {
   private: Options.boolean("private").pipe(
     Options.withDescription(
-      "starts a private, encrypted cluster and prints its invitation; with --join, uses that invitation instead of a new one"
+      "starts a private, encrypted cluster and prints its invitation, or without a terminal saves it in a file; with --join, uses that invitation instead of a new one"
     )
   ),
   join: joinOption("joins the private cluster with this invitation (h1-…)")
@@ -160,10 +162,23 @@ export const choose = Effect.fnUntraced(function*(
   return { invitation, guest, showsInvitation: founds && join === undefined }
 })
 
-/** Prints the secrets on standard output, apart from the log. `servesPlayers` adds the key for thin clients. */
-export const show = ({ invitation, showsInvitation }: Chosen, servesPlayers: boolean): Effect.Effect<void> =>
+/** The invitation itself in a terminal. Any other output may be a log, so it gets the path of a file. */
+const describe = Effect.fnUntraced(function*(invitation: Invitation.Invitation) {
+  if (Logging.mayPrintSecrets()) return `Invitation: ${Redacted.value(invitation)}`
+  const file = yield* RunningNodes.saveInvitation(Redacted.value(invitation))
+  return file === null
+    ? "The invitation is printed only in a terminal, and no file could be written for it. Set XDG_STATE_HOME to a "
+      + "writable directory, or give this node an invitation in GAME_JOIN."
+    : `Invitation file: ${file}`
+})
+
+/** Prints on standard output, apart from the log. `servesPlayers` adds the key for thin clients. */
+export const show = (
+  { invitation, showsInvitation }: Chosen,
+  servesPlayers: boolean
+): Effect.Effect<void, never, Scope.Scope> =>
   Effect.gen(function*() {
     if (invitation === undefined) return
-    if (showsInvitation) yield* Console.log(`Invitation: ${Redacted.value(invitation)}`)
+    if (showsInvitation) yield* Console.log(yield* describe(invitation))
     if (servesPlayers) yield* Console.log(`Player key: ${Redacted.value(Invitation.playerKeyOf(invitation))}`)
   })

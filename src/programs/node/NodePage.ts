@@ -31,17 +31,14 @@ export const urlOption = OptionChecks.optional(
   "the address that the node printed (default: your newest node on this machine)"
 )
 
-/** Resolves a path against the address that a node printed, and extracts the key from that address. */
-const urlOf = (
-  given: string,
-  path: string
-): Effect.Effect<{ readonly url: URL; readonly key: string | null }, NodePageError> =>
+/** Parses the address that a node printed. */
+const pageOf = (given: string): Effect.Effect<URL, NodePageError> =>
   Effect.try({
     try: () => {
       const text = plainUrl(given)
       const page = new URL(/^[a-z]+:\/\//i.test(text) ? text : `http://${text}`)
-      if (page.protocol !== "http:") throw new Error("not HTTP")
-      return { url: new URL(path, page), key: /^[0-9a-f]+$/.exec(secretIn(page.hash, "key") ?? "")?.[0] ?? null }
+      if (!/^https?:$/.test(page.protocol)) throw new Error("not HTTP")
+      return page
     },
     catch: () =>
       new NodePageError({
@@ -83,14 +80,15 @@ const ask = <A>(
     client: HttpClient.HttpClient,
     url: URL
   ) => Effect.Effect<Response, HttpClientError.HttpClientError, Scope.Scope>,
-  read: (response: Response, url: URL) => Effect.Effect<A, NodePageError, Scope.Scope>
+  read: (response: Response, url: URL) => Effect.Effect<A, NodePageError, Scope.Scope>,
+  fallback = usualUrl
 ): Effect.Effect<A, NodePageError> =>
   Effect.gen(function*() {
-    const running = yield* RunningNodes.all
-    const { key: typedKey, url } = yield* urlOf(given ?? running[0] ?? usualUrl, path)
-    // A node that may be behind a proxy needs its key even here. This user's own nodes have left theirs.
-    const own = running.find((page) => page.startsWith(`${url.origin}/`))
-    const key = typedKey ?? (own === undefined ? null : (yield* urlOf(own, path)).key)
+    const named = yield* pageOf(given ?? (yield* RunningNodes.all)[0] ?? fallback)
+    // The printed address may hold only the players' key. This user's own nodes have left the owner's in a file.
+    const page = new URL((yield* RunningNodes.ownerLinkAt(named)) ?? named)
+    const url = new URL(path, page)
+    const key = /^[0-9a-f]+$/.exec(secretIn(page.hash, "key") ?? "")?.[0] ?? null
     const token = yield* OperatorToken.Sent
     const client = (yield* HttpClient.HttpClient).pipe(
       HttpClient.mapRequest(key === null ? identity : HttpClientRequest.setHeader(keyHeader, key)),
@@ -123,6 +121,19 @@ export const status = (given: string | undefined): Effect.Effect<Status, NodePag
         HttpClientResponse.schemaBodyJson(Status)(response),
         () => wrongAnswer(url, "the response is not a node status")
       ))
+
+/**
+ * Succeeds if the node's process answers. It needs no secret, so it also works where no key file can be written. The node is
+ * then expected on `port`.
+ */
+export const alive = (given: string | undefined, port: number | undefined): Effect.Effect<void, NodePageError> =>
+  ask(
+    given,
+    "alive",
+    (client, url) => client.get(url),
+    (response, url) => response.status === 204 ? Effect.void : oddStatus(url, response),
+    port === undefined ? usualUrl : `http://127.0.0.1:${port}`
+  )
 
 /** The open rooms of the cluster. */
 export const rooms = (given: string): Effect.Effect<RoomList, NodePageError> =>

@@ -17,6 +17,7 @@ import { WebGateway } from "../../services/http/WebGateway.ts"
 import { ClusterMembers } from "../../services/network/ClusterMembers.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { Supervisor } from "../../services/node/Supervisor.ts"
+import * as Logging from "../cli/Logging.ts"
 import type { Given } from "./NodeOptions.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Uncaught from "./Uncaught.ts"
@@ -115,30 +116,31 @@ const printCode = ([page, ...others]: readonly [string, ...ReadonlyArray<string>
     for (const other of others) yield* Console.log(`On another network of this machine: ${other}`)
   })
 
-/** Lets other commands find this node. Returns the link for players on this machine. */
+/** Lets other commands find this node. */
 const register = Effect.gen(function*() {
-  const { page } = yield* WebGateway
+  const { page, playersPage, sharedPages } = yield* WebGateway
   const { peerId } = yield* NodeIdentity
-  const { key } = yield* PageServer
-  const playersPage = new URL(`#key=${key}`, page).href
-  yield* RunningNodes.register({ page, peerId, playersPage })
-  return playersPage
+  yield* RunningNodes.register({ page, peerId, playersPage, sharedPages })
 })
 
-/** Prints the page's address as the first line of output, then a QR code if the page is shared. */
+/**
+ * Prints the page's address as the first line of output, then a QR code if the page is shared. The address has the owner's
+ * key in a terminal, and the players' key elsewhere.
+ */
 export const showPage = Effect.gen(function*() {
-  const { page, sharedPages: [first, ...others] } = yield* WebGateway
+  const { page, playersPage, sharedPages: [first, ...others] } = yield* WebGateway
   yield* register
-  yield* Console.log(page)
+  yield* Console.log(Logging.mayPrintSecrets() ? page : playersPage)
   if (first !== undefined) yield* printCode([first, ...others])
+  else if (Logging.mayPrintSecrets()) yield* Console.log(`Players on this machine: ${playersPage}`)
 })
 
 /** Prints the owner's link and the players' for a person at a terminal, then a QR code if the page is shared. */
 export const showLinks = Effect.gen(function*() {
-  const { page, sharedPages: [shared, ...others] } = yield* WebGateway
-  const local = yield* register
+  const { page, playersPage, sharedPages: [shared, ...others] } = yield* WebGateway
+  yield* register
   yield* Console.log(`For you:      ${page}  (keep it private)`)
-  yield* Console.log(`For players:  ${shared ?? `${local}  (on this machine only)`}`)
+  yield* Console.log(`For players:  ${shared ?? `${playersPage}  (on this machine only)`}`)
   for (const other of others) yield* Console.log(`              ${other}  (on another network)`)
   if (shared !== undefined) yield* printQrCode(shared)
 })

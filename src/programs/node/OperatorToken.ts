@@ -20,11 +20,13 @@ export const optionOf = (kind: "backend" | "operator", description: string): Opt
 /** The options of a command that runs a node. */
 export const ofNode = optionOf(
   "operator",
-  "a secret that the status, the metrics and administration then require; the players' key only lets them play"
+  "a secret that opens the status, the metrics and administration; without it, only the owner's key does"
 )
 
 /** The options of a command that talks to a running node. Wrap its handler in `using`. */
-export const options = { operatorToken: optionOf("operator", "the node's operator token, if it has one") }
+export const options = {
+  operatorToken: optionOf("operator", "the node's operator token; not needed by the node's own user on its machine")
+}
 
 /** The token that `NodePage` sends. */
 export class Sent extends Context.Reference<Sent>()("hostless/OperatorToken/Sent", {

@@ -12,8 +12,8 @@ export interface LogEntry {
 
 export interface AttachOptions<G extends AnyGame = AnyGame> {
   readonly game: G
-  /** What a server file would pass to `defineServer`. */
-  readonly hooks?: HooksWith<NoInfer<G>, RoomsContext<NoInfer<G>>> | undefined
+  /** What a server file would pass to `defineServer`. `undefined` is refused, so that a missing import cannot admit everybody. */
+  readonly hooks?: HooksWith<NoInfer<G>, RoomsContext<NoInfer<G>>>
   /**
    * The path below which hostless answers all requests.
    * @default "/hostless"

@@ -19,7 +19,7 @@ import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import type { AttachOptions } from "./AttachOptions.ts"
 import { inOwnTerms } from "./Messages.ts"
 
-export interface Settings extends Omit<AttachOptions, "invitation" | "storage"> {
+export interface Settings extends Omit<AttachOptions, "hooks" | "invitation" | "storage"> {
   readonly hooks: ServerHooks | undefined
   readonly path: string
   readonly cluster: string
@@ -114,6 +114,10 @@ const completed = (given: Readonly<Record<string, unknown>>): AttachOptions => {
   if (unknown !== undefined) {
     const advice = /^on[A-Z]/.test(unknown) ? "Put hooks into the option hooks" : `Its options are ${names.join(", ")}`
     throw new TypeError(`attach has no option ${unknown}. ${advice}.`)
+  }
+  // A missing import or variable must not switch sign-in off.
+  if (Object.hasOwn(given, "hooks") && given["hooks"] == null) {
+    throw new TypeError(`The option hooks is ${given["hooks"]}. Omit it to admit everybody.`)
   }
   return Object.fromEntries(names.map((name) => {
     const [expected, test] = checks[name]

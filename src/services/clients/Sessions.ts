@@ -14,6 +14,8 @@ export interface SessionSocket {
    * @default false
    */
   readonly isNearby?: boolean
+  /** Whether the client has only the players' key. It is then never told that it moderates a room. */
+  readonly isGuest?: boolean
   /** Whether the client is the page of another tab. */
   readonly isTunnelled?: boolean
   /** The bots of the client's tab, which `runBots` has returned. */

@@ -40,7 +40,7 @@ export interface PageSocket {
   readonly playerKey?: PlayerKey | undefined
   /** The key of the user who started the node. It also grants control of the node. */
   readonly ownKey: string
-  /** If set, the status, the metrics and administrative actions require this token or `ownKey`. */
+  /** The status, the metrics and administrative actions require this token or `ownKey`. */
   readonly operatorToken?: string | undefined
   /** The only secret that opens the routes under `/api/backend`. They are off without it. */
   readonly backendToken?: string | undefined

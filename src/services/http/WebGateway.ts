@@ -5,6 +5,8 @@ import type { PageSocket } from "./PageServer.ts"
 export { GatewayError } from "./PageServer.ts"
 
 export interface Gateway extends Pick<PageSocket, "page" | "sharedPages"> {
+  /** Like `page`, with the players' key. Unlike `page`, it is safe to log. */
+  readonly playersPage: string
   /** The number of connected clients. */
   readonly screens: Effect.Effect<number>
   /** The number of invalid messages received from clients. */

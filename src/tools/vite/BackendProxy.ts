@@ -16,7 +16,7 @@ const endToEnd = ({ headers }: IncomingMessage): IncomingMessage["headers"] =>
 
 const noNode = "No node answers. See Vite's terminal."
 
-/** With `via`, the node never takes the caller for a local user. It does not know all of the dev server's origins. */
+/** With `via`, the node never takes the caller for a page on this machine. It does not know the dev server's origins. */
 export const headersFor = ({ host }: URL, request: IncomingMessage): IncomingMessage["headers"] => {
   const { origin: _, ...headers } = endToEnd(request)
   return { ...headers, host, via: "1.1 vite" }

@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { WebSocket, WebSocketServer } from "ws"
 import { admitting, passFor } from "../../../src/layers/host/backend/FrameAccounts.ts"
-import { isAtThisMachine, isLocalUser } from "../../../src/layers/network/sockets/RequestChecks.ts"
+import { isForwarded, isLocalUser } from "../../../src/layers/network/sockets/RequestChecks.ts"
 import * as Inspect from "../../../src/programs/look/Inspect.ts"
 import { type AccountsService, AuthError } from "../../../src/services/clients/Accounts.ts"
 import * as Guests from "../../../src/tools/vite/Guests.ts"
@@ -106,7 +106,7 @@ it("a guest reaches only a node's admission and session, and never as a local us
   assert.equal(String((await once(guest, "message"))[0]), "hello")
   guest.terminate()
   await once(seen[1]!.socket, "close")
-  assert.deepEqual(seen.map(({ headers }) => isAtThisMachine("127.0.0.1", headers)), [false, false])
+  assert.deepEqual(seen.map(({ headers }) => isForwarded(headers)), [true, true])
 })
 
 it("only the dev server's pass lets a frame choose its account", () => {

@@ -74,7 +74,7 @@ const inProcess = (home: Home): Resident => {
     const usual = ["--headless", "--log-level", "info", "--data-dir", join(directory, "data")]
     const launched = run = home.machine.hostless(["play", ledgerFile, "--join", link, ...usual, ...args])
     onTestFailed(() => console.log(`A process (${home.nat}) logged:\n${launched.stderr.slice(-logBytesMax)}`))
-    page = await run.firstLine()
+    page = await run.ownerLink()
     // A busy process may take longer to answer than a client waits.
     await self.report()
     client = home.machine.start(node, join(ledgerFile, "../client.js"), page, join(directory, "seat.json"))
@@ -93,7 +93,13 @@ const inProcess = (home: Home): Resident => {
     seen: [],
     log: () => run.stderr,
     report: async () => {
-      const curl = home.machine.start("curl", "--silent", new URL("api/status", page).href)
+      const curl = home.machine.start(
+        "curl",
+        "--silent",
+        "--header",
+        `hostless-key:${page.split("key=")[1]}`,
+        new URL("api/status", page).href
+      )
       await curl.ended
       return JSON.parse(curl.stdout)
     },

@@ -34,8 +34,10 @@ export const startAt = async (
   env: Env = relaxed()
 ): Promise<AtHome> => {
   const run = machine.hostless(args, env)
-  const page = await run.firstLine()
-  const status = (): Status => JSON.parse(machine.sh(`curl --silent ${new URL("api/status", page).href}`))
+  const page = await run.ownerLink()
+  const header = `hostless-key:${page.split("key=")[1]}`
+  const status = (): Status =>
+    JSON.parse(machine.sh(`curl --silent --header ${header} ${new URL("api/status", page).href}`))
   const until: AtHome["until"] = (what, holds) =>
     eventually(what, async () => [status()].find(holds) ?? null, {
       everyMs: 250,

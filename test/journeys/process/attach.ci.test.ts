@@ -127,7 +127,7 @@ test("admits as serve does, and gives local users no rights", async () => {
 
 test("serves players and backends, and keeps their rooms across close", async () => {
   const { logged, origin, start } = await site()
-  const hooks: AttachOptions<typeof game>["hooks"] = {
+  const hooks: NonNullable<AttachOptions<typeof game>["hooks"]> = {
     onAuth: async ({ room, rooms, token }) => {
       if (token === null) return refuse("Please sign in.")
       if (room !== null) await rooms.send(room, "hook", { key: "welcome" })
@@ -182,6 +182,7 @@ test.each([
   [{ onAuth: () => {} }, "Put hooks into the option hooks"],
   [{ hooks: { onauth: () => {} } }, "onauth is not a hook"],
   [{ hooks: { onAuth: undefined, onError: () => {} } }, "onAuth is undefined"],
+  [{ hooks: undefined }, "hooks is undefined"],
   [{ game: notesWith({ Effect: Schema.String }) }, "Add onEffect to the option hooks"],
   [{ backendToken: key }, "The backend token"]
 ])("rejects wrong options, and gives the path back (%#)", async (options, message) => {

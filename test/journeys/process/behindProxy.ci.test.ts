@@ -50,6 +50,6 @@ proxied("thirty players play behind an https proxy, each address within its quot
   assert.equal(await status({}), 401)
   assert.equal(await status(forged), 401)
   assert.equal(await status({ "hostless-key": keyOf(own) }), 200)
-  assert.equal(await status({ "hostless-key": key }), 200, "servers behind one proxy share the players' key")
+  assert.equal(await status({ "hostless-key": key }), 401, "the players' key reads no status")
   assert.equal((await fetch(new URL("api/share", own), { method: "POST", headers: forged })).status, 403)
 })

@@ -4,7 +4,7 @@
  */
 import { Either, Schema } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -88,6 +88,7 @@ export class Run {
   stdout = ""
   stderr = ""
   private over = false
+  private readonly keyFiles: string
 
   constructor(
     args: ReadonlyArray<string>,
@@ -95,6 +96,7 @@ export class Run {
     [command, ...first]: Launcher = [node, program],
     input: "ignore" | "pipe" = "ignore"
   ) {
+    this.keyFiles = join(env["XDG_STATE_HOME"] ?? state, "hostless", "nodes")
     this.child = spawn(command, [...first, ...args], {
       stdio: [input, "pipe", "pipe"],
       env: {
@@ -164,7 +166,37 @@ export class Run {
       return null
     }, { everyMs: 10, timeoutMs: startTimeoutMs })
   }
+
+  /**
+   * The owner's link from the node's key file, because only a terminal gets it. Without such a file it is the first line, where
+   * earlier releases and programs that use the layers print it.
+   */
+  async ownerLink(): Promise<string> {
+    const printed = await this.firstLine()
+    const names = existsSync(this.keyFiles) ? readdirSync(this.keyFiles).filter((name) => /^\d+$/.test(name)) : []
+    const own = `${this.child.pid}`
+    // A launcher may start the node as another process. Only a runner prints no key.
+    for (const name of names.includes(own) ? [own] : names.sort((a, b) => Number(b) - Number(a))) {
+      const text = Either.getOrElse(Either.try(() => readFileSync(join(this.keyFiles, name), "utf8")), () => "")
+      const [page = "", , playersPage] = text.split("\n")
+      if (playersPage === printed || (playersPage === "" && page.startsWith(`${printed}#`))) return page
+    }
+    return printed
+  }
+
+  /** The invitation of a node that was started with `--private`. Earlier releases print it, and this one saves it. */
+  invitation(): Promise<string> {
+    return eventually("the invitation", async () => {
+      const [, isFile, text] = /^Invitation( file)?: (.+)\n/m.exec(this.stdout) ?? []
+      return text === undefined ? null : isFile ? readFileSync(text, "utf8").trim() : text
+    }, { timeoutMs: startTimeoutMs })
+  }
 }
+
+/** The header that carries the key of a link. */
+export const keyHeaderOf = (link: string | URL): Record<string, string> => (
+  { "hostless-key": new URL(link).hash.replace("#key=", "") }
+)
 
 /** Runs the program to completion with these arguments. */
 export const run = async (args: ReadonlyArray<string>, env: Readonly<Record<string, string>> = {}) => {
@@ -177,6 +209,7 @@ const decodeStatus = Schema.decodeUnknownEither(Status)
 
 /** A node that has printed its page's address. */
 export class RealNode extends Run {
+  /** The owner's link. */
   page = ""
   /** The page's address without path and key. */
   url = ""
@@ -192,15 +225,20 @@ export class RealNode extends Run {
   }
 
   async up(): Promise<this> {
-    this.page = await this.firstLine()
+    this.page = await this.ownerLink()
     this.url = new URL(this.page).origin
     return this
+  }
+
+  /** Sends a request as the node's owner. */
+  request(path: string, init: RequestInit = {}): Promise<Response> {
+    return fetch(`${this.url}${path}`, { headers: keyHeaderOf(this.page), ...init })
   }
 
   /** Its status, or null where it does not answer within a second. */
   async tryStatus(): Promise<Status | null> {
     try {
-      const response = await fetch(`${this.url}/api/status`, { signal: AbortSignal.timeout(1_000) })
+      const response = await this.request("/api/status", { signal: AbortSignal.timeout(1_000) })
       const status = decodeStatus(await response.json())
       if (Either.isLeft(status)) throw new Error(`${this.name}'s status is none: ${status.left.message}`)
       return status.right
@@ -220,7 +258,7 @@ export class RealNode extends Run {
 
   /** The metrics that have no labels, by name. */
   async metrics(): Promise<ReadonlyMap<string, number>> {
-    const text = await (await fetch(`${this.url}/metrics`, { signal: AbortSignal.timeout(10_000) })).text()
+    const text = await (await this.request("/metrics", { signal: AbortSignal.timeout(10_000) })).text()
     return new Map(
       text.split("\n").flatMap((line) => {
         const match = /^(\w+) (\S+)$/.exec(line)

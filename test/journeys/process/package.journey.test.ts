@@ -8,7 +8,7 @@ import { moduleOf, type Target } from "../../../scripts/entryPoints.js"
 import { sessionOf } from "../../layers/clients/sessions/sessionClient.ts"
 import { complete, quietly, root, sharedDirectory, succeed } from "./commands.ts"
 import { LightScreen } from "./lightScreen.ts"
-import { eventually, Lan, Run } from "./nodes.ts"
+import { eventually, keyHeaderOf, Lan, Run } from "./nodes.ts"
 import { compile, examples, makeProject } from "./packedProject.ts"
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
@@ -36,9 +36,12 @@ const installProgram = async (directory: string): Promise<readonly [string, stri
 const playing = async (node: Run, many: number): Promise<URL> => {
   // A fresh installation has no cached code, so its first start is slow on a busy machine.
   await eventually("the node to start", async () => node.stdout !== "" || !node.running || null, { timeoutMs: 120_000 })
-  const page = new URL(/http:\S+/.exec(await node.firstLine())![0])
+  const page = new URL(await node.ownerLink())
+  const headers = keyHeaderOf(page)
   await eventually("play", async () => {
-    const { players } = await (await fetch(new URL("/api/status", page))).json() as { players: ReadonlyArray<object> }
+    const { players } = await (await fetch(new URL("/api/status", page), { headers })).json() as {
+      players: ReadonlyArray<object>
+    }
     return players.length === many || null
   })
   return page
@@ -111,13 +114,17 @@ describe("a project that installs the package", () => {
     for (const [from, to] of [clocks!, points!]) assert.ok(to - from >= 15 && to - from <= 22, said)
 
     const lan = new Lan()
-    const node = new Run([join(project, "own-node.js")], { GAME_IP: lan.nextAddress() }, [process.execPath])
+    const token = "an-operator-token"
+    const node = new Run([join(project, "own-node.js")], { GAME_IP: lan.nextAddress(), GAME_OPERATOR_TOKEN: token }, [
+      process.execPath
+    ])
     const page = new URL(await node.firstLine())
     assert.equal(page.hostname, `${lan.net}.1`)
-    const scene = await fetch(new URL("/scene/scene.js", page))
+    const scene = await fetch(new URL("/scene/scene.js", page), { headers: keyHeaderOf(page) })
     assert.equal(await scene.text(), readFileSync(join(examples, "scene.js"), "utf8"))
+    assert.equal((await fetch(new URL("/api/status", page), { headers: keyHeaderOf(page) })).status, 401)
     const status = await eventually("a host", async () => {
-      const one = await (await fetch(new URL("/api/status", page))).json() as {
+      const one = await (await fetch(new URL("/api/status", page), { headers: { "hostless-key": token } })).json() as {
         role: string
         game: string
         clock: number

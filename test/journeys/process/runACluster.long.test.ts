@@ -14,7 +14,8 @@ const setUp = async () => {
   const { enter, remove } = await machines({ one: "10.0.0.1", two: "10.0.0.2", three: "10.0.0.3", edge: "10.0.0.9" })
   onTestFinished(remove)
   const directory = temporaryDirectory()
-  const exported: Array<string> = []
+  const token = "an-operator-token"
+  const exported: Array<string> = [`GAME_OPERATOR_TOKEN=${token}`]
   const running: Array<Run> = []
   const commandOf = (machine: string, line: string) => [
     enter(machine),
@@ -24,7 +25,7 @@ const setUp = async () => {
     `XDG_STATE_HOME=${directory}/${machine}`,
     "no_proxy=*",
     ...exported,
-    ...line.replace(/^hostless/, `node ${program}`).split(" ")
+    ...line.replace(/^hostless/, `node ${program}`).replace("$GAME_OPERATOR_TOKEN", token).split(" ")
   ]
   const at = (machine: string, line: string) => complete(directory, "nsenter", ...commandOf(machine, line))
   /** The output of the commands that exit. */
@@ -41,7 +42,7 @@ const setUp = async () => {
     return said
   }
   const statusOf = async (machine: string, port = 8080): Promise<Status> =>
-    JSON.parse(await at(machine, `curl -sf localhost:${port}/api/status`))
+    JSON.parse(await at(machine, `hostless status --json --url localhost:${port}`))
   const until = (machine: string, holds: (status: Status) => unknown, port?: number) =>
     eventually(`${machine}: ${holds}`, async () => holds(await statusOf(machine, port)) || null)
   const ready = async () => {
@@ -78,7 +79,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
         [...(await statusOf("two")).rooms, ...(await statusOf("three")).rooms].map((one) => one.room),
         room
       )
-      await at("edge", `curl -sf -X DELETE localhost:8080/api/rooms/${room}`)
+      await at("edge", `curl -sf --oauth2-bearer $GAME_OPERATOR_TOKEN -X DELETE localhost:8080/api/rooms/${room}`)
     })
 
     test("with two versions of a game", async () => {
@@ -97,8 +98,11 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       await follow("Upgrade the game")
       await until("one", ({ sharding }) => !sharding!.isReady && sharding!.runners.length === 2, 8081)
       await until("two", ({ sharding }) => sharding!.isReady, 8081)
-      assert.match(await at("one", "curl -s -X POST localhost:8081/api/rooms"), /no longer opens rooms/)
-      await at("two", "curl -sf -X POST localhost:8081/api/rooms")
+      assert.match(
+        await at("one", "curl -s --oauth2-bearer $GAME_OPERATOR_TOKEN -X POST localhost:8081/api/rooms"),
+        /no longer opens rooms/
+      )
+      await at("two", "curl -sf --oauth2-bearer $GAME_OPERATOR_TOKEN -X POST localhost:8081/api/rooms")
       await until("two", ({ rooms }) => rooms.length === 1)
     })
   }

@@ -22,8 +22,9 @@ const setUp = async () => {
   publish({})
   writeFileSync(join(directory, "nsswitch.conf"), "hosts: files\n")
   const script = `for file in hosts nsswitch.conf; do mount --bind ${directory}/$file /etc/$file; done; exec "$@"`
+  const token = "an-operator-token"
   const start = async (machine: string, line: string) => {
-    const env = { ...relaxed(), XDG_STATE_HOME: join(directory, machine) }
+    const env = { ...relaxed(), GAME_OPERATOR_TOKEN: token, XDG_STATE_HOME: join(directory, machine) }
     const run = new Run([node, program, ...line.split(" ")], env, [
       "nsenter",
       enter(machine),
@@ -39,7 +40,10 @@ const setUp = async () => {
   }
   const until = (machine: string, holds: (status: Status) => unknown) =>
     eventually(`${machine}: ${holds}`, async () => {
-      const status = await at(machine, "curl -sf --noproxy * 127.0.0.1:8080/api/status").then(JSON.parse, () => null)
+      const status = await at(machine, `curl -sf --noproxy * --oauth2-bearer ${token} 127.0.0.1:8080/api/status`).then(
+        JSON.parse,
+        () => null
+      )
       return status !== null && holds(status) || null
     }, { everyMs: 500, timeoutMs })
   const ready = (machine: string, count: number) =>

@@ -23,9 +23,10 @@ describe.each([[[]], [["--storage", "raft"]]])("serve %j", (storage) => {
     await terminal.end()
   })
 
-  test("starts with the bare address anywhere else", async () => {
+  test("starts with the players' link anywhere else", async () => {
     const server = await new Lan().start({ command: command(), env })
-    expect(server.page).toMatch(/^http:\S+#key=[\da-f]{32}$/)
+    expect(await server.firstLine()).toBe(`${server.url}/#key=${key}`)
+    expect(server.page).not.toContain(key)
     if (storage.length > 0) await eventually("its log", async () => server.stderr.includes("level=INFO") || null)
   })
 })

@@ -65,7 +65,7 @@ test("it plays a user's game with only that project's Effect and library", async
   const command = ["play", await projectOf(directory), "--headless", "--bots", "1"]
   const node = await new Lan().start({ command, env: { NODE_V8_COVERAGE: loaded, GAME_WARM_UP: "1" } })
   const { game } = await eventually("its bot to play", async () => {
-    const status = await (await fetch(new URL("/api/status", node.page))).json() as {
+    const status = await (await node.request("/api/status")).json() as {
       readonly game: string
       readonly players: ReadonlyArray<{ readonly score: number }>
     }

@@ -6,7 +6,7 @@ import { assert, it } from "vitest"
 import * as Invitation from "../../../src/protocol/Invitation.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
 import { relaxed } from "./machine.ts"
-import { agreed, eventually, Lan, type RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { agreed, Lan, type RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
 import { relays } from "./relays.ts"
 
 const invitation = Redacted.value(Invitation.create())
@@ -16,9 +16,6 @@ const patience = { timeoutMs: 90_000 }
 /** Each `Lan` has its own discovery port, so only WebRTC can link nodes on different ones. */
 const start = (lan: Lan, ...args: ReadonlyArray<string>): Promise<RealNode> =>
   lan.start({ cluster: "lan", env, command: ["play", "--headless", "--bots", "1"], args })
-
-const invitationOf = (founder: RealNode): Promise<string> =>
-  eventually("the invitation", async () => /h1-\w{32}/.exec(founder.stdout)?.[0] ?? null)
 
 const clockOf = ({ rooms }: Status): number => rooms[0]?.clock ?? 0
 
@@ -48,7 +45,7 @@ it("nodes meet at hostless meet, and play on and fail over after it is killed", 
   const urls = ["--relay", await dead.firstLine(), "--relay", await relay.firstLine()]
   await dead.kill()
   const founder = await start(new Lan(), "gather", "--private", ...urls)
-  const printed = await invitationOf(founder)
+  const printed = await founder.invitation()
   const nodes = [
     founder,
     ...await Promise.all([1, 2].map(() => start(new Lan(), "gather", "--join", printed, ...urls)))
@@ -70,7 +67,7 @@ it("a link is enough to join, and one mesh mixes TCP and WebRTC", async () => {
   const link = await serveSite({ game: "gather", relays: [] })
   const [lan, relay] = [new Lan(), new URL("meet", link).href]
   const founder = await start(lan, "gather", "--private", "--relay", relay)
-  const printed = await invitationOf(founder)
+  const printed = await founder.invitation()
   const remote = await start(new Lan(), "--join", link.replace(invitation, printed))
   const local = await lan.start({ cluster: "web", env, args: ["--join", printed, "--no-preempt"] })
   const [status] = await playing([founder, remote, local])

@@ -14,7 +14,9 @@ import type { JsonMessage } from "../../../protocol/JsonSession.ts"
 import { toJson } from "../../../protocol/PlainData.ts"
 import type { AttachedSession, SessionEnd, SessionSocket, SessionsService } from "../../../services/clients/Sessions.ts"
 
-export interface JsonSocket extends Pick<SessionSocket, "bufferedBytes" | "hasUnread" | "isNearby" | "isOpen"> {
+export interface JsonSocket
+  extends Pick<SessionSocket, "bufferedBytes" | "hasUnread" | "isGuest" | "isNearby" | "isOpen">
+{
   /** Sends a fragment of a text message. */
   readonly write: (bytes: Uint8Array, isLast: boolean) => void
   /** Sends a WebSocket ping whose payload is this byte. */

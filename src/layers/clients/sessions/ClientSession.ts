@@ -181,6 +181,10 @@ export class ClientSession implements Watcher {
     return nowMs - Math.max(this.restsUntilMs, this.heardAtMs + (this.isQuiet ? pingEveryMs : 0))
   }
 
+  get isGuest(): boolean {
+    return this.socket.isGuest === true
+  }
+
   get isNearby(): boolean {
     return this.socket.isNearby === true
   }

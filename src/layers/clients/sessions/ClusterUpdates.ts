@@ -18,6 +18,7 @@ import { type ClientSession, encode } from "./ClientSession.ts"
 
 /** What one client is shown. */
 interface Sight {
+  readonly isGuest: boolean
   readonly isNearby: boolean
   /** Whether it gets all listed rooms. */
   readonly hasList: boolean
@@ -158,8 +159,8 @@ class Edition {
     return `${this.digest} ${hasList && this.listDigest} ${ownDigest} ${this.unavailable.has(own)} ${own}`
   }
 
-  formFor({ hasList, isNearby, own }: Sight): Form {
-    const key = JSON.stringify([isNearby, hasList, own])
+  formFor({ hasList, isGuest, isNearby, own }: Sight): Form {
+    const key = JSON.stringify([isGuest, isNearby, hasList, own])
     const known = this.forms.get(key)
     if (known !== undefined) return known
     const { log, pages, rooms: _, unavailableRooms = [], ...rest } = this.view
@@ -173,11 +174,14 @@ class Edition {
       ?? { ...rest, elsewhere: isNearby ? [...this.nearby, ...pages] : pages }
     this.details[Number(isNearby)] = shared
     const details = unavailable.length === 0 ? shared : { ...shared, unavailableRooms: unavailable }
-    const form = new Form(details, log, withRoom(hasList ? listed : [], byName.get(own)))
+    const rooms = withRoom(hasList ? listed : [], byName.get(own))
+    const form = new Form(details, log, isGuest && rooms.some(({ isOurs }) => isOurs) ? rooms.map(forGuests) : rooms)
     this.forms.set(key, form)
     return form
   }
 }
+
+const forGuests = ({ isOurs: _, ...summary }: RoomSummary): RoomSummary => summary
 
 /** The lists are in the order of the rooms' names. */
 const withRoom = (rooms: ReadonlyArray<RoomSummary>, extra: RoomSummary | undefined): ReadonlyArray<RoomSummary> => {
@@ -207,10 +211,10 @@ const isPlaying = ({ feed, seating }: ClientSession): boolean => {
 }
 
 const sightOf = (session: ClientSession, listRequest: RoomListOption | null, edition: Edition): Sight => {
-  const { awaitsAdmission, isNearby, room } = session
+  const { awaitsAdmission, isGuest, isNearby, room } = session
   const hasList = listRequest === "lobby" ? !isPlaying(session) : listRequest !== false
   const isExtra = room !== null && !awaitsAdmission && (!hasList || edition.omits(room))
-  return { isNearby, hasList, own: isExtra ? room : null }
+  return { isGuest, isNearby, hasList, own: isExtra ? room : null }
 }
 
 export const make = Effect.fnUntraced(

@@ -1,31 +1,23 @@
 /**
  * Authorisation for the page's routes. The client's static files are public, since they are the same on every node.
- * Information about this node requires a key or a local user. Administrative actions require the owner's key or a local
- * user. Once an operator token is set, the status, the metrics and those actions require it or the owner's key.
+ * Playing requires the players' key. The status, the metrics and administration require the owner's key or the operator
+ * token. A request's address proves nothing, because a proxy or tunnel makes every request look local.
  */
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
-import { Effect, Option, Redacted } from "effect"
+import { Effect, Redacted } from "effect"
 import { createHash } from "node:crypto"
 import { type Invitation, playerKeyOf } from "../../../protocol/Invitation.ts"
 import type { PageSocket } from "../../../services/http/PageServer.ts"
 import {
   hasKey,
   hasOperatorToken,
-  isAtThisMachine,
   isSecret,
   keyHeader,
   operatorTokenProblem
 } from "../../network/sockets/RequestChecks.ts"
 
 type Request = HttpServerRequest.HttpServerRequest
-
-/**
- * Whether a request comes from a user on this machine. Behind a proxy every request looks local, so none is treated as
- * local.
- */
-const isHere = ({ isProxied }: PageSocket, { headers, remoteAddress }: Request): boolean =>
-  !isProxied && isAtThisMachine(Option.getOrElse(remoteAddress, () => ""), headers)
 
 /** The keys that let their holder play. */
 export const keysOf = (
@@ -53,22 +45,9 @@ export const backendTokenProblem = (
 
 export const mayPlay = (socket: PageSocket, { headers }: Request): boolean => hasKey(headers, ...keysOf(socket))
 
-export const mayDecide = (socket: PageSocket, request: Request): boolean =>
-  hasKey(request.headers, socket.ownKey) ||
-  (socket.operatorToken === undefined
-    ? isHere(socket, request)
-    : hasOperatorToken(request.headers, socket.operatorToken))
-
-const mayLook = (socket: PageSocket, request: Request): boolean => mayPlay(socket, request) || isHere(socket, request)
-
-const isOperator = ({ operatorToken, ownKey }: PageSocket, { headers }: Request): boolean =>
-  hasKey(headers, ownKey) || (operatorToken !== undefined && hasOperatorToken(headers, operatorToken))
-
-const onlyOperators = HttpServerResponse.text(
-  "Players sign in to this game, so this needs the operator token, or the key after the # in the address that the node "
-    + "printed, in the header hostless-key.\n",
-  { status: 401, headers: { "cache-control": "no-store" } }
-)
+/** Whether the caller may read the status and administer the node. */
+export const mayDecide = ({ operatorToken, ownKey }: PageSocket, { headers }: Request): boolean =>
+  hasKey(headers, ownKey) || hasOperatorToken(headers, operatorToken)
 
 export const wrongKey = HttpServerResponse.text(
   "The key is wrong or missing. It follows the # in the address that the node printed. Send it in the header "
@@ -76,14 +55,13 @@ export const wrongKey = HttpServerResponse.text(
   { status: 401, headers: { "cache-control": "no-store" } }
 )
 
-/** How to authenticate on a node that has an operator token. */
-export const needsToken = "The operator token is wrong or missing. Give it with --operator-token-file or " +
-  "GAME_OPERATOR_TOKEN, or send the header \"Authorization: Bearer TOKEN\".\n"
-
-const wrongToken = HttpServerResponse.text(needsToken, {
-  status: 401,
-  headers: { "cache-control": "no-store", "www-authenticate": "Bearer" }
-})
+/** The response to a caller who is not an operator. It says how to become one. */
+export const operatorRefusal = ({ operatorToken }: PageSocket): string =>
+  operatorToken === undefined
+    ? "This needs the owner's key or the operator token, and this node has no operator token. Use the owner's link, run "
+      + "the command as the node's user on its machine, or restart the node with GAME_OPERATOR_TOKEN and send that.\n"
+    : "The operator token is wrong or missing. Give it with --operator-token-file or GAME_OPERATOR_TOKEN, or send the "
+      + "header \"Authorization: Bearer TOKEN\".\n"
 
 /** It comes from the players' key, so all servers behind one router accept it. */
 const sceneSecret = ({ key }: PageSocket): string => createHash("sha256").update(`scene ${key}`).digest("hex")
@@ -102,9 +80,13 @@ export const make = (socket: PageSocket) => {
   const closed =
     (may: (request: Request) => boolean, refusal = wrongKey) => <E, R>(answer: Effect.Effect<typeof wrongKey, E, R>) =>
       Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => may(request) ? answer : Effect.succeed(refusal))
-  const toLook = closed((request) => mayLook(socket, request))
+  const notOperator = HttpServerResponse.text(operatorRefusal(socket), {
+    status: 401,
+    headers: { "cache-control": "no-store", "www-authenticate": "Bearer" }
+  })
   return {
-    toLook,
+    /** Guards information for players. */
+    toLook: closed((request) => mayPlay(socket, request)),
     /** Lets a page of an allowed origin, such as the dev server's, call a route. It still needs the route's key. */
     forApps: <E, R>(answer: Effect.Effect<typeof wrongKey, E, R>) =>
       Effect.zipWith(
@@ -116,15 +98,11 @@ export const make = (socket: PageSocket) => {
             { "access-control-allow-origin": origin, "access-control-allow-headers": keyHeader, vary: "origin" }
           )
       ),
-    /** Guards information for operators. Players may read it only while there is no operator token. */
-    toInspect: socket.operatorToken === undefined
-      ? toLook
-      : closed((request) => mayDecide(socket, request), wrongToken),
-    /** Like `toInspect`, for a node with `Accounts`, where the players' key proves too little. */
-    toOperate: closed((request) => isOperator(socket, request), onlyOperators),
+    /** Guards information for operators. */
+    toInspect: closed((request) => mayDecide(socket, request), notOperator),
     /** Guards the scene's files and the rules. */
     toLoad: closed((request) =>
-      mayLook(socket, request) ||
+      mayPlay(socket, request) ||
       (request.headers["cookie"] ?? "").split("; ").some((one) =>
         isSecret(one.replace(/^hostless-scene-\d*=/, ""), secret)
       )

@@ -4,7 +4,6 @@ import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Metric, Option, Schema, Stream } from "effect"
 import { setTimeout } from "node:timers/promises"
-import type { Trouble } from "../../../protocol/Condition.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { RoomId } from "../../../protocol/Ids.ts"
 import type { RoomList } from "../../../protocol/RoomList.ts"
@@ -61,21 +60,12 @@ const shared = <E, R>(answer: Effect.Effect<HttpServerResponse.HttpServerRespons
   })
 }
 
-const decidedWhere =
-  "This action is only allowed on the node's own machine. Use the address that the node printed there.\n"
-
-const needsOwnKey = "This node may be behind a proxy, so this action needs the owner's key even on its own machine. "
-  + "Use the address that the node printed, or send the key after its # in the header hostless-key.\n"
-
-const whyNot = ({ isProxied, operatorToken }: PageSocket): string =>
-  operatorToken !== undefined ? PageAccess.needsToken : isProxied ? needsOwnKey : decidedWhere
-
 /** Runs an administrative action. Answers 403 if the caller is not authorised, and 409 with the reason if it fails. */
 export const decidedHere =
   (socket: PageSocket) => <R>(decision: Effect.Effect<unknown, { readonly detail: string }, R>) =>
     Effect.gen(function*() {
       if (!PageAccess.mayDecide(socket, yield* HttpServerRequest.HttpServerRequest)) {
-        return HttpServerResponse.text(whyNot(socket), { status: 403 })
+        return HttpServerResponse.text(PageAccess.operatorRefusal(socket), { status: 403 })
       }
       return yield* Effect.match(decision, {
         onSuccess: (answer) =>
@@ -109,19 +99,6 @@ const noRoomList = HttpServerResponse.text("Only servers, runners and gateways l
 const noTrace = HttpServerResponse.text("The trace names unlisted rooms, so only the node's owner can read it.\n", {
   status: 403
 })
-
-type Answer<E, R> = Effect.Effect<HttpServerResponse.HttpServerResponse, E, R>
-
-const plainTroubles: Readonly<Record<Trouble["what"], string>> = {
-  slow: "The journal's disk is slow.",
-  stopped: "The journal has stopped, because its disk is full or failing.",
-  differed: "A room differed from its host's."
-}
-
-/** The operator's message can quote an error, or keys of a hidden state. */
-const withPlainTrouble = ({ trouble, ...rest }: Status): Status => (
-  { ...rest, ...(trouble && { trouble: { ...trouble, detail: plainTroubles[trouble.what] } }) }
-)
 
 const encodeStatus = Schema.encode(Status)
 const namedRoom = Effect.orElseFail(
@@ -197,38 +174,29 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
       : inTurn(Effect.zipLeft(traces.value.collect(lastMs), Effect.sleep(lastMs / 100))).pipe(
         Effect.map((records) => HttpServerResponse.uint8Array(encodeBody(records, "msgpack"), fresh))
       )
-  const access = PageAccess.make(socket)
-  const toInspect = (yield* Accounts) === null ? access.toInspect : access.toOperate
-  /** Players may inspect a node, but must not learn the names of unlisted rooms. */
-  const byCaller = <E, R>(
-    answer: (isShown: (one: { readonly room: string }) => boolean, isOperator: boolean) => Answer<E, R>
-  ) => {
-    const forOperators = answer(() => true, true)
-    const forPlayers = answer(({ room }) => !isUnlisted(room), false)
-    return toInspect(Effect.flatMap(
-      HttpServerRequest.HttpServerRequest,
-      (request) => PageAccess.mayDecide(socket, request) ? forOperators : forPlayers
-    ))
-  }
-  const statusFor = byCaller((isShown, isOperator) =>
-    shared(status.pipe(
-      Effect.map((all) => isOperator ? all : withPlainTrouble(all)),
-      Effect.flatMap((all) =>
-        encodeStatus({ ...all, rooms: all.rooms.filter(isShown), players: all.players.filter(isShown) })
-      ),
-      Effect.map((body) => HttpServerResponse.unsafeJson(body, fresh))
-    ))
-  )
+  const { toInspect, toLook } = PageAccess.make(socket)
+  // The page's debug panel shows the trace to every player of a LAN game. Unlisted rooms must stay unknown to them.
+  const sharesTrace = !(yield* Deployment).hasOperator && socket.operatorToken === undefined &&
+    (yield* Accounts) === null
+  const hasUnlistedRooms = Effect.map(status, (all) => all.rooms.some(({ room }) => isUnlisted(room)))
   const traceFor = (lastMs: number) =>
-    byCaller((isShown) =>
-      Effect.flatMap(status, (all) => all.rooms.every(isShown) ? trace(lastMs) : Effect.succeed(noTrace))
+    Effect.flatMap(
+      HttpServerRequest.HttpServerRequest,
+      (request) =>
+        !sharesTrace || PageAccess.mayDecide(socket, request)
+          ? toInspect(trace(lastMs))
+          : toLook(Effect.flatMap(hasUnlistedRooms, (has) => has ? Effect.succeed(noTrace) : trace(lastMs)))
     )
+  const statusResponse = Effect.map(
+    Effect.flatMap(status, encodeStatus),
+    (body) => HttpServerResponse.unsafeJson(body, fresh)
+  )
   const decided = decidedHere(socket)
   const backend = Option.getOrNull(yield* Effect.serviceOption(Rooms))
   const others = { ...yield* InspectorCalls.make(backend), ...yield* BackupRoutes.make }
   return BackendRoutes.make(socket, backend, others).pipe(
     HttpRouter.get("/alive", Effect.succeed(alive)),
-    HttpRouter.get("/api/status", statusFor),
+    HttpRouter.get("/api/status", toInspect(shared(statusResponse))),
     HttpRouter.get(
       "/metrics",
       toInspect(shared(Effect.map(
@@ -240,11 +208,10 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     HttpRouter.get("/api/trace/newest", traceFor(traceNewestMs)),
     HttpRouter.get(
       "/api/rooms",
-      byCaller((isShown) =>
+      toInspect(
         rooms === undefined
           ? Effect.succeed(noRoomList)
-          : inTurn(Effect.map(rooms, (list) =>
-            HttpServerResponse.unsafeJson({ ...list, rooms: list.rooms.filter(isShown) }, fresh)))
+          : inTurn(Effect.map(rooms, (list) => HttpServerResponse.unsafeJson(list, fresh)))
       )
     ),
     HttpRouter.get("/ready", shared(Effect.map(status, health("ready")))),

@@ -84,7 +84,7 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const open = (replay: typeof recorded) =>
     toLook(answer(Effect.gen(function*() {
       if (!(yield* isOwner)) {
-        return yield* Effect.fail({ detail: "Replays can only be opened on the node's own machine." })
+        return yield* Effect.fail({ detail: "Only the node's owner can open a replay. Use the owner's link." })
       }
       return yield* (yield* replays).open(yield* replay)
     })))

@@ -142,8 +142,7 @@ export interface PageServerOptions {
   /** The directory of a built app, which is served in place of the built-in page (see `hostless/client`). */
   readonly app?: string | undefined
   /**
-   * Other origins whose pages may connect, such as `https://game.example`, or `*` for all. They still need the key. If
-   * one is not on this machine, the node may be behind a proxy, so local requests need a key too.
+   * Other origins whose pages may connect, such as `https://game.example`, or `*` for all. They still need the key.
    */
   readonly allowOrigins?: ReadonlyArray<string> | undefined
   /**
@@ -159,9 +158,9 @@ export interface PageServerOptions {
   /** The invitation of a private cluster. Its player key then opens the page of every node, unless `key` is set. */
   readonly invitation?: Invitation.Invitation | undefined
   /**
-   * A secret of at least 16 characters, sent as `Authorization: Bearer …`. If set, the status, the metrics and
+   * A secret of at least 16 characters, sent as `Authorization: Bearer …`. The status, the metrics and
    * administrative actions require it or the owner's key, even from this machine.
-   * @default none: the players' key reads the status and the metrics, and local users administer the node
+   * @default none, so only the owner's key opens them
    */
   readonly operatorToken?: string | undefined
   /**
@@ -439,7 +438,7 @@ const make = (options: PageServerOptions) =>
     })
   })
 
-/** The app may be behind a proxy that it has not named, so local requests have no special rights. */
+/** The app may be behind a proxy that it has not named. */
 const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: MountPoint) {
   const { keys } = yield* addressOf(options)
   const store = yield* PageStore

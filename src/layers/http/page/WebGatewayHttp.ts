@@ -26,7 +26,7 @@ import type { JsonSocket } from "../../clients/json/JsonWire.ts"
 import { atOnce } from "../../clients/sessions/ClientSession.ts"
 import { PageStore } from "../../clients/sessions/PageStore.ts"
 import * as Guarded from "../../network/sockets/Guarded.ts"
-import { isForwarded, refuseUpgrade, urlOf } from "../../network/sockets/RequestChecks.ts"
+import { hasKey, isForwarded, refuseUpgrade, urlOf } from "../../network/sockets/RequestChecks.ts"
 import * as Turns from "../../network/sockets/Turns.ts"
 import * as DriverClock from "../../network/webrtc/DriverClock.ts"
 import * as OwnBuild from "../assets/OwnBuild.ts"
@@ -123,6 +123,7 @@ const make = Effect.gen(function*() {
       Turns.promote(duplex)
       serve(ws, visitor, {
         isNearby: visitor.isHere && !socket.isProxied && !isForwarded(request.headers),
+        isGuest: !hasKey(request.headers, socket.ownKey),
         isOpen: () => ws.readyState === 1,
         hasUnread: () => Turns.hasUnread(duplex),
         bufferedBytes: () => duplex.writableLength
@@ -204,6 +205,7 @@ const make = Effect.gen(function*() {
 
   return WebGateway.of({
     page: socket.page,
+    playersPage: new URL(`#key=${socket.key}`, socket.page).href,
     get sharedPages() {
       return socket.sharedPages
     },

@@ -92,16 +92,6 @@ const proxyHeader =
 export const isForwarded = (headers: Headers): boolean => Object.keys(headers).some((name) => proxyHeader.test(name))
 
 /**
- * Whether a request comes from a user on this machine, rather than from another site in their browser or through a
- * proxy that identifies itself. `remote` is the connection's remote address.
- */
-export const isAtThisMachine = (remote: string, headers: IncomingHttpHeaders): boolean => {
-  const { host, origin } = headers
-  return isLoopback(plain(remote)) && !isForwarded(headers)
-    && (origin === undefined || origin.toLowerCase() === `http://${host}`.toLowerCase())
-}
-
-/**
  * Whether pages of this origin run on other machines. Their requests then reach a loopback port through a proxy, which
  * need not identify itself.
  */
@@ -116,7 +106,10 @@ export const isSameOrigin = (headers: IncomingHttpHeaders): boolean =>
   headers.origin === undefined ||
   [hostOf(headers), headers["x-forwarded-host"]].includes(headers.origin.toLowerCase().replace(/^https?:\/\//, ""))
 
-/** Like `isAtThisMachine`, for a server that has no list of its hosts with which to stop DNS rebinding. */
+/**
+ * Whether a request to a development tool comes from a user on this machine, rather than from another site in their
+ * browser, from a rebound name, or through a proxy that identifies itself. A node never relies on this.
+ */
 export const isLocalUser = ({ headers, socket }: IncomingMessage): boolean =>
   isLoopback(plain(socket.remoteAddress ?? "")) && !isForwarded(headers) && isSameOrigin(headers)
   && !isRemoteOrigin(`http://${hostOf(headers)}`)

@@ -47,7 +47,7 @@ const freePorts = (address: string): Effect.Effect<ReadonlyArray<number>, DemoPr
   )
 
 /** Settings meant for the user's own nodes, such as a broker or peers, must not take the demo off this machine. */
-const environment = (directory: string): NodeJS.ProcessEnv => ({
+const environment = (directory: string): NodeJS.ProcessEnv & { readonly XDG_STATE_HOME: string } => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(GAME|HOSTLESS)_/i.test(name))),
   XDG_STATE_HOME: directory
 })

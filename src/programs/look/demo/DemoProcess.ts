@@ -7,13 +7,14 @@ import { createInterface } from "node:readline"
 import { pathToFileURL } from "node:url"
 import { DetailedError } from "../../../services/node/DetailedError.ts"
 import * as ChildNode from "../../cli/ChildNode.ts"
+import * as RunningNodes from "../../node/RunningNodes.ts"
 
 /** The demo cannot start or continue. `detail` says why. */
 export class DemoError extends DetailedError<DemoError>()("DemoError", {}) {}
 
 export interface DemoProcess {
   readonly pid: number
-  /** The URL of the node's page, with its key. */
+  /** The URL of the node's page, with the owner's key. */
   readonly page: string
   /** Kills the process without warning. */
   readonly kill: () => void
@@ -42,28 +43,32 @@ export const writeLauncher = (directory: string): string => {
 export const start = Effect.fnUntraced(function*(
   launcher: string,
   args: ReadonlyArray<string>,
-  env: NodeJS.ProcessEnv
+  env: NodeJS.ProcessEnv & { readonly XDG_STATE_HOME: string }
 ): Effect.fn.Return<DemoProcess, DemoError, Scope.Scope> {
-  const page = yield* Deferred.make<string, DemoError>()
+  const started = yield* Deferred.make<void, DemoError>()
   const exited = yield* Deferred.make<void>()
   const child = yield* Effect.acquireRelease(
     Effect.sync(() => {
       const child = spawn(process.execPath, ChildNode.argsOf(launcher, ...args), { env, windowsHide: true })
       let stderr = ""
       const end = (why: string): void => {
-        Deferred.unsafeDone(page, new DemoError({ detail: `A demo node could not start: ${why}` }))
+        Deferred.unsafeDone(started, new DemoError({ detail: `A demo node could not start: ${why}` }))
         Deferred.unsafeDone(exited, Exit.void)
       }
       child.stderr.setEncoding("utf8").on("data", (text: string) => stderr = (stderr + text).slice(-stderrMax))
-      createInterface(child.stdout).once("line", (line) => Deferred.unsafeDone(page, Exit.succeed(line)))
+      createInterface(child.stdout).once("line", () => Deferred.unsafeDone(started, Exit.void))
       child.once("error", ({ message }) => end(message))
       child.once("close", (code, signal) => end(stderr.trim() || `it exited with ${signal ?? `code ${code}`}.`))
       return child
     }),
     (child) => Effect.zipRight(Effect.sync(() => child.kill("SIGKILL")), Deferred.await(exited))
   )
+  yield* Deferred.await(started)
   return {
-    page: yield* Deferred.await(page),
+    page: yield* Effect.try({
+      try: () => RunningNodes.ownerLinkIn(env.XDG_STATE_HOME, child.pid!),
+      catch: (error) => new DemoError({ detail: `A demo node has no key file: ${(error as Error).message}` })
+    }),
     pid: child.pid!,
     kill: () => void child.kill("SIGKILL"),
     exited: Deferred.await(exited)

@@ -146,7 +146,7 @@ export const write = Effect.fnUntraced(
     const unwritable = (error: unknown) => new ReplayError({ detail: ExitCode.unwritable(path, error, "--out") })
     const backup = force ? null : yield* Effect.tryPromise({ try: () => backUp(path, bytes), catch: unwritable })
     if (backup !== null) yield* Console.error(`${path} already existed and was renamed to ${backup}.`)
-    yield* Effect.tryPromise({ try: () => writeFile(path, bytes), catch: unwritable })
+    yield* Effect.tryPromise({ try: () => writeFile(path, bytes, { mode: 0o600 }), catch: unwritable })
     yield* Console.log(path)
   }
 )

@@ -1,6 +1,7 @@
 /** Real node processes for benchmarks: starts them, polls their status and signals them. */
 import { Duration, Effect, Schedule, Schema, type Scope } from "effect"
 import type { ChildProcess } from "node:child_process"
+import { randomBytes } from "node:crypto"
 import { recordsIn } from "../../../core/diagnosis/trace/Merge.ts"
 import { Status } from "../../../protocol/Status.ts"
 import type { NodeRecord } from "../../../protocol/Trace.ts"
@@ -13,19 +14,24 @@ export interface NodeProcess {
   readonly index: number
   readonly child: ChildProcess
   readonly botLog: string
-  /** The page's URL. `url` is its origin. */
+  /** The players' link. `url` is its origin. */
   readonly page: string
   readonly url: string
   readonly exited: () => boolean
-  readonly read: Read
+  /** The headers that carry the node's operator token. */
+  readonly headers: Headers
+  /** Fetches one of the node's URLs as its operator. */
+  readonly read: (url: string, timeoutMs: number) => Effect.Effect<string | null>
 }
 
+type Headers = Readonly<Record<string, string>>
+
 /** Fetches a URL of a node as text, or returns null after `timeoutMs`. */
-export type Read = (url: string, timeoutMs: number) => Effect.Effect<string | null>
+export type Read = (url: string, timeoutMs: number, headers: Headers) => Effect.Effect<string | null>
 
 /** Fetches from this process's own network namespace. */
-const readHere: Read = (url, timeoutMs) =>
-  Effect.tryPromise((signal) => fetch(url, { signal }).then((response) => response.text())).pipe(
+const readHere: Read = (url, timeoutMs, headers) =>
+  Effect.tryPromise((signal) => fetch(url, { headers, signal }).then((response) => response.text())).pipe(
     Effect.timeout(Duration.millis(timeoutMs)),
     Effect.orElseSucceed(() => null)
   )
@@ -60,7 +66,7 @@ export interface StartOptions {
 }
 
 /** The user's secrets belong to another cluster. With an invitation, no node would found a game. */
-const withoutSecrets = { GAME_OPERATOR_TOKEN: "", GAME_OPERATOR_TOKEN_FILE: "", GAME_JOIN: "", GAME_JOIN_FILE: "" }
+const withoutSecrets = { GAME_OPERATOR_TOKEN_FILE: "", GAME_JOIN: "", GAME_JOIN_FILE: "" }
 
 const startTimeout = Duration.seconds(20)
 
@@ -87,9 +93,10 @@ const commandOf = (
 export const start = Effect.fnUntraced(
   function*(options: StartOptions): Effect.fn.Return<NodeProcess, BenchError, Scope.Scope> {
     const { botLog, env, ground, index } = options
+    const token = randomBytes(16).toString("hex")
     const child = yield* ChildNode.start(commandOf(options), {
       stdio: ["ignore", "pipe", "inherit"],
-      env: { ...process.env, GAME_QUIET: "1", ...withoutSecrets, ...env }
+      env: { ...process.env, GAME_QUIET: "1", ...withoutSecrets, ...env, GAME_OPERATOR_TOKEN: token }
     })
     const page = yield* Effect.async<string, BenchError>((resume) => {
       let text = ""
@@ -106,7 +113,9 @@ export const start = Effect.fnUntraced(
       onTimeout: () => new BenchError({ detail: "A node did not start within 20 s." })
     }))
     const exited = () => child.exitCode !== null || child.signalCode !== null
-    return { index, child, botLog, page, url: new URL(page).origin, exited, read: ground.read(index) ?? readHere }
+    const headers = { authorization: `Bearer ${token}` }
+    const read: NodeProcess["read"] = (url, timeoutMs) => (ground.read(index) ?? readHere)(url, timeoutMs, headers)
+    return { index, child, botLog, page, url: new URL(page).origin, exited, headers, read }
   }
 )
 
@@ -126,7 +135,10 @@ export const statuses = (nodes: ReadonlyArray<NodeProcess>): Effect.Effect<Reado
 /** The trace of a node on this machine and those of its peers: all of it, or its newest 2 s. Empty if it does not answer. */
 export const trace = (node: NodeProcess, span: "all" | "newest"): Effect.Effect<ReadonlyArray<NodeRecord>> =>
   Effect.tryPromise(async (signal) => {
-    const response = await fetch(`${node.url}/api/trace${span === "all" ? "" : "/newest"}`, { signal })
+    const response = await fetch(`${node.url}/api/trace${span === "all" ? "" : "/newest"}`, {
+      headers: node.headers,
+      signal
+    })
     return recordsIn(new Uint8Array(await response.arrayBuffer()))
   }).pipe(Effect.timeout(Duration.seconds(2)), Effect.orElseSucceed(() => []))
 

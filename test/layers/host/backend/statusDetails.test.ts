@@ -25,11 +25,7 @@ it.scoped("the status names the fields that differed to the node's owner, but no
       Layer.provide(Rejections.layer)
     ))
     const { page, sharedPages } = Context.get(services, WebGateway)
-    const troubleFor = (link: string) =>
-      Effect.map(
-        get(Number(new URL(page).port), "/api/status", { "hostless-key": keyOf(link) }),
-        ({ body }) => JSON.parse(body).trouble
-      )
-    assert.deepEqual(yield* troubleFor(page), trouble)
-    assert.deepEqual(yield* troubleFor(sharedPages[0]!), { ...trouble, detail: "A room differed from its host's." })
+    const statusFor = (link: string) => get(Number(new URL(page).port), "/api/status", { "hostless-key": keyOf(link) })
+    assert.deepEqual(JSON.parse((yield* statusFor(page)).body).trouble, trouble)
+    assert.equal((yield* statusFor(sharedPages[0]!)).status, 401)
   }))

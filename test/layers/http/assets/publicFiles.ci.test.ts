@@ -14,7 +14,7 @@ import * as HashedNames from "../../../../src/layers/http/assets/HashedNames.ts"
 import * as PublicFiles from "../../../../src/layers/http/assets/PublicFiles.ts"
 import * as StaticPage from "../../../../src/layers/http/assets/StaticPage.ts"
 import * as MeetServer from "../../../../src/layers/http/meet/MeetServer.ts"
-import { house } from "../page/gatewayHouse.ts"
+import { get as getFrom, house } from "../page/gatewayHouse.ts"
 
 const address = "127.0.0.1"
 const hashed = ["assets/a-12345678.js", "hostless-0123456789ab/node.js"]
@@ -289,8 +289,7 @@ it.scopedLive("a scene's assets are revalidated, even if their names look hashed
   Effect.gen(function*() {
     const directory = site()
     for (const path of ["deep.js", "deep/hero-portrait.PNG"]) Fs.writeFileSync(join(directory, path), "")
-    const { port } = yield* house({}, { scene: join(directory, "deep.js") })
-    const url = new URL(`http://${address}:${port}/scene/deep/hero-portrait.PNG`)
-    const { headers, status } = yield* Effect.promise(() => request(url))
+    const { owner, port } = yield* house({}, { scene: join(directory, "deep.js") })
+    const { headers, status } = yield* getFrom(port, "/scene/deep/hero-portrait.PNG", owner)
     assert.deepEqual([status, headers["cache-control"]], [200, "no-cache"])
   }))

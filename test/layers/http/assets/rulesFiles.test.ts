@@ -24,11 +24,11 @@ const serve = (files: Record<string, string>, { isApp = false, isReloaded = true
       writeFileSync(join(directory, name), text)
     }
     const attached = yield* Effect.promise(() => RulesModules.attach(Gather, join(directory, "game.js"), isReloaded))
-    const { port } = yield* house({ game: attached }, {
+    const { owner, port } = yield* house({ game: attached }, {
       webRoot: join(directory, "web"),
       app: isApp ? directory : undefined
     })
-    const ask = (path: string, headers = {}) => get(port, `/${path}`, { host: `127.0.0.1:${port}`, ...headers })
+    const ask = (path: string, headers = {}) => get(port, `/${path}`, { ...owner, ...headers })
     const offer = Effect.map(ask("game"), ({ body }) => JSON.parse(body).rules)
     return { ask, directory, offer }
   })
@@ -51,12 +51,12 @@ describe("a game's rules", () => {
       }
     }))
 
-  it.scoped("need the scene's cookie on another machine", () =>
+  it.scoped("need a key or the scene's cookie", () =>
     Effect.gen(function*() {
       const { ask, offer } = yield* serve(project)
       const { path } = yield* offer
       const [cookie] = ((yield* ask("game")).headers["set-cookie"] as ReadonlyArray<string>)[0]!.split(";")
-      const away = { "x-forwarded-for": "203.0.113.5" }
+      const away = { "hostless-key": "" }
       assert.strictEqual((yield* ask(path, away)).status, 401)
       assert.strictEqual((yield* ask(path, { ...away, cookie })).status, 200)
     }))

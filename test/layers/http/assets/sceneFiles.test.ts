@@ -10,8 +10,8 @@ describe("a user's scene", () => {
   it.scoped("is served with the directory of the same name, and no other neighbouring files", () =>
     Effect.gen(function*() {
       const directory = yield* shelf
-      const { port } = yield* house({}, { scene: join(directory, "coins.js") })
-      const asked = (path: string) => get(port, path, { host: `127.0.0.1:${port}` })
+      const { owner, port } = yield* house({}, { scene: join(directory, "coins.js") })
+      const asked = (path: string) => get(port, path, owner)
       assert.strictEqual((yield* asked("/scene.js")).body, "export { default } from \"./scene/coins.js\"\n")
       for (const path of ["coins.js", "coins/coin.png", "coins/deep/part.js"]) {
         assert.strictEqual((yield* asked(`/scene/${path}`)).body, path)
@@ -35,17 +35,17 @@ describe("a user's scene", () => {
     Effect.gen(function*() {
       const directory = yield* shelf
       assert.isTrue(statSync(join(directory, "coins/pipe.png")).isFIFO())
-      const { port } = yield* house({}, { scene: join(directory, "coins.js") })
-      assert.strictEqual((yield* get(port, "/scene/coins/pipe.png", { host: `127.0.0.1:${port}` })).status, 404)
+      const { owner, port } = yield* house({}, { scene: join(directory, "coins.js") })
+      assert.strictEqual((yield* get(port, "/scene/coins/pipe.png", owner)).status, 404)
     }))
 
   it.scoped("is not served with a directory that is a symbolic link", () =>
     Effect.gen(function*() {
       const directory = yield* shelf
       symlinkSync("letters", join(directory, "other"))
-      const { port } = yield* house({}, { scene: join(directory, "other.js") })
-      assert.strictEqual((yield* get(port, "/scene/other/love.png", { host: `127.0.0.1:${port}` })).status, 404)
+      const { owner, port } = yield* house({}, { scene: join(directory, "other.js") })
+      assert.strictEqual((yield* get(port, "/scene/other/love.png", owner)).status, 404)
       const none = yield* house()
-      assert.strictEqual((yield* get(none.port, "/scene.js", { host: `127.0.0.1:${none.port}` })).status, 404)
+      assert.strictEqual((yield* get(none.port, "/scene.js", none.owner)).status, 404)
     }))
 })

@@ -17,6 +17,8 @@ export interface House {
   readonly port: number
   /** The key of the person who started the node. */
   readonly key: string
+  /** The headers of that person's requests. */
+  readonly owner: Record<string, string>
   readonly open: Effect.Effect<ScreenClient, never, Scope.Scope>
 }
 
@@ -42,6 +44,7 @@ export const house = (
       page: gateway.page,
       port: Number(url.port),
       key: keyOf(gateway.page),
+      owner: { host: url.host, "hostless-key": keyOf(gateway.page) },
       open: Effect.acquireRelease(
         Effect.promise(() => ScreenClient.open(gateway.page)),
         (screen) => Effect.sync(() => screen.close())

@@ -6,75 +6,39 @@ import * as PageServerHttp from "../../../../src/layers/http/page/PageServerHttp
 import * as Tickets from "../../../../src/layers/http/page/Tickets.ts"
 import { keyOf } from "../../clients/sessions/sessionClient.ts"
 import { shelf } from "../assets/sceneShelf.ts"
+import { administer } from "./administration.ts"
 import { get, house, token } from "./gatewayHouse.ts"
 
 describe("access to a node's information", () => {
-  const paths = ["/api/status", "/metrics", "/game", "/scene.js", "/scene/coins.js", "/scene/coins/coin.png"]
-
-  it.scoped("needs the key, or a request from the same machine", () =>
-    Effect.gen(function*() {
-      const { gateway, key, port } = yield* house({}, { share: true, scene: join(yield* shelf, "coins.js") })
-      const host = `127.0.0.1:${port}`
-      const strangers: ReadonlyArray<Record<string, string>> = [
-        { "x-forwarded-for": "203.0.113.5" },
-        { origin: "http://evil.example" },
-        { "x-forwarded-for": "203.0.113.5", "hostless-key": "0".repeat(32) }
-      ]
-      for (const path of paths) {
-        for (const headers of strangers) {
-          assert.strictEqual((yield* get(port, path, { host, ...headers })).status, 401, path)
-        }
-        const guest = { host, ...strangers[0], "hostless-key": keyOf(gateway.sharedPages[0]!) }
-        assert.strictEqual((yield* get(port, path, guest)).status, 200, path)
-        assert.strictEqual((yield* get(port, `${path}?key=${key}`, { host, ...strangers[0] })).status, 401, path)
-        assert.strictEqual((yield* get(port, path, { host })).status, 200, path)
-      }
-    }))
-
-  it.scoped("always needs the key behind a proxy that makes all requests look local, as do actions", () =>
-    Effect.gen(function*() {
-      const origin = "https://game.example/pong/"
-      const { gateway, key, port } = yield* house({}, { origin, scene: join(yield* shelf, "coins.js") })
-      const guest = keyOf(gateway.sharedPages[0]!)
-      assert.notStrictEqual(guest, key)
-      // The request that nginx sends by default.
-      const host = `127.0.0.1:${port}`
-      for (const path of paths) {
-        assert.strictEqual((yield* get(port, path, { host })).status, 401, path)
-        assert.strictEqual((yield* get(port, path, { host, "hostless-key": guest })).status, 200, path)
-      }
-      const recover = (headers: Record<string, string>) =>
-        Effect.map(get(port, "/api/recover", { host, ...headers }, "POST"), ({ status }) => status)
-      assert.strictEqual(yield* recover({}), 403)
-      assert.strictEqual(yield* recover({ "hostless-key": guest }), 403)
-      assert.strictEqual(yield* recover({ "hostless-key": key }), 409, "nobody is waited for")
-    }))
-
-  const origins = {
-    "https://game.example": 403,
-    "http://192.168.1.7:3000": 403,
-    "*": 403,
-    "http://localhost:5173": 409
+  const forPlayers = ["/game", "/scene.js", "/scene/coins.js", "/scene/coins/coin.png", "/api/replays"]
+  const setups: Record<string, Partial<PageServerHttp.PageServerOptions>> = {
+    "by default": {},
+    "on a shared page": { share: true },
+    "behind a proxy": { origin: "https://game.example/pong/" },
+    "with another origin": { allowOrigins: ["http://localhost:5173"] }
   }
-  for (const [origin, expected] of Object.entries(origins)) {
-    it.scoped(`${expected === 403 ? "needs" : "needs no"} key on this machine if pages of ${origin} may connect`, () =>
+
+  for (const [name, options] of Object.entries(setups)) {
+    it.scoped(`needs a key even from this machine, ${name}`, () =>
       Effect.gen(function*() {
-        const { key, port } = yield* house({}, { allowOrigins: ["http://127.0.0.1:1", origin] })
-        const host = `127.0.0.1:${port}`
-        assert.strictEqual((yield* get(port, "/api/recover", { host }, "POST")).status, expected)
-        assert.strictEqual((yield* get(port, "/api/status", { host })).status, expected === 403 ? 401 : 200)
-        assert.strictEqual((yield* get(port, "/api/recover", { host, "hostless-key": key }, "POST")).status, 409)
+        const { gateway, key, port } = yield* house({}, { ...options, scene: join(yield* shelf, "coins.js") })
+        const statusOf = (path: string, given?: string) =>
+          Effect.map(
+            // This is also the request that nginx sends by default.
+            get(port, path, { host: `127.0.0.1:${port}`, ...given && { "hostless-key": given } }),
+            ({ status }) => status
+          )
+        for (const path of [...forPlayers, "/api/status", "/metrics"]) {
+          assert.strictEqual(yield* statusOf(path), 401, path)
+          assert.strictEqual(yield* statusOf(path, "0".repeat(32)), 401, path)
+          assert.strictEqual(yield* statusOf(`${path}?key=${key}`), 401, path)
+          assert.strictEqual(yield* statusOf(path, keyOf(gateway.playersPage)), forPlayers.includes(path) ? 200 : 401)
+          assert.strictEqual(yield* statusOf(path, key), 200, path)
+        }
       }))
   }
 
-  it.scoped("needs the key from any proxy that identifies itself", () =>
-    Effect.gen(function*() {
-      const { port } = yield* house({}, {})
-      for (const name of ["via", "x-real-ip", "x-forwarded-proto", "x-forwarded-host", "cf-connecting-ip"]) {
-        const headers = { host: `127.0.0.1:${port}`, [name]: "x" }
-        assert.strictEqual((yield* get(port, "/api/recover", headers, "POST")).status, 403, name)
-      }
-    }))
+  it("never lets a player or a local user administer the node", async () => assert.isNull(await administer()))
 
   it.scoped("lets an admitted browser load a scene's files, and nothing more", () =>
     Effect.gen(function*() {

@@ -44,11 +44,6 @@ describe("behind a platform's router", () => {
       assert.strictEqual(yield* statusOf(port, "/api/page", { host }), 200)
     }))
 
-  it.scopedLive("with a number of hops, nobody is local", () =>
-    Effect.gen(function*() {
-      assert.strictEqual(yield* statusOf((yield* house({}, { proxyHops: 1 })).port, "/api/status"), 401)
-    }))
-
   it.scopedLive("a scene's cookie works on every server with the same key", () =>
     Effect.gen(function*() {
       const [key, scene] = ["1".repeat(32), join(build("coins.js"), "coins.js")]

@@ -14,12 +14,12 @@ import { get, house, upgrade } from "./gatewayHouse.ts"
 describe("WebGateway: access", () => {
   it.scoped("requests for other hosts are refused", () =>
     Effect.gen(function*() {
-      const { port } = yield* house()
+      const { owner, port } = yield* house()
       for (const host of ["evil.example", `evil.example:${port}`, "127.0.0.1", `127.0.0.2:${port}`]) {
-        assert.strictEqual((yield* get(port, "/api/status", { host })).status, 403, host)
+        assert.strictEqual((yield* get(port, "/api/status", { ...owner, host })).status, 403, host)
       }
       for (const host of [`127.0.0.1:${port}`, `localhost:${port}`, `LOCALHOST:${port}`]) {
-        assert.strictEqual((yield* get(port, "/api/status", { host })).status, 200, host)
+        assert.strictEqual((yield* get(port, "/api/status", { ...owner, host })).status, 200, host)
       }
     }))
 
@@ -49,9 +49,9 @@ describe("WebGateway: access", () => {
       assert.strictEqual(yield* gateway.rejected, 0)
     }))
 
-  it.scoped("only a local user can decide to continue without missing nodes", () =>
+  it.scoped("only the owner can decide to continue without missing nodes", () =>
     Effect.gen(function*() {
-      const { game, port } = yield* house()
+      const { game, owner, port } = yield* house()
       const decide = (headers: Record<string, string>) =>
         Effect.map(get(port, "/api/recover", { host: `127.0.0.1:${port}`, ...headers }, "POST"), ({ status }) => status)
       game.misses(["Cleo"])
@@ -59,14 +59,15 @@ describe("WebGateway: access", () => {
         assert.strictEqual(yield* decide({ origin }), 403, origin)
       }
       assert.strictEqual(yield* decide({ "x-forwarded-for": "203.0.113.5" }), 403, "by way of a proxy")
-      assert.strictEqual(yield* decide({ host: "evil.example" }), 403)
+      assert.strictEqual(yield* decide({ ...owner, host: "evil.example" }), 403)
+      assert.strictEqual(yield* decide({}), 403, "from this machine")
       assert.deepStrictEqual(game.missing, ["Cleo"])
-      assert.strictEqual(yield* decide({ origin: `http://127.0.0.1:${port}` }), 204, "its own page")
-      assert.strictEqual(yield* decide({}), 409, "nobody is waited for")
+      assert.strictEqual(yield* decide({ ...owner, origin: `http://127.0.0.1:${port}` }), 204, "its own page")
+      assert.strictEqual(yield* decide(owner), 409, "nobody is waited for")
       assert.strictEqual((yield* get(port, "/api/recover", { host: `127.0.0.1:${port}` })).status, 404)
     }))
 
-  it.scoped("only a local user can invite others", () =>
+  it.scoped("only the owner can invite others", () =>
     Effect.gen(function*() {
       const { gateway, key, port } = yield* house()
       const host = `127.0.0.1:${port}`
@@ -74,12 +75,12 @@ describe("WebGateway: access", () => {
         Effect.promise(async () => (await fetch(`http://${host}/api/share`, { method: "POST", headers })).status)
       const pages = Effect.map(get(port, "/api/page", { host, "hostless-key": key }), ({ body }) =>
         JSON.parse(body).pages)
-      assert.strictEqual(yield* invite({ origin: "http://evil.example" }), 403)
+      assert.strictEqual(yield* invite({ origin: `http://${host}` }), 403)
       assert.deepStrictEqual(yield* pages, [])
-      assert.strictEqual(yield* invite({ origin: `http://${host}` }), 204)
+      assert.strictEqual(yield* invite({ "hostless-key": key }), 204)
       assert.deepStrictEqual(yield* pages, gateway.sharedPages)
       assert.lengthOf(gateway.sharedPages, 1)
-      assert.strictEqual(yield* invite({}), 204, "again")
+      assert.strictEqual(yield* invite({ "hostless-key": key }), 204, "again")
       assert.deepStrictEqual(JSON.parse((yield* get(port, "/api/page", { host })).body), { shared: true, pages: [] })
     }))
 
@@ -200,8 +201,8 @@ describe("WebGateway: access", () => {
 describe("WebGateway: HTTP", () => {
   it.scoped("the status matches its schema", () =>
     Effect.gen(function*() {
-      const { port } = yield* house()
-      const { body, headers } = yield* get(port, "/api/status", { host: `127.0.0.1:${port}` })
+      const { owner, port } = yield* house()
+      const { body, headers } = yield* get(port, "/api/status", owner)
       assert.include(headers["content-type"] as string, "application/json")
       const status = yield* Schema.decode(Schema.parseJson(Status))(body)
       assert.strictEqual(status.name, "Ada")
@@ -209,7 +210,7 @@ describe("WebGateway: HTTP", () => {
 
   it.scoped("the metrics are in Prometheus format", () =>
     Effect.gen(function*() {
-      const { port } = yield* house()
+      const { owner, port } = yield* house()
       const { MetricBoundaries } = yield* Effect.promise(() => import("effect"))
       yield* Metric.increment(
         Metric.counter("test_counter", { description: "A counter\nof two lines" })
@@ -220,7 +221,7 @@ describe("WebGateway: HTTP", () => {
         3
       )
       yield* Metric.update(Metric.frequency("test-frequency"), "word")
-      const { body, headers } = yield* get(port, "/metrics", { host: `127.0.0.1:${port}` })
+      const { body, headers } = yield* get(port, "/metrics", owner)
       assert.include(headers["content-type"] as string, "version=0.0.4")
       const line =
         /^(# (HELP [a-zA-Z_:][\w:]* [^\n]*|TYPE [a-zA-Z_:][\w:]* (counter|gauge|histogram|summary|untyped))|[a-zA-Z_:][\w:]*(\{([a-zA-Z_]\w*="([^"\\\n]|\\.)*",?)*\})? (NaN|[+-]Inf|-?\d+(\.\d+)?(e[+-]?\d+)?))$/
@@ -235,10 +236,10 @@ describe("WebGateway: HTTP", () => {
 
   it.scoped("a response is never older than its request, however quickly requests repeat", () =>
     Effect.gen(function*() {
-      const { port } = yield* house()
+      const { owner, port } = yield* house()
       const asked = Metric.counter("test_asked")
       const ask = Effect.map(
-        get(port, "/metrics", { host: `127.0.0.1:${port}` }),
+        get(port, "/metrics", owner),
         ({ body }) => Number(/^test_asked (\d+)$/m.exec(body)?.[1])
       )
       for (let times = 1; times <= 5; times++) {

@@ -4,10 +4,24 @@ import { chainInput } from "../../../../src/core/room/InputLedger.ts"
 import { protocolVersion } from "../../../../src/protocol/Discovery.ts"
 import type { RoomId } from "../../../../src/protocol/Ids.ts"
 import { peer } from "../../clients/sessions/memoryGame.ts"
-import type { ScreenClient } from "../../clients/sessions/sessionClient.ts"
+import { ScreenClient } from "../../clients/sessions/sessionClient.ts"
 import { eventually, gone, house, ticks, token } from "./gatewayHouse.ts"
 
 describe("WebGateway: sessions", () => {
+  it.scoped("only the owner's page is told that it moderates a room", () =>
+    Effect.gen(function*() {
+      const { gateway } = yield* house()
+      const moderates = (link: string) =>
+        Effect.promise(async () => {
+          const screen = await ScreenClient.open(link)
+          const { rooms } = await screen.message("cluster")
+          screen.close()
+          return rooms.map(({ isOurs }) => isOurs === true)
+        })
+      assert.deepStrictEqual(yield* moderates(gateway.page), [true])
+      assert.deepStrictEqual(yield* moderates(gateway.playersPage), [false])
+    }))
+
   it.scoped("a client gets a welcome, the cluster, a seat, and views that reflect its inputs", () =>
     Effect.gen(function*() {
       const pages = [{ name: "Bo", page: "http://127.0.0.2:8080/#key=00" }]

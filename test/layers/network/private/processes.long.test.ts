@@ -21,7 +21,6 @@ import { invitation as given, otherInvitation } from "./nodes.ts"
 
 const printed = (node: Run, stream: "stdout" | "stderr", pattern: RegExp): Promise<string> =>
   eventually(`${pattern}`, async () => pattern.exec(node[stream])?.[0] ?? null)
-const invitationOf = (node: Run) => printed(node, "stdout", /(?<=^Invitation: )h1-\w{32}$/m)
 const nobody = /No node with this invitation has answered/
 
 const playsInSecret = async (transport: string) => {
@@ -35,7 +34,7 @@ const playsInSecret = async (transport: string) => {
       env: { ...relaxed(), GAME_TRANSPORT: transport, NODE_OPTIONS: preload, CAPTURE: capture, ...env }
     })
   const founder = await start("the-founder", ["--private"])
-  const invitation = await invitationOf(founder)
+  const invitation = await founder.invitation()
   writeFileSync(file, `${invitation.toUpperCase()}\r\n`)
   const guests = await Promise.all([
     start("by-file", ["--join-file", file]),
@@ -110,7 +109,7 @@ test("a gateway without the invitation reaches no room of a private runner", asy
   const runner = await start(["runner", "--private", "--storage", url])
   const gateway = (...args: ReadonlyArray<string>) => start(["gateway", "--peer", runner.address, ...args])
   const [invited, open, other] = await Promise.all([
-    gateway("--join", await invitationOf(runner)),
+    gateway("--join", await runner.invitation()),
     gateway("--storage", url),
     gateway("--join", Redacted.value(otherInvitation))
   ])

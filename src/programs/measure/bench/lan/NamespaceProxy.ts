@@ -7,8 +7,8 @@ import * as ChildNode from "../../../cli/ChildNode.ts"
 import type { Read } from "../NodeProcess.ts"
 
 /** The proxy's script. It exits when its channel to this process closes. */
-const reader = `process.on("message", ({ id, url, timeoutMs }) =>
-  fetch(url, { signal: AbortSignal.timeout(timeoutMs) })
+const reader = `process.on("message", ({ id, url, timeoutMs, headers }) =>
+  fetch(url, { headers, signal: AbortSignal.timeout(timeoutMs) })
     .then((response) => response.text())
     .catch(() => null)
     .then((text) => process.connected && process.send({ id, text })))`
@@ -31,12 +31,12 @@ export const open = (enter: ReadonlyArray<string>): Effect.Effect<Read, never, S
     let asks = 0
     child.on("message", ({ id, text }: Answer) => asked.get(id)?.(text))
     child.on("error", () => {})
-    return (url, timeoutMs) =>
+    return (url, timeoutMs, headers) =>
       Effect.suspend(() => {
         const id = ++asks
         return Effect.async<string | null>((resume) => {
           asked.set(id, (text) => resume(Effect.succeed(text)))
-          if (child.connected) child.send({ id, url, timeoutMs }, () => {})
+          if (child.connected) child.send({ id, url, timeoutMs, headers }, () => {})
         }).pipe(
           Effect.timeout(Duration.millis(timeoutMs + marginMs)),
           Effect.orElseSucceed(() => null),

@@ -8,6 +8,7 @@ import { complete, root } from "../process/commands.ts"
 import { projectWith } from "../process/gameFile.ts"
 import { relaxed } from "../process/machine.ts"
 import { agreed, eventually, Lan, node, program, Run, split, untilAll } from "../process/nodes.ts"
+import { withoutMajority } from "../process/peers.ts"
 import { browsing, type Opened } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { configure, press, serveStatic, startBrowser, startGame, timeouts } from "./tabs.ts"
@@ -24,7 +25,6 @@ import { createRoot } from "react-dom/client"
 import { Board } from "./Board.tsx"
 import game from "./game.ts"
 import { HighCard } from "./HighCard.ts"
-import { withoutMajority } from "../process/peers.ts"
 
 const query = new URLSearchParams(location.search)
 const onError = ({ message }) => document.body.append(message)

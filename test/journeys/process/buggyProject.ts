@@ -9,12 +9,12 @@ import { Machine } from "./deployments.ts"
 import { projectWith } from "./gameFile.ts"
 import { keptSeats } from "./journey.ts"
 import { agreed, eventually, Lan, RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
+import { listed, withoutMajority } from "./peers.ts"
 import { postgres } from "./postgres.ts"
 
 const rules = (isCommitted: boolean) =>
   `import { game, move, Schema } from "hostless/games"
 import { draw, late } from "./deck.mjs"
-import { listed, withoutMajority } from "./peers.ts"
 export default game({
   name: "bugs", tickRate: 10, players: { max: 2 },
   ${

@@ -5,6 +5,7 @@ import { join } from "node:path"
 import type { Status } from "../../../src/protocol/Status.ts"
 import { projectWith } from "./gameFile.ts"
 import { agreed, Lan, RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
+import { listed } from "./peers.ts"
 
 /** One address and data directory, which outlive its processes. */
 export class Machine {
@@ -53,7 +54,6 @@ const project = (): string => {
     "committed.mjs": `${imported}\nexport default notebook("committed")`,
     "checkpoints.mjs": `import { move, Schema } from "hostless/games"
 import { Note, notebook, write } from "./notebook.mjs"
-import { listed } from "./peers.ts"
 export default notebook("tick", {
   Effect: Schema.Int,
   moves: { write: move(Note, (notes, arg, ctx) => arg.note === ${checkpoint.note} ? ctx.emit(0) : write(notes, arg, ctx)) }

@@ -12,6 +12,7 @@ import { smallDisk } from "./broken.ts"
 import { projectWith } from "./gameFile.ts"
 import { relaxed } from "./machine.ts"
 import { eventually, Lan, Run, temporaryDirectory } from "./nodes.ts"
+import { listed } from "./peers.ts"
 import { postgres, session } from "./postgres.ts"
 
 const key = "a".repeat(32)
@@ -38,7 +39,6 @@ export default {
   "attach.mjs": `import { attach } from "hostless/attach"
 import { createServer } from "node:http"
 import hooks from "./server.mjs"
-import { listed } from "./peers.ts"
 const [file, ip, storage] = process.argv.slice(2)
 const server = createServer()
 const { close } = await attach(server, { game: (await import(file)).default, path: "/game", ip, storage, hooks })

@@ -8,13 +8,13 @@ import type { AnyGame } from "../../../src/games/Game.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
 import { root } from "./commands.ts"
 import { agreed, allVote, eventually, Lan, type RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
+import { listed, withoutMajority } from "./peers.ts"
 
 /** Each player's score counts their moves. Version 2 renames the field, and counts in thousands. */
 const rulesOf = (version: number, migration: string) => {
   const [field, step] = version === 1 ? ["counts", 1] : ["points", 1_000]
   return `
 import { game, Schema } from "hostless/games"
-import { listed, withoutMajority } from "./peers.ts"
 const State = Schema.Struct({ ${field}: Schema.Record({ key: Schema.String, value: Schema.Int }) })
 const thousands = (counts) => Object.fromEntries(Object.entries(counts).map(([seat, count]) => [seat, count * 1000]))
 export default game({

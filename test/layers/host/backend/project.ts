@@ -6,6 +6,7 @@ import { connect, type ConnectOptions } from "../../../../src/browser/client/ind
 import type { Status } from "../../../../src/protocol/Status.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
 import { eventually, Lan, RealNode, temporaryDirectory } from "../../../journeys/process/nodes.ts"
+import { listed } from "../../../journeys/process/peers.ts"
 import { postgres } from "../../../journeys/process/postgres.ts"
 
 const game = `import { game, move, Schema } from "hostless/games"
@@ -25,7 +26,6 @@ export default game({
 /** With FAILING, two calls in ten fail. One fails after the write, so that only the key prevents a second row. */
 const server = `import { defineServer, refuse } from "hostless/server"
 import pg from "pg"
-import { listed } from "../../../journeys/process/peers.ts"
 const pool = process.env.RESULTS && new pg.Pool({ connectionString: process.env.RESULTS, max: 4 }).on("error", () => {})
 let calls = 0
 export default defineServer({

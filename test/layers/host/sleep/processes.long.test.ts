@@ -7,6 +7,7 @@ import { WebSocket } from "ws"
 import { connect } from "../../../../src/browser/client/index.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
 import { eventually, Lan, now, RealNode, sleep, temporaryDirectory } from "../../../journeys/process/nodes.ts"
+import { withoutMajority } from "../../../journeys/process/peers.ts"
 import { statusOf } from "../backend/project.ts"
 
 const game = (version: number) =>
@@ -24,7 +25,6 @@ export default game({
 
 const server = `import { appendFileSync } from "node:fs"
 import { defineServer } from "hostless/server"
-import { withoutMajority } from "../../../journeys/process/peers.ts"
 export default defineServer({
   onAuth: ({ token }) => ({ id: token }),
   onEffect: (_, { key, room }) => appendFileSync(process.env.TURNS, room + " " + key + "\\n")

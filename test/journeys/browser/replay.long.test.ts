@@ -17,7 +17,7 @@ describe.skipIf(findChromium() === null)("a replay", () => {
   it("is controlled by keys, can be played from any point, and is replaced by a dropped file", async () => {
     const path = join(temporaryDirectory(), "match")
     writeFileSync(path, fileOf(3))
-    const address = await new Run(["replay", "watch", path, "--headless", "--http-port", "0"]).firstLine()
+    const address = await new Run(["replay", "watch", path, "--headless", "--http-port", "0"]).ownerLink()
     const { errors, page } = await open(address, { viewport: { width: 390, height: 700 } })
     await page.locator(".replay-mark-host").waitFor()
     for (const [key, tick] of [["End", 1_800], [",", 1_799], ["ArrowLeft", 1_499], ["p", 1_200]] as const) {

@@ -56,7 +56,7 @@ export const bothVersions = (root: string): ReadonlyArray<string> => {
   return ["rules.js", "updated.js"].flatMap((file) => ["--game", join(project, "letters", file)])
 }
 
-/** With accounts, the status needs the operator token. */
+/** The status needs the operator token. */
 const statusOf = ({ url }: RealNode): Promise<Status> =>
   fetch(`${url}/api/status`, { headers: { authorization: `Bearer ${operatorToken}`, connection: "close" } })
     .then((response) => response.json() as Promise<Status>)

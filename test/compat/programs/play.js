@@ -28,10 +28,12 @@ const program = Effect.all([
 
 const runner = () => {
   const httpPort = Number(port) + 1
+  // A node accepts this token in place of a key.
+  const operatorToken = "0".repeat(32)
   const own = { ...options, ...proof, name: "golden", httpPort, linkPort: Number(port), storage: { dataDir: storage } }
   return Effect.provide(
-    Effect.zipRight(Console.log(`http://${address}:${httpPort}/`), Effect.never),
-    Layers.ClusterNode.runnerLayer(own)
+    Effect.zipRight(Console.log(`http://${address}:${httpPort}/#key=${operatorToken}`), Effect.never),
+    Layers.ClusterNode.runnerLayer({ ...own, operatorToken })
   )
 }
 

@@ -61,9 +61,9 @@ export const join = async (
   const { play } = (room as unknown as ConnectedRoom).client
   const viewed = play.viewed.bind(play)
   play.viewed = (...given) => predicting(() => viewed(...given))
-  room.onEvent((_, { predicted }) => player.recording.events.predicted += Number(predicted), {
+  room.onEvent((seat, { predicted }) => player.recording.events.predicted += Number(predicted && seat === room.seat), {
     predicted: true,
-    onCancel: () => player.recording.events.cancelled++
+    onCancel: (seat) => player.recording.events.cancelled += Number(seat === room.seat)
   })
 
   let seen = room.view as View

@@ -18,7 +18,7 @@ export const gameOf = (
   const step: Template.Definition["step"] = (before, inputs, ctx) => {
     const state = watch(before.tick + 1, inputs.map(({ input }) => input), () => arena.step(before, inputs, ctx))
     for (const seat in state.ships) {
-      if (state.ships[seat].gems > before.ships[seat].gems) ctx.announce("gem", { to: Number(seat) })
+      if (state.ships[seat].gems > before.ships[seat].gems) ctx.announce(Number(seat))
     }
     return state
   }
@@ -28,7 +28,7 @@ export const gameOf = (
   }
   const variant = {
     ...arena,
-    Event: Schema.Literal("gem"),
+    Event: Schema.Int,
     step,
     ...method === "rules" ? { prediction: true } : onViews
   }

@@ -26,7 +26,7 @@ const withWorld = (state: Draft<typeof State.Type>, change: (world: RAPIER.World
 export const Balls = game({
   name: "balls",
   tickRate,
-  // Clients run Rapier too. Without this line they get only the view.
+  // Clients run Rapier too. To spare them that, replace this line with a `view` of the balls.
   prediction: true,
   State,
   Input: Schema.Literal(-1, 1),
@@ -59,6 +59,5 @@ export const Balls = game({
       }
       world.step()
     }),
-  view: ({ balls }) => Object.fromEntries(Object.entries(balls).map(([seat, { x, y }]) => [seat, { x, y }])),
   bot: ({ random }) => random() < 0.9 ? null : { input: random() < 0.5 ? -1 : 1 }
 })

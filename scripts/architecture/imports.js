@@ -128,7 +128,7 @@ const openersOf = {
     "layers/tab/StoredGroup.ts"
   ],
   "Journal.ts": [
-    "layers/host/port/OperatorCommands.ts",
+    "layers/host/port/StoredFiles.ts",
     "layers/host/port/Remains.ts",
     "layers/storage/journal/Loading.ts",
     "layers/storage/journal/Reading.ts",

@@ -2,17 +2,19 @@
  * Decides what becomes of a room that other rules have run, wherever it was stored. Pure. A host calls it once it has the
  * end of the room's log, and logs the result as one entry.
  */
+import { withRecordings } from "../core/host/recording/Stored.ts"
 import { mayRun, originOf } from "../core/host/RulesId.ts"
 import { isUnused } from "../core/replication/updates/Namesakes.ts"
 import * as UndoPoints from "../core/replication/updates/UndoPoints.ts"
 import { noReceipts } from "../core/room/Actions.ts"
 import { accountsIn, idsOf, withFormer } from "../core/room/BackendRecord.ts"
+import { needsSecret, withSecret } from "../core/room/context/Generators.ts"
 import { timersIn } from "../core/room/context/RoomFacts.ts"
 import { reigned, type RoomState } from "../core/room/Room.ts"
 import * as RoomTime from "../core/room/RoomTime.ts"
 import { shifted } from "../core/room/Suspended.ts"
 import type { EventOf } from "../protocol/Event.ts"
-import type { Seq } from "../protocol/Ids.ts"
+import type { RoomSecret, Seq } from "../protocol/Ids.ts"
 import { equals } from "../protocol/Reign.ts"
 import type { RulesId } from "../protocol/RulesId.ts"
 import { upgradeRoom } from "../upgrade/Room.ts"
@@ -35,6 +37,8 @@ export interface Options {
   readonly rules: RulesId
   /** Milliseconds since 1970. */
   readonly atMs: number
+  /** Returns 128 bits from the system's generator, for a room whose rules have gained a secret generator. */
+  readonly newSecret: () => RoomSecret
   /** Whether the operator has asked to undo this version. Otherwise its rooms stay closed, unless they are unused. */
   readonly mayUndo: (version: number) => boolean
 }
@@ -65,18 +69,19 @@ const refitted = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
   }
 }
 
-const forward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | string => {
+const forward = (game: AnyGame, { newSecret, rules }: Options, old: RoomState): RoomState | string => {
   const { version } = old.rules!
-  if (version === game.version) return refitted(game, rules, old)
+  const room = withSecret(game, old, newSecret)
+  if (version === game.version) return refitted(game, rules, withRecordings(room, old))
   if (!migratesFrom(game, version)) {
     return `${savedBy(game, old, version)}, for which version ${game.version} has no migration.`
   }
-  const state = migrate(game, version, old)
+  const state = migrate(game, version, room)
   return typeof state === "string" ? state : UndoPoints.withUndoPoint(state, old, version)
 }
 
 /** Players prove their seats with their latest tokens, and actions that were sent before the undo must not follow it. */
-const backward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | string => {
+const backward = (game: AnyGame, options: Options, old: RoomState): RoomState | string => {
   const { version } = old.rules!
   const point = UndoPoints.restored(UndoPoints.undoOf(old, version), game.version)
   if (point?.rules === undefined || point.room !== old.room || point.seq > old.seq) {
@@ -89,7 +94,7 @@ const backward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
   const joinedSince = accountsIn(old).filter((id) => !idsOf(seats).includes(id))
   return forward(
     game,
-    rules,
+    options,
     withFormer({ ...upgradeRoom(point, game, null), seats, unsealedAt: old.seq + 1 as Seq }, joinedSince)
   )
 }
@@ -102,15 +107,21 @@ const released = ({ sealed: _, stranded, ...state }: RoomState, atMs: number): R
     ...(state.time && !state.suspended && { time: shifted(state.time, Math.max(0, atMs - stranded.atMs)) })
   }
 
-export const strand = (old: RoomState, problem: string, { atMs, rules }: Omit<Options, "mayUndo">): Change => {
+export const strand = (old: RoomState, problem: string, { atMs, rules }: Pick<Options, "atMs" | "rules">): Change => {
   const from = originOf(old)!
   const state = { ...old, rules, stranded: old.stranded ?? { rules: from, atMs: Math.max(0, Math.round(atMs)) } }
   return { _tag: "stranded", from, old, state, problem }
 }
 
+/** Rules without a fingerprint keep their id when they drop `prediction`, so the room itself has to show that. */
+export const needsChange = (game: AnyGame, rules: RulesId, old: RoomState): boolean =>
+  !old.ended && (!mayRun(rules, old) || needsSecret(game, old))
+
 /** Null if the game may run the room as it is. */
-export const decide = (game: AnyGame, old: RoomState, { atMs, mayUndo, rules }: Options): Change | null => {
-  if (old.ended || mayRun(rules, old)) return null
+export const decide = (game: AnyGame, stored: RoomState, options: Options): Change | null => {
+  const { atMs, mayUndo, rules } = options
+  if (!needsChange(game, rules, stored)) return null
+  const old = stored.rules === undefined ? { ...stored, rules } : stored
   const from = originOf(old)!
   const aside: Change = { _tag: "aside", from, old, state: { ...old, ended: true, why: "undone" } }
   const stranded = (problem: string): Change => strand(old, problem, { atMs, rules })
@@ -119,7 +130,7 @@ export const decide = (game: AnyGame, old: RoomState, { atMs, mayUndo, rules }: 
     return stranded(`${savedBy(game, old, from.version)}, but this server runs version ${game.version}.`)
   }
   if (isUndo && UndoPoints.undoOf(old, from.version).bornIn > game.version) return aside
-  const state = (isUndo ? backward : forward)(game, rules, released(old, atMs))
+  const state = (isUndo ? backward : forward)(game, options, released(old, atMs))
   if (typeof state === "string") return isUnused(old) ? aside : stranded(state)
   if (!isUndo) return { _tag: "updated", from, old, state: { ...state, rules } }
   const undo = { ...state.undo!, ...(mayUndo(from.version) && { undone: from.version }) }

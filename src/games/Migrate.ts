@@ -7,7 +7,7 @@ import { attempt, orThrow } from "../core/host/faults/TimeLimit.ts"
 import * as Boundary from "../core/host/sequencer/Boundary.ts"
 import { noReceipts } from "../core/room/Actions.ts"
 import { forgotten } from "../core/room/Announcing.ts"
-import { generatorFor, secretFor } from "../core/room/context/Generators.ts"
+import { generatorFor } from "../core/room/context/Generators.ts"
 import { playerOptionsProblem } from "../core/room/context/PlayerOptions.ts"
 import { timersIn } from "../core/room/context/RoomFacts.ts"
 import { faultOf, type RoomState } from "../core/room/Room.ts"
@@ -118,16 +118,14 @@ export const structureProblem = (game: AnyGame, { match, secret }: RoomState): s
     : null
 
 const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
-  const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, secret: had, seq, time, ...others } = old
-  const secret = had ?? (hasSecrets(game) ? secretFor(old) : undefined)
+  const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, seq, time, ...others } = old
   const { rules: _r, stranded: _t, undo: _u, ...rest } = others
-  const problem = structureProblem(game, { ...old, ...secret && { secret } })
+  const problem = structureProblem(game, old)
   if (problem !== null) throw new Unfit(problem)
   const kept = time ?? RoomTime.begunIn(game, old)
   const room: RoomState = {
     ...rest,
     seq,
-    ...(secret !== undefined && { secret }),
     seats: old.seats.map((record) => seatOf(game, from, record)),
     options: optionsOf(game, from, old.options),
     // Held inputs have the old version's form.
@@ -153,8 +151,8 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
 
 /**
  * The room in the game's own version, at the same position of its log, or a sentence that names the room and says why
- * it cannot be migrated. `old` is left as it is. Call it only if `migratesFrom` holds. The sentence can quote hidden
- * state, so it is not for players.
+ * it cannot be migrated. `old` is left as it is. Call it only if `migratesFrom` holds, and after `withSecret`. The
+ * sentence can quote hidden state, so it is not for players.
  */
 export const migrate = (game: AnyGame, from: number, old: RoomState): RoomState | string => {
   try {

@@ -1,7 +1,7 @@
 /** The requests with which the commands `backup`, `restore`, `rooms discarded` and `rooms recover` call a server, and its answers. */
 import { Schema } from "effect"
 import { Count, Name, RoomId } from "./Ids.ts"
-import { type Discarded, type Restored, Stop } from "./Operation.ts"
+import { type Discarded, type Restored, Stop, type Unreadable } from "./Operation.ts"
 
 /** Each is the file of an exported room, in one line. */
 const Rooms = Schema.Array(Schema.String)
@@ -9,6 +9,8 @@ const after = Schema.NullOr(RoomId)
 
 export const requests = {
   "backup": Schema.Struct({ after }),
+  /** The matches that `backup` leaves out, because the running version does not continue them. */
+  "backup-set-aside": Schema.Struct({ after: Schema.NullOr(Schema.String) }),
   "stop": Stop.omit("_tag"),
   /** `sample` has the backup's first rooms. With `continues`, the target may have rooms. */
   "check-restore": Schema.Struct({
@@ -26,16 +28,15 @@ export const requests = {
 export type CallName = keyof typeof requests
 export type RequestOf<Name extends CallName> = typeof requests[Name]["Type"]
 
+export interface BackupPage<Cursor> {
+  readonly rooms: ReadonlyArray<string>
+  readonly unreadable: ReadonlyArray<Unreadable>
+  readonly next: Cursor | null
+}
+
 export interface Answers {
-  readonly "backup": {
-    readonly game: string
-    readonly version: number
-    /** Set if the game has neither migrated nor given up the matches of versions before this one. No backup has them. */
-    readonly lacksBefore?: number
-    readonly rooms: ReadonlyArray<string>
-    readonly unreadable: ReadonlyArray<{ readonly id: string; readonly detail: string }>
-    readonly next: RoomId | null
-  }
+  readonly "backup": BackupPage<RoomId> & { readonly game: string; readonly version: number }
+  readonly "backup-set-aside": BackupPage<string>
   readonly "stop": { readonly isStopped: boolean }
   readonly "check-restore": object
   readonly "restore": { readonly rooms: ReadonlyArray<{ readonly id: string; readonly result: Restored }> }

@@ -89,6 +89,7 @@ export type SeatToken = typeof SeatToken.Type
 
 /** The 128 random bits, in hex, from which a game with secrets deals. Only nodes ever receive them. */
 export const RoomSecret = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
+export type RoomSecret = typeof RoomSecret.Type
 
 /** The SHA-256 of a seat token, in hex. Rooms store only this hash. */
 export const TokenHash = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/), Schema.brand("hostless/TokenHash"))

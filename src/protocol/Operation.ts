@@ -16,7 +16,9 @@ export const Operation = Schema.Union(
   /** The state must name its rules. */
   Schema.TaggedStruct("restore", { state: RoomSnapshot }),
   Schema.TaggedStruct("discarded", { after: Schema.NullOr(RoomId) }),
-  Schema.TaggedStruct("history", { key: Schema.String })
+  Schema.TaggedStruct("history", { key: Schema.String }),
+  /** A page of the matches that are stored but not listed, because the running version does not continue them. */
+  Schema.TaggedStruct("set-aside", { after: Schema.NullOr(Schema.String) })
 )
 export type Operation = typeof Operation.Type
 
@@ -24,10 +26,11 @@ export type Operation = typeof Operation.Type
  * - `closed`: it is stored, but these rules cannot run it.
  * - `present`: the match is here already, and is left as it is.
  * - `unused`: it does not fit these rules, and nobody has played in it.
+ * - `set-aside`: no migration connects its version with these rules.
  * - `taken`: another match has its name.
  * - `ended`: the match has ended here, or has been deleted.
  */
-export const Restored = Schema.Literal("restored", "closed", "present", "unused", "taken", "ended")
+export const Restored = Schema.Literal("restored", "closed", "present", "unused", "set-aside", "taken", "ended")
 export type Restored = typeof Restored.Type
 
 /** A history that has lost to another one. */
@@ -40,6 +43,14 @@ export const Discarded = Schema.Struct({
 })
 export type Discarded = typeof Discarded.Type
 
+/** A room or file that exists, and the reason why it cannot be read. */
+const Unreadable = Schema.Struct({ id: Schema.String, detail: Schema.String })
+export type Unreadable = typeof Unreadable.Type
+
+/** A state names its rules. */
+export const StoredRoom = Schema.Union(RoomSnapshot, Unreadable)
+export type StoredRoom = typeof StoredRoom.Type
+
 export const Outcome = Schema.Union(
   /** False if some server has played on since `begin`. */
   Schema.TaggedStruct("stop", { isStopped: Schema.Boolean }),
@@ -47,7 +58,8 @@ export const Outcome = Schema.Union(
   Schema.TaggedStruct("space", { rooms: Schema.NullOr(Count) }),
   Schema.TaggedStruct("restore", { result: Restored }),
   Schema.TaggedStruct("discarded", { histories: Schema.Array(Discarded), next: Schema.NullOr(RoomId) }),
-  Schema.TaggedStruct("history", { state: Schema.NullOr(RoomSnapshot) })
+  Schema.TaggedStruct("history", { state: Schema.NullOr(RoomSnapshot) }),
+  Schema.TaggedStruct("set-aside", { rooms: Schema.Array(StoredRoom), next: Schema.NullOr(Schema.String) })
 )
 export type Outcome = typeof Outcome.Type
 export type OutcomeOf<T extends Outcome["_tag"]> = Extract<Outcome, { readonly _tag: T }>

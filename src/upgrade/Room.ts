@@ -1,16 +1,12 @@
 /** Brings a room that any release has stored into the form that the engine knows. */
-import { hash } from "../core/data/StateHash.ts"
-import { bytesOf } from "../core/host/recording/Stored.ts"
-import { generatorFor, secretFor } from "../core/room/context/Generators.ts"
+import { withRecordings } from "../core/host/recording/Stored.ts"
+import { generatorFor } from "../core/room/context/Generators.ts"
 import { isEnvelope } from "../core/room/context/OwnState.ts"
 import type { RecordedGame } from "../core/room/Recorded.ts"
 import type { RoomSnapshot } from "../protocol/Event.ts"
-import { readPacked } from "../protocol/Recording.ts"
 import { emptyEnvelope, type Envelope } from "../protocol/RuleEnvelope.ts"
 import type { RulesId } from "../protocol/RulesId.ts"
 import { stateKey } from "../protocol/StateKey.ts"
-import { recordingBytesMax } from "../protocol/Suspension.ts"
-import { hasSecrets } from "../protocol/View.ts"
 import { isReader } from "./DefinedRules.ts"
 import { formerRulesOf } from "./FormerRules.ts"
 
@@ -36,10 +32,10 @@ const resultOf = (room: RoomSnapshot, game: RecordedGame): Envelope["result"] =>
 /**
  * A room of rules from `define`, as `game` would have left it. Its deadline becomes the timer `deadline`. Its rules keep a
  * shape that no game has, so its host logs the change as it does for any other rules, and all nodes get the same state.
+ * That change also gives the room a secret, if it has none.
  */
-const enveloped = (old: RoomSnapshot, game: RecordedGame): RoomSnapshot => {
-  const { match, rules, seats, time } = old
-  const room = old.secret === undefined && hasSecrets(game) ? { ...old, secret: secretFor(old) } : old
+const enveloped = (room: RoomSnapshot, game: RecordedGame): RoomSnapshot => {
+  const { match, rules, seats, time } = room
   const atMs = time?.deadlineMs ?? null
   const hasBegun = match?.round !== 0
   const envelope: Envelope = {
@@ -57,22 +53,6 @@ const enveloped = (old: RoomSnapshot, game: RecordedGame): RoomSnapshot => {
 }
 
 /**
- * A recording may borrow the state of its room, which it names by a hash. The envelope changes that hash. A recording of
- * any other state stays as it is.
- */
-const withRecordings = (room: RoomSnapshot, old: RoomSnapshot, game: RecordedGame): RoomSnapshot => {
-  const upgraded = <Holder extends { readonly recording?: Uint8Array | undefined }>(holder: Holder): Holder => {
-    const stored = holder.recording && readPacked(holder.recording)
-    if (stored?.from == null || stored.gameHash === undefined || stored.gameHash !== hash(old.game)) return holder
-    const from = { ...enveloped({ ...stored.from, game: old.game }, game), game: null }
-    const recording = bytesOf({ ...stored, from, gameHash: hash(room.game) }, recordingBytesMax)
-    return recording === null ? holder : { ...holder, recording }
-  }
-  const { retried, suspended } = room
-  return { ...room, ...suspended && { suspended: upgraded(suspended) }, ...retried && { retried: upgraded(retried) } }
-}
-
-/**
  * Call it wherever stored bytes become a room. A room that needs no change is returned as it is, so a second call is harmless.
  *
  * `game` is the one that opens the room, and may have another version than the one that stored it.
@@ -81,5 +61,5 @@ export const upgradeRoom = (snapshot: RoomSnapshot, game: RecordedGame, writtenB
   const room = withRules(snapshot, writtenBy)
   // A deleted room has no state.
   const needsNoEnvelope = isEnvelope(room.game) || isReader(game) || (room.ended && room.game === null)
-  return needsNoEnvelope ? room : withRecordings(enveloped(room, game), room, game)
+  return needsNoEnvelope ? room : withRecordings(enveloped(room, game), room, (from) => enveloped(from, game))
 }

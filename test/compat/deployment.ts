@@ -68,8 +68,11 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
   const { connect, listOwnRooms } = await importFrom<typeof Client>(root, "hostless/client")
   const { connectRooms } = await importFrom<typeof Server>(root, "hostless/server")
   const { letters } = await import(join(project, "rules.js"))
-  const { dice } = kind === undefined ? { dice: null } : await import(join(project, "..", "dice", "rules.js"))
-  const rules = kind === undefined ? join(project, "rules.js") : join(project, "..", "dice", "game.js")
+  const dice = kind === "predicted"
+    ? (await import(join(project, "..", "dice", "withoutView.js"))).withoutView
+    : kind && (await import(join(project, "..", "dice", "rules.js"))).dice
+  const diceFile = join(project, "..", "dice", kind === "predicted" ? "withoutView.js" : "game.js")
+  const rules = kind === undefined ? join(project, "rules.js") : diceFile
   const files = ["--game", rules, "--server", join(project, "server.js")]
   const env = {
     ...relaxed(),

@@ -43,7 +43,11 @@ export const diceStories: Readonly<Record<string, DiceStory>> = {
   "predicted-runner": { ...one, dice: "predicted", runnerAt: "127.3.9.36", ...updated }
 }
 
-const linesOf = ({ view }: Client): ReadonlyArray<string> => view?.lines ?? []
+/** With `prediction`, a client gets the whole state, from which this computes the view of `rules.js`. */
+const viewOf = ({ view }: Client): Client["view"] =>
+  view?.held === undefined ? view : { lines: view.lines ?? view.history, mood: view.mood ?? null, hands: view.hands }
+
+const linesOf = (client: Client): ReadonlyArray<string> => viewOf(client)?.lines ?? []
 
 const shown = (table: Table, text: string): Promise<unknown> =>
   until(
@@ -58,7 +62,7 @@ const seenIn = ([ada, bo]: Table) => ({
   players: ada.players.map(({ name, seat }) => `${seat} ${name}`),
   match: ada.match && { stage: ada.match.stage, options: ada.match.options },
   lobby: ada.lobby ?? null,
-  view: ada.view,
+  view: viewOf(ada),
   privateViews: [ada.privateView, bo.privateView],
   hoursLeft: ada.match && ["early", "late", 1].map((key) => inHours(ada.timeLeft("bell", key)))
 })

@@ -11,7 +11,7 @@ beforeAll(() => prepare(Balls))
 
 it("a state that was sent to another node continues with the same bits", () => {
   const [local, remote] = [0, 1].map(() => testRoom(Balls, { players: ["Ada", "Bo", "Cleo"] }))
-  const start = local!.view
+  const start = local!.view.balls
   for (const room of [local!, remote!]) room.leave(1)
   for (let tick = 0; tick < 200; tick++) {
     remote!.state = decodeBody(encodeBody(remote!.state, "msgpack")) as never
@@ -23,7 +23,7 @@ it("a state that was sent to another node continues with the same bits", () => {
   const [here, there] = [local!.state, remote!.state]
   assert.deepEqual(there.balls, here.balls)
   assert.equal(Buffer.compare(there.world, here.world), 0)
-  assert.notDeepEqual(local!.view[2], start[2])
+  assert.notDeepEqual(local!.view.balls[2], start[2])
   for (const { x, y } of Object.values(here.balls)) assert.isBelow(Math.max(Math.abs(x), Math.abs(y)), 5)
 })
 

@@ -91,7 +91,10 @@ it("testRoom warns once of a field that State does not name", () => {
 
 it("a migration may return an undefined field", () => {
   const next = gameWith({ version: 2, State: optional, migrations: { 1: () => [{ a: undefined }] } })
-  assert.deepEqual(ownState((migrate(next, 1, new Host(gameWith()).state) as RoomState).game), [{}])
+  assert.deepEqual(
+    ownState((migrate(next, 1, { ...new Host(gameWith()).state, secret: "0".repeat(32) }) as RoomState).game),
+    [{}]
+  )
 })
 
 it("a predicting client computes the node's state", () => {

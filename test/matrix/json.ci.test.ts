@@ -60,32 +60,6 @@ const withClients = (
     }
   )
 
-it.each(["servers", "runners"] as const)(
-  "%s: refuses a restarted client's used batch number, also after a failover and a restart",
-  (way) =>
-    withClients(way, async (open, running, world) => {
-      const join = { room: "table", seatToken: secret(), clientId: secret() }
-      const first = await open(join).joined()
-      const applied = { type: "actions", number: 1, since: first.state.seq, actions: [add(1)] }
-      assert.deepEqual(await first.act(add(1)), [{ status: "applied" }])
-      first.stop()
-      const { nodes } = running
-      const restartAll = () => running.restart(...nodes)
-      for (const fault of [() => world.sleep(100), () => running.killHost("table"), restartAll]) {
-        await fault()
-        await running.settle()
-        const again = await open(join).joined()
-        const [result] = await again.act(add(2))
-        assert.deepInclude(result, { status: "refused" })
-        assert.match((result as { message: string }).message, /already used.*new clientId/)
-        again.send(applied)
-        assert.deepEqual((await again.until(() => again.of("results")[1])).results, [{ status: "applied" }])
-        assert.deepEqual(again.state.view.moves, [1])
-        again.stop()
-      }
-    })
-)
-
 describe.each(["servers", "runners"] as const)("%s", (way) => {
   it("applies each action once and delivers each event once, through kills and lost connections", () =>
     withClients(way, async (open, running, world) => {

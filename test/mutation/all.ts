@@ -32,6 +32,7 @@ import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
 import { mutants as stepless } from "../matrix/idleMutants.ts"
 import { mutants as isolated } from "../matrix/isolatedMutants.ts"
+import { mutants as kept } from "../matrix/kept/mutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as near } from "../matrix/near/mutants.ts"
 import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
@@ -66,6 +67,7 @@ const suites = {
   records,
   savedMatches,
   clocks,
+  kept,
   near,
   stepless,
   edits,

@@ -32,6 +32,7 @@ import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
 import { play as stepless } from "../matrix/idle.ts"
 import { play as isolated } from "../matrix/isolated.ts"
+import { tell as kept } from "../matrix/kept/stories.ts"
 import { play as near } from "../matrix/near/stories.ts"
 import { play as savedMatches } from "../matrix/savedMatches.ts"
 import { play as searches } from "../matrix/searches/stories.ts"
@@ -76,6 +77,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   records,
   savedMatches,
   clocks,
+  kept,
   near,
   stepless,
   edits,

@@ -10,6 +10,7 @@ import { ownState } from "../../src/core/room/context/OwnState.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import { type AnyGame, game, Schema } from "../../src/entries/games.ts"
 import { decide } from "../../src/games/Change.ts"
+import { freshSecret } from "../../src/layers/host/ticking/Seeds.ts"
 import { readPacked } from "../../src/protocol/Recording.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { define, setDeadline } from "../../src/upgrade/Define.ts"
@@ -61,7 +62,8 @@ const opened = (rules: AnyGame, amount: number) =>
   decide(rules, upgradeRoom(logOf(amount).at(-1)!.state, rules, null), {
     rules: rulesOf(rules),
     atMs: 0,
-    mayUndo: () => false
+    mayUndo: () => false,
+    newSecret: freshSecret
   })!
 
 it("rules from define get one message, which points to the port", async () => {
@@ -98,7 +100,12 @@ describe("a stored room", () => {
 
     const rules = ported()
     const upgraded = upgradeRoom(stored, rules, null)
-    const changed = decide(rules, upgraded, { rules: rulesOf(rules), atMs: 0, mayUndo: () => false })!.state
+    const changed = decide(rules, upgraded, {
+      rules: rulesOf(rules),
+      atMs: 0,
+      mayUndo: () => false,
+      newSecret: freshSecret
+    })!.state
     for (const room of [upgraded, changed]) {
       const found = fileOf(readFrom(room))
       const opened = typeof found === "string" ? found : openRecordingFile(rules, found.file)

@@ -61,7 +61,7 @@ const collide = (state: State, random: Dice, ship: Ship, rockPoints: Array<Point
 
 export default game({
   name: "my-game",
-  // Increase this when the rules change. Nodes with different versions do not play together.
+  // Increase this when the state changes, and add `migrations` to continue stored matches, or `startsAfreshAt`.
   version: 1,
   tickRate: 30,
   players: { max: 16 },

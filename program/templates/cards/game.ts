@@ -68,7 +68,7 @@ const winHand = (state: State, ctx: PlayerContext) => {
 
 export default game({
   name: "my-game",
-  // Increase this when the rules change. Nodes with different versions do not play together.
+  // Increase this when the state changes, and add `migrations` to continue stored matches, or `startsAfreshAt`.
   version: 1,
   tickRate: rules.tickRate,
   players: { min: 2, max: 5 },

@@ -44,7 +44,7 @@ const endRound = (state: State, ctx: Context) => {
 
 export default game({
   name: "my-game",
-  // Increase this when the rules change. Nodes with different versions do not play together.
+  // Increase this when the state changes, and add `migrations` to continue stored matches, or `startsAfreshAt`.
   version: 1,
   tickRate: 60,
   // Clients run `step` and the timers ahead of the host, and roll back when the opponent surprises them.

@@ -22,7 +22,7 @@ const checkFirst = (action: string, ctx: PlayerContext) => {
 
 export default game({
   name: "my-game",
-  // Increase this when the rules change. Nodes with different versions do not play together.
+  // Increase this when the state changes, and add `migrations` to continue stored matches, or `startsAfreshAt`.
   version: 1,
   tickRate,
   players: rules.players,

@@ -10,7 +10,7 @@ import { advance, newJelly, newPlankton, newShoal, rank, shoalOf } from "./world
 
 export default game({
   name: "my-game",
-  // Increase this when the rules change. Nodes with different versions do not play together.
+  // Increase this when the state changes, and add `migrations` to continue stored matches, or `startsAfreshAt`.
   version: 1,
   tickRate: 20,
   players: { max: 100 },

@@ -22,7 +22,7 @@ const towards = (from, to) => from < to ? 1 : from > to ? -1 : 0
 
 export default game({
   name: "my-game",
-  // Increase this when the rules change. Nodes with different versions do not play together.
+  // Increase this when the state changes, and add `migrations` to continue stored matches, or `startsAfreshAt`.
   version: 1,
   tickRate: 10,
   players: { max: 8 },

@@ -250,6 +250,13 @@ export class Call {
   announce(event: unknown, options?: unknown): void {
     // A mistaken `options` must not turn an event for one seat into an event for everyone.
     const to = options === undefined ? undefined : optionsOf("announce", options, ["to"]).to ?? NaN
+    // A log of 0.6.0 may have such events, and must still apply.
+    if (to !== undefined && this.plan.predicts && this.isDated) {
+      throw new TypeError(
+        "With prediction, every client computes every event, so ctx.announce cannot keep one for a seat. "
+          + "Remove prediction, or put the seat into a public event."
+      )
+    }
     this.ask("announce", { _tag: "announce", event: copyOf(event), to: to as SeatId | undefined })
   }
 

@@ -76,7 +76,7 @@ export interface Settings {
   readonly name?: string
   /** Increase it whenever the rules of a published game change, and add a migration. @default 1 */
   readonly version?: number
-  /** Gives up the matches of the versions before this one that have no migration. */
+  /** Gives up the matches of the versions before this one that have no migration. Required if there are such versions. */
   readonly startsAfreshAt?: number
   /** Between tabs: discards all play since the update to this later version. */
   readonly undoVersion?: number

@@ -44,6 +44,8 @@ import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
 import * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
 import * as PostgresKeys from "../storage/postgres/PostgresKeys.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
+import { statesIn } from "./games/JournalStates.ts"
+import * as OtherGames from "./games/OtherGames.ts"
 import * as LanNode from "./LanNode.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
 import { StartError } from "./StartChecks.ts"
@@ -72,6 +74,8 @@ export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "jour
    * a file, the runner accepts links only if it has an `invitation`.
    */
   readonly storage: ClusterStoragePostgres.Options | EmbeddedStorage.Options
+  /** The game's name, to confirm that it may start on a storage that holds only other games' unfinished rooms. It is needed once. */
+  readonly newGame?: string | undefined
 }
 
 export interface GatewayOptions
@@ -133,10 +137,15 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
 type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof EmbeddedStorage.layer>
 
 const storageOf = (
-  { storage }: RunnerOptions,
+  { game, newGame, storage }: RunnerOptions,
   bound: Place
 ): Layer.Layer<Layer.Layer.Success<Storage>, Layer.Layer.Error<Storage>, Layer.Layer.Context<Storage>> =>
-  "url" in storage ? ClusterStoragePostgres.layer(storage) : EmbeddedStorage.layer(storage, localOf(bound))
+  "url" in storage
+    ? ClusterStoragePostgres.layer(
+      storage,
+      (games) => OtherGames.check({ ...games, rooms: (name) => statesIn(games.rooms(name)) }, game.name, newGame)
+    )
+    : EmbeddedStorage.layer(storage, localOf(bound), newGame)
 
 const noPage = HttpServerResponse.text(
   "This is a runner. It serves /alive, /ready, /metrics and /api/status. Players connect to a gateway.\n",

@@ -1,6 +1,5 @@
 /** The embedded storage in a data directory. Opening it converts the Raft storage that a sole voter has left there. */
 import { Clock, Context, Effect, Layer } from "effect"
-import { createHash } from "node:crypto"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { PeerId } from "../../protocol/Ids.ts"
@@ -15,7 +14,9 @@ import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { background } from "../../services/node/Supervisor.ts"
 import { expandHome } from "../network/identity/UserPath.ts"
 import * as ClusterStorageSqlite from "../storage/sqlite/ClusterStorageSqlite.ts"
+import { fileIn } from "../storage/sqlite/SqliteName.ts"
 import * as VoterDirectories from "./conversion/VoterDirectories.ts"
+import * as DirectoryGames from "./games/DirectoryGames.ts"
 import { stateDirectory } from "./StateDirectory.ts"
 
 export interface Options extends Pick<ClusterStorageSqlite.Options, "thread"> {
@@ -28,11 +29,7 @@ export const peerId: PeerId = PeerId.make("00000000-0000-4000-8000-00000000e3be"
 
 export const defaultDirectory: Effect.Effect<string> = Effect.map(stateDirectory, (state) => join(state, "runners"))
 
-/** The hash separates names that differ only in case, or in characters that a file's name cannot have. */
-export const fileIn = (dataDir: string, game: string, cluster: string): string => {
-  const hash = createHash("sha256").update(JSON.stringify([game, cluster])).digest("hex").slice(0, 8)
-  return join(expandHome(dataDir), `${`${game}-${cluster}`.replace(/[^\w-]/g, "_")}-${hash}.sqlite`)
-}
+export { fileIn }
 
 const conversion = Effect.promise(() => import("./conversion/Conversion.ts"))
 
@@ -104,15 +101,17 @@ const withOriginals = Effect.fnUntraced(
   }
 )
 
-/** `place` is where the runner listens. It chooses among the directories of several earlier runners. */
-export const layer = ({ dataDir: given, thread }: Options, place: Place) =>
+/** `place` is where the runner listens. It chooses among the directories of several earlier runners. See `OtherGames` for `newGame`. */
+export const layer = ({ dataDir: given, thread }: Options, place: Place, newGame?: string) =>
   Layer.scoped(
     ClusterStorage,
     Effect.gen(function*() {
       const dataDir = expandHome(given)
-      const name = { game: (yield* CurrentGame).name, cluster: (yield* ClusterConfig).cluster }
+      const game = yield* CurrentGame
+      const name = { game: game.name, cluster: (yield* ClusterConfig).cluster }
       const options = { file: fileIn(dataDir, name.game, name.cluster), game: name.game, thread }
       const voters = yield* votersIn(dataDir, name)
+      yield* DirectoryGames.check({ dataDir: given, game, cluster: name.cluster, thread }, newGame)
       if (voters.length > 0 && !existsSync(options.file)) {
         yield* (yield* conversion).convertOwn(voters, name, place, options)
       }

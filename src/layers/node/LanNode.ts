@@ -1,5 +1,5 @@
 /** A complete LAN node, as started by `hostless play`, for programs that run their own game. */
-import { type Config, Layer } from "effect"
+import { type Config, Effect, Layer } from "effect"
 import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
@@ -14,6 +14,7 @@ import { Supervisor } from "../../services/node/Supervisor.ts"
 import { MessageTap } from "../../services/node/Tracing.ts"
 import * as DiskHealth from "../../services/storage/DiskHealth.ts"
 import { Journal, noJournal } from "../../services/storage/Journal.ts"
+import { LogsSetAside } from "../../services/storage/LogsSetAside.ts"
 import * as GameClientReplay from "../clients/GameClientReplay.ts"
 import * as ClientGatewayUdp from "../clients/sessions/ClientGatewayUdp.ts"
 import * as SessionsServed from "../clients/sessions/SessionsServed.ts"
@@ -202,12 +203,24 @@ const groupOf = ({ dataDir, game, journal }: Options) =>
       keep: journal?.keep
     })
 
+/** Imported lazily, because only a backup reads these logs. */
+const setAsideOf = ({ dataDir, game }: Options): Layer.Layer<never> =>
+  dataDir === undefined ? Layer.empty : Layer.succeed(
+    LogsSetAside,
+    Effect.flatMap(
+      Effect.promise(() => import("../host/committed/StoredRooms.ts")),
+      ({ setAside }) => setAside(join(expandHome(dataDir), "raft"), game)
+    )
+  )
+
 const engineOf = (
   options: Options
 ): Layer.Layer<EngineServices, RaftStorageError, Layer.Layer.Context<typeof Engine.layer>> => {
   const { dataDir, game, quorum } = options
   if (game.ordering === "committed") {
-    return EngineCommitted.layer(EngineCommitted.forPlayers).pipe(Layer.provide(groupOf(options)))
+    return EngineCommitted.layer(EngineCommitted.forPlayers).pipe(
+      Layer.provide([groupOf(options), setAsideOf(options)])
+    )
   }
   const hasMajority = byRaft(options) || quorum === true
   const mark = dataDir === undefined

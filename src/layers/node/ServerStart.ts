@@ -5,6 +5,7 @@ import { join } from "node:path"
 import { usualPorts } from "../../protocol/Ports.ts"
 import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
 import { expandHome } from "../network/identity/UserPath.ts"
+import type * as DirectoryGames from "./games/DirectoryGames.ts"
 import { StartError } from "./StartChecks.ts"
 
 const portsTried = 64
@@ -102,3 +103,12 @@ export const refuseStoredRooms = Effect.fnUntraced(function*(place: DataDirector
       + "For a peer cluster, choose another --data-dir."
   })
 })
+
+/** A peer makes the same check as a server with a storage. See `OtherGames`. */
+export const refuseOtherGames = Effect.fnUntraced(
+  function*(place: DirectoryGames.Options, newGame: string | undefined) {
+    const { check } = yield* Effect.promise(() => import("./games/DirectoryGames.ts"))
+    yield* check(place, newGame)
+  },
+  Effect.mapError(({ detail }) => new StartError({ detail }))
+)

@@ -11,6 +11,9 @@ import { ClusterStorageError, type StorageContents } from "../../services/cluste
 
 export const refused = (detail: string): ClusterStorageError => new ClusterStorageError({ reason: "refused", detail })
 
+/** One room's rows in one group. */
+export type GroupJournal = readonly [group: string, rows: ReadonlyArray<JournalRow>]
+
 /** An encoded listing, and the parts of it that are indexed. */
 export interface StoredListing {
   readonly wakeAtMs: number | null

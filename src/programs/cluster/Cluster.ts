@@ -61,6 +61,7 @@ const runnerOptions = {
     "PORT",
     "the TCP port for other runners and gateways (default: 43234, or the next free port)"
   ),
+  newGame: ClusterOptions.newGame,
   advertise: ClusterOptions.advertise,
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
@@ -118,6 +119,7 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
           invitation,
           guest,
           journalSync: Option.getOrUndefined(given.journalSync),
+          newGame: Option.getOrUndefined(given.newGame),
           undoVersion: Option.getOrUndefined(given.undoVersion)
         }, privacy)))
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))

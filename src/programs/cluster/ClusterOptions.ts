@@ -19,6 +19,12 @@ export const storage = (description: string) =>
     description
   )
 
+export const newGame = OptionChecks.optional(
+  Options.text("new-game"),
+  "NAME",
+  "this game's name, to confirm once that it may start on a storage that holds only other games' unfinished rooms"
+)
+
 /** A fixed key for pages and metrics, shared by all processes and kept across restarts. */
 export const key = Config.string("GAME_KEY").pipe(
   Config.map((text) => text.toLowerCase()),

@@ -1,7 +1,8 @@
 /** `hostless backup`: saves all rooms of running servers in one file. */
 import { Args, Command } from "@effect/cli"
 import { Clock, Console, Effect, Exit, Random } from "effect"
-import type { Answers } from "../../protocol/BackupCalls.ts"
+import type { Answers, BackupPage } from "../../protocol/BackupCalls.ts"
+import type { Unreadable } from "../../protocol/Operation.ts"
 import * as OutputFile from "../cli/OutputFile.ts"
 import * as BackupFile from "./backend/BackupFile.ts"
 import { complain, connect, type Connection, flag, target } from "./backend/Calling.ts"
@@ -37,19 +38,15 @@ const stopPlay = Effect.fnUntraced(function*(ask: Connection) {
   return hold
 })
 
-/** Backups with the same label cover the same versions' matches. */
-const labelOf = ({ lacksBefore, version }: Pick<BackupFile.Header, "lacksBefore" | "version">): string =>
-  lacksBefore === undefined ? `v${version}` : `v${version}-from-v${lacksBefore}`
-
 /**
- * The new name of the earlier backup, or null if it may be replaced. Other rules may not see all of its rooms, for example
- * if their migration was forgotten.
+ * The new name of the earlier backup, or null if it may be replaced. One of another version may be the only way back from
+ * a faulty migration.
  */
 const nameForEarlier = Effect.fnUntraced(function*(file: string, current: Answers["backup"]) {
   if (!OutputFile.holdsData(file)) return null
   const earlier = yield* BackupFile.headerOf(file)
-  const label = earlier?.game === current.game ? labelOf(earlier) : "earlier"
-  if (label === labelOf(current)) return null
+  const label = earlier?.game === current.game ? `v${earlier.version}` : "earlier"
+  if (label === `v${current.version}`) return null
   const name = `${file}.${label}`
   yield* OutputFile.check(name, kind)
   return name
@@ -61,42 +58,45 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
   const writer = yield* BackupFile.create(file)
   const show = yield* Progress.make
   const hold: Hold = stop ? yield* stopPlay(ask) : () => Effect.void
-  const unreadable: Array<Answers["backup"]["unreadable"][number]> = []
+  const unreadable: Array<Unreadable> = []
   let rooms = 0
+  const addAll = Effect.fnUntraced(function*<Cursor>(
+    start: BackupPage<Cursor>,
+    pageAfter: (after: Cursor) => Effect.Effect<BackupPage<Cursor>, string>
+  ) {
+    for (let page = start;; page = yield* pageAfter(page.next)) {
+      yield* writer.add(page.rooms)
+      unreadable.push(...page.unreadable)
+      rooms += page.rooms.length
+      yield* hold("keep")
+      if (page.next === null) return
+      yield* show(`Saved ${Progress.count(rooms)} so far`)
+    }
+  })
   const first = yield* ask("backup", { after: null })
-  const { game, lacksBefore, version } = first
-  yield* writer.begin({ game, version, lacksBefore, atMs: yield* Clock.currentTimeMillis })
-  for (let page = first;; page = yield* ask("backup", { after: page.next })) {
-    yield* writer.add(page.rooms)
-    unreadable.push(...page.unreadable)
-    rooms += page.rooms.length
-    yield* hold("keep")
-    if (page.next === null) break
-    yield* show(`Saved ${Progress.count(rooms)} so far`)
-  }
+  yield* writer.begin({ game: first.game, version: first.version, atMs: yield* Clock.currentTimeMillis })
+  yield* addAll(first, (after) => ask("backup", { after }))
+  const continued = rooms
+  const setAsideAfter = (after: string | null) => ask("backup-set-aside", { after })
+  yield* addAll(yield* setAsideAfter(null), setAsideAfter)
   // The earlier backup may hold the only copy of the rooms that this one lacks.
   const path = unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
   const keptAs = path === file ? yield* nameForEarlier(file, first) : null
   yield* writer.finish(path, keptAs)
   yield* hold("finish")
-  return { path, keptAs, lacksBefore, rooms, unreadable }
+  return { path, keptAs, rooms, setAside: rooms - continued, unreadable }
 }, Effect.scoped)
 
 export const command = Command.make("backup", options, (given) =>
   Effect.gen(function*() {
-    const { keptAs, lacksBefore, path, rooms, unreadable } = yield* save(given)
+    const { keptAs, path, rooms, setAside, unreadable } = yield* save(given)
     yield* Console.log(
       `Saved ${Progress.count(rooms)} in ${path}. It contains hidden information and account ids.`
     )
     if (path !== given.file) yield* Console.log(`${given.file} still holds the earlier backup.`)
     if (keptAs !== null) yield* Console.log(`The earlier backup is of other rules, so it was kept as ${keptAs}.`)
-    if (lacksBefore !== undefined) {
-      yield* Console.error(
-        `The backup lacks any matches that the storage holds from before version ${lacksBefore}, because the game has no `
-          + `migration for them. Add migrations[${
-            lacksBefore - 1
-          }] to include them, or startsAfreshAt: ${lacksBefore} to give them up.`
-      )
+    if (setAside > 0) {
+      yield* Console.log(`That includes ${Progress.count(setAside)} that the running version has set aside.`)
     }
     if (given.stop) yield* Console.log("Play stays stopped until the servers restart. Shut them down now.")
     if (unreadable.length === 0) return

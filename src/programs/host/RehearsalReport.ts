@@ -4,6 +4,7 @@ import type { RoomState } from "../../core/room/Room.ts"
 import * as Change from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"
+import { freshSecret } from "../../layers/host/ticking/Seeds.ts"
 import { readable } from "../../protocol/Ids.ts"
 
 export interface Result {
@@ -24,7 +25,7 @@ export const judgeOf = (game: AnyGame, atMs: number): Judge => {
   const rules = rulesOf(game)
   return (state) => {
     const { room } = state
-    const change = Change.decide(game, state, { rules, atMs, mayUndo: () => true })
+    const change = Change.decide(game, state, { rules, atMs, mayUndo: () => true, newSecret: freshSecret })
     const suspension = state.suspended && { suspendedBy: state.suspended.rule }
     if (change !== null) {
       return change._tag === "stranded"

@@ -70,6 +70,14 @@ export const command = Command.make("restore", options, (given) =>
     const present = roomsThat("present").length
     yield* Console.log(`Restored ${Progress.count(restored)} from ${given.file}.`)
     if (present > 0) yield* Console.log(`The servers already had ${Progress.count(present)} of this backup.`)
+    const setAside = roomsThat("set-aside")
+    if (setAside.length > 0) {
+      yield* Console.log(
+        `Left in the backup, because the game has no migration that connects their versions with its own: ${
+          named(setAside)
+        }.`
+      )
+    }
     for (const [result, problem] of Object.entries(problems)) {
       const ids = roomsThat(result as Restored)
       if (ids.length > 0) yield* complain(`${problem}: ${named(ids)}.`)

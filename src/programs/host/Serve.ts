@@ -53,6 +53,7 @@ const onStorage = Effect.fnUntraced(
       httpPort: 0,
       share: false,
       stopDelayMs: 0,
+      newGame: Option.getOrUndefined(given.newGame),
       journalSync: sync === "100ms" || sync === "off" ? 100 : sync
     } as const
     const gateway = { ...node, timeouts, clientPort: Option.getOrUndefined(given.clientPort) }
@@ -115,8 +116,10 @@ const serve = (asked: Asked) =>
     const selectedBy = mode._tag === "peers" ? mode.selectedBy : null
     if (Option.isSome(given.dataDir)) {
       const place = { dataDir: given.dataDir.value, game: game.name, cluster: given.cluster }
-      if (storage === undefined) yield* ServerStart.refuseStoredRooms(place, selectedBy)
-      else if (!("url" in storage)) yield* ServerStart.refusePeerRooms(place, Option.isSome(asked.storage))
+      if (storage === undefined) {
+        yield* ServerStart.refuseStoredRooms(place, selectedBy)
+        yield* ServerStart.refuseOtherGames({ ...place, game }, Option.getOrUndefined(given.newGame))
+      } else if (!("url" in storage)) yield* ServerStart.refusePeerRooms(place, Option.isSome(asked.storage))
     }
     const problem = own?.problem(Invitations.isAvailable(asked)) ?? null
     if (problem !== null) return yield* new NodeProgram.StartError({ detail: problem })

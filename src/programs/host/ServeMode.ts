@@ -61,6 +61,7 @@ const usesOf = ({ join, journalSync, transport, wire }: Asked): Readonly<Record<
   ip: "any",
   logFile: "any",
   name: "any",
+  newGame: "any",
   // Only peers record a trace.
   noTrace: "any",
   operatorToken: "any",

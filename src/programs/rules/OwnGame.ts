@@ -6,6 +6,7 @@ import { statSync } from "node:fs"
 import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { sourceOf, withSource } from "../../core/host/faults/Revision.ts"
+import { playProblem } from "../../core/room/Playable.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { definedProblem, isDefined, isGame } from "../../games/Given.ts"
 import { prepare } from "../../games/Prepare.ts"
@@ -21,7 +22,7 @@ import * as Reloading from "./Reloading.ts"
 import { addRuleFiles } from "./RuleFiles.ts"
 import * as RulesModules from "./RulesModules.ts"
 
-/** With `read`, rules from `define` are accepted too, because only they can apply what they have logged. */
+/** With `read`, rules that must not be played are accepted too, because only they can apply what they have logged. */
 export type Purpose = "play" | "read"
 
 const isRules = (value: unknown): value is AnyGame => isGame(value) || isDefined(value)
@@ -35,9 +36,10 @@ const gameOf = (file: string, module: Readonly<Record<string, unknown>>, purpose
   }
   const [game, ...others] = isRules(module["default"]) ? [module["default"]] : Object.values(module).filter(isRules)
   if (game !== undefined && others.length === 0) {
-    if (!isDefined(game)) return game
-    if (purpose === "read") return readerOf(game)
-    throw new Error(definedProblem(game))
+    if (purpose === "read") return isDefined(game) ? readerOf(game) : game
+    const problem = isDefined(game) ? definedProblem(game) : playProblem(game)
+    if (problem === null) return game
+    throw new Error(problem)
   }
   throw new Error(
     game === undefined

@@ -98,6 +98,8 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
   readonly screensMax?: number | undefined
   /** What waits for the storage, as `--journal-sync`. */
   readonly journalSync?: "100ms" | "actions" | "ack" | undefined
+  /** The game's name, to confirm once that it may start on a storage that holds only other games' unfinished rooms, as `--new-game`. */
+  readonly newGame?: string | undefined
   /** Undoes the update to this newer version of the game, as `--undo-version`. */
   readonly undoVersion?: number | undefined
   /**

@@ -12,6 +12,7 @@ const flags = /--(advertise|cluster|data-dir|ip|journal-sync|origin|per-address|
 /** The layers give advice for the command line. */
 export const inOwnTerms = (message: string): string =>
   terms.reduce((text, [ofCommand, ofAttach]) => text.replace(ofCommand, ofAttach), message)
+    .replace(/--new-game ([a-z0-9-]+)/, "the option newGame: \"$1\"")
     .replace(flags, (_, flag: string) => `"${flag.replace(/-./, (pair) => pair[1]!.toUpperCase())}"`)
 
 export const errorOf = (failure: Cause.Cause<unknown>): Error => {

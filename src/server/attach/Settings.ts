@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs"
 import { decodeText } from "../../core/data/text/TextFile.ts"
 import { tidy } from "../../core/data/text/Typed.ts"
 import { further } from "../../core/network/admission/Allowances.ts"
+import { playProblem } from "../../core/room/Playable.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { definedProblem, isDefined, isGame } from "../../games/Given.ts"
 import * as Proxies from "../../layers/http/Proxies.ts"
@@ -76,6 +77,7 @@ const checks: Readonly<Record<keyof AttachOptions, Check>> = {
   roomsMax: integer(1, shardedRoomsMax),
   screensMax: integer(1, 65_536),
   journalSync: ["\"100ms\", \"actions\" or \"ack\"", Schema.is(Schema.Literal("100ms", "actions", "ack"))],
+  newGame: ["the game's name", textThat(Boolean)],
   undoVersion: ["a version of the game", Number.isSafeInteger],
   stopDelayMs: integer(0, 600_000),
   log: ["a function", Predicate.isFunction]
@@ -148,6 +150,8 @@ export const settingsOf = <G extends AnyGame>(given: AttachOptions<G>): Settings
     return pathname.endsWith(`${path}/`) ? href : `${href}${path.slice(1)}/`
   })
   if (isDefined(options.game)) throw new TypeError(definedProblem(options.game))
+  const unplayable = playProblem(options.game)
+  if (unplayable !== null) throw new TypeError(unplayable)
   const settings: Settings = {
     ...options,
     hooks: options.hooks && defineServer(options.hooks),

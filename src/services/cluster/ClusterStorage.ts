@@ -1,5 +1,5 @@
 /** The shared storage that holds a cluster's runner registry and room journals. Ticks never wait for it. */
-import { Context, type Effect, Schema } from "effect"
+import { Context, type Effect, Schema, type Stream } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Listing } from "../../protocol/Listing.ts"
 import type {
@@ -63,6 +63,19 @@ export interface StorageContents {
     readonly rows: ReadonlyArray<JournalRow>
     readonly listing: Listing | null
   }>
+}
+
+/** The games that use one database or data directory, in any cluster. */
+export interface StoredGames<Room> {
+  /** Its name, as the subject of a sentence. */
+  readonly place: string
+  readonly names: Effect.Effect<ReadonlyArray<string>, ClusterStorageError>
+  /** Reads no further than it is asked to, and disturbs no server of that game. */
+  readonly rooms: (game: string) => Stream.Stream<Room, ClusterStorageError>
+  /** Whether `share` has named the game. */
+  readonly isShared: (game: string) => Effect.Effect<boolean, ClusterStorageError>
+  /** Records that these games are meant to be here together with others. */
+  readonly share: (games: ReadonlyArray<string>) => Effect.Effect<void, ClusterStorageError>
 }
 
 /** All operations are linearizable. */

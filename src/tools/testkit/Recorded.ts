@@ -1,16 +1,20 @@
 /** Runs the file of a recording under the rules that are being tested. */
+import { forTest } from "../../core/data/SecretRandom.ts"
 import { decodeText } from "../../core/data/text/TextFile.ts"
 import { misfitsIn } from "../../core/diagnosis/timeline/Misfits.ts"
 import { Cursor } from "../../core/host/recording/Cursor.ts"
+import { withSecret } from "../../core/room/context/Generators.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { openRecordingFile } from "../../upgrade/Recording.ts"
 
-/** A fix may raise the version without a migration, so any state that fits will do. */
+/** A fix may give up the old version's matches, so any state that fits will do. */
 const fitted = (game: AnyGame, version: number, old: RoomState): RoomState => {
-  const state = version !== game.version && migratesFrom(game, version) ? migrate(game, version, old) : old
+  const state = version !== game.version && migratesFrom(game, version)
+    ? migrate(game, version, withSecret(game, old, () => forTest(old.seed).key))
+    : old
   if (typeof state === "string") throw new TypeError(state)
   const problem = schemaProblem(game.State, state.game)
   if (problem === null) return state

@@ -15,6 +15,7 @@ import * as Match from "../../core/room/Match.ts"
 import { pendingIn } from "../../core/room/Outbox.ts"
 import { areCounted } from "../../core/room/Pauses.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
+import { playProblem } from "../../core/room/Playable.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
 import * as Room from "../../core/room/Room.ts"
 import { type Answer, optionRulesOf } from "../../core/room/Rules.ts"
@@ -433,7 +434,7 @@ const playing = ({ time, ...room }: Room.RoomState, tickRate: number): Room.Room
  */
 export const testRoom = <G extends AnyGame>(game: G, options: TestRoomOptions = {}): TestRoom<G> => {
   const { lobby = [], options: chosen, players = [], recording, saved } = options
-  const problem = gameProblem("testRoom()", game)
+  const problem = gameProblem("testRoom()", game) ?? playProblem(game)
   if (problem !== null) throw new TypeError(problem)
   if (!Array.isArray(players)) throw new TypeError("players takes the names of the players, such as [\"Ada\", \"Bo\"].")
   if (recording !== undefined && ((chosen ?? saved) !== undefined || lobby.length + players.length > 0)) {

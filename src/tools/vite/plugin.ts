@@ -14,12 +14,13 @@ import * as ProjectEffect from "./ProjectEffect.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
 import * as Routes from "./Routes.ts"
 import * as Rules from "./Rules.ts"
+import * as RulesCheck from "./RulesCheck.ts"
 
-type Paths = Readonly<Partial<Record<"game" | "server" | "rulesOutput" | "serverOutput", string | undefined>>>
+type Paths = Pick<HostlessOptions, "game" | "server" | "rulesOutput" | "serverOutput">
 
 /**
- * What the plugin adds to a build: `rulesOutput`, `serverOutput` and the list of hashed names. They are compiled before
- * the app, because another plugin's `buildStart` may delete the app's output.
+ * What the plugin adds to a build: a check of the rules, `rulesOutput`, `serverOutput` and the list of hashed names. They are
+ * compiled before the app, because another plugin's `buildStart` may delete the app's output.
  */
 const outputHooks = (
   paths: Paths,
@@ -33,9 +34,11 @@ const outputHooks = (
       sequential: true,
       async handler() {
         const config = configOf()
+        if (config.command !== "build") return
+        await RulesCheck.check(Vite, config, resolve(config.root, paths.game))
         const wanted = [["rules", paths.game, paths.rulesOutput], ["server", paths.server, paths.serverOutput]] as const
         for (const [role, source, output] of wanted) {
-          if (config.command !== "build" || !source || !output) continue
+          if (!source || !output) continue
           const module = await Rules.forNode(Vite, config, resolve(config.root, source), "portable", role)
           modules.set(resolve(config.root, output), module)
           for (const file of module.sources) this.addWatchFile(file)

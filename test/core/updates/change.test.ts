@@ -9,7 +9,9 @@ import * as Room from "../../../src/core/room/Room.ts"
 import { decide, entryOf } from "../../../src/games/Change.ts"
 import { Changes } from "../../../src/games/Changes.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
+import { freshSecret } from "../../../src/layers/host/ticking/Seeds.ts"
 import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
+import type { Envelope } from "../../../src/protocol/RuleEnvelope.ts"
 import { tallyAt, tallyOf } from "../../layers/node/mesh/tally.ts"
 
 const [v1, v2, v3, faulty] = [tallyOf(), tallyAt(2), tallyAt(3), tallyAt(2, () => ({}))]
@@ -33,7 +35,7 @@ const played = (game: AnyGame) => after(game, empty(game), seated, tick)
 
 /** Deploys the game, expects this kind of change, and returns its entry. */
 const deploy = (game: AnyGame, old: Room.RoomState, expected: string, { atMs = 0, mayUndo = true } = {}) => {
-  const change = decide(game, old, { rules: rulesOf(game), atMs, mayUndo: () => mayUndo })!
+  const change = decide(game, old, { rules: rulesOf(game), atMs, mayUndo: () => mayUndo, newSecret: freshSecret })!
   assert.equal(change._tag, expected)
   const entry = entryOf(change, { reign: reignOf(old.reign.epoch + 1), cause: "start" })
   assert.equal(entry.seq, old.seq + 1)
@@ -97,10 +99,22 @@ test("a room whose earlier state was too large to keep is not given up by an und
 test("a process runs a failing migration again only if the room has changed", () => {
   let calls = 0
   const game = tallyAt(2, () => ({ calls: calls++ }))
-  const [changes, old] = [new Changes(game, rulesOf(game)), played(v1)]
+  const [changes, old] = [new Changes(game, rulesOf(game), freshSecret), played(v1)]
   const counts = [old, old, deploy(faulty, old, "stranded"), after(v1, old, tick)].map((state) => {
     assert.equal(changes.of(state, 0, () => false)!._tag, "stranded")
     return calls
   })
   assert.deepEqual(counts, [1, 1, 1, 2])
 })
+
+test.each([["an edit", v1], ["a migration", v2]])(
+  "after %s, a room without a secret gets the host's new one",
+  (_, game) => {
+    const { secret: _secret, ...old } = played(v1)
+    const [one, other] = [deploy(game, old, "updated"), deploy(game, old, "updated")]
+    assert.match(one.secret!, /^[\da-f]{32}$/)
+    assert.notEqual(one.secret, other.secret)
+    assert.notDeepEqual((one.game as Envelope).random, (other.game as Envelope).random)
+    assert.isNull(decide(game, one, { rules: rulesOf(game), atMs: 0, mayUndo: () => false, newSecret: freshSecret }))
+  }
+)

@@ -81,7 +81,7 @@ describe.skipIf(findChromium() === null)("an app of the developer's own", () => 
 
     const edit = (from: string, to: string): void =>
       writeFileSync(join(root, "game.ts"), readFileSync(join(root, "game.ts"), "utf8").replace(from, to))
-    edit("version: 1", "version: 2")
+    edit("version: 1", "version: 2, startsAfreshAt: 2")
     await sees(page, "connected to node-3")
     await adds(page, "seat 1 has 3.")
     edit("tickRate: 10", "tickRate: 0")

@@ -28,7 +28,7 @@ describe.skipIf(findChromium() === null)("a published site (skipped without Chro
     await join(bo, "Bo")
     assert.deepEqual(await namesIn(bo), ["Ada", "Bo"])
 
-    await publish("version: 1", "version: 2")
+    await publish("version: 1", "version: 2, startsAfreshAt: 2")
     await bo.reload()
     await bo.getByText("You have the new version").waitFor()
     await seenCard(bo, "updated")

@@ -93,7 +93,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now() + 60_000, 0, 0])))
     // Without this, the page would notice the other rules and reload anyway.
     await page.route("**/game", (route) => route.abort())
-    edit(updated[1], "version: 3,")
+    edit(updated[1], "version: 3, startsAfreshAt: 3,")
     await restart()
     await page.getByText("The new version did not load").waitFor()
   })

@@ -61,13 +61,18 @@ test("a backup that lacks a room does not replace one that has it", async () => 
   ada.close()
 
   await servers.start(3)
+  const journal = join(servers.disks[0]!, "data", "journal", "moves")
+  for (const name of readdirSync(journal).filter((one) => one.endsWith(".aside"))) {
+    const bytes = readFileSync(join(journal, name))
+    writeFileSync(join(journal, name), bytes.fill(1, bytes.length >> 1, (bytes.length >> 1) + 8))
+  }
   const { code, stderr, stdout } = await backup()
-  assert.match(stderr, /lacks .* cannot be read.*table: .*no migration/s)
+  assert.match(stderr, /lacks .* cannot be read.*\.aside: .*is damaged/s)
   assert.include(stdout, `in ${file}.incomplete.`)
   assert.deepEqual([code, readFileSync(file, "utf8")], [1, complete])
 })
 
-test("a backup after a forgotten migration warns, and keeps the earlier version's backup", async () => {
+test("a backup holds the matches that a new version has given up, and keeps the earlier version's backup", async () => {
   const servers = await setup("one server")
   const directory = temporaryDirectory()
   const file = join(directory, "rooms.backup")
@@ -80,36 +85,12 @@ test("a backup after a forgotten migration warns, and keeps the earlier version'
   assert.include(await backup(), { code: 0, stderr: "" })
   assert.deepEqual(readdirSync(directory), ["rooms.backup"])
   const complete = readFileSync(file, "utf8")
-  assert.include(complete, "table")
 
   await servers.stop()
   await servers.start(3)
-  const forgotten = await backup()
-  assert.match(forgotten.stdout, /kept as .*rooms\.backup\.v1/)
-  assert.match(forgotten.stderr, /lacks any matches .* before version 3.*migrations\[2\]/)
+  assert.match((await backup()).stdout, /kept as .*rooms\.backup\.v1.*includes 1 room that .* set aside/s)
   await backup()
+  assert.include(readFileSync(file, "utf8"), `"version":1,"id":"table"`)
   assert.equal(readFileSync(`${file}.v1`, "utf8"), complete)
   assert.deepEqual(readdirSync(directory).sort(), ["rooms.backup", "rooms.backup.v1"])
-})
-
-test("a backup after a migration was deleted keeps the earlier backup of the same version", async () => {
-  const servers = await setup("one server")
-  const directory = temporaryDirectory()
-  const file = join(directory, "rooms.backup")
-  const backupOf = async (version: Parameters<typeof servers.start>[0]) => {
-    await servers.stop()
-    await servers.start(version)
-    await run(["backup", file, "--url", servers.url], withToken)
-    return readFileSync(file, "utf8")
-  }
-  await servers.start()
-  const ada = await servers.join("ada", "table")
-  await ada.moves.play("first")
-  ada.close()
-  const complete = await backupOf(2)
-  assert.include(complete, "table")
-  await backupOf("2-without-migration")
-  await backupOf(3)
-  assert.deepEqual(readdirSync(directory).sort(), ["rooms.backup", "rooms.backup.v2", "rooms.backup.v2-from-v2"])
-  assert.equal(readFileSync(`${file}.v2`, "utf8"), complete)
 })

@@ -11,6 +11,7 @@ export default game({
   State: Schema.Struct({ v${version}: Schema.Int }),
   Input: Schema.Literal("tap${version}"),
   migrations: ${version === 2 ? "{ 1: ({ v1 }) => ({ v2: 10 * v1 }) }" : "{}"},
+  startsAfreshAt: ${version === 3 ? 3 : 1},
   setup: () => ({ v${version}: 0 }),
   step: (state, inputs) => void (state.v${version} += inputs.length),
   view: (state) => state.v${version},

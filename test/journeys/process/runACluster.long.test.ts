@@ -89,7 +89,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       for (const version of [1, 2]) {
         writeFileSync(
           join(directory, `game-${version}.mjs`),
-          rules.replace("version: 1", `version: ${version}`)
+          rules.replace("version: 1", `version: ${version}, startsAfreshAt: ${version}`)
         )
       }
       mkdirSync(join(directory, "node_modules"))

@@ -19,12 +19,12 @@ const key = "a".repeat(32)
 const token = "a-backend-token-of-sufficient-length"
 export const withToken = { GAME_BACKEND_TOKEN: token }
 
-/** Version 3 lacks its migrations. */
-const gameOf = (version: number, lifetimeMs: number, migrates = version === 2): string =>
+/** Version 3 gives up the earlier matches. */
+const gameOf = (version: number, lifetimeMs: number): string =>
   `import { game, move, Schema } from "hostless/games"
 export default game({
   name: "moves", version: ${version}, tickRate: 5, players: { max: 4 }, lifetime: { roomMs: ${lifetimeMs} },
-  ${migrates ? "migrations: { 1: (old) => old }," : ""}
+  ${version === 2 ? "migrations: { 1: (old) => old }" : `startsAfreshAt: ${version}`},
   State: Schema.Array(Schema.String), Effect: Schema.String,
   setup: () => [],
   moves: { play: move(Schema.String, (moves, word, ctx) => (moves.push(word), ctx.emit(word))) }
@@ -66,7 +66,7 @@ export const setup = async (
   { args = [], env = {}, hasSmallDisks, lifetimeMs = 86_400_000 }: Options = {}
 ) => {
   const games = Object.fromEntries([1, 2, 3].map((version) => [`${version}.mjs`, gameOf(version, lifetimeMs)]))
-  const project = projectWith({ ...files, ...games, "2-without-migration.mjs": gameOf(2, lifetimeMs, false) }, "pg")
+  const project = projectWith({ ...files, ...games }, "pg")
   const lan = new Lan()
   const count = { "one server": 1, "PostgreSQL": 1, "attach": 1, "three servers": 3, "runners and gateways": 3 }[name]
   const addresses = Array.from({ length: count }, () => lan.nextAddress())
@@ -115,11 +115,12 @@ export const setup = async (
 
   return {
     database,
+    disks,
     url: urls[0]!,
     answers,
     backend: connectRooms({ url: urls, token }),
     logs: (): string => running.map(({ stderr, stdout }) => stdout + stderr).join("\n"),
-    start: async (version: number | "2-without-migration" = 1): Promise<void> => {
+    start: async (version = 1): Promise<void> => {
       running = addresses.map((_, at) => launch(join(project, `${version}.mjs`), at))
       await eventually("ready servers", async () => (await answers("ready")).every(Boolean) || null, {
         timeoutMs: 150_000

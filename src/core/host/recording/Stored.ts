@@ -3,6 +3,7 @@ import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../../protocol/Frame.ts"
 import type { Seq } from "../../../protocol/Ids.ts"
 import { type PackedRecording, readPacked } from "../../../protocol/Recording.ts"
+import { recordingBytesMax } from "../../../protocol/Suspension.ts"
 import { hash } from "../../data/StateHash.ts"
 
 /** It fits into a request to the host, and into the margin that even the largest room has. */
@@ -49,6 +50,27 @@ export const toStore = (recording: PackedRecording, state: RoomState, bytesMax: 
   } catch {
     return null
   }
+}
+
+/**
+ * A recording may borrow the state of its room, which it names by a hash. This lends it the state of `room`, which is that of
+ * `old` in another form. `convert` does the same to the recording's own position. A recording of any other state stays as it is.
+ */
+export const withRecordings = (
+  room: RoomState,
+  old: RoomState,
+  convert: (from: RoomState) => RoomState = (from) => from
+): RoomState => {
+  if (room.game === old.game) return room
+  const updated = <Holder extends { readonly recording?: Uint8Array | undefined }>(holder: Holder): Holder => {
+    const stored = holder.recording && readPacked(holder.recording)
+    if (stored?.from == null || stored.gameHash === undefined || stored.gameHash !== hash(old.game)) return holder
+    const from = { ...convert({ ...stored.from, game: old.game }), game: null }
+    const recording = bytesOf({ ...stored, from, gameHash: hash(room.game) }, recordingBytesMax)
+    return recording === null ? holder : { ...holder, recording }
+  }
+  const { retried, suspended } = room
+  return { ...room, ...suspended && { suspended: updated(suspended) }, ...retried && { retried: updated(retried) } }
 }
 
 /** A retry may succeed only because nobody is playing, so a room keeps its recording for a while longer. */

@@ -6,6 +6,7 @@ import * as Change from "../../../games/Change.ts"
 import type { EventOf } from "../../../protocol/Event.ts"
 import type { ReignCause, ReignRef } from "../../../protocol/Reign.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
+import { freshSecret } from "../../host/ticking/Seeds.ts"
 import type { RoomContext } from "./HostedRoom.ts"
 
 export interface RulesContext extends RoomContext {
@@ -19,7 +20,7 @@ export const decide = (
   { game, rules, wallMs }: RulesContext,
   state: RoomState,
   mayUndo: (version: number) => boolean = () => false
-): Change.Change | null => Change.decide(game, state, { rules, atMs: wallMs(), mayUndo })
+): Change.Change | null => Change.decide(game, state, { rules, atMs: wallMs(), mayUndo, newSecret: freshSecret })
 
 export const entryOf = (context: RulesContext, change: Change.Change, reign: ReignRef, cause: ReignCause): RoomState =>
   Change.entryOf(change, context.reigned(change.state, reign, cause))

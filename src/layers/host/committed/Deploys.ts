@@ -18,6 +18,7 @@ import * as Monotonic from "../../../services/node/Monotonic.ts"
 import type { Peer } from "../../../services/PeerLinks.ts"
 import { inline } from "../../network/queues/Subscribers.ts"
 import * as UndoNotices from "../backend/UndoNotices.ts"
+import { freshSecret } from "../ticking/Seeds.ts"
 import { Rooms } from "./Rooms.ts"
 
 /** The pause after an offer, so that a successor that does not take over cannot keep the game stalled. */
@@ -57,7 +58,17 @@ const makePlanner = Effect.fnUntraced(function*(peers: ReadonlyMap<PeerId, Peer>
   const game = yield* CurrentGame
   const undos = new WeakMap<RoomState, Change.Change | null>()
   const isTold = (state: RoomState): boolean => {
-    if (!undos.has(state)) undos.set(state, Change.decide(game, state, { rules: own, atMs: 0, mayUndo: () => true }))
+    if (!undos.has(state)) {
+      undos.set(
+        state,
+        Change.decide(game, state, {
+          rules: own,
+          atMs: 0,
+          mayUndo: () => true,
+          newSecret: freshSecret
+        })
+      )
+    }
     const change = undos.get(state)!
     return change === null || notices.isTold(change)
   }

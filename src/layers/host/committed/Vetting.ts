@@ -33,6 +33,7 @@ import type { PeerId, RoomId, Seq } from "../../../protocol/Ids.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { guard } from "../../../protocol/Validation.ts"
 import type { Order } from "../ticking/DevHooks.ts"
+import { freshSecret } from "../ticking/Seeds.ts"
 import type { RoomsService } from "./Rooms.ts"
 
 interface Renewal {
@@ -47,7 +48,7 @@ class Renewals {
   private readonly changes: Changes
 
   constructor(game: AnyGame, private readonly rules: RulesId) {
-    this.changes = new Changes(game, rules)
+    this.changes = new Changes(game, rules, freshSecret)
   }
 
   of(old: RoomState, epoch: CommittedRequestOf<"reigns">, atMs: number): Renewal {

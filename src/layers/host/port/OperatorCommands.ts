@@ -1,29 +1,31 @@
 /** A node's answers to the steps of an operator's commands. */
 import { Effect } from "effect"
+import { isRelated, originOf } from "../../../core/host/RulesId.ts"
 import { describeDiscarded, isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { digest } from "../../../core/room/SeatTokens.ts"
 import { sleepersMax } from "../../../core/storage/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { restoring, resultOf } from "../../../games/Restore.ts"
-import type { Operation, Outcome, OutcomeOf, Restored, Stop } from "../../../protocol/Operation.ts"
+import type { Operation, Outcome, OutcomeOf, Restored, Stop, StoredRoom } from "../../../protocol/Operation.ts"
 import { type Failed, failed } from "../../../protocol/PortMessage.ts"
-import * as Earlier from "../../../upgrade/Journal.ts"
-import { type Disk, numbered } from "../../storage/journal/Disk.ts"
+import type { Disk } from "../../storage/journal/Disk.ts"
+import * as Owner from "../../storage/journal/Owner.ts"
 import { storageOf } from "../../storage/journal/Storage.ts"
-import { readLog } from "../../storage/journal/StoredLog.ts"
 import { stopHere } from "../faults/Stopping.ts"
 import { namesIn } from "../sleeping/Directory.ts"
 import * as SleeperFile from "../sleeping/SleeperFile.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
+import { freshSecret } from "../ticking/Seeds.ts"
 import type { DeletionExchange } from "./DeletionExchange.ts"
 import { diskFailure, isReady, type Parts, unreadable, until, untilSafe } from "./Parts.ts"
+import * as StoredFiles from "./StoredFiles.ts"
 
-const discardedInLogs = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
-  const files = numbered((yield* namesIn(disk)).map((name) => ({ name, bytes: 0, atMs: 0 })))
-  const logs = yield* Effect.forEach(files.filter(({ kind }) => kind === "replaced"), (file) => readLog(disk, file))
-  return logs.flatMap((log) => Earlier.restore(game, [log]).log.held.rooms)
-})
+const discardedInLogs = (game: AnyGame, disk: Disk) =>
+  Effect.map(
+    StoredFiles.inLogs(game, disk, ({ kind }) => kind === "replaced"),
+    ({ rooms }) => rooms.flatMap((one) => "detail" in one ? [] : one)
+  )
 
 const discardedInSleep = Effect.fnUntraced(function*(game: AnyGame, disk: Disk) {
   const names = (yield* namesIn(disk)).filter((name) => name.endsWith(".room.undone"))
@@ -50,6 +52,35 @@ const findDiscarded = ({ context, deletions, stored }: Parts): Effect.Effect<Rea
     ].filter((state) => !state.ended && !isUnused(state) && !deletions.set.has(state))
     return new Map(states.map((state) => [digest(`${state.room} ${state.seed} ${state.seq}`).slice(0, 12), state]))
   }).pipe(Effect.mapError(diskFailure))
+
+const sleepersPerPage = 256
+
+/** The matches of unrelated versions on this node's disk. The first page has those in logs, and the others sleeping ones. */
+const findSetAside = Effect.fnUntraced(function*({ context, deletions, stored }: Parts, after: string | null) {
+  const { game, journal, rules } = context
+  const disk = storageOf(journal)?.disk
+  const owner = disk === undefined ? null : yield* Owner.read(disk)
+  const logged = disk === undefined || owner === null
+    ? { rooms: [], ends: [] }
+    : yield* StoredFiles.inLogs(game, disk, ({ id, kind }) => kind === "aside" && id === Owner.tagOf(owner))
+  const isSetAside = (one: StoredRoom): boolean =>
+    "detail" in one || !(one.ended || isUnused(one) || isRelated(rules, originOf(one)!) || deletions.set.has(one))
+  const page = (rooms: ReadonlyArray<StoredRoom>, next: string | null): Outcome => (
+    { _tag: "set-aside", rooms: rooms.filter(isSetAside), next }
+  )
+  if (after === null || stored === null) return page(logged.rooms, stored === null ? null : "")
+
+  const names = (yield* namesIn(stored.rest)).filter((name) => {
+    const version = SleeperFile.parseName(name)?.version ?? game.version
+    return name > after && (version < rules.oldest || version > game.version)
+  }).sort().slice(0, sleepersPerPage)
+  const heads = [...logged.rooms, ...logged.ends].flatMap((one) => "detail" in one ? [] : one)
+  // A room's file stays while the room is awake.
+  const isLatest = (one: StoredRoom): boolean =>
+    "detail" in one || !heads.some(({ room, seed, seq }) => room === one.room && seed === one.seed && seq > one.seq)
+  const sleeping = yield* Effect.forEach(names, (name) => StoredFiles.asleep(game, stored.rest, name))
+  return page(sleeping.flat().filter(isLatest), names.length < sleepersPerPage ? null : names.at(-1)!)
+}, Effect.mapError(diskFailure))
 
 const restoreWithinMs = 6_000
 
@@ -78,7 +109,11 @@ const attemptRestore = Effect.fnUntraced(
     // Rooms that can sleep free their slots within seconds.
     if (!context.hasSlot("due")) return false
     const lastSeq = Math.max(head?.seq ?? 0, sleeper?.seq ?? 0)
-    const change = restoring(game, saved, lastSeq, { rules, atMs: Math.round(context.wallMs()) })
+    const change = restoring(game, saved, lastSeq, {
+      rules,
+      atMs: Math.round(context.wallMs()),
+      newSecret: freshSecret
+    })
     if (change._tag === "aside") return resultOf(change)
     // Like after an update, players need time to find their seats.
     context.deploying.deploy.changedAtMs = context.nowMs()
@@ -110,17 +145,23 @@ const restore = Effect.fnUntraced(
 )
 
 type Answered = Effect.Effect<Outcome, Failed>
-type Local = Extract<Operation, { readonly _tag: "discarded" | "history" }>
+type Local = Extract<Operation, { readonly _tag: "discarded" | "history" | "set-aside" }>
 
 /** Whether the node that is asked answers from its own disk. */
 export const isLocal = (operation: Operation): operation is Local =>
-  operation._tag === "discarded" || operation._tag === "history"
+  operation._tag === "discarded" || operation._tag === "history" || operation._tag === "set-aside"
 
 export const locally = (parts: Parts, operation: Local): Answered =>
-  Effect.map(findDiscarded(parts), (all): Outcome =>
-    operation._tag === "history"
-      ? { _tag: "history", state: all.get(operation.key) ?? null }
-      : { _tag: "discarded", histories: Array.from(all, ([key, state]) => describeDiscarded(key, state)), next: null })
+  operation._tag === "set-aside" ?
+    findSetAside(parts, operation.after) :
+    Effect.map(findDiscarded(parts), (all): Outcome =>
+      operation._tag === "history"
+        ? { _tag: "history", state: all.get(operation.key) ?? null }
+        : {
+          _tag: "discarded",
+          histories: Array.from(all, ([key, state]) => describeDiscarded(key, state)),
+          next: null
+        })
 
 /** The peers stop too, or the next host would play on. */
 const stopAll = (

@@ -5,6 +5,7 @@ import { RoomPort, type RoomPortService } from "../../../services/clients/RoomPo
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { Election } from "../../../services/Election.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { LogsSetAside } from "../../../services/storage/LogsSetAside.ts"
 import { Rooms } from "../committed/Rooms.ts"
 import { Supervision } from "../faults/Supervision.ts"
 import { awakeEntries, foundRoom } from "./BackendReads.ts"
@@ -20,8 +21,8 @@ const refuse = (): Effect.Effect<never, RoomsError> =>
 export const layer = Layer.scoped(
   RoomPort,
   Effect.map(
-    Effect.all([CurrentGame, Election, Rooms, Supervision]),
-    ([game, election, rooms, { ruleRunner }]): RoomPortService => {
+    Effect.all([CurrentGame, Election, Rooms, Supervision, LogsSetAside]),
+    ([game, election, rooms, { ruleRunner }, setAside]): RoomPortService => {
       const current = Effect.gen(function*() {
         const { reign, role } = election.now()
         const log = rooms.log()
@@ -53,12 +54,15 @@ export const layer = Layer.scoped(
         change: refuse,
         purge: refuse,
         purgeHistory: refuse,
-        operate: () =>
-          new RoomsError({
-            reason: "unsupported",
-            detail: "Without --storage, the servers of a committed game can only be backed up, and not with --stop. " +
-              "Restore the backup into servers that have --storage."
-          }),
+        operate: ({ _tag }) =>
+          _tag === "set-aside" ?
+            Effect.map(setAside, (found) => ({ _tag, rooms: found, next: null }) as never) :
+            new RoomsError({
+              reason: "unsupported",
+              detail:
+                "Without --storage, the servers of a committed game can only be backed up, and not with --stop. " +
+                "Restore the backup into servers that have --storage."
+            }),
         erasure: { goneWithinMs: 0, outOfReach: [] }
       }
     }

@@ -21,6 +21,7 @@ import type { DownReason } from "../../../services/PeerLinks.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
 import { TabPresence } from "../../../services/tab/TabPresence.ts"
 import { inline } from "../../network/queues/Subscribers.ts"
+import { freshSecret } from "./Seeds.ts"
 
 export type Deploying = NonNullable<RoomOrdering["Type"]["deploying"]>
 
@@ -81,7 +82,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
   const rules = rulesOf(game)
   const nowMs = (): number => Monotonic.nowMs(clock)
   const deploy = yield* Effect.provideService(watching(rules, nowMs), ClusterConfig, config)
-  const changes = new Changes(game, rules)
+  const changes = new Changes(game, rules, freshSecret)
   const problems = new WeakMap<RoomState, string | null>()
 
   const voters = (): ReadonlyArray<PeerId> | null => config.quorum ? election.now().reign?.members ?? [] : null

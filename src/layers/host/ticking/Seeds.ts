@@ -4,12 +4,15 @@ import type { Seeds } from "../../../core/host/sequencer/Opening.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { hasSecrets } from "../../../core/room/Secrets.ts"
 import type { AnyGame } from "../../../games/Game.ts"
+import type { RoomSecret } from "../../../protocol/Ids.ts"
 import { EffectHandler, type EffectHandlerService } from "../../../services/host/EffectHandler.ts"
 
 /**
  * Effect's generator has only a 32-bit seed, so this uses the system's. The simulator replaces that with a seeded one.
  */
 const random128 = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
+
+export const freshSecret: () => RoomSecret = random128
 
 export const freshNonce = (): number => parseInt(random128().slice(0, 8), 16)
 
@@ -21,5 +24,5 @@ export const saltOf = (game: AnyGame, handler: EffectHandlerService | null, stat
 
 export const freshSeeds = (game: AnyGame): Effect.Effect<Seeds> =>
   Effect.zipWith(Random.nextIntBetween(0, 0xffffffff), EffectHandler, (seed, handler) => (
-    { seed, ...(hasSecrets(game) && { secret: random128() }), ...saltOf(game, handler) }
+    { seed, ...(hasSecrets(game) && { secret: freshSecret() }), ...saltOf(game, handler) }
   ))

@@ -3,7 +3,7 @@
  * API. Each call handles one page, so its memory is bounded.
  */
 import { Array as Arr, Effect, Option } from "effect"
-import { rulesOf } from "../../../core/host/RulesId.ts"
+import { isRelated, originOf, rulesOf } from "../../../core/host/RulesId.ts"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -11,10 +11,12 @@ import { migratesFrom } from "../../../games/Migrate.ts"
 import { restoring } from "../../../games/Restore.ts"
 import { type Answers, type CallName, type RequestOf, requests } from "../../../protocol/BackupCalls.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
+import type { Restored } from "../../../protocol/Operation.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import { type FoundRoom, type PortPage, RoomPort } from "../../../services/clients/RoomPort.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { freshSecret } from "../../host/ticking/Seeds.ts"
 import { audited } from "./Audit.ts"
 import type { OtherCalls } from "./BackendRoutes.ts"
 import { recover } from "./Changes.ts"
@@ -39,9 +41,7 @@ const backup = (backend: Backend, { after }: RequestOf<"backup">): Call<Answers[
     const page = yield* port.list({ after, limit: roomsPerPage })
     const rooms: Array<string> = []
     const unreadable: Array<{ id: string; detail: string }> = []
-    const { oldest } = rulesOf(game)
-    const lacking = oldest > (game.startsAfreshAt ?? 1) && { lacksBefore: oldest }
-    const result = { game: game.name, version: game.version, ...lacking, rooms, unreadable }
+    const result = { game: game.name, version: game.version, rooms, unreadable }
     let bytes = 0
     for (const names of Arr.chunksOf(page.rooms.map(({ room }) => room), readsAtOnce)) {
       const found = yield* Effect.forEach(names, (room) => read(backend, room), { concurrency: "unbounded" })
@@ -57,6 +57,26 @@ const backup = (backend: Backend, { after }: RequestOf<"backup">): Call<Answers[
     }
     return { ...result, next: page.next }
   }).pipe(audited("backup", null))
+
+const backUpSetAside = (
+  { game, port }: Backend,
+  { after }: RequestOf<"backup-set-aside">
+): Call<Answers["backup-set-aside"]> =>
+  Effect.map(port.operate({ _tag: "set-aside", after }), ({ next, rooms }) => {
+    const lineOf = (state: RoomState): string =>
+      RoomFile.lineOf(game, { state, version: originOf(state)!.version, isAwake: false })
+    return {
+      rooms: rooms.flatMap((one) => "detail" in one ? [] : lineOf(one)),
+      unreadable: rooms.filter((one) => "detail" in one),
+      next
+    }
+  }).pipe(audited("backup", null))
+
+/** A backup also has the matches that its servers had set aside. Restoring one would only close its name. */
+const isContinuedBy = (game: AnyGame): (state: RoomState) => boolean => {
+  const own = rulesOf(game)
+  return (state) => isRelated(own, originOf(state)!)
+}
 
 const statesIn = (game: AnyGame, lines: ReadonlyArray<string>): Call<ReadonlyArray<RoomState>> =>
   Effect.forEach(lines, (line) => {
@@ -87,8 +107,8 @@ const gameProblem = (game: AnyGame, { game: name, version }: RequestOf<"check-re
 
 /** Single rooms may be closed, as they were in the source. If all of them would be, these are the wrong rules. */
 const rulesProblem = (game: AnyGame, sample: ReadonlyArray<RoomState>): string | null => {
-  const options = { rules: rulesOf(game), atMs: 0 }
-  const changes = sample.filter((state) => state.stranded === undefined && !isUnused(state))
+  const options = { rules: rulesOf(game), atMs: 0, newSecret: freshSecret }
+  const changes = sample.filter(isContinuedBy(game)).filter((state) => state.stranded === undefined && !isUnused(state))
     .filter(({ rules }) => rules!.version <= game.version).map((state) => restoring(game, state, 0, options))
   const [first] = changes
   return first?._tag === "stranded" && changes.every(({ _tag }) => _tag === "stranded")
@@ -117,13 +137,19 @@ const checkRestore = (backend: Backend, request: RequestOf<"check-restore">): Ca
 
 const restore = ({ game, port }: Backend, { rooms }: RequestOf<"restore">): Call<Answers["restore"]> =>
   Effect.gen(function*() {
-    const one = (state: RoomState) =>
-      Effect.map(port.operate({ _tag: "restore", state }), ({ result }) => ({ id: idOfRoom(state.room), result }))
+    const isContinued = isContinuedBy(game)
+    const one = Effect.fnUntraced(function*(state: RoomState) {
+      const result: Restored = isContinued(state)
+        ? (yield* port.operate({ _tag: "restore", state })).result
+        : "set-aside"
+      return { id: idOfRoom(state.room), result }
+    })
     return { rooms: yield* Effect.forEach(yield* statesIn(game, rooms), one, { concurrency: writesAtOnce }) }
   }).pipe(audited("restore", null, { rooms: rooms.length }))
 
 const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestOf<Name>) => Call<Answers[Name]> } = {
   backup,
+  "backup-set-aside": backUpSetAside,
   "stop": ({ port }, request) => port.operate({ _tag: "stop", ...request }),
   "check-restore": checkRestore,
   restore,

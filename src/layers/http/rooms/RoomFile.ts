@@ -1,6 +1,7 @@
 /** The file of an exported room. It is JSON, with the snapshot as MessagePack, which carries every number exactly. */
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Either, Encoding, Option, Schema } from "effect"
+import { withSecret } from "../../../core/room/context/Generators.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { migrate, migratesFrom } from "../../../games/Migrate.ts"
@@ -15,6 +16,7 @@ import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { FoundRoom } from "../../../services/clients/RoomPort.ts"
 import type { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
+import { freshSecret } from "../../host/ticking/Seeds.ts"
 import { invalid } from "./Requests.ts"
 
 /** Raise it with every change that an older release would misread. */
@@ -52,8 +54,8 @@ export const lineOf = (game: AnyGame, found: FoundRoom): string => JSON.stringif
 
 /** The state in the game's own version, or a sentence that says why there is none. */
 export const inVersionOf = (game: AnyGame, version: number, state: RoomState): RoomState | string => {
-  if (version === game.version) return state
-  if (migratesFrom(game, version)) return migrate(game, version, state)
+  if (version === game.version) return withSecret(game, state, freshSecret)
+  if (migratesFrom(game, version)) return migrate(game, version, withSecret(game, state, freshSecret))
   return `The room belongs to version ${version} of ${game.name}, but this server runs version ${game.version}`
     + (version < game.version ? " and has no migration for it." : ".")
 }

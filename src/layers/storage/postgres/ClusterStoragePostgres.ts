@@ -12,7 +12,8 @@ import {
   ClusterStorage,
   ClusterStorageError,
   type ClusterStorageService,
-  type StorageContents
+  type StorageContents,
+  type StoredGames
 } from "../../../services/cluster/ClusterStorage.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
@@ -23,6 +24,7 @@ import { cleanUp } from "../Cleanup.ts"
 import { type FoundRow, type ListedRow, readersOf } from "../StoredForms.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
 import { lackOf } from "./PostgresErrors.ts"
+import * as PostgresGames from "./PostgresGames.ts"
 import * as PostgresKeys from "./PostgresKeys.ts"
 import { statementsOf } from "./PostgresStatements.ts"
 
@@ -50,17 +52,18 @@ const asRows = read.checked(JournalRows)
 
 /**
  * Requires the `pg` package. Fails if the address can never work or the database refuses access. If the database is
- * merely unreachable, the layer starts and callers retry.
+ * merely unreachable, the layer starts and callers retry. Nothing is committed until `admit` has succeeded once.
  */
-export const layer = ({ outageMs = 60_000, url }: Options) =>
+export const layer = (
+  { outageMs = 60_000, url }: Options,
+  admit: (games: StoredGames<ReadonlyArray<JournalRow>>) => Effect.Effect<void, ClusterStorageError> = () => Effect.void
+) =>
   Layer.scoped(
     ClusterStorage,
     Effect.gen(function*() {
       const [game, { cluster }] = yield* Effect.all([CurrentGame, ClusterConfig])
-      const { isTransferring, lane, quote } = yield* PostgresDatabase.make(
-        url,
-        keepsTime(game) ? "listings" : "journals"
-      )
+      const database = yield* PostgresDatabase.make(url, keepsTime(game) ? "listings" : "journals")
+      const { isTransferring, lane, quote } = database
       const lifetimeMs = keepsTime(game) ? game.lifetime?.roomMs ?? 0 : null
       const sql = statementsOf(quote, `${game.name}/${cluster}`, nonce(), lifetimeMs)
       const versions = [game.version, ...Object.keys(game.migrations ?? {}).map(Number)]
@@ -84,7 +87,9 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         last = row === undefined ? empty : row["registry"] === null ? before : yield* read.registry(row["registry"])
         return last
       })
-      yield* Effect.catchIf(registry, ({ reason }) => reason === "away", () => Effect.void)
+      let isAdmitted = false
+      const admission = Effect.map(admit(PostgresGames.make(database)), () => isAdmitted = true)
+      yield* Effect.catchIf(Effect.zipRight(registry, admission), ({ reason }) => reason === "away", () => Effect.void)
       // Reading the registry first ensures that the rooms of a newer release are never deleted.
       const deleteSome = Effect.zipRight(retry(registry, Schedule.spaced(1_000)), run.cleanUp(sql.cleanUp(versions)))
       yield* supervised("expired room cleanup", cleanUp(Effect.map(deleteSome, ([row]) => Number(row!["count"]))))
@@ -117,8 +122,11 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         outageMs,
         isTransferring,
         registry,
-        commit: (command) =>
-          Effect.suspend(() => restoredAtMs === null ? Effect.zipRight(noteRestore, commit(command)) : commit(command)),
+        commit: Effect.fnUntraced(function*(command) {
+          if (!isAdmitted) yield* admission
+          if (restoredAtMs === null) yield* noteRestore
+          return yield* commit(command)
+        }),
         keys: PostgresKeys.over({ read: run.registry, write: run.probe }, quote, `${game.name}/${cluster}`),
         append: (group, rows) => {
           const plain = sql.appendPlain(group, rows)

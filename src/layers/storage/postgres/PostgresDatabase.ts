@@ -69,6 +69,8 @@ const closeTables = async (read: Read, write: Read, warn: Warn): Promise<void> =
 
 export type Run = (statements: Statements) => Effect.Effect<Rows, ClusterStorageError>
 
+export type Database = Effect.Effect.Success<ReturnType<typeof make>>
+
 const undefinedTable = "42P01"
 
 const driver = Effect.tryPromise({

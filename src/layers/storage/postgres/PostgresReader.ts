@@ -1,8 +1,9 @@
 /** Reads all journals of a cluster. It needs only the privilege SELECT, and holds up no runner. */
-import { Effect, Schema } from "effect"
+import { Array as Arr, Chunk, Effect, Schema, Stream } from "effect"
 import { JournalRow, ShardGroup } from "../../../protocol/Registry.ts"
 import { decoder } from "../../../protocol/Validation.ts"
-import { refused } from "../StoredForms.ts"
+import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
+import { type GroupJournal, refused } from "../StoredForms.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
 import { withoutTimeLimit } from "./PostgresStatements.ts"
 
@@ -20,21 +21,27 @@ const pageAfter = (cluster: string, group: string, room: string): string =>
   )
   ORDER BY shard_group, room, epoch, seq, is_snapshot`
 
-/** Each room's group and rows. */
-export const journals = Effect.fnUntraced(function*(url: string, cluster: string) {
-  const { lane, quote } = yield* PostgresDatabase.make(url, "read-only")
+/** Each room's group and rows, read a page at a time. */
+export const scan = (
+  { lane, quote }: PostgresDatabase.Database,
+  cluster: string
+): Stream.Stream<GroupJournal, ClusterStorageError> => {
   const run = lane("read", 1, pageWithinMs)
-  const found: Array<readonly [group: string, rows: Array<JournalRow>]> = []
-  for (let last = { group: "", room: "" };;) {
-    const page = yield* Effect.mapError(
-      decodePage(yield* run(pageAfter(quote(cluster), quote(last.group), quote(last.room)))),
-      () => refused("The table hostless_journal contains data that this release cannot read.")
-    )
-    if (page.length === 0) return found
-    for (const row of page) {
-      if (row.group !== last.group || row.room !== last.room) found.push([row.group, []])
-      found.at(-1)![1].push(row)
-      last = row
-    }
-  }
+  return Stream.paginateChunkEffect({ group: "", room: "" }, (after) =>
+    Effect.gen(function*() {
+      const page = yield* Effect.mapError(
+        decodePage(yield* run(pageAfter(quote(cluster), quote(after.group), quote(after.room)))),
+        () => refused("The table hostless_journal contains data that this release cannot read.")
+      )
+      const rooms = Arr.isNonEmptyReadonlyArray(page)
+        ? Arr.groupWith(page, (a, b) => a.group === b.group && a.room === b.room)
+        : []
+      const found = rooms.map((rows): GroupJournal => [rows[0].group, rows])
+      return [Chunk.fromIterable(found), Arr.last<typeof after>(page)] as const
+    }))
+}
+
+export const journals = Effect.fnUntraced(function*(url: string, cluster: string) {
+  const database = yield* PostgresDatabase.make(url, "read-only")
+  return Chunk.toReadonlyArray(yield* Stream.runCollect(scan(database, cluster)))
 }, Effect.scoped)

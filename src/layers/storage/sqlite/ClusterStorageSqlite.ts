@@ -2,7 +2,7 @@
  * `ClusterStorage` in a SQLite file that one process owns. It keeps every room until 30 days after it has ended or moved,
  * and is limited only by the disk.
  */
-import { Clock, Effect, Layer } from "effect"
+import { Chunk, Clock, Effect, Layer, Option, Stream } from "effect"
 import { existsSync } from "node:fs"
 import { apply } from "../../../core/cluster/Registry.ts"
 import { fieldsOf } from "../../../protocol/MsgpackField.ts"
@@ -15,7 +15,7 @@ import {
 } from "../../../services/cluster/ClusterStorage.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
 import { cleanUp } from "../Cleanup.ts"
-import { refused, registryJson, rowsOf, storedListing } from "../StoredForms.ts"
+import { type GroupJournal, refused, registryJson, rowsOf, storedListing } from "../StoredForms.ts"
 import type { Row } from "./SqliteTables.ts"
 import * as SqliteThread from "./SqliteThread.ts"
 
@@ -94,17 +94,19 @@ export const fill = Effect.fnUntraced(function*(options: Options, { registry, ro
   return yield* ask("fill", Math.round(yield* Clock.currentTimeMillis), registryJson(registry), rows)
 }, Effect.scoped)
 
-/** Each room's group and rows. No server may be running on the file. */
-export const journals = Effect.fnUntraced(function*(options: Options) {
-  if (!existsSync(options.file)) return yield* refused(`${options.file} does not exist. Check --data-dir.`)
-  const { ask } = yield* SqliteThread.start(options)
-  const found: Array<readonly [group: string, rows: ReadonlyArray<JournalRow>]> = []
-  for (const group of yield* ask("groups")) {
-    for (let page = yield* ask("journals", group, ""); page.length > 0;) {
-      for (const rows of page) found.push([group, rows])
-      // A room has at least one row.
-      page = yield* ask("journals", group, page.at(-1)![0]!.room)
-    }
-  }
-  return found
-}, Effect.scoped)
+/** Each room's group and rows, read a page at a time. No server may be running on the file. */
+export const scan = (options: Options): Stream.Stream<GroupJournal, ClusterStorageError> =>
+  Stream.unwrapScoped(Effect.gen(function*() {
+    if (!existsSync(options.file)) return yield* refused(`${options.file} does not exist. Check --data-dir.`)
+    const { ask } = yield* SqliteThread.start(options)
+    const inGroup = (group: string): Stream.Stream<GroupJournal, ClusterStorageError> =>
+      Stream.paginateChunkEffect("", (after) =>
+        Effect.map(ask("journals", group, after), (page) => [
+          Chunk.fromIterable(page.map((rows): GroupJournal => [group, rows])),
+          Option.fromNullable<string | undefined>(page.at(-1)?.[0]?.room)
+        ]))
+    return Stream.flatMap(Stream.fromIterable(yield* ask("groups")), inGroup)
+  }))
+
+export const journals = (options: Options): Effect.Effect<ReadonlyArray<GroupJournal>, ClusterStorageError> =>
+  Effect.map(Stream.runCollect(scan(options)), Chunk.toReadonlyArray)

@@ -20,8 +20,6 @@ const Header = Schema.Struct({
   hostlessBackup: Schema.Literal(format),
   game: Name,
   version: Count,
-  /** Set if the game had no migration for the matches of versions before this one. */
-  lacksBefore: Schema.optional(Count),
   atMs: Count
 })
 export type Header = typeof Header.Type

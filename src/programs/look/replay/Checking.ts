@@ -8,6 +8,7 @@ import * as Replay from "../../../core/diagnosis/replay/Replay.ts"
 import * as Verify from "../../../core/diagnosis/replay/Verify.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { isSame, rulesOf } from "../../../core/host/RulesId.ts"
+import { withSecret } from "../../../core/room/context/Generators.ts"
 import { hashOf } from "../../../core/room/Recorded.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { shifted } from "../../../core/room/Suspended.ts"
@@ -57,8 +58,10 @@ const continued = (game: AnyGame, { state: last, version }: End, first: RoomStat
     const state = attempt(() => migratedBy(game, version, last))
     return state instanceof Failed ? `The migration from version ${version} threw ${state.thrown}` : state ?? missing
   }
-  // A room from `define` may have gained its secret from tokens, which replays leave out.
-  const state = upgradeRoom({ ...first.secret && { secret: first.secret }, ...last }, game, null)
+  const stored = upgradeRoom(last, game, null)
+  // The room may have gained its secret here, and only the log knows which.
+  const { secret } = first
+  const state = secret === undefined ? stored : withSecret(game, stored, () => secret)
   if (version === game.version) return state
   // No time passes in a room that waits for a correction.
   const time = state.time && first.time && shifted(state.time, first.time.elapsedMs - state.time.elapsedMs)

@@ -21,6 +21,7 @@ const shared = {
 /** Gather, a drop-in game for 1 to 16 players who race to collect items and steal them from each other. It has no options. */
 export const Gather = hidingNothing(game({
   ...shared,
+  startsAfreshAt: 2,
   players: { max: gatherRules.seatsMax },
   setup: ({ seed }) => initial(seed),
   join: withoutDraft((state, { seat }) => join(state, seat as SeatId)),

@@ -4,6 +4,7 @@
  */
 import { firstDifferences } from "../../../core/data/StateHash.ts"
 import { majority } from "../../../core/raft/Quorum.ts"
+import { withSecret } from "../../../core/room/context/Generators.ts"
 import * as Room from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { migrate } from "../../../games/Migrate.ts"
@@ -39,8 +40,13 @@ const holds = (state: Room.RoomState, earlier: Room.RoomState): boolean =>
   state.seed === earlier.seed && Room.contains(state, earlier)
 
 /** A migration reads the whole room, so the oracle shares its code with the nodes. */
-const expectedAfter = (old: AnyGame, next: AnyGame, before: Room.RoomState): Pick<Room.RoomState, "game" | "seats"> => {
-  const room = migrate(next, old.version, before)
+const expectedAfter = (
+  old: AnyGame,
+  next: AnyGame,
+  before: Room.RoomState,
+  { secret }: Room.RoomState
+): Pick<Room.RoomState, "game" | "seats"> => {
+  const room = migrate(next, old.version, secret === undefined ? before : withSecret(next, before, () => secret))
   return typeof room === "string" ? before : room
 }
 
@@ -158,7 +164,7 @@ export class UpgradeOracle {
     const last = state.lineage.findLast((entry) => entry.seq <= seq)
     const before = last && this.oldStates.get(placeOf({ reign: last.reign, seed: state.seed, seq }))
     if (before === undefined) return
-    const { game, seats } = expectedAfter(old, next, before)
+    const { game, seats } = expectedAfter(old, next, before, state)
     const found = { game: state.game, seats: state.seats, seating: seatingOf(state) }
     const [other] = firstDifferences({ game, seats, seating: seatingOf(before) }, found, 1)
     if (other !== undefined) fail("upgrade", `${name} migrated ${headOf(state)} with another value of ${other.path}`)

@@ -39,6 +39,7 @@ describe.each(["servers", "runners", "tabs"] as const)("with %s", (shape) => {
         "hat 2 predicted",
         "receipt 2 predicted",
         "hat 1 confirmed",
+        "receipt 1 confirmed",
         "hat 2 cancelled",
         "receipt 2 cancelled"
       ])
@@ -97,7 +98,13 @@ it("keeps a player's inputs in the picture while an action's result is uncertain
     await world.sleep(500)
     for (const { view } of bo.frames.slice(from)) assert.strictEqual(view.skaters[2]!.turns, 1)
     assert.deepStrictEqual(bo.frames.at(-1)!.view.hats, [1, 2])
-    assert.deepStrictEqual(heard, ["turn 2 predicted", "hat 2 predicted", "receipt 2 predicted", "hat 1 confirmed"])
+    assert.deepStrictEqual(heard, [
+      "turn 2 predicted",
+      "hat 2 predicted",
+      "receipt 2 predicted",
+      "hat 1 confirmed",
+      "receipt 1 confirmed"
+    ])
   }))
 
 it.each([true, false])(

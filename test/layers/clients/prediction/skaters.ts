@@ -68,7 +68,7 @@ const definition = {
       if (state.hats.length === 2) return ctx.refuse("Sold out.")
       state.hats.push(seat)
       ctx.announce({ type: "hat", seat })
-      ctx.announce({ type: "receipt", seat }, { to: seat })
+      ctx.announce({ type: "receipt", seat })
     }
   },
   view

@@ -34,5 +34,8 @@ export const bellsWith = (changes: Definition) =>
 
 export const Bells = bellsWith({})
 
-/** Without secrets, the events of single seats travel in the shared view. */
-export const PredictedBells = bellsWith({ prediction: true, ahead: undefined })
+export const PredictedBells = bellsWith({
+  prediction: true,
+  ahead: undefined,
+  join: (_state, ctx) => ctx.announce({ type: "welcome" })
+})

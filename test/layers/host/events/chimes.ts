@@ -1,6 +1,6 @@
 /**
  * A game for the simulator. Players walk along a line and strike chimes, which announces events from `join`, `step` and
- * a move, to everyone and to single seats.
+ * a move, to everyone and, without `prediction`, to single seats.
  */
 import { Schema } from "effect"
 import { type AnyGame, game, Wire } from "../../../../src/entries/games.ts"
@@ -12,8 +12,9 @@ const Walker = Schema.Struct({ x: Place, way: Schema.Int, strikes: Schema.Int })
 const State = Schema.Struct({ walkers: Schema.Record({ key: Schema.String, value: Walker }) })
 const Event = Schema.Struct({ type: Schema.Literal("welcome", "turn", "strike", "echo"), seat: Schema.Int })
 
-export const chimes = (changes: Definition = {}): AnyGame =>
-  game({
+export const chimes = (changes: Definition = {}): AnyGame => {
+  const only = (to: number) => changes.prediction ? undefined : { to }
+  return game({
     name: "chimes",
     players: { max: 16 },
     State,
@@ -22,7 +23,7 @@ export const chimes = (changes: Definition = {}): AnyGame =>
     setup: () => ({ walkers: {} }),
     join: ({ walkers }, { announce, seat }) => {
       walkers[seat] = { x: 0, way: 0, strikes: 0 }
-      announce({ type: "welcome", seat }, { to: seat })
+      announce({ type: "welcome", seat }, only(seat))
     },
     leave: ({ walkers }, { seat }) => void delete walkers[seat],
     step: ({ walkers }, inputs, { announce }) => {
@@ -38,7 +39,7 @@ export const chimes = (changes: Definition = {}): AnyGame =>
         if (Math.abs(walker.x) === 10) return refuse("There is no chime at the wall.")
         walker.strikes++
         announce({ type: "strike", seat })
-        announce({ type: "echo", seat }, { to: seat })
+        announce({ type: "echo", seat }, only(seat))
         announce({ type: "turn", seat })
       }
     },
@@ -48,5 +49,6 @@ export const chimes = (changes: Definition = {}): AnyGame =>
     },
     ...changes as {}
   })
+}
 
 export default chimes({ prediction: true })

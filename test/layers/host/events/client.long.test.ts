@@ -38,8 +38,14 @@ for (const [kind, game] of Object.entries({ secrets: Bells, prediction: Predicte
         away.wire.isDown = false
         await world.sleep(6_000)
       }
-      await during(() => Promise.all([ring(room, "a"), ring(room, "b", away.room.seat!), ring(room, "c")]))
-      assert.deepEqual(heard.splice(0), ["welcome", "a", "b", "c"])
+      const to = kind === "secrets" ? away.room.seat! : undefined
+      await during(() => Promise.all([ring(room, "a"), ring(room, "b", to), ring(room, "c")]))
+      assert.deepEqual(heard.splice(0).filter((text) => to !== undefined || text !== "welcome"), [
+        ...to === undefined ? [] : ["welcome"],
+        "a",
+        "b",
+        "c"
+      ])
       await during(() => room.moves.ring({ text: "x", times: 1_100 }))
       assert.deepEqual(heard, ["gap", ...Array(1_024).fill("x")])
     }

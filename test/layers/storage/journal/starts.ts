@@ -9,6 +9,7 @@ import { FrameWriter } from "../../../../src/core/storage/journal/Frames.ts"
 import * as Records from "../../../../src/core/storage/journal/Records.ts"
 import * as Change from "../../../../src/games/Change.ts"
 import type { AnyGame } from "../../../../src/games/Game.ts"
+import { freshSecret } from "../../../../src/layers/host/ticking/Seeds.ts"
 import type { Disk } from "../../../../src/layers/storage/journal/Disk.ts"
 import { MemoryDisk } from "../../../../src/layers/storage/journal/JournalMemory.ts"
 import * as JournalOver from "../../../../src/layers/storage/journal/JournalOver.ts"
@@ -64,7 +65,7 @@ export const run = (
 }
 
 export const changeOf = (game: AnyGame, state: RoomState): Change.Change | null =>
-  Change.decide(game, state, { rules: rulesOf(game), atMs: 0, mayUndo: () => true })
+  Change.decide(game, state, { rules: rulesOf(game), atMs: 0, mayUndo: () => true, newSecret: freshSecret })
 
 const hosted = (journal: JournalService, game: AnyGame, old: RoomState): RoomState => {
   const change = changeOf(game, old)

@@ -259,7 +259,10 @@ describe("rules that have been edited since a crash, without a fingerprint,", ()
 
   test("fail a migration that loops", function*() {
     yield* limited
-    const result = migrate(spreading({ version: 2, migrations: { 1: loops } }), 1, (yield* crash()).spoilt)
+    const result = migrate(spreading({ version: 2, migrations: { 1: loops } }), 1, {
+      ...(yield* crash()).spoilt,
+      secret: "0".repeat(32)
+    })
     assert.match(String(result), /cannot be migrated.*did not return/)
   })
 })

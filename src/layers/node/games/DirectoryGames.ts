@@ -1,0 +1,151 @@
+/** The games in a data directory: in embedded storages, in the Raft storages that they replace, and in the files of a peer. */
+import { Effect, Stream } from "effect"
+import { existsSync } from "node:fs"
+import { readdir } from "node:fs/promises"
+import { basename, join } from "node:path"
+import type { RoomState } from "../../../core/room/Room.ts"
+import type { AnyGame } from "../../../games/Game.ts"
+import type { StoredRoom } from "../../../protocol/Operation.ts"
+import type { ClusterStorageError, StoredGames } from "../../../services/cluster/ClusterStorage.ts"
+import * as AsideRetention from "../../consensus/group/AsideRetention.ts"
+import * as GroupFile from "../../consensus/group/GroupFile.ts"
+import * as StoredFiles from "../../host/port/StoredFiles.ts"
+import { namesIn } from "../../host/sleeping/Directory.ts"
+import * as SleeperFile from "../../host/sleeping/SleeperFile.ts"
+import { expandHome } from "../../network/identity/UserPath.ts"
+import * as WholeFile from "../../network/identity/WholeFile.ts"
+import * as JournalFiles from "../../storage/journal/JournalFiles.ts"
+import * as ClusterStorageSqlite from "../../storage/sqlite/ClusterStorageSqlite.ts"
+import { copyOf } from "../../storage/sqlite/SqliteCopy.ts"
+import { fileIn } from "../../storage/sqlite/SqliteName.ts"
+import { refused } from "../../storage/StoredForms.ts"
+import { statesIn } from "./JournalStates.ts"
+import * as OtherGames from "./OtherGames.ts"
+
+export interface Options extends Pick<ClusterStorageSqlite.Options, "thread"> {
+  readonly dataDir: string
+  readonly game: AnyGame
+  readonly cluster: string
+}
+
+type Rooms<E> = Stream.Stream<RoomState | null, E>
+type Failure = { readonly detail: string }
+
+/** One place in which a game has stored rooms. */
+interface Source {
+  readonly game: string
+  readonly rooms: Rooms<Failure>
+}
+
+const stateOf = (room: StoredRoom): RoomState | null => "detail" in room ? null : room
+
+/** Both parts of `GAME-CLUSTER` may have hyphens, so the hash decides. It cannot if the cluster's name has lost characters. */
+const gameOfFile = (name: string, { cluster, game }: Options): string => {
+  const stem = name.replace(/-[\da-f]{8}\.sqlite$/, "")
+  const prefixes = Array.from(stem.matchAll(/-/g), ({ index }) => stem.slice(0, index))
+  const fits = (prefix: string): boolean =>
+    [cluster, stem.slice(prefix.length + 1)].some((one) => basename(fileIn("", prefix, one)) === name)
+  return prefixes.find(fits) ?? (prefixes.includes(game.name) ? game.name : prefixes.at(-1) ?? stem)
+}
+
+/** Another server may be using its file, so that is read from a copy. */
+const ofEmbedded = (options: Options, name: string): Source => {
+  const { cluster, dataDir, game, thread } = options
+  const path = join(dataDir, name)
+  const opened = path === fileIn(dataDir, game.name, cluster) ? Effect.succeed(path) : copyOf(path)
+  const journals = Stream.unwrapScoped(Effect.map(opened, (file) => ClusterStorageSqlite.scan({ file, thread })))
+  return { game: gameOfFile(name, options), rooms: statesIn(Stream.map(journals, ([, rows]) => rows)) }
+}
+
+/** A voter's directory is named after its game and cluster. */
+const ofVoter = ({ cluster, dataDir }: Options, name: string): ReadonlyArray<Source> => {
+  const game = name.slice(0, Math.max(0, name.indexOf(encodeURIComponent(`-${cluster}-`))))
+  if (game === "" || !existsSync(join(dataDir, name, "runners"))) return []
+  const journals = Effect.promise(() => import("../conversion/Conversion.ts")).pipe(
+    Effect.flatMap(({ peek }) => peek(dataDir, { game, cluster })),
+    Effect.map((contents) => contents?.rooms.map(({ rows }) => rows) ?? [])
+  )
+  return [{ game, rooms: statesIn(Stream.fromIterableEffect(journals)) }]
+}
+
+const inJournal = (game: AnyGame, directory: string): Rooms<Failure> =>
+  JournalFiles.diskAt(directory).pipe(
+    Effect.flatMap((disk) => StoredFiles.inLogs(game, disk, ({ kind }) => kind === "log" || kind === "aside")),
+    Effect.map(({ rooms }) => rooms.map(stateOf)),
+    Effect.scoped,
+    Stream.fromIterableEffect
+  )
+
+const inSleep = (game: AnyGame, directory: string): Rooms<Failure> =>
+  Stream.unwrapScoped(
+    Effect.map(JournalFiles.diskAt(directory), (disk) =>
+      Stream.fromIterableEffect(namesIn(disk)).pipe(
+        Stream.filter((name) => SleeperFile.parseName(name) !== null),
+        Stream.mapConcatEffect((name) => StoredFiles.asleep(game, disk, name)),
+        Stream.map(stateOf)
+      ))
+  )
+
+const inRaftLog = (game: AnyGame, directory: string): Rooms<Failure> =>
+  Effect.promise(() => import("../../host/committed/StoredRooms.ts")).pipe(
+    Effect.flatMap(({ roomsAt }) => roomsAt(directory, game)),
+    Stream.fromIterableEffect,
+    Stream.map(stateOf)
+  )
+
+const ofPeer = Effect.fnUntraced(function*({ dataDir, game }: Options) {
+  const ofFolder = (folder: string, read: typeof inJournal): Effect.Effect<ReadonlyArray<Source>, Failure> =>
+    Effect.map(
+      JournalFiles.gamesIn(join(dataDir, folder)),
+      (names) => names.map((name) => ({ game: name, rooms: read(game, join(dataDir, folder, name)) }))
+    )
+  const raft = join(dataDir, "raft")
+  const current = (yield* GroupFile.read(raft))?.game?.name
+  const aside = (yield* AsideRetention.list(raft)).filter(({ isUndone }) => !isUndone)
+  const logs = [...current === undefined ? [] : [{ game: current, path: raft }], ...aside]
+  return [
+    ...yield* ofFolder("journal", inJournal),
+    ...yield* ofFolder("sleeping", inSleep),
+    ...logs.map((log): Source => ({ game: log.game, rooms: inRaftLog(game, log.path) }))
+  ]
+})
+
+const markOf = (game: string): string => `${game}.shared`
+
+const make = Effect.fnUntraced(
+  function*(given: Options): Effect.fn.Return<StoredGames<RoomState | null>, Failure> {
+    const dataDir = expandHome(given.dataDir)
+    const options = { ...given, dataDir }
+    const attempt = <A>(run: () => Promise<A>): Effect.Effect<A, ClusterStorageError> =>
+      Effect.tryPromise({
+        try: run,
+        catch: (error) =>
+          refused(
+            `Cannot use ${dataDir} (${(error as Error).message}). Choose a directory that this user can write to.`
+          )
+      })
+    const entries = existsSync(dataDir) ? yield* attempt(() => readdir(dataDir)) : []
+    const sources: ReadonlyArray<Source> = [
+      ...entries.filter((name) => /-[\da-f]{8}\.sqlite$/.test(name)).map((name) => ofEmbedded(options, name)),
+      ...entries.flatMap((name) => ofVoter(options, name)),
+      ...yield* ofPeer(options)
+    ]
+    return {
+      place: given.dataDir,
+      names: Effect.succeed([...new Set(sources.map(({ game }) => game))]),
+      rooms: (name) =>
+        Stream.flatMap(
+          Stream.fromIterable(sources.filter(({ game }) => game === name)),
+          ({ rooms }) => Stream.orElseSucceed(rooms, () => null)
+        ),
+      isShared: (game) => Effect.succeed(entries.includes(markOf(game))),
+      share: (games) =>
+        Effect.forEach(games, (game) => attempt(() => WholeFile.replace(dataDir, markOf(game), "")), { discard: true })
+    }
+  },
+  Effect.mapError(({ detail }) => refused(detail))
+)
+
+/** See `OtherGames.check`. */
+export const check = (options: Options, newGame: string | undefined): Effect.Effect<void, ClusterStorageError> =>
+  Effect.flatMap(make(options), (games) => OtherGames.check(games, options.game.name, newGame))

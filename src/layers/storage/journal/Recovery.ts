@@ -99,7 +99,7 @@ export const foreignTo = (own: Owner.Owner, stored: Owner.Owner, isGuest: boolea
     ? {
       why: "was not saved in the cluster of this invitation",
       remedy: stored.topic === undefined
-        ? "Add --private to continue it with this invitation."
+        ? "Remove invitation.json and start the node without --join to continue it."
         : "Start the node with the earlier invitation, which invitation.json lists, to continue it."
     }
     : null

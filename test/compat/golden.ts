@@ -77,8 +77,7 @@ export const start = async (root: string, scenario: Scenario, storage: string, b
     : [command("play", file, "--headless", "--bots", `${bots}`, "--discovery-port", port)]
   const run = runs[0]!
   const [url] = await printed(run, /http:\/\/[\d.]+:\d+(?=\D)/)
-  const link = await run.ownerLink()
-  const headers = URL.canParse(link) ? keyHeaderOf(link) : {}
+  const headers = keyHeaderOf(await run.ownerLink())
   return {
     run,
     url,

@@ -168,11 +168,12 @@ export class Run {
   }
 
   /**
-   * The owner's link from the node's key file, because only a terminal gets it. Without such a file it is the first line, where
-   * earlier releases and programs that use the layers print it.
+   * The owner's link from the node's key file, because only a terminal gets it. Without such a file it is the printed one, as in
+   * earlier releases and programs that use the layers.
    */
   async ownerLink(): Promise<string> {
-    const printed = await this.firstLine()
+    await this.firstLine()
+    const printed = await eventually("a link", async () => /^http\S+(?=\n)/m.exec(this.stdout)?.[0] ?? null)
     const names = existsSync(this.keyFiles) ? readdirSync(this.keyFiles).filter((name) => /^\d+$/.test(name)) : []
     const own = `${this.child.pid}`
     // A launcher may start the node as another process. Only a runner prints no key.

@@ -21,7 +21,7 @@ import { varied } from "../../../../setup/definition.ts"
 
 const roomWith = (room: string, ...accounts: ReadonlyArray<string>): Room.RoomState =>
   [
-    { _tag: "opened", room, seed: 1 },
+    { _tag: "opened", room, seed: 1, secret: "0".repeat(32) },
     ...accounts.map((id, at) => ({
       _tag: "seated",
       seat: at + 1,

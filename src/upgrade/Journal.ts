@@ -119,11 +119,11 @@ const undoable = (state: RoomState, olds: ReadonlyArray<RoomState>): RoomState =
 
 /** Gives the rooms that 0.4.0 has migrated their undo points. Every start does, because a host's snapshot may lack them. */
 export const addUndoPoints = Effect.fnUntraced(
-  function*(disk: Disk, game: RecordedGame, log: WriteAhead, ownerTag: string) {
+  function*(disk: Disk, game: RecordedGame, log: WriteAhead, ownerTags: ReadonlyArray<string>) {
     const rooms = log.held.rooms.filter(lacksUndoPoint)
     if (rooms.length === 0) return
     const olds: Array<RoomState> = []
-    for (const info of numbered(yield* disk.list).filter(({ id }) => id === ownerTag)) {
+    for (const info of numbered(yield* disk.list).filter(({ id }) => ownerTags.includes(id))) {
       const file = yield* readLog(disk, info)
       if (isLegacy(file) && isFinal(file)) {
         olds.push(...matchesIn(file).map((old) => upgradeRoom(old, game, file.header!.version)))

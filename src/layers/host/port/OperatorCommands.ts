@@ -62,7 +62,7 @@ const findSetAside = Effect.fnUntraced(function*({ context, deletions, stored }:
   const owner = disk === undefined ? null : yield* Owner.read(disk)
   const logged = disk === undefined || owner === null
     ? { rooms: [], ends: [] }
-    : yield* StoredFiles.inLogs(game, disk, ({ id, kind }) => kind === "aside" && id === Owner.tagOf(owner))
+    : yield* StoredFiles.inLogs(game, disk, ({ id, kind }) => kind === "aside" && Owner.tagsOf(owner).includes(id))
   const isSetAside = (one: StoredRoom): boolean =>
     "detail" in one || !(one.ended || isUnused(one) || isRelated(rules, originOf(one)!) || deletions.set.has(one))
   const page = (rooms: ReadonlyArray<StoredRoom>, next: string | null): Outcome => (

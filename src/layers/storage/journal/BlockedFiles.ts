@@ -25,12 +25,12 @@ export const nameOf = (room: RoomId, version: number, ownerTag: string): string 
 
 /** A version without a migration starts afresh, so it ignores the files of the others. */
 export const read = Effect.fnUntraced(
-  function*(disk: Disk, files: ReadonlyArray<FileInfo>, tag: string, oldest: number, highest: number) {
+  function*(disk: Disk, files: ReadonlyArray<FileInfo>, tags: ReadonlyArray<string>, oldest: number, highest: number) {
     const entries: Array<Entry> = []
     for (const { name } of files) {
-      const [, digits, owner] = /^room-.+\.v(\d+)\.(\w+)\.blocked$/.exec(name) ?? []
+      const [, digits, owner = ""] = /^room-.+\.v(\d+)\.(\w+)\.blocked$/.exec(name) ?? []
       const version = Number(digits)
-      if (owner !== tag || version < oldest || version > highest) continue
+      if (!tags.includes(owner) || version < oldest || version > highest) continue
       const lines = Arr.filterMap(new TextDecoder().decode(yield* disk.read(name)).split("\n"), (line) => decode(line))
       if (lines.length > 0) entries.push({ name, head: lines.at(-1)!.head, log: lines[0]!.log })
     }

@@ -140,6 +140,9 @@ export const recover = Effect.fnUntraced(
     const previous: Owner.Owner = stored ?? { ...owner, topic: undefined }
     const ownTag = Owner.tagOf(owner)
     const storedTag = Owner.tagOf(previous)
+    const inherited = foreignTo(owner, previous, isGuest) === null ? Owner.tagsOf(previous) : []
+    const formerTags = inherited.filter((tag) => tag !== ownTag)
+    const ownTags = [ownTag, ...formerTags]
     const read = (wanted: (file: Numbered) => boolean) =>
       Effect.forEach(files.filter(wanted), (file) => readLog(disk, file))
     const copies = new Copies(disk.place, ownTag, files.at(-1)?.number ?? 0)
@@ -167,7 +170,7 @@ export const recover = Effect.fnUntraced(
     const removed = Loading.removeBlocked(game, restored).map((one) => ({ ...one, log: copies.keep(one.file) }))
 
     const [aside, setAside] = Arr.partition(
-      yield* read(({ id, kind }) => kind === "aside" && id === ownTag),
+      yield* read(({ id, kind }) => kind === "aside" && ownTags.includes(id)),
       (file) => unrelatedTo(game, file) !== null
     )
     const back = yield* bringBack(disk, game, restored, aside, copies)
@@ -177,17 +180,25 @@ export const recover = Effect.fnUntraced(
 
     const undone = back.hasReturned ? unused.filter(Earlier.wasMigrated) : []
     const highest = Math.max(game.version, ...[...current, ...aside, ...undone].map(highestIn))
-    const earlier = yield* BlockedFiles.read(disk, all, ownTag, rules.oldest, highest)
+    const earlier = yield* BlockedFiles.read(disk, all, ownTags, rules.oldest, highest)
     const unloadable = [...removed, ...back.unloadable]
     const blocked = yield* Loading.settle(disk, game, log, { earlier, unloadable, ownTag, hasQuorum })
-    yield* Earlier.addUndoPoints(disk, game, log, ownTag)
+    yield* Earlier.addUndoPoints(disk, game, log, ownTags)
     const nowMs = yield* Clock.currentTimeMillis
     const reserving = [...setAside, ...unused.filter(() => foreignTo(owner, previous, isGuest) === null)]
-      .map((file) => ({ name: movedName(file.number, "aside", ownTag), rooms: reservedIn(game, file, nowMs) }))
+      .map((file) => ({
+        name: file.kind === "aside" ? file.name : movedName(file.number, "aside", storedTag),
+        rooms: reservedIn(game, file, nowMs)
+      }))
       .filter(({ rooms }) => rooms.length > 0)
 
     const writes = [...copies.writes, ...blocked.writes]
-    if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
+    if (stored === null || storedTag !== ownTag) {
+      writes.push({
+        name: Owner.fileName,
+        bytes: Owner.encode({ ...owner, ...formerTags.length > 0 && { formerTags } })
+      })
+    }
     const logs = [
       ...Earlier.orphansIn(all),
       ...aside,

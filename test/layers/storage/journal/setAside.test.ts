@@ -118,6 +118,13 @@ describe("a stored match", () => {
       assert.deepEqual((yield* run(again.left, { invitation: otherInvitation, guest: true })).rooms, [])
     })))
 
+  it("that was set aside in an open cluster still returns after the cluster has become private", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const open = yield* run(yield* stored, version2)
+      const moved = yield* run(open.left, { ...version2, invitation })
+      assert.deepEqual((yield* run(moved.left, { invitation })).rooms, [last])
+    })))
+
   it("of a release that did not record its cluster is continued", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = yield* stored

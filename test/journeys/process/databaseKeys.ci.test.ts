@@ -60,7 +60,7 @@ test.skipIf(!hasPostgres)(
     const staging = await serve(copy)
     await together([staging])
     assert.equal(await (await enter(file, [staging])).add("s"), "a01bs")
-    assert.match(staging.stderr, /link refused.*different databases/)
+    await eventually("the refusal", async () => /link refused.*different databases/.exec(staging.stderr))
     assert.equal(await add("d"), "a01bcd")
     await together(servers)
   },

@@ -16,6 +16,7 @@ export type { BotContext } from "../core/host/Bot.ts"
 export type { Answer, ErasedAccount, Lifetime } from "../core/room/Rules.ts"
 export type {
   Context,
+  CurrentTurn,
   Dice,
   LobbyContext,
   Player,
@@ -23,9 +24,9 @@ export type {
   SetupContext,
   TimerContext
 } from "../games/form/Context.ts"
-export type { PredictionOptions, Standing } from "../games/form/Form.ts"
+export type { MatchEnd, PredictionOptions, Standing } from "../games/form/Form.ts"
 export { game } from "../games/form/Game.ts"
-export { move, moveForEveryone, timer, withoutDraft } from "../games/form/Marks.ts"
+export { move, moveForEveryone, outOfTurn, timer, withoutDraft } from "../games/form/Marks.ts"
 export {
   type AnyGame,
   type BackendSchemas,

@@ -20,6 +20,14 @@ export const reasonLengthMax = 160
 
 export const Actions = Schema.Array(Schema.Unknown).pipe(Schema.minItems(1), Schema.maxItems(actionsPerBatchMax))
 
+export const Seen = Schema.Array(Seq).pipe(Schema.maxItems(actionsPerBatchMax))
+
+/** The refusals of a late move. They become part of the room's state, and a client recognises them by their text. */
+export const lateReasons = {
+  play: "The move was made before this match began.",
+  turn: "The move was made before this turn began."
+} as const
+
 /** A player's seat or a spectator's name. */
 export const Actor = Schema.Union(SeatId, Profile.fields.name)
 export type Actor = typeof Actor.Type
@@ -29,6 +37,8 @@ export const Batch = Schema.Struct({
   number: Count,
   /** The last event that the sender had seen when it first sent the batch. */
   since: Seq,
+  /** For each action, the last event that its player had seen when making it. Missing if that is `since` for all. */
+  seen: optional(Seen),
   actions: Actions
 })
 export type Batch = typeof Batch.Type

@@ -2,7 +2,8 @@
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { reasonLengthMax } from "./Action.ts"
-import { Count, type PeerId, SeatId } from "./Ids.ts"
+import { Count, type PeerId } from "./Ids.ts"
+import { MatchEnd } from "./Match.ts"
 import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 
@@ -47,6 +48,6 @@ export const BackendRecord = Schema.Struct({
   /** The hashes of the keys of the latest calls that ended a match or repaired the state. */
   calls: optional(Schema.Array(Count).pipe(Schema.maxItems(callsMax))),
   /** The latest match that the backend has ended. A game without matches then stays over. */
-  finished: optional(Schema.Struct({ round: Count, winner: Schema.NullOr(SeatId) }))
+  finished: optional(Schema.Struct({ round: Count, ...MatchEnd.fields }))
 })
 export type BackendRecord = typeof BackendRecord.Type

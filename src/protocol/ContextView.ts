@@ -1,5 +1,7 @@
 import { Schema } from "effect"
 import { Count, SeatId } from "./Ids.ts"
+import { MatchEnd } from "./Match.ts"
+import { optional } from "./Optional.ts"
 
 /** What clients see of the context of a game's rules. */
 export const ContextView = Schema.Struct({
@@ -9,7 +11,9 @@ export const ContextView = Schema.Struct({
     key: Schema.Union(Schema.Null, Schema.Number, Schema.String),
     dueTick: Count
   })),
-  result: Schema.NullOr(Schema.Struct({ winner: Schema.NullOr(SeatId) })),
+  /** `seats` are those who may move, or null if that is hidden. `dueTick` is null without a time limit. */
+  turn: optional(Schema.Struct({ seats: Schema.NullOr(Schema.Array(SeatId)), dueTick: Schema.NullOr(Count) })),
+  result: Schema.NullOr(MatchEnd),
   lobby: Schema.Unknown
 })
 export type ContextView = typeof ContextView.Type

@@ -6,7 +6,7 @@
  */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
-import { Actions, actionsPerBatchMax, Actor, digest, Receipts } from "./Action.ts"
+import { Actions, actionsPerBatchMax, Actor, digest, Receipts, Seen } from "./Action.ts"
 import { announcedFields } from "./Announced.ts"
 import { BackendRecord, FormerAccounts, keyBytes } from "./BackendRecord.ts"
 import { bodyBytesMax } from "./Frame.ts"
@@ -20,7 +20,7 @@ import { Pause, Placement } from "./Placement.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { MatchRequest, OpenRooms } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
-import { RoomTime } from "./RoomTime.ts"
+import { Outages, RoomTime } from "./RoomTime.ts"
 import { RulesId, Stranded, Undo } from "./RulesId.ts"
 import { CurrentToken } from "./SeatTokens.ts"
 import { Cause, Suspension } from "./Suspension.ts"
@@ -166,12 +166,17 @@ export const Acted = Schema.TaggedStruct("acted", {
 /** A bot takes over a seat whose player stayed away. */
 export const Substituted = Schema.TaggedStruct("substituted", { ...numbered, seat: SeatId })
 
+/** All players of the match have stayed away, so it ends without a winner. */
+const Abandoned = Schema.TaggedStruct("abandoned", numbered)
+
 /** A batch of game actions (see `Action.ts`). `batch` is missing for a substitute bot, which needs no receipt. */
 export const ActionsTaken = Schema.TaggedStruct("actions", {
   ...numbered,
   by: Actor,
   actions: Actions,
   batch: optional(Schema.Struct({ sender: TokenHash, number: Count, digest })),
+  /** See `Batch`. Without it, no action is late. */
+  seen: optional(Seen),
   /** `[index, action]` for each action at which the rules have failed. `actions` has a placeholder there. */
   failed: optional(Schema.Array(Schema.Tuple(Count, Schema.Unknown)).pipe(Schema.maxItems(actionsPerBatchMax))),
   /** The errors of the first few of those, with which every node can save a recording. */
@@ -229,6 +234,8 @@ const Timed = Schema.TaggedStruct("timed", {
   atMs: Count,
   /** Turns `RoomTime.pauses` on or off. */
   countsPauses: optional(Schema.Boolean),
+  /** The parts of that time in which nobody could play (see `core/room/Outages`). */
+  outages: optional(Outages),
   dateMs
 })
 
@@ -311,7 +318,8 @@ export const Event = Schema.Union(
   Placed,
   Continued,
   Recalled,
-  Idled
+  Idled,
+  Abandoned
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -374,6 +382,10 @@ export const RoomSnapshot = Schema.Struct({
   seats: Schema.Array(SeatRecord).pipe(Schema.maxItems(seatsMax)),
   /** Null for drop-in games, which have no matches. */
   match: Schema.NullOr(Match),
+  /** The events at which play and the current turn began. `play` is null until the countdown is over. */
+  began: optional(Schema.Struct({ play: Schema.NullOr(Seq), turn: Seq })),
+  /** The tick at which a player last returned to a match from which all were away. */
+  reunitedAt: optional(Clock),
   /** Set if the room has a moderator, or its rules have locked it or removed a player. */
   moderation: optional(Moderation),
   /** The aliases of removed players. */

@@ -3,7 +3,7 @@
  * that page are generated from these. A released version only ever gains optional fields and new messages.
  */
 import { Schema } from "effect"
-import { actionsPerBatchMax } from "./Action.ts"
+import { actionsPerBatchMax, Seen } from "./Action.ts"
 import { Clock, Count, Epoch, RoomId, Seq } from "./Ids.ts"
 import { tokenLengthMax } from "./Limits.ts"
 import { RoomOptions, Stage } from "./Match.ts"
@@ -56,6 +56,7 @@ export type Join = typeof Join.Type
 const Actions = message("actions", "A batch of actions. Send the next one only after its results.", {
   number: Count.pipe(Schema.positive()),
   since: Seq,
+  seen: optional(Seen),
   actions: Schema.Array(Value).pipe(Schema.minItems(1), Schema.maxItems(actionsPerBatchMax))
 })
 export type Actions = typeof Actions.Type
@@ -64,7 +65,10 @@ export const JsonRequest = Schema.Union(
   Join,
   Actions,
   message("input", "Replaces the player's held input.", { input: Value }),
-  message("ready", "Sets whether the player wants the next match to begin.", { ready: Schema.Boolean }),
+  message("ready", "Sets whether the player wants the next match to begin.", {
+    ready: Schema.Boolean,
+    options: optional(RoomOptions)
+  }),
   message("add-bot", "Asks for a bot.", { level: optional(BotLevel) }),
   message("token", "Replaces the account's token before it expires.", { token: Token }),
   message("leave", "Gives up the seat and ends the session.", {}),
@@ -101,7 +105,12 @@ const State = Schema.Struct({
   })),
   options: RoomOptions,
   lobby: Value,
-  result: Schema.NullOr(Schema.Struct({ winner: Schema.NullOr(Schema.Int) })),
+  result: Schema.NullOr(
+    Schema.Struct({ winner: Schema.NullOr(Schema.Int), winners: optional(Seats), data: optional(Value) })
+  ),
+  turn: optional(Schema.NullOr(
+    Schema.Struct({ seats: Schema.NullOr(Seats), mine: Schema.Boolean, msLeft: Schema.NullOr(Schema.Int) })
+  )),
   timers: Schema.Array(Schema.Struct({
     name: Schema.String,
     key: Schema.Union(Schema.Null, Schema.Number, Schema.String),
@@ -124,6 +133,7 @@ const news = {
 
 const Result = Schema.Struct({
   status: Schema.Literal("applied", "refused", "cancelled", "unknown"),
+  late: optional(Schema.Literal(true)),
   message: optional(Schema.String)
 })
 export type Result = typeof Result.Type
@@ -161,7 +171,8 @@ export const Ticket = Schema.Struct({
   epoch: Epoch,
   position: StoredPosition.omit("seq", "clock"),
   grant: optional(Grant),
-  /** Set if the player is ready: the round that it waits to follow. */
-  readyAfter: optional(Count)
+  /** Set if the player is ready: the round that it waits to follow, and the options that it has seen. */
+  readyAfter: optional(Count),
+  readyFor: optional(RoomOptions)
 })
 export type Ticket = typeof Ticket.Type

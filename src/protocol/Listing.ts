@@ -12,6 +12,8 @@ const seats = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schem
 
 /** The result of the game's `summary` for a seat. */
 const summary = optional(Schema.Unknown)
+/** Set if the game has turns, and waits for this seat. */
+const hasTurn = optional(Schema.Literal(true))
 
 /** Times are in milliseconds since 1970. Release 0.4.0 stores none of the optional fields. */
 export const Listing = Schema.Struct({
@@ -19,7 +21,7 @@ export const Listing = Schema.Struct({
   wakeAtMs: Schema.NullOr(Count),
   deadlineAtMs: Schema.NullOr(Count),
   stage: Schema.NullOr(Stage),
-  players: seats(Schema.Struct({ ...player, id: Schema.NullOr(Account.fields.id), summary })),
+  players: seats(Schema.Struct({ ...player, id: Schema.NullOr(Account.fields.id), summary, hasTurn })),
   /** Missing while the room is in play, awake or asleep. Read it with `statusOf`. */
   status: optional(Schema.Literal("suspended", "over")),
   former: optional(FormerAccounts),
@@ -47,6 +49,7 @@ export const OwnRoom = Schema.Struct({
   seat: SeatId,
   ...Listing.pick("deadlineAtMs", "stage").fields,
   summary,
+  hasTurn,
   /** Set if a game without matches is over. Otherwise `stage` shows it. */
   isOver: optional(Schema.Literal(true)),
   players: seats(Schema.Struct(player))

@@ -6,6 +6,7 @@
 import { Schema } from "effect"
 import { Clock, Count, Profile, SeatId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
+import { hashedAs } from "./Unhashed.ts"
 
 /** The maximum number of players in a match, which equals that of seats in a room. */
 export const playersMax = 256
@@ -31,19 +32,19 @@ export const Match = Schema.Struct({
   round: Count,
   /** The seats that are ready for a start or a rematch. */
   ready: Seats,
-  /** The number of start attempts so far. Each vote is for one attempt. */
+  /** Grows with each start attempt and each change of the options. A vote and a ready count only for their own ballot. */
   ballot: Count,
   /** The seats that have voted for the current attempt. */
   votes: Seats,
   /** The seats in the match, in ascending order. */
   players: Seats,
-  /** The tick at which the stage ends automatically, or null if it has no time limit. */
+  /** The tick at which the stage ends automatically, or null. Between matches, a start waits until then for a player. */
   until: Schema.NullOr(Clock),
   /** The seats that the match is waiting for. */
   awaited: Seats,
   /** The seats that bots have taken over because their players stayed away too long. */
   substituted: Seats,
-  /** The seats whose absence made the last start attempt fail. */
+  /** The seats whose absence or idleness made the last start attempt fail. */
   absent: Seats,
   /** Each seat's latest input received while play was paused. It is applied in the first tick of play. */
   held: Schema.Array(Schema.Tuple(SeatId, Schema.Unknown)).pipe(Schema.maxItems(playersMax))
@@ -54,16 +55,30 @@ export type Match = typeof Match.Type
 export const MatchView = Match.omit("held")
 export type MatchView = typeof MatchView.Type
 
+/** How a match has ended. `winner` is null unless exactly one player has won. `winners` comes with several, or with `data`. */
+export const MatchEnd = Schema.Struct({
+  winner: Schema.NullOr(SeatId),
+  winners: optional(Seats),
+  data: optional(Schema.Unknown)
+})
+export type MatchEnd = typeof MatchEnd.Type
+
 /** A match action by a seat, as opposed to a game input. */
 export const Act = Schema.Literal("ready", "unready", "vote")
 export type Act = typeof Act.Type
 
 const optionsMax = 16
 
-/** The game-specific options that a room is opened with: at most 16 booleans, numbers or short strings. */
+const optionScalars = [Schema.Boolean, Schema.JsonNumber, Schema.String.pipe(Schema.maxLength(64))] as const
+
+/** What options may hold, for messages. */
+export const optionLimits = "up to 16 numbers, booleans, strings of up to 64 characters, and lists of up to 32 of those"
+
+/** The game-specific options that a room is opened with. */
 export const RoomOptions = Schema.Record({
   key: Schema.String.pipe(Schema.pattern(/^[a-z][A-Za-z0-9]{0,31}$/)),
-  value: Schema.Union(Schema.Boolean, Schema.JsonNumber, Schema.String.pipe(Schema.maxLength(64)))
+  value: Schema.Union(...optionScalars, Schema.Array(Schema.Union(...optionScalars)).pipe(Schema.maxItems(32)))
+    .annotations(hashedAs(Schema.Union(...optionScalars)))
 }).pipe(Schema.filter((options) => Object.keys(options).length <= optionsMax))
 export type RoomOptions = typeof RoomOptions.Type
 

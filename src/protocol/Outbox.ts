@@ -5,7 +5,7 @@
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { Count, Profile, RoomSecret, SeatId, Seq } from "./Ids.ts"
-import { RoomOptions } from "./Match.ts"
+import { MatchEnd, RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
 
 /** The hard limit. A room pauses well before it. */
@@ -31,7 +31,7 @@ export const MatchResult = Schema.Struct({
   /** The match's number within its room, from 1. */
   round: Count,
   options: Schema.NullOr(RoomOptions),
-  winner: Schema.NullOr(SeatId),
+  ...MatchEnd.fields,
   /** Everybody who took part, in the order of their seats. `score` is null for a player without a standing. */
   players: upTo(Schema.Struct({ ...participant, score: Schema.NullOr(Schema.Number), left: Schema.Boolean }))
 })

@@ -1,9 +1,19 @@
-/** A room's record of real time. Only games with a `lifetime`, timers or `onWake` have one. */
+/** A room's record of real time. Only games with a `lifetime`, timers, turns or `onWake` have one. */
 import { Schema } from "effect"
-import { SeatId } from "./Ids.ts"
+import { Count, SeatId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 
 const Ms = Schema.Finite
+
+export const outagesMax = 16
+
+/** `[from, until]` in milliseconds since 1970, in the order of their beginnings. They may overlap. */
+export const Outages = Schema.Array(Schema.Tuple(Count, Count)).pipe(Schema.maxItems(outagesMax))
+export type Outages = typeof Outages.Type
+
+/** When a shard was last known to be played, and its recent outages (see `core/cluster/Uptime`). */
+export const UptimeRecord = Schema.Struct({ upAtMs: Count, outages: Outages })
+export type UptimeRecord = typeof UptimeRecord.Type
 
 /** All times but `originMs` are milliseconds since the room opened. */
 export const RoomTime = Schema.Struct({

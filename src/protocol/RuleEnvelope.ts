@@ -15,14 +15,42 @@ export const envelopeFormat = 1
 
 const Seat = Schema.typeSchema(SeatId)
 
+/** Stored rooms know their game by the hash of its schemas, so a new field must stay out of it. */
+const added = <A, I>(schema: Schema.Schema<A, I>) => optional(schema.annotations(unhashed))
+const flag = added(Schema.Literal(true))
+
 const Timer = Schema.Struct({
   name: Schema.String,
   key: ContextView.fields.timers.value.fields.key,
   arg: optional(Schema.Unknown),
   /** On the scale of `RoomTime.elapsedMs`. */
-  atMs: Schema.Number
+  atMs: Schema.Number,
+  /** Set if the timer ends when this player leaves. */
+  seat: added(Seat),
+  /** Set if no outage postpones it. */
+  keepsDate: flag,
+  /** By how much outages have postponed it. */
+  grantedMs: added(Count)
 })
 export type Timer = typeof Timer.Type
+
+/** The name of the timer that ends a turn. No timer of a game can have it. */
+export const turnTimer = "~turn"
+
+const Turn = Schema.Struct({
+  /** The players to whom the turn was given. */
+  seats: Schema.Array(Seat),
+  /** Those of them who have neither finished nor left. */
+  waiting: Schema.Array(Seat),
+  ms: Schema.NullOr(Schema.Number),
+  /** Set if it was given to a list of seats, even of one. */
+  isShared: flag,
+  /** Set if each client learns only whether it may move. */
+  isHidden: flag,
+  /** Set from its end until the next turn begins. That outlasts the event only in a game without players. */
+  isOver: flag
+})
+export type Turn = typeof Turn.Type
 
 /** What a rule learns about its room, apart from accounts. */
 const Facts = Schema.Struct({
@@ -30,7 +58,7 @@ const Facts = Schema.Struct({
   /** How far the room's time is ahead of its ticks. */
   offsetMs: Schema.Int,
   /** The date at which the room's time was 0, in milliseconds since 1970. Missing until its log has a date. */
-  originMs: optional(Schema.Int.annotations(unhashed)),
+  originMs: added(Schema.Int),
   stage: Stage,
   /** The tick at which the countdown ends. */
   startTick: Schema.NullOr(Count),
@@ -55,10 +83,15 @@ const fields = {
   /** In the order in which they fire. The first one is the room's deadline. */
   timers: Schema.Array(Timer),
   result: Schema.NullOr(Schema.Struct({
-    /** Missing if the scores decide. */
+    /** Missing until the scores have decided, and in a log without a date. */
     winner: optional(Schema.NullOr(Seat)),
+    /** Set if there are several. */
+    winners: added(Schema.Array(Seat)),
+    data: added(Schema.Unknown),
     scores: Schema.NullOr(Schema.Record({ key: Schema.String, value: Schema.Number }))
   })),
+  /** Set in a game with `turns`, from `setup` until its end. */
+  turn: added(Turn),
   /** Set with `prediction`, because clients run the rules without the room. */
   facts: optional(Facts)
 }

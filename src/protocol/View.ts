@@ -68,6 +68,8 @@ export const OwnView = Schema.Struct({
   ack: Ack,
   /** The result of the game's `privateView`. Null if it has none, or if the seat has not joined the game. */
   privateView: Schema.Unknown,
+  /** Set if the turn is hidden, and this seat may move. */
+  hasTurn: optional(Schema.Literal(true)).annotations(rare),
   /** The recent events that the rules have announced to this seat. */
   events: announced.events
 })

@@ -44,7 +44,7 @@ class SessionError(Exception):
 
 
 class ActionError(Exception):
-    """An action was "refused" or "cancelled", or its `status` is "unknown": it was applied at most once."""
+    """An action was "refused", "late" or "cancelled", or its `status` is "unknown": it was applied at most once."""
 
     def __init__(self, status: str, message: str) -> None:
         super().__init__(message)
@@ -59,6 +59,8 @@ class Server(NamedTuple):
 class Pending(NamedTuple):
     text: str
     result: "Future[None]"
+    # The last event that the program could see when it made the move.
+    seen: int | None
 
 
 def server_of(link: str, key: str) -> Server:
@@ -102,7 +104,7 @@ class Room:
         self._changed = threading.Condition()
         self._notices: deque[Notice] = deque()
         self._input: str | None = None
-        self._ready: tuple[int, bool] | None = None
+        self._ready: tuple[int, dict[str, Any]] | None = None
         self._ready_calls = 0
         self._bots: deque[str] = deque()
         self._waiting: deque[Pending] = deque()
@@ -141,7 +143,7 @@ class Room:
 
     def send(self, action: Any) -> "Future[None]":
         """Applies an action exactly once and in order. The future completes when `state` shows it, or fails with ActionError."""
-        pending = Pending(encode(action), Future())
+        pending = Pending(encode(action), Future(), None if self.state is None else self.state["seq"])
         # An action may be on its way at any moment, so it cannot be cancelled.
         pending.result.set_running_or_notify_cancel()
         with self._changed:
@@ -166,10 +168,11 @@ class Room:
             self._wake()
 
     def set_ready(self, ready: bool = True) -> None:
-        """Sets whether the player wants the next match to begin."""
+        """Sets whether the player wants the next match to begin, with the options that `state` shows."""
         with self._changed:
             self._ready_calls += 1
-            self._ready = (self._ready_calls, bool(ready))
+            seen = {} if self.state is None else {"options": self.state["options"]}
+            self._ready = (self._ready_calls, {"type": "ready", "ready": bool(ready), **seen})
         self._wake()
 
     def add_bot(self, level: str = "medium") -> None:
@@ -289,7 +292,7 @@ class Room:
             self._wished.clear()
             ready = self._ready
             if ready is not None and ready != sent_ready:
-                await socket.send(encode({"type": "ready", "ready": ready[1]}))
+                await socket.send(encode(ready[1]))
             sent_ready = ready
             token = self._token()
             requests: dict[str, str | None] = {
@@ -318,7 +321,9 @@ class Room:
             self._batch.append(self._waiting.popleft())
         self._number += 1
         actions = ",".join(pending.text for pending in self._batch)
-        self._batch_text = f'{{"type":"actions","number":{self._number},"since":{self.state["seq"]},"actions":[{actions}]}}'
+        since = self.state["seq"]
+        seen = [since if pending.seen is None else pending.seen for pending in self._batch]
+        self._batch_text = f'{{"type":"actions","number":{self._number},"since":{since},"seen":{seen},"actions":[{actions}]}}'
         return self._batch_text
 
     async def _receive(self, socket: Any) -> None:
@@ -347,7 +352,7 @@ class Room:
                 if result["status"] == "applied":
                     pending.result.set_result(None)
                 else:
-                    pending.result.set_exception(ActionError(result["status"], result["message"]))
+                    pending.result.set_exception(ActionError("late" if result.get("late") else result["status"], result["message"]))
             self._wished.set()
         elif kind == "servers":
             known = [Server(one["url"], one["key"]) for one in message["servers"]] + self._advertised
@@ -369,8 +374,9 @@ class Room:
         notices = [Notice("events-missed")] if message.get("eventsMissed") else []
         notices += [Notice("event", one["event"]) for one in message.get("events", [])]
         with self._changed:
-            # A request to play applies to one match.
-            if before and before["match"] and state["match"] and before["match"]["round"] != state["match"]["round"]:
+            # A request to play applies to one match, and to the options that it was made for.
+            is_same = before and before["match"] and state["match"] and before["match"]["round"] == state["match"]["round"]
+            if before and before["match"] and not (is_same and before["options"] == state["options"]):
                 self._ready = None
                 self._wished.set()
             if not self.is_connected:

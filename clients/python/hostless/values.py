@@ -26,11 +26,26 @@ class Timer(TypedDict):
     msLeft: int
 
 
-class Result(TypedDict):
+class TeamResult(TypedDict, total=False):
+    winners: list[int]
+    data: Any
+
+
+class Result(TeamResult):
     winner: int | None
 
 
-class State(TypedDict):
+class Turn(TypedDict):
+    seats: list[int] | None
+    mine: bool
+    msLeft: int | None
+
+
+class StateWithTurns(TypedDict, total=False):
+    turn: Turn | None
+
+
+class State(StateWithTurns):
     """The room as this player sees it. Successive states share their unchanged parts, so do not modify one."""
 
     room: str
@@ -44,7 +59,7 @@ class State(TypedDict):
     privateView: Any
     players: list[Player]
     match: Match | None
-    options: dict[str, bool | float | str]
+    options: dict[str, bool | float | str | list[bool | float | str]]
     lobby: Any
     result: Result | None
     timers: list[Timer]

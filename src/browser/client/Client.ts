@@ -60,8 +60,8 @@ export class Client {
   /** The lowest recent round-trip time. Higher ones mostly measure how busy this client was. */
   pingMs: number | null = null
 
-  /** The round after which an earlier session was ready. It applies to the next room that is entered. @internal */
-  readyAfter: number | null = null
+  /** What an earlier session was ready for. It applies to the next room that is entered. @internal */
+  wasReady: Pick<Acts.Acts, "options" | "round"> | null = null
 
   private renewsTokens = true
   private schemas: Schemas = {}
@@ -185,8 +185,8 @@ export class Client {
   enter(room: RoomId, player: Session.Player | null, spectatorName: string, played?: Positions.Played): void {
     if (room !== this.session.room) {
       this.play.enter()
-      this.acts = this.readyAfter === null ? Acts.initial : { ...Acts.initial, wants: true, round: this.readyAfter }
-      this.readyAfter = null
+      this.acts = { ...Acts.initial, ...this.wasReady, wants: this.wasReady !== null }
+      this.wasReady = null
     } else if (player === null) this.play.unseat()
     this.put({ _tag: "enter", room, player, spectatorName, played })
   }

@@ -235,6 +235,9 @@ export class ConnectedRoom implements Room {
   get lobby() {
     return this.state!.lobby
   }
+  get turn() {
+    return this.state!.turn
+  }
   get result() {
     return this.state!.result
   }
@@ -293,7 +296,7 @@ export class ConnectedRoom implements Room {
     return { privateView, ...drawn, ...own, players, seat, waiting, nowMs, passedMs }
   }
 
-  readonly timeLeft = (timer: string, key: unknown = null): number | null => this.countdowns.timeLeft(timer, key)
+  readonly timeLeft = (timer?: string, key?: unknown): number | null => this.countdowns.timeLeft(timer, key)
 
   readonly setInput = (input: unknown): void => this.client.setInput(input)
 
@@ -316,6 +319,7 @@ export class ConnectedRoom implements Room {
 
   readonly setReady = (isReady = true): void => {
     if (!this.takeTurns(isReady)) this.client.setReady(isReady)
+    if (isReady) this.finder.quick.readied()
     this.refresh()
   }
 
@@ -601,7 +605,7 @@ export class ConnectedRoom implements Room {
         confirmed.seat,
         client.play.idles
       )
-      const state = { ...confirmed, ...predicted, ...contextOf(before, this.shown, this.game) }
+      const state = { ...confirmed, ...predicted, ...contextOf(before, this.shown, confirmed.seat, this.game) }
       this.state = state
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {

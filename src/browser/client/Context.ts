@@ -1,14 +1,25 @@
 /** The public part of the rules' context, as a room presents it. */
 import type { ReceivedView } from "../../core/client/session/Views.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
+import { isOpen } from "../../core/room/Match.ts"
 import type { MatchEnd } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
 import type { Room, RoomState } from "./Room.ts"
 
+/** Whose turn it is. */
+export interface Turn {
+  /** The players who may still move. Null if the game hides them. */
+  readonly seats: ReadonlyArray<number> | null
+  /** Whether the local player is one of them. */
+  readonly mine: boolean
+}
+
 export interface ContextState<G extends AnyGame> {
   /** The state of the game's `lobby`, or null if it has none. */
   readonly lobby: G["~types"]["lobby"]
+  /** Null unless the game has `turns` and is being played. */
+  readonly turn: Turn | null
   /** Null unless the match is over. */
   readonly result: MatchEnd | null
   /** The options of the current or next match. */
@@ -17,10 +28,11 @@ export interface ContextState<G extends AnyGame> {
 
 export interface ContextRoom<G extends AnyGame> extends ContextState<G> {
   /**
-   * The milliseconds until this timer is due, or null if it is not running. It counts down between views.
+   * The milliseconds until this timer is due, or without a name until the turn ends. Null if it is not running. It counts down
+   * between views.
    * @throws ClientError unless the game's `shownTimers` has the name.
    */
-  timeLeft(timer: G["~types"]["timer"], key?: string | number | null): number | null
+  timeLeft(timer?: G["~types"]["timer"], key?: string | number | null): number | null
   subscribe(listener: (state: RoomState<G> & ContextState<G>) => void): () => void
 }
 
@@ -46,17 +58,19 @@ export class Countdowns {
     }
   }
 
-  timeLeft(name: string, key: unknown): number | null {
+  timeLeft(name?: string, key: unknown = null): number | null {
     const { game, last } = this
-    if (game?.shownTimers.includes(name) !== true) {
+    if (name !== undefined && game?.shownTimers.includes(name) !== true) {
       throw new ClientError("invalid", `The game's shownTimers do not include ${JSON.stringify(name)}.`)
     }
-    const timer = last?.view.context?.timers.find((one) => isTimer(one, name, key))
-    if (last === null || timer === undefined) return null
+    const context = last?.view.context
+    const dueTick = (name === undefined ? context?.turn : context?.timers.find((one) => isTimer(one, name, key)))
+      ?.dueTick
+    if (last === null || game === undefined || dueTick == null) return null
     const { clock, match } = last.view
     const fromTick = match?.stage === "countdown" ? match.until ?? clock : clock
-    const isRunning = match === null || match.stage === "playing"
+    const isRunning = match === null || match.stage === "playing" || isOpen(match)
     const passedMs = isRunning ? Math.max(0, (this.stoppedAtMs ?? this.nowMs()) - last.atMs) : 0
-    return Math.max(0, Math.round((timer.dueTick - fromTick) * 1_000 / game.tickRate - passedMs))
+    return Math.max(0, Math.round((dueTick - fromTick) * 1_000 / game.tickRate - passedMs))
   }
 }

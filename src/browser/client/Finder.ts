@@ -5,7 +5,7 @@ import type { ClientMessage, NodeMessage } from "../../protocol/Session.ts"
 import { parseCode, roomOfCode } from "../../protocol/Unlisted.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
-import { isPassing, QuickSearch, replaced } from "./QuickSearch.ts"
+import { isPassing, keyOf, QuickSearch, replaced } from "./QuickSearch.ts"
 import type { JoinOptions } from "./Room.ts"
 import { invalid, type Role, roomOf, type Seating } from "./Seating.ts"
 
@@ -59,8 +59,10 @@ export class Finder {
     if (unlisted) {
       const arrives = (going: Promise<void>): Promise<boolean> =>
         going.then(() => true, (error: ClientError) => isPassing(error) ? false : Promise.reject(error))
-      if (resumes && seats.created !== null && await arrives(go(seats.created))) return
+      const isSame = given.options === undefined || (seats.createdWith ?? keyOf(options)) === keyOf(options)
+      if (resumes && isSame && seats.created !== null && await arrives(go(seats.created))) return
       seats.created = await this.find({ _tag: "unlisted", options })
+      seats.createdWith = keyOf({ ...this.defaults, ...options })
       return go(seats.created)
     }
     if (role !== "play") invalid("quickMatch cannot be used with spectate or autoJoin.")

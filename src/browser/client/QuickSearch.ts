@@ -1,5 +1,5 @@
 /** A client's side of quick match, from the first request until the player's match begins (see `core/host/WaitingRooms`). */
-import { isOpen } from "../../core/room/Match.ts"
+import { isOn, isOpen } from "../../core/room/Match.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { ClientMessage } from "../../protocol/Session.ts"
@@ -26,7 +26,7 @@ interface Requests {
   readonly report: (error: ClientError) => void
 }
 
-const keyOf = (options: RoomOptions): string => JSON.stringify(options, Object.keys(options).sort())
+export const keyOf = (options: RoomOptions): string => JSON.stringify(options, Object.keys(options).sort())
 
 export class QuickSearch {
   /** The seat in which the player waits, and the request that the node answers when that should change. */
@@ -87,6 +87,17 @@ export class QuickSearch {
     if (isStarting || !this.seating.hasArrived || actions.flight !== null) return this.wait()
     if (typeof result === "string") this.move(result as RoomId)
     else if (result instanceof ClientError && isPassing(result)) this.move(null)
+  }
+
+  /** The player has got ready. If the match has begun without them, the search continues. */
+  readied(): void {
+    const { play: { seat, shown }, session: { room } } = this.client
+    const match = shown?.view.match
+    if (this.waiting?.room !== room || seat === null || match == null || !isOn(match) || match.players.includes(seat)) {
+      return
+    }
+    this.waiting = null
+    this.move(null)
   }
 
   /** The player has lost the seat. Returns whether the search continues, so that the app need not know. */

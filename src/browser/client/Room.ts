@@ -44,9 +44,9 @@ export interface Match {
   readonly players: ReadonlyArray<number>
   /** The seats that the match is waiting for. */
   readonly awaited: ReadonlyArray<number>
-  /** Seconds until the stage ends, rounded up. Null if it has no time limit. */
+  /** Seconds until the stage ends, rounded up, or null. Between matches, the start waits this long for a player. */
   readonly secondsLeft: number | null
-  /** The last value given to `setReady`. It is reset when a match begins. */
+  /** The last value given to `setReady`. It is reset when a match begins, and when the options change. */
   readonly ready: boolean
   /** The options of the current or next match. */
   readonly options?: RoomOptions | undefined
@@ -277,7 +277,7 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   setInput(input: InputOf<G>): void
   /**
    * Each function makes a move, which is applied exactly once and in order. It resolves when `view` shows its effect, and rejects
-   * with a `ClientError`, whose reason is `refused` if the rules refused it. With the game's `predictMoves`, the views show the
+   * with a `ClientError`, whose reason is `refused` if the rules refused it, or `late` if its turn or match is over. With the game's `predictMoves`, the views show the
    * move at once, and no longer do if it is rejected. With `prediction`, frames do the same by the move's own rule.
    */
   readonly moves: MoveCalls<ActionOf<G>, Promise<void>>

@@ -3,11 +3,12 @@ import type { ReceivedView } from "../../core/client/session/Views.ts"
 import { isSame } from "../../core/data/Same.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
+import { mayMoveIn } from "../../core/room/Turns.ts"
 import { seenFrom } from "../../core/tab/Viewpoint.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
-import type { ContextState } from "./Context.ts"
+import type { ContextState, Turn } from "./Context.ts"
 import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
 
@@ -151,17 +152,26 @@ export const stateOf = (
   }
 }
 
+const turnOf = (shown: ReceivedView, seat: number | null): Turn | null => {
+  const turn = shown.view.context?.turn
+  return turn === undefined ? null : { seats: turn.seats, mine: seat !== null && mayMoveIn(shown, seat) }
+}
+
 type Context = ContextState<AnyGame> & { readonly timers: unknown }
 
 /** Nothing unless the game comes from `game()`. The timers are there so that their changes reach the room's listeners. */
 export const contextOf = (
   before: Partial<Context> | null,
-  { view: { context, options } }: ReceivedView,
+  shown: ReceivedView,
+  seat: number | null,
   game: AnyGame | undefined
-): Context | undefined =>
-  context && {
+): Context | undefined => {
+  const { context, options } = shown.view
+  return context && {
     lobby: stable(before?.lobby, context.lobby),
+    turn: stable(before?.turn, turnOf(shown, seat)),
     result: stable(before?.result, context.result),
     options: stable(before?.options, { ...optionRulesOf(game)?.defaults, ...options }),
-    timers: stable(before?.timers, context.timers)
+    timers: stable(before?.timers, [context.timers, context.turn?.dueTick ?? null])
   }
+}

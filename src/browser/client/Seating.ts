@@ -1,5 +1,6 @@
 /** The room and seat that an app wants. They are stored, so that a reload resumes them. */
 import type { Played } from "../../core/client/session/Positions.ts"
+import { isEqual } from "../../core/data/StateHash.ts"
 import { playerOptionsProblem } from "../../core/room/context/PlayerOptions.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -147,7 +148,7 @@ export class Seating {
     const actual = this.client.cluster?.rooms.find(({ room }) => room === mainRoom)?.options
     if (options === undefined || this.wanted.room !== mainRoom || actual == null) return
     this.options = undefined
-    if (Object.entries(options).every(([name, value]) => actual[name] === value)) return
+    if (Object.entries(options).every(([name, value]) => isEqual(actual[name], value))) return
     console.warn(
       `hostless: the room "main" always has the game's default options, so ${JSON.stringify(options)} was not applied. `
         + "Name another room, or change the defaults."

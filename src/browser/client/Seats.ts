@@ -2,7 +2,7 @@
  * The one place where a client stores its seats. Each room has its own entries, so a page can play in several:
  * - `seat:ROOM`, the player's profile and first token, and `tokens:ROOM`, the tokens that have replaced that one.
  * - `seat`, a copy for the room that a client enters if it names none.
- * - `created`, the unlisted room that this tab has opened.
+ * - `created`, the unlisted room that this tab has opened, and `createdWith`, the options that it asked for.
  * - `searched`, the options of this tab's latest quick match.
  * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume. Seats on a server were listed
  *   there up to 0.4.0, and are now in the `MatchIndex`.
@@ -73,6 +73,14 @@ export class Seats {
 
   set created(room: RoomId | null) {
     this.store.write("created", room ?? "")
+  }
+
+  get createdWith(): string | null {
+    return this.store.read("createdWith")
+  }
+
+  set createdWith(options: string) {
+    this.store.write("createdWith", options)
   }
 
   get searched(): string | null {

@@ -34,6 +34,8 @@ export interface OwnRoom<Summary = unknown> {
   readonly stage: Stage | null
   /** Whether the match, or a game without matches, has finished. */
   readonly isOver: boolean
+  /** Set if the game has `turns`, and waits for this player. */
+  readonly hasTurn?: true
   /** When the rules' deadline is due, in milliseconds since 1970. Null if there is none. */
   readonly deadlineAtMs: number | null
   /** What the game's `summary` returns for this seat. Missing until the seat has joined the game. */

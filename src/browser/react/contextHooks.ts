@@ -1,10 +1,10 @@
-/** The hooks for moves, the lobby, the result and timers. */
+/** The hooks for moves, turns, the lobby, the result and timers. */
 // oxlint-disable no-restricted-globals -- A component follows the page's own clock.
 import * as React from "react"
 import type { MatchEnd, MoveCalls } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ClientError } from "../client/ClientError.ts"
-import type { ContextRoom } from "../client/Context.ts"
+import type { ContextRoom, Turn } from "../client/Context.ts"
 import type { ActionOf, Room } from "../client/Room.ts"
 
 type Joined<G extends AnyGame> = Room<G> & NoInfer<ContextRoom<G>>
@@ -48,14 +48,17 @@ export const useLobby = <G extends AnyGame>(room: Joined<G>): G["~types"]["lobby
 export const useOptions = <G extends AnyGame>(room: Joined<G>): G["~types"]["options"] =>
   useRead(room.subscribe, () => room.options)
 
+/** Whose turn it is, or null unless the game has `turns` and is being played. */
+export const useTurn = <G extends AnyGame>(room: Joined<G>): Turn | null => useRead(room.subscribe, () => room.turn)
+
 /** How the match has ended, or null unless it is over. */
 export const useResult = <G extends AnyGame>(room: Joined<G>): MatchEnd | null =>
   useRead(room.subscribe, () => room.result)
 
-/** The seconds left on one of the game's `shownTimers`, rounded up, or null if it is not running. */
+/** The seconds left of the turn, or on one of the game's `shownTimers`, rounded up. Null if it is not running. */
 export const useSecondsLeft = <G extends AnyGame>(
   room: Joined<G>,
-  timer: G["~types"]["timer"],
+  timer?: G["~types"]["timer"],
   key?: string | number | null
 ): number | null => {
   const read = React.useCallback((): number | null => room.timeLeft(timer, key), [key, room, timer])

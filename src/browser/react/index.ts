@@ -11,7 +11,7 @@
  * }
  * ```
  */
-export { type MovesResult, useLobby, useMoves, useOptions, useResult, useSecondsLeft } from "./contextHooks.ts"
+export { type MovesResult, useLobby, useMoves, useOptions, useResult, useSecondsLeft, useTurn } from "./contextHooks.ts"
 export {
   type BasicRoom,
   type RoomResult,

@@ -36,6 +36,7 @@ const kinds = {
   "account's data": { schema: "AccountData", bytesMax: accountBytesMax },
   "player's choice": { schema: "PlayerOptions", bytesMax: Infinity },
   "timer's argument": { schema: "timer", bytesMax: effectBytesMax },
+  "result's data": { schema: "Result", bytesMax: eventBytesMax },
   "set of options": { schema: "Options", bytesMax: Infinity }
 }
 

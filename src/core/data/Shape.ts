@@ -3,19 +3,13 @@
  * because the bounds that a schema reports depend on the release that built it.
  */
 import type { Schema, SchemaAST } from "effect"
-import { unhashedKey } from "../../protocol/Unhashed.ts"
+import { hashedAsKey, unhashedKey } from "../../protocol/Unhashed.ts"
 import { hash } from "./StateHash.ts"
-
-const hashedAsKey = Symbol.for("hostless/Shape/hashedAs")
-
-/** Gives a schema the hash of another, which stored rooms know it by. */
-export const hashedAs = ({ ast }: Schema.Schema.All): { readonly [hashedAsKey]: SchemaAST.AST } => ({
-  [hashedAsKey]: ast
-})
 
 type Suspended = ReadonlyArray<SchemaAST.AST>
 
-const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
+const shapeOf = (given: SchemaAST.AST, within: Suspended): unknown => {
+  const ast = given.annotations[hashedAsKey] as SchemaAST.AST | undefined ?? given
   const all = (asts: ReadonlyArray<SchemaAST.AST>) => asts.map((inner) => shapeOf(inner, within))
   switch (ast._tag) {
     case "Literal":
@@ -52,7 +46,7 @@ const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
 
 /** The structural hash of the schemas, as an unsigned 32-bit integer. */
 export const shapeHash = (schemas: ReadonlyArray<Schema.Schema.All>): number =>
-  hash(schemas.map(({ ast }) => shapeOf(ast.annotations[hashedAsKey] as SchemaAST.AST | undefined ?? ast, [])))
+  hash(schemas.map(({ ast }) => shapeOf(ast, [])))
 
 /** The hash of the schemas that all nodes of a game must share. */
 export const gameShape = (

@@ -6,6 +6,8 @@ export interface BotContext<View = any, PrivateView = any> {
   readonly view: View
   readonly privateView: PrivateView
   readonly seat: number
+  /** False while it is another player's turn. @default true */
+  readonly mayMove?: boolean | undefined
   /** Returns a number with 0 ≤ r < 1. */
   readonly random: () => number
   /** Keeps what the bot stores in it until the next call. It is empty again after a change of host. */

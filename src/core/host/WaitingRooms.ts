@@ -57,6 +57,19 @@ export const isStalled = (rules: AnyRules, state: RoomState): boolean => {
   return gone > 0 && Seats.limit(rules, state.options) - gone < playersMin(rules, state)
 }
 
+/** Whether no match can begin, because players who do not get ready hold too many of the seats. */
+export const isBlocked = (rules: AnyRules, state: RoomState): boolean => {
+  const { match, options, seats } = state
+  if (match === null || !Match.isOpen(match)) return false
+  const idle = seats.filter(({ awaySince, seat }) => awaySince === null && match.absent.includes(seat)).length
+  return idle > 0 && Seats.limit(rules, options) - idle < playersMin(rules, state)
+}
+
+/** Whether a player of the last match is still here, and has not asked for another. */
+export const isLingering = ({ match, seats }: RoomState): boolean =>
+  match?.stage === "over" &&
+  seats.some(({ profile, seat }) => !profile.bot && match.players.includes(seat) && !match.ready.includes(seat))
+
 /** Whether quick match may take players out of the room. Those who have removed a player must not be led back to them. */
 export const mayDisband = ({ match, moderation, suspended }: RoomState): boolean =>
   (match === null || Match.isOpen(match)) && suspended === undefined && moderation?.isLocked !== true &&

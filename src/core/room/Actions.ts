@@ -14,13 +14,14 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../../protocol/Ids.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
 import { check, fitsExactly } from "../data/ClientValues.ts"
-import { hash } from "../data/StateHash.ts"
+import { hash, isEqual } from "../data/StateHash.ts"
 import { type Applying, around, callIn, withResult } from "./Applying.ts"
 import { isFinished } from "./BackendRecord.ts"
-import { moveProblem } from "./context/RuleNames.ts"
+import { moveOf, moveProblem } from "./context/RuleNames.ts"
 import * as Match from "./Match.ts"
 import type { AnyRules, Transition } from "./Rules.ts"
 import { callPublicly } from "./Trail.ts"
+import { lateness } from "./Turns.ts"
 
 /** Limits the size of a room's state: its receipts hold at most this many reasons in all. */
 const refusalsMax = 1_024
@@ -115,10 +116,10 @@ export const parsed = ({ parsing }: Pick<ActionRules, "parsing">, action: unknow
 export const isAction = ({ Action, parsing }: AnyRules, action: unknown): boolean =>
   Action !== undefined && fitsExactly(parsing?.Logged ?? Action, action)
 
-const isInLobby = ({ match }: RoomState): boolean => match !== null && !Match.isOn(match)
+export const isInLobby = ({ match }: RoomState): boolean => match !== null && !Match.isOn(match)
 
 /** The result of the rules, or why they do not get the move. The reasons become part of the room's state, so they must not change. */
-const attempt = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Transition | string => {
+const attempt = (rules: AnyRules, state: Applying, by: Actor, action: unknown, seen?: Seq): Transition | string => {
   const { moderation, seats } = state
   if (!isAction(rules, action)) return notAnAction
   if (isFinished(state)) return "The match is over."
@@ -129,7 +130,9 @@ const attempt = (rules: AnyRules, state: Applying, by: Actor, action: unknown): 
   }
   if (!seats.some(({ seat }) => seat === by)) return "You have no seat in this room."
   if (moderation?.muted.includes(by) === true) return "The moderator has muted you."
-  return isInLobby(state) ? callIn(rules, state, "move", action, by) : callPublicly(rules, state, ["move", action, by])
+  if (isInLobby(state)) return callIn(rules, state, "move", action, by)
+  const late = seen === undefined ? null : lateness(state, rules.moves[moveOf(action)]?.scope ?? "room", seen)
+  return late ?? callPublicly(rules, state, ["move", action, by])
 }
 
 /** Ends a match that the game's new state has decided. */
@@ -158,8 +161,8 @@ const toBlame = (
   return invalid.length > 0 ? invalid : names
 }
 
-/** Applies the options that an action in the lobby has set, or returns the reason for refusing that action. */
-const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
+/** Applies the options that a move or a timer of the lobby has set, or returns the reason for refusing them. */
+export const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
   const { commands = [], match, seats } = state
   const changes = commands.flatMap((command) => command._tag === "options" ? [command.options] : [])
   if (changes.length === 0) return state
@@ -170,12 +173,13 @@ const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
   if (seats.length > max) return "The room has too many players for these options."
   if (match!.stage === "starting" && match!.players.length < min) return "The match is already starting."
   const next = { ...state, options, commands: commands.filter(({ _tag }) => _tag !== "options") }
-  return { ...next, match: Match.considered(match!, around(rules, next)) }
+  const isChanged = state.dated !== undefined && !isEqual(options, state.options)
+  return { ...next, match: isChanged ? Match.reopened(match!) : Match.considered(match!, around(rules, next)) }
 }
 
 /** The room after one action, or the reason for refusing it. */
-const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Applying | string => {
-  const result = attempt(rules, state, by, action)
+const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown, seen?: Seq): Applying | string => {
+  const result = attempt(rules, state, by, action, seen)
   if (typeof result === "string") return result
   if (result.refusal !== null) return result.refusal
   const next = withResult(state, result)
@@ -199,7 +203,7 @@ export const storedReason = (reason: string): string => reason.slice(0, reasonLe
 export const apply = (
   rules: AnyRules,
   { retried: _retried, ...before }: RoomState,
-  { actions, batch, by, failed, seq }: EventOf<"actions">
+  { actions, batch, by, failed, seen, seq }: EventOf<"actions">
 ): Applying => {
   const refusals: Array<readonly [number, string]> = []
   const state = actions.reduce((now: Applying, action, index) => {
@@ -209,7 +213,7 @@ export const apply = (
       ? "The game is paused in the inspector."
       : failed?.some(([at]) => at === index)
       ? "The game could not make this move."
-      : after(rules, now, by, action)
+      : after(rules, now, by, action, seen?.[index])
     if (typeof next !== "string") return next
     refusals.push([index, storedReason(next)])
     return now

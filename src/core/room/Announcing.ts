@@ -59,7 +59,7 @@ export const eventOf = ({ Event }: Pick<AnyRules, "Event">, { event, to }: Annou
     : check("event", event, isKept ? undefined : Event)
   if (typeof checked === "string") throw new TypeError(checked)
   if (to !== undefined && !Number.isInteger(to)) {
-    throw new TypeError("ctx.announce takes one event, and then optionally { to: seat } with the number of a seat.")
+    throw new TypeError("ctx.announce takes one event, and then optionally { to } with a seat or a list of seats.")
   }
   return checked.value
 }

@@ -1,11 +1,13 @@
 /** A room's state in the middle of an event, with the commands that its rules have returned so far. */
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import { isQuickRoom } from "../../protocol/Unlisted.ts"
 import { asStored } from "../data/StoredForm.ts"
 import { isFinished, isUnclaimed } from "./BackendRecord.ts"
 import type { Command } from "./Commands.ts"
-import type * as Match from "./Match.ts"
+import { type Around, reconnectSeconds } from "./Match.ts"
 import { ruleReturns } from "./RuleReturns.ts"
 import type { AnyRules, RuleCall, Transition } from "./Rules.ts"
+import { turnBegun } from "./Turns.ts"
 
 export interface Applying extends RoomState {
   readonly commands?: ReadonlyArray<Command>
@@ -40,17 +42,30 @@ export const withResult = (state: Applying, { commands, state: game }: Transitio
   if (commands.length === 0) return { ...state, game }
   const alarm = commands.find((command) => command._tag === "alarm")
   const time = alarm && state.time && { time: { ...state.time, deadlineMs: isFinished(state) ? null : alarm.atMs } }
-  return { ...state, ...time, game, commands: [...state.commands ?? [], ...commands] }
+  const turn = commands.some((command) => command._tag === "turn") && turnBegun(state)
+  return { ...state, ...time, ...turn, game, commands: [...state.commands ?? [], ...commands] }
 }
 
 /** The room after a call that cannot be refused. */
 export const afterCall = (rules: AnyRules, state: Applying, ...call: RuleCall): Applying =>
   withResult(state, callIn(rules, state, ...call))
 
-export const around = (rules: AnyRules, state: RoomState): Match.Around => ({
+/** The tick until which an absent player may only be reconnecting. No start waits for that in a log without a date. */
+const reconnectingUntil = ({ tickRate }: AnyRules, { dated, seats }: RoomState): number => {
+  const since = seats.flatMap((record) =>
+    record.profile.bot === true || isUnclaimed(record) ? [] : record.awaySince ?? []
+  )
+  return dated === undefined ? 0 : Math.max(-Infinity, ...since) + reconnectSeconds * tickRate
+}
+
+export const around = (rules: AnyRules, state: RoomState): Around => ({
   clock: state.clock,
   tickRate: rules.tickRate,
   present: state.seats.filter((record) => record.awaySince === null).map((record) => record.seat).sort((a, b) => a - b),
+  awaitsUntil: reconnectingUntil(rules, state),
+  searchers: state.dated === undefined || !isQuickRoom(state.room)
+    ? []
+    : state.seats.flatMap(({ profile, seat }) => profile.bot === true ? [] : seat),
   // The first match waits for everybody whom the backend has given a seat.
   playersMin: state.match?.round === 0 && state.seats.some(isUnclaimed)
     ? Infinity

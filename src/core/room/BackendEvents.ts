@@ -9,6 +9,7 @@ import { forgotten } from "./Announcing.ts"
 import { afterCall, type Applying, callIn, withResult } from "./Applying.ts"
 import { idsOf, placeholderName, withCall, withRecord } from "./BackendRecord.ts"
 import * as CommandKeys from "./CommandKeys.ts"
+import { isEnvelope } from "./context/OwnState.ts"
 import * as Match from "./Match.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
@@ -36,7 +37,13 @@ const outboxWithout = (outbox: StoredOutbox, id: string): StoredOutbox => {
   }
 }
 
-/** Events, reasons for refusals and copies of earlier states may all quote the account. */
+const withoutResultData = (game: unknown): unknown => {
+  if (!isEnvelope(game) || game.result?.data === undefined) return game
+  const { data: _, ...result } = game.result
+  return { ...game, result }
+}
+
+/** Events, the data of a result, reasons for refusals and copies of earlier states may all quote the account. */
 const recordsWithout = (rules: AnyRules, { retried: _, ...state }: RoomState, id: string): RoomState => {
   const { former, moderation, outbox, receipts, undo } = state
   const kept = receipts?.kept.map((receipt) => ({
@@ -46,6 +53,7 @@ const recordsWithout = (rules: AnyRules, { retried: _, ...state }: RoomState, id
   return {
     ...state,
     ...forgotten(rules, state, state.seq),
+    game: withoutResultData(state.game),
     ...former && { former: { ...former, ids: former.ids.filter((other) => other !== id) } },
     ...moderation && { moderation: { ...moderation, last: null } },
     ...outbox && { outbox: outboxWithout(outbox, id) },
@@ -150,12 +158,13 @@ export const removed = (rules: AnyRules, before: RoomState, { account, seat }: E
 /** It calls no rule, so that the match of a suspended room can end too. */
 export const finished = (before: RoomState, { call, result }: EventOf<"finished">): RoomState => {
   const { match, time } = before
-  const { round, winner } = result
+  const { options: _o, players: _p, ...end } = result
+  const { round } = end
   const state = {
     ...match === null ? before : Outbox.withResult(before, result),
     // If the match has not begun, nobody has joined its game.
     match: match && Match.over(Match.isOn(match) ? match : { ...match, round, players: [] }),
     ...(time && { time: { ...time, deadlineMs: null } })
   }
-  return withCall(withRecord(state, { finished: { round, winner } }), call)
+  return withCall(withRecord(state, { finished: end }), call)
 }

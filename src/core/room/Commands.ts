@@ -10,7 +10,10 @@ export type Command =
   | { readonly _tag: "lock"; readonly on: boolean }
   | { readonly _tag: "close" }
   | { readonly _tag: "options"; readonly options: RoomOptions }
-  | { readonly _tag: "start"; readonly seats: ReadonlyArray<SeatId> }
+  /** The seats of `ifReady` take part only if they are still ready by then. */
+  | { readonly _tag: "start"; readonly seats: ReadonlyArray<SeatId>; readonly ifReady?: ReadonlyArray<SeatId> }
+  /** A turn has begun. It takes effect at once, because the next move may be late. */
+  | { readonly _tag: "turn" }
   /** Moves the room's deadline to the first timer. It takes effect at once, because the next rule needs it. */
   | { readonly _tag: "alarm"; readonly atMs: number | null }
   /** Only the rules in `src/upgrade` ask for this. */

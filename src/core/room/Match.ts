@@ -11,6 +11,10 @@ import type { Act, Match, MatchView } from "../../protocol/Match.ts"
 export const voteSeconds = 2
 export const countdownSeconds = 3
 export const resumeSeconds = 1
+/** Long enough for a reload or a failover. */
+export const reconnectSeconds = 10
+/** How long the ready players of a quick match wait for one who is not. */
+export const idleSeconds = 15
 
 /** The context that the match needs from its room. */
 export interface Around {
@@ -21,6 +25,10 @@ export interface Around {
   readonly present: ReadonlyArray<SeatId>
   /** The minimum number of players in a match. */
   readonly playersMin: number
+  /** Until this tick, a start waits for a player who has just disconnected. */
+  readonly awaitsUntil: number
+  /** The people in a quick match. Once one of them is ready, the others have `idleSeconds` to follow. */
+  readonly searchers: ReadonlyArray<SeatId>
 }
 
 export const opened: Match = {
@@ -41,7 +49,7 @@ export const opened: Match = {
 export const isOpen = ({ stage }: Pick<Match, "stage">): boolean => stage === "lobby" || stage === "over"
 
 /** Whether a match is under way, from the countdown until it is over. */
-export const isOn = ({ stage }: Match): boolean =>
+export const isOn = ({ stage }: Pick<Match, "stage">): boolean =>
   stage === "countdown" || stage === "playing" || stage === "frozen" || stage === "resuming"
 
 const after = ({ clock, tickRate }: Around, seconds: number): Clock => clock + Math.round(seconds * tickRate) as Clock
@@ -52,15 +60,31 @@ const without = (seats: ReadonlyArray<SeatId>, seat: SeatId): ReadonlyArray<Seat
 const including = (seats: ReadonlyArray<SeatId>, seat: SeatId): ReadonlyArray<SeatId> =>
   seats.includes(seat) ? seats : [...seats, seat].sort((a, b) => a - b)
 
-/** Begins a start attempt if enough players are present and all of them are ready. */
+const waitingUntil = (match: Match, until: Clock | null): Match => match.until === until ? match : { ...match, until }
+
+/**
+ * Begins a start attempt if enough players are ready and nobody else has to be waited for. Otherwise `until` is when that wait
+ * ends, if it does. Idle players without whom no match can start then count as `absent`.
+ */
 export const considered = (match: Match, around: Around): Match => {
-  const { playersMin, present } = around
-  if (present.length > match.ready.length) return match
-  if (!isOpen(match) || present.length < playersMin || !present.every((seat) => match.ready.includes(seat))) {
-    return match
-  }
-  return started(match, present, around)
+  const { awaitsUntil, clock, playersMin, present, searchers } = around
+  if (!isOpen(match)) return match
+  const ready = present.filter((seat) => match.ready.includes(seat))
+  const idle = present.filter((seat) => !ready.includes(seat))
+  const skipsIdlers = ready.some((seat) => searchers.includes(seat))
+  if (present.length < playersMin || (idle.length > 0 && !skipsIdlers)) return waitingUntil(match, null)
+  const isPatient = idle.some((seat) => !match.absent.includes(seat))
+  const until = isPatient ? match.until ?? after(around, idleSeconds) : idle.length > 0 ? clock : awaitsUntil as Clock
+  if (clock < until) return waitingUntil(match, until)
+  return ready.length < playersMin ? { ...match, until: null, absent: idle } : started(match, ready, around)
 }
+
+/** For a change that can only end the wait for a player, or prolong it. */
+export const reconsidered = (match: Match, around: Around): Match =>
+  match.until === null || !isOpen(match) ? match : considered({ ...match, until: null }, around)
+
+/** The options have changed, and nobody is ready for the new ones yet. */
+export const reopened = (match: Match): Match => ({ ...match, ready: [], ballot: match.ballot + 1, until: null })
 
 /** Begins a start attempt with those of the seats that are present, if they are enough. */
 export const started = (match: Match, seats: ReadonlyArray<SeatId>, around: Around): Match => {
@@ -99,7 +123,8 @@ export const matters = (match: Match, seat: SeatId, act: Act, ballot: number): b
   act === "vote"
     ? match.stage === "starting" && ballot === match.ballot && match.players.includes(seat) &&
       !match.votes.includes(seat)
-    : isOpen(match) && match.ready.includes(seat) === (act === "unready")
+    : isOpen(match) &&
+      (act === "ready" ? ballot === match.ballot && !match.ready.includes(seat) : match.ready.includes(seat))
 
 export const acted = (match: Match, seat: SeatId, act: Act, ballot: number, around: Around): Match => {
   if (!around.present.includes(seat)) return match
@@ -109,7 +134,7 @@ export const acted = (match: Match, seat: SeatId, act: Act, ballot: number, arou
         ? considered({ ...match, ready: including(match.ready, seat), absent: without(match.absent, seat) }, around)
         : match
     case "unready":
-      return isOpen(match) ? { ...match, ready: without(match.ready, seat) } : match
+      return isOpen(match) ? reconsidered({ ...match, ready: without(match.ready, seat) }, around) : match
     case "vote": {
       if (match.stage !== "starting" || ballot !== match.ballot || !match.players.includes(seat)) return match
       const votes = including(match.votes, seat)
@@ -145,7 +170,7 @@ export const away = (match: Match, seat: SeatId, around: Around, pauses = true):
 }
 
 export const back = (match: Match, seat: SeatId, around: Around): Match =>
-  released(
+  isOpen(match) && match.until !== null ? reconsidered(match, around) : released(
     { ...match, awaited: without(match.awaited, seat), substituted: without(match.substituted, seat) },
     around
   )
@@ -197,7 +222,7 @@ export const ticked = (match: Match, around: Around): Match => {
     case "resuming":
       return { ...match, stage: "playing", until: null }
     default:
-      return match
+      return considered(match, around)
   }
 }
 

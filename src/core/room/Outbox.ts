@@ -1,10 +1,12 @@
 /** Queues a room's effects and match results until they have been handled. See `protocol/Outbox`. */
 import type { RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
+import type { MatchEnd } from "../../protocol/Match.ts"
 import { type MatchResult, type Outbox, type Pending, pendingMax } from "../../protocol/Outbox.ts"
 import { check } from "../data/ClientValues.ts"
 import { weightOf } from "../data/codec/Weight.ts"
 import * as Match from "./Match.ts"
+import { endOf, winnersOf } from "./MatchEnds.ts"
 import type { AnyRules, Outcome } from "./Rules.ts"
 
 /** A room pauses at this many waiting effects, or at this weight. The event that fills it may add four times as much. */
@@ -93,7 +95,7 @@ export const participants = (
 export const resultOf = (
   all: ReadonlyArray<Participant>,
   { options, round }: Pick<MatchResult, "options" | "round">,
-  { standings = [], winner }: Pick<Outcome, "winner"> & {
+  { standings = [], ...end }: MatchEnd & {
     readonly standings: ReadonlyArray<Omit<Outcome["standings"][number], "gamesWon">>
   }
 ): MatchResult => {
@@ -101,7 +103,8 @@ export const resultOf = (
     const score = standings.find(({ seat }) => seat === one.seat)?.score
     return { ...one, score: Number.isFinite(score) ? score! + 0 : null }
   })
-  return { round, options, winner: players.find(({ seat }) => seat === winner)?.seat ?? null, players }
+  const winners = winnersOf(end).filter((winner) => players.some(({ seat }) => seat === winner))
+  return { round, options, ...endOf(winners, end.data), players }
 }
 
 export const withResult = (state: RoomState, result: MatchResult): RoomState =>
@@ -112,7 +115,10 @@ export const concluded = (rules: AnyRules, before: RoomState, state: RoomState):
   const { match, options, outbox } = state
   if (outbox === undefined || match?.stage !== "over" || !Match.isOn(before.match!)) return state
   const players = participants(state, match.players, before.seats)
-  return withResult(state, resultOf(players, { options, round: match.round }, rules.outcome(state.game)))
+  const outcome = rules.outcome(state.game)
+  // Nobody wins a match that all have left, even if one of them had just won a round.
+  const end = outcome.over || state.dated === undefined ? outcome : { ...outcome, winner: null }
+  return withResult(state, resultOf(players, { options, round: match.round }, end))
 }
 
 export const without = (state: RoomState, key: string): RoomState =>

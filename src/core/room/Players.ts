@@ -8,6 +8,7 @@ import { asStored } from "../data/StoredForm.ts"
 import { withoutSeat } from "./Announcing.ts"
 import { afterCall, type Applying, around, callIn, withResult } from "./Applying.ts"
 import { idsOf, isUnclaimed, withFormer } from "./BackendRecord.ts"
+import type { Command } from "./Commands.ts"
 import { playerOptionsProblem } from "./context/PlayerOptions.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
@@ -16,6 +17,7 @@ import { mayPause } from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
 import { hasJoined } from "./Secrets.ts"
 import { seedOf } from "./Seeds.ts"
+import { gameBegun } from "./Turns.ts"
 import { isVacant } from "./Vacancies.ts"
 
 /** The game's state when a room opens, or before the players of match number `round` join. */
@@ -82,7 +84,7 @@ const vacantSeat = ({ seats }: RoomState, seat: SeatId): SeatRecord | undefined 
 /** In a game of matches, a new seat joins the game when the next match begins, unless it may join late. */
 export const entering = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
   if (state.match === null) return joining(rules, state, seat)
-  return isLate(rules, state, seat) ? joiningLate(rules, state, seat) : state
+  return isLate(rules, state, seat) ? joiningLate(rules, state, seat) : withMatch(rules, state, Match.reconsidered)
 }
 
 export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
@@ -126,13 +128,19 @@ export const returned = (
   return { ...record, ...player, awaySince: null, node, ...(token !== undefined && { current: token }) }
 }
 
+/** Whether a match has several players, and all of them are away. */
+export const isDeserted = ({ match, seats }: RoomState): boolean =>
+  match !== null && Match.isOn(match) && match.players.length > 1 &&
+  seats.every(({ awaySince, seat }) => awaySince !== null || !match.players.includes(seat))
+
 /** A player who was away when the match began joins it now, if the game allows that. */
 export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">): Applying => {
   const { seat } = event
   const joins = isLate(rules, state, seat) && state.seats.some((record) => record.seat === seat)
   // The rules have not heard of a seat that was reserved in the lobby.
   const isUnknown = !hasJoined(state, seat) && state.seats.some((record) => record.seat === seat && isUnclaimed(record))
-  const present = withSeat(state, seat, (record) => returned(record, event))
+  const reunion = state.dated !== undefined && isDeserted(state) && { reunitedAt: state.clock }
+  const present = withSeat({ ...state, ...reunion }, seat, (record) => returned(record, event))
   const next = isUnknown || joins || event.isMove ? present : withPresence(rules, present, "back", seat)
   return joins
     ? joiningLate(rules, next, seat)
@@ -152,15 +160,27 @@ export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying 
 export const substituted = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
   withMatch(rules, state, (match, context) => Match.substituted(match, seat, context))
 
-export const started = (rules: AnyRules, state: Applying, seats: ReadonlyArray<SeatId>): Applying =>
-  withMatch(rules, state, (match, context) => Match.started(match, seats, context))
+export const abandoned = (state: RoomState): Applying =>
+  isDeserted(state) ? { ...state, match: Match.over(state.match!) } : state
+
+export const started = (
+  rules: AnyRules,
+  state: Applying,
+  { ifReady = [], seats }: Extract<Command, { _tag: "start" }>
+): Applying =>
+  withMatch(
+    rules,
+    state,
+    (match, context) =>
+      Match.started(match, [...seats, ...ifReady.filter((seat) => match.ready.includes(seat))], context)
+  )
 
 /** Runs `setup`, which expects the state that `initial` has returned. */
 export const setUp = (rules: AnyRules, state: Applying): Applying => afterCall(rules, state, "setup")
 
 /** A fresh game for the match that has just been agreed on, with its players. */
 export const begun = (rules: AnyRules, state: Applying): Applying =>
-  setUp(rules, { ...state, game: initialGame(rules, state, state.options, state.match!.round) })
+  setUp(rules, { ...state, ...gameBegun(state), game: initialGame(rules, state, state.options, state.match!.round) })
 
 export const acted = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"acted">): Applying => {
   const next = withMatch(rules, state, (match, context) => Match.acted(match, seat, act, ballot, context))

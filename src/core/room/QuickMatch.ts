@@ -6,6 +6,7 @@
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { type MatchRequest, type OpenRoom, openRoomsMax } from "../../protocol/QuickMatch.ts"
+import { isEqual } from "../data/StateHash.ts"
 import type { AnyRules } from "./Rules.ts"
 import * as Seats from "./Seats.ts"
 
@@ -16,7 +17,7 @@ type OpenRooms = ReadonlyArray<OpenRoom>
 type RequestOf<Tag> = Extract<MatchRequest, { readonly _tag: Tag }>
 
 export const areEqual = (a: RoomOptions, b: RoomOptions): boolean =>
-  Object.keys({ ...a, ...b }).every((name) => a[name] === b[name])
+  Object.keys({ ...a, ...b }).every((name) => isEqual(a[name], b[name]))
 
 const current = (fillings: OpenRooms, atMs: number): OpenRooms =>
   fillings.filter(({ untilMs }) => untilMs > atMs)

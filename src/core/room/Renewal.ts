@@ -1,11 +1,9 @@
 /** Gives a room its time back after nobody could play it: it was in a backup, or closed by an older build. */
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import { returnMs } from "./Outages.ts"
 import { holdsDeadline } from "./Pauses.ts"
 import { phaseOf } from "./Phase.ts"
 import { shifted } from "./Suspended.ts"
-
-/** Players have this long to return before a deadline that has passed meanwhile. */
-export const returnMs = 120_000
 
 /** The lifetimes of the room and its seats begin again at `atMs`, or an old copy would expire at once. */
 export const withNewLifetime = (state: RoomState, atMs: number): RoomState => {

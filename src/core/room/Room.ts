@@ -191,6 +191,8 @@ const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, Even
       return Backend.finished(next, event)
     case "substituted":
       return Players.substituted(rules, next, event.seat)
+    case "abandoned":
+      return Players.abandoned(next)
     case "moderated":
       return Players.moderated(rules, next, event.measure)
     case "settled":
@@ -271,8 +273,8 @@ const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): Ro
   const next = commands.reduce<Applying>((state, command) => {
     if (command._tag === "options") throw new TypeError("The options can change only in the lobby.")
     if (command._tag === "close") return toBeClosed(state)
-    if (command._tag === "alarm") return state
-    if (command._tag === "start") return Players.started(rules, state, command.seats)
+    if (command._tag === "alarm" || command._tag === "turn") return state
+    if (command._tag === "start") return Players.started(rules, state, command)
     if (command._tag === "announce") return Announcing.announced(rules, state, command)
     if (command._tag === "change") return command.of(state)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
@@ -388,6 +390,7 @@ const tickMatch = (
     state.match = inputs.reduce((now, { input, seat }) => Match.hold(now, seat, input), match)
     return state
   }
+  if (state.began?.play === null) state.began = { ...state.began, play: state.seq }
   const still = match.held.length === 0 ? match : { ...match, held: [] }
   // The rules get the clock from before the tick, as they do without a match.
   const room = copyOf(state)

@@ -3,12 +3,14 @@
  * whenever that is well ahead of the count: after sleep, a restart or a stall. A deadline is part of the room's state and
  * is cleared by the event that fires it, so it fires exactly once in every log.
  */
-import type { Event, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { Event, EventOf, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
-import { unlessOver } from "./Actions.ts"
+import { isInLobby, unlessOver, withOptions } from "./Actions.ts"
 import { afterCall, type Applying, withResult } from "./Applying.ts"
 import { isFinished } from "./BackendRecord.ts"
+import { isEnvelope } from "./context/OwnState.ts"
 import { isOn } from "./Match.ts"
+import { postponed } from "./Outages.ts"
 import * as Pauses from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
 import { ticksOf } from "./Stepless.ts"
@@ -45,7 +47,8 @@ const passed = (state: Applying, ms: number, isDeadlineHeld: boolean): Applying 
 }
 
 /** Time never runs backwards, even if the new host's clock is behind the old one's. */
-const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
+const skipped = (rules: AnyRules, before: Applying, { atMs, outages }: EventOf<"timed">): Applying => {
+  const state = outages === undefined ? before : postponed(before, outages, atMs)
   const { elapsedMs, originMs } = state.time!
   if (originMs === null) return withTime(state, { originMs: atMs - elapsedMs })
   const sleptMs = Math.round(atMs - originMs - elapsedMs)
@@ -58,13 +61,16 @@ const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
 
 /** Lets the event's time pass. Call it before the rules' commands are carried out. */
 export const advanced = (rules: AnyRules, before: RoomState, state: Applying, event: Event): Applying => {
-  if (event._tag === "timed") return skipped(rules, state, event.atMs)
+  if (event._tag === "timed") return skipped(rules, state, event)
   const ticks = ticksOf(event)
   return ticks === 0 ? state : passed(state, ticks * 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
 }
 
 const hasEnded = ({ match: before }: RoomState, { match }: RoomState): boolean =>
   before !== null && isOn(before) && !isOn(match!)
+
+/** `ctx.end` has cancelled the match's timers, so any that run are the lobby's. */
+const hasResult = ({ game }: RoomState): boolean => isEnvelope(game) && game.result !== null
 
 /** Sums of tick periods are inexact. */
 export const dueMarginMs = 0.01
@@ -76,7 +82,10 @@ export const isDue = ({ deadlineMs, elapsedMs }: RoomTime): boolean =>
 export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
   if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "idled" && _tag !== "timed")) return state
   if (hasEnded(before, state)) return state
-  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), callPublicly(rules, state, ["timers"])))
+  const next = withResult(withTime(state, { deadlineMs: null }), callPublicly(rules, state, ["timers"]))
+  const done = isInLobby(state) ? withOptions(rules, next) : unlessOver(rules, next)
+  if (typeof done === "string") throw new TypeError(done)
+  return done
 }
 
 /** A room wakes a little early and loses its seats just before it ends, and right clocks differ a little too. */
@@ -107,7 +116,7 @@ export const recorded = (before: RoomState, state: RoomState, { _tag }: Event): 
   const isUsed = absent.length < state.seats.length && _tag !== "timed" && _tag !== "away"
   return withTime(state, {
     usedMs: isUsed ? time.elapsedMs : time.usedMs,
-    deadlineMs: hasEnded(before, state) ? null : time.deadlineMs,
+    deadlineMs: hasEnded(before, state) && !hasResult(state) ? null : time.deadlineMs,
     away: absent.map(({ seat }, at) =>
       time.away[at]?.[0] === seat ? time.away[at] : time.away.find(([one]) => one === seat) ?? [seat, time.elapsedMs]
     )

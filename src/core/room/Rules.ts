@@ -4,7 +4,7 @@ import type { Schema } from "effect"
 import type { ContextView } from "../../protocol/ContextView.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
-import type { RoomOptions } from "../../protocol/Match.ts"
+import type { MatchEnd, RoomOptions } from "../../protocol/Match.ts"
 import type { SecretRandom } from "../data/SecretRandom.ts"
 import type { Command } from "./Commands.ts"
 import type { MoveParsing } from "./context/MoveParsing.ts"
@@ -36,6 +36,17 @@ export interface Lifetime {
   readonly seatMs?: number
 }
 
+/** How long an absent player keeps the seat, in milliseconds. */
+export interface AbsenceTimes {
+  /** Between matches. */
+  readonly lobby?: number
+  /** In a match, or in a game that players drop in and out of. */
+  readonly match?: number
+}
+
+/** What a move belongs to. It is late if that began after its player had made it. */
+export type MoveScope = "turn" | "match" | "room"
+
 /** The options that a room or a player may choose. */
 export interface OptionRules {
   readonly Options: Schema.Schema.AnyNoContext
@@ -53,9 +64,8 @@ export interface MatchRules extends OptionRules {
 }
 
 /** The scores and result of a game. `winner` is set while a win is being shown, and `over` once the game has finished. */
-export interface Outcome {
+export interface Outcome extends MatchEnd {
   readonly standings: ReadonlyArray<{ readonly seat: SeatId; readonly score: number; readonly gamesWon: number }>
-  readonly winner: SeatId | null
   readonly over: boolean
 }
 
@@ -85,6 +95,7 @@ export interface Transition {
 export type Feature =
   | "step"
   | "timers"
+  | "turns"
   | "spectatorMoves"
   | "away"
   | "back"
@@ -107,6 +118,7 @@ export interface Rules {
   readonly options?: OptionRules
   readonly playerOptions?: OptionRules
   readonly lifetime?: Lifetime
+  readonly absenceMs?: AbsenceTimes
   /** If set, clients receive the state too. */
   readonly prediction?: boolean | { readonly inputDelayTicks?: number; readonly publicActions?: boolean }
   /** Set unless clients receive the state. */
@@ -118,7 +130,9 @@ export interface Rules {
   readonly written: Readonly<Record<string, Function>>
 
   /** The path of each move's rule, and whether it takes an argument. */
-  readonly moves: Readonly<Record<string, { readonly rule: string; readonly hasArg: boolean }>>
+  readonly moves: Readonly<
+    Record<string, { readonly rule: string; readonly hasArg: boolean; readonly scope: MoveScope }>
+  >
   /** The moves as clients send them. Missing if the game has none. */
   readonly Action?: Schema.Schema.AnyNoContext
   /** Set if the schema of a move may transform its argument. */

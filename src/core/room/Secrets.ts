@@ -11,6 +11,7 @@ import { fitsExactly } from "../data/ClientValues.ts"
 import { isEqual } from "../data/StateHash.ts"
 import type { AnyRules } from "./Rules.ts"
 import type { Claim } from "./SeatTokens.ts"
+import { turnIn, waitsFor } from "./Turns.ts"
 
 export { hasSecrets }
 
@@ -93,11 +94,13 @@ export const viewer = (
     const { inputHash, lastInput, seat } = record
     const view = privateViewOf(state, seat)
     const events = state.seatEvents?.[seat]
+    const turn = turnIn(rules, state)
+    const hasTurn = (turn?.isHidden && waitsFor(turn, seat)) || undefined
     const known = last?.own
     const own: OwnView = known?.seat === seat && known.privateView === view && known.ack[0] === lastInput
-        && known.ack[1] === inputHash && known.events === events
+        && known.ack[1] === inputHash && known.events === events && known.hasTurn === hasTurn
       ? known
-      : { seat, ack: [lastInput, inputHash], privateView: view, ...(events && { events }) }
+      : { seat, ack: [lastInput, inputHash], privateView: view, ...(hasTurn && { hasTurn }), ...(events && { events }) }
     last = { state, own }
     return own
   }

@@ -14,6 +14,7 @@ import * as Match from "./Match.ts"
 import * as Players from "./Players.ts"
 import type { AnyRules } from "./Rules.ts"
 import { restartRounds } from "./Seeds.ts"
+import { gameBegun } from "./Turns.ts"
 
 export const attemptOf = ({ restarts = 0, seed }: RoomState): Attempt => ({ seed, restarts })
 
@@ -60,6 +61,7 @@ export const deferred = (state: RoomState, suspended: Suspension, event: Event):
     case "adopted":
     case "acted":
     case "substituted":
+    case "abandoned":
       return state
     default:
       return null
@@ -131,7 +133,7 @@ export const restarted = (rules: AnyRules, before: RoomState, { atMs }: EventOf<
   if (match !== null) return fresh
   const joined = fresh.seats.reduce(
     (state, { seat }) => Players.joining(rules, state, seat),
-    Players.setUp(rules, fresh)
+    Players.setUp(rules, { ...fresh, ...gameBegun(fresh) })
   )
   return absentIn(fresh).reduce((state, seat) => Players.away(rules, state, seat), joined)
 }

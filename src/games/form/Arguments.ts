@@ -5,9 +5,9 @@
  */
 import { Either, ParseResult, Schema } from "effect"
 import { check, fitsExactly } from "../../core/data/ClientValues.ts"
-import { hashedAs } from "../../core/data/Shape.ts"
 import type { MoveParsing } from "../../core/room/context/MoveParsing.ts"
 import { isRecord } from "../../protocol/Records.ts"
+import { hashedAs } from "../../protocol/Unhashed.ts"
 import { orNull, Problem } from "../standard/Library.ts"
 import { type Argument, foreignArgument } from "../StandardSchemas.ts"
 import type { Named, Plan } from "./Plan.ts"

@@ -4,18 +4,31 @@ import { isSame } from "../../core/data/Same.ts"
 import { Draws, type SecretRandom } from "../../core/data/SecretRandom.ts"
 import type { Command } from "../../core/room/Commands.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
+import { isOpen } from "../../core/room/Match.ts"
+import { endOf } from "../../core/room/MatchEnds.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
 import { roundOf, seedOf } from "../../core/room/Seeds.ts"
+import { withoutMover } from "../../core/room/Turns.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
-import type { Envelope, Facts, Timer } from "../../protocol/RuleEnvelope.ts"
+import { type Envelope, type Facts, type Timer, type Turn, turnTimer } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import { copyOf } from "../Mutations.ts"
 import { withGlobals } from "../RuleGlobals.ts"
 import { ruleWatch } from "../twin/RuleWatch.ts"
 import { adopted, mutableCopy } from "../twin/Twin.ts"
-import type { Dice, Ending, LobbyContext, Player, SetupContext, TimerContext, TimerKey } from "./Context.ts"
+import type {
+  CurrentTurn,
+  Dice,
+  Ending,
+  LobbyContext,
+  Player,
+  SetupContext,
+  TimerContext,
+  TimerKey,
+  TurnSettings
+} from "./Context.ts"
 import type { Plan } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
 
@@ -58,10 +71,11 @@ export interface Occasion {
   readonly rule: string
   /** Predicting clients repeat such a rule, so it must not learn what they do not know. */
   readonly isRepeatable?: boolean
-  readonly kind?: "move" | "lobby move" | "command" | "migration"
+  readonly kind?: "move" | "lobby move" | "lobby timer" | "command" | "migration"
   readonly seat?: number | null
   readonly name?: string | undefined
-  readonly key?: TimerKey
+  /** The timer that is due. */
+  readonly timer?: Timer | undefined
   /** Set in `step`, whose tick is one ahead of the facts. */
   readonly ticksAhead?: number
 }
@@ -73,11 +87,28 @@ const isKey = (key: unknown): key is TimerKey => key === null || typeof key === 
 
 const shown = (value: unknown): string => typeof value === "string" ? JSON.stringify(value) : String(value)
 
+const isSeat = (seat: unknown): seat is SeatId => Number.isInteger(seat) && seat as number >= 1
+
+/** Distinct seats, in ascending order. `what` begins the message for anything else. */
+const seatsOf = (what: string, given: unknown): ReadonlyArray<SeatId> => {
+  const seats: ReadonlyArray<unknown> = Array.isArray(given) ? given : [given]
+  const wrong = seats.findIndex((seat) => !isSeat(seat))
+  if (wrong >= 0) throw new RangeError(`${what} must be the number of a seat, but is ${shown(seats[wrong])}.`)
+  return [...new Set(seats as ReadonlyArray<SeatId>)].sort((a, b) => a - b)
+}
+
+const checkSpan = (call: string, ms: unknown): void => {
+  if (typeof ms === "number" && ms >= 0 && ms <= spanMaxMs) return
+  throw new RangeError(`ctx.${call} takes up to a year in milliseconds, but got ${shown(ms)}.`)
+}
+
 const optionsOf = (call: string, given: unknown, names: ReadonlyArray<string>): Readonly<Record<string, unknown>> => {
   if (typeof given === "object" && given !== null && Object.keys(given).every((name) => names.includes(name))) {
     return given as Readonly<Record<string, unknown>>
   }
-  throw new TypeError(`The last argument of ctx.${call} must be an object with only ${names.join(" and ")}.`)
+  throw new TypeError(
+    `The last argument of ctx.${call} must be an object with only ${names.join(", ").replace(/, (?=\w+$)/, " and ")}.`
+  )
 }
 
 /** Most rules use little of their context, so its parts are made on demand. */
@@ -85,8 +116,10 @@ export class Call {
   refusal: string | null = null
   commands: Array<Command> | null = null
   hasReadClock = false
+  hasBegunTurn = false
   private timers: ReadonlyArray<Timer>
   private result: Envelope["result"]
+  private ownTurn: Turn | undefined
   private generator: ReturnType<typeof diceOf> | null = null
   private seated: ReadonlyArray<Player> | null = null
   private playing: ReadonlyArray<Player> | null = null
@@ -102,6 +135,7 @@ export class Call {
   ) {
     this.timers = before.timers
     this.result = before.result
+    this.ownTurn = before.turn
   }
 
   /** Call it when the rule has returned. The lobby may refer to constants, or to parts of the twin. */
@@ -111,10 +145,10 @@ export class Call {
 
   /** The envelope after the call. It keeps its identity if nothing has changed. */
   envelopeWith(state: unknown): Envelope {
-    const { before, generator, ownLobby, result, timers } = this
+    const { before, generator, ownLobby, ownTurn, result, timers } = this
     const lobby = ownLobby === null || isSame(ownLobby.value, before.lobby) ? before.lobby : ownLobby.value
     const isUnchanged = state === before[stateKey] && generator === null && lobby === before.lobby
-      && timers === before.timers && result === before.result
+      && timers === before.timers && result === before.result && ownTurn === before.turn
     if (isUnchanged) return before
     // V8 gives the result of each spread a hidden class of its own, which would slow down every reader of an envelope.
     const next: { -readonly [Field in keyof Envelope]: Envelope[Field] } = Object.assign({}, before)
@@ -123,6 +157,8 @@ export class Call {
     next.random = generator?.drawn() ?? before.random
     next.timers = timers
     next.result = result
+    if (ownTurn !== undefined) next.turn = ownTurn
+    else if (before.turn !== undefined) delete next.turn
     return next
   }
 
@@ -153,11 +189,11 @@ export class Call {
   }
 
   get key(): TimerKey | undefined {
-    return this.occasion.key
+    return this.occasion.timer?.key
   }
 
   get players(): ReadonlyArray<Player> {
-    if (this.occasion.kind === "lobby move") return this.everybody
+    if (this.isOfLobby) return this.everybody
     this.playing ??= this.everybody.filter(({ seat }) => this.before.seats.includes(seat as SeatId))
     return this.playing
   }
@@ -179,12 +215,13 @@ export class Call {
     if (room === undefined || (isRepeatable === true && this.plan.predicts)) {
       throw new TypeError(`With prediction, clients run ${rule}, so it cannot read an account. Do that in join.`)
     }
-    this.player(seat)
+    const wasTaken = Number.isInteger(seat) && seat >= 1 && seat < room.nextSeat
+    if (!wasTaken || !this.isDated) this.player(seat)
     return mutableCopy(room.seats.find((record) => record.seat === seat)?.account ?? null)
   }
 
   get options(): RoomOptions {
-    return { ...this.facts.options }
+    return mutableCopy(this.facts.options)
   }
 
   get lobby(): unknown {
@@ -225,26 +262,87 @@ export class Call {
   }
 
   after(ms: number, name: string, options: unknown = {}): void {
-    const { arg, key = null } = optionsOf("after", options, ["key", "arg"])
-    const others = this.without("after", name, key)
-    if (!(typeof ms === "number" && ms >= 0 && ms <= spanMaxMs)) {
-      throw new RangeError(`ctx.after takes up to a year in milliseconds, but got ${shown(ms)}.`)
+    const given = optionsOf("after", options, ["seat", "key", "arg", "keepsDate"])
+    const [seat] = "seat" in given ? seatsOf("ctx.after: seat", [given["seat"]]) : []
+    if (seat !== undefined && "key" in given) {
+      throw new TypeError("ctx.after: a seat is its timer's key, so give only one.")
     }
-    if (!this.isInMatch("after") || this.result !== null) return
-    const timer = { name, key: key as TimerKey, ...this.argOf(name, arg), atMs: this.timersNowMs + ms }
-    const at = others.findLastIndex(({ atMs }) => atMs <= timer.atMs) + 1
-    this.timers = [...others.slice(0, at), timer, ...others.slice(at)]
+    const { arg, keepsDate, key = seat ?? null } = given
+    this.checkTimer("after", name, key)
+    checkSpan("after", ms)
+    const mayRun = this.plan.lobbyTimers.has(name)
+      ? isOpen(this) || this.result !== null
+      : this.isInMatch("after") && this.result === null
+    if (!mayRun) return
+    const marks = { ...seat && { seat }, ...keepsDate === true && { keepsDate: true as const } }
+    this.schedule(ms, { name, key: key as TimerKey, ...this.argOf(name, arg), ...marks })
   }
 
   cancel(name: string, key: TimerKey = null): void {
-    const others = this.without("cancel", name, key)
-    if (others.length < this.timers.length) this.timers = others
+    this.checkTimer("cancel", name, key)
+    this.unschedule(name, key)
   }
 
   timeLeft(name: string, key: TimerKey = null): number | null {
     this.checkTimer("timeLeft", name, key)
     const timer = this.timers.find((one) => isTimer(one, name, key))
-    return timer === undefined ? null : Math.max(0, Math.round(timer.atMs - this.timersNowMs))
+    return timer === undefined ? null : this.leftMsOf(timer)
+  }
+
+  timeGranted(name: string, key: TimerKey = null): number {
+    this.checkTimer("timeGranted", name, key)
+    return this.runningOrDue(name, key)?.grantedMs ?? 0
+  }
+
+  get currentTurn(): CurrentTurn | null {
+    if (this.plan.turns === null || this.ownTurn === undefined) return null
+    const { seats, waiting } = this.ownTurn
+    const timer = this.runningOrDue(turnTimer, null)
+    const leftMs = timer === undefined ? null : this.leftMsOf(timer)
+    return { seats: [...seats], waiting: [...waiting], leftMs, grantedMs: timer?.grantedMs ?? 0 }
+  }
+
+  /** A seat that has left may still be named, because a game's own lists often keep it. */
+  turn(given: number | ReadonlyArray<number>, options: unknown = {}): void {
+    const { form, turns } = this.plan
+    if (turns === null) throw new TypeError("ctx.turn requires the game to set turns: true.")
+    const seats = seatsOf("ctx.turn: each player", given)
+    const isShared = Array.isArray(given)
+    const hasSecrets = form.privateView !== undefined
+    const settings = optionsOf("turn", options, ["ms", "shown"]) as TurnSettings
+    const { ms = seats.length === 0 ? null : turns.ms ?? null, shown: isShown = !(isShared && hasSecrets) } = settings
+    if (!isShown && !hasSecrets) throw new TypeError("ctx.turn: shown: false requires privateView.")
+    if (ms !== null) {
+      this.needClock("turn with ms")
+      checkSpan("turn", ms)
+    }
+    if (!this.isInMatch("turn") || this.result !== null) return
+    const waiting = seats.filter((seat) => this.before.seats.includes(seat))
+    const isOver = seats.length > 0 && waiting.length === 0
+    this.ownTurn = {
+      seats,
+      waiting,
+      ms,
+      ...isShared && { isShared },
+      ...!isShown && { isHidden: true },
+      ...isOver && { isOver }
+    }
+    this.hasBegunTurn = true
+    if (ms === null) this.unschedule(turnTimer, null)
+    else this.schedule(ms, { name: turnTimer, key: null })
+  }
+
+  endTurn(seat: number | null | undefined = this.seat): void {
+    if (this.plan.turns === null) throw new TypeError("ctx.endTurn requires the game to set turns: true.")
+    if (seat != null) seatsOf("ctx.endTurn: its argument", [seat])
+    const turn = this.ownTurn
+    // The match may be from before the game had turns.
+    if (turn === undefined) {
+      return typeof seat === "number" && this.result === null
+        ? this.turn(this.next(seat))
+        : undefined
+    }
+    this.ownTurn = seat === undefined ? { ...turn, isOver: true } : withoutMover(turn, seat)
   }
 
   announce(event: unknown, options?: unknown): void {
@@ -257,22 +355,41 @@ export class Call {
           + "Remove prediction, or put the seat into a public event."
       )
     }
-    this.ask("announce", { _tag: "announce", event: copyOf(event), to: to as SeatId | undefined })
+    for (const seat of Array.isArray(to) ? seatsOf("ctx.announce: each recipient", to) : [to]) {
+      this.ask("announce", { _tag: "announce", event: copyOf(event), to: seat as SeatId | undefined })
+    }
   }
 
   emit(effect: unknown): void {
     this.ask("emit", { _tag: "emit", effect: copyOf(effect) })
   }
 
+  /** A winner who has left still counts. */
   end(ending: Ending = {}): void {
-    const { scores = null, winner } = optionsOf("end", ending, ["winner", "scores"]) as Ending
-    // A winner who has left still counts.
-    if (winner != null && !(Number.isInteger(winner) && winner >= 1)) {
-      throw new RangeError(`ctx.end: the winner must be the number of a seat, but is ${shown(winner)}.`)
+    const { data, scores = null, winner, winners } = optionsOf("end", ending, [
+      "winner",
+      "winners",
+      "scores",
+      "data"
+    ]) as Ending
+    if (winner !== undefined && winners !== undefined) {
+      throw new TypeError("ctx.end takes winner or winners, but not both.")
     }
+    const named = winners !== undefined
+      ? seatsOf("ctx.end: each winner", winners)
+      : winner === undefined
+      ? null
+      : seatsOf("ctx.end: the winner", winner === null ? [] : [winner])
+    const checked = data === undefined ? null : check("result's data", data, undefined)
+    if (typeof checked === "string") throw new TypeError(`ctx.end: ${checked}`)
     if ((!this.isInMatch("end") && this.occasion.kind !== "migration") || this.result !== null) return
     this.timers = []
-    this.result = { ...winner !== undefined && { winner: winner as SeatId | null }, scores: scores && { ...scores } }
+    this.ownTurn = undefined
+    this.result = {
+      ...named && endOf(named, undefined),
+      ...checked && { data: checked.value },
+      scores: scores && { ...scores }
+    }
   }
 
   remove(seat: number): void {
@@ -298,7 +415,7 @@ export class Call {
 
   setOptions(options: RoomOptions): void {
     this.needLobby("setOptions")
-    this.ask("setOptions", { _tag: "options", options: { ...options } })
+    this.ask("setOptions", { _tag: "options", options: copyOf({ ...options }) as RoomOptions })
   }
 
   start(seats?: ReadonlyArray<number>): void {
@@ -309,13 +426,19 @@ export class Call {
     if (chosen.length < min) {
       this.refuse(`At least ${min} players must be ${seats === undefined ? "ready" : "present"}.`)
     }
-    this.ask("start", { _tag: "start", seats: chosen.map(({ seat }) => seat as SeatId) })
+    const all = chosen.map(({ seat }) => seat as SeatId)
+    const ifReady = seats === undefined && this.isDated ? all.filter((seat) => seat !== this.seat) : []
+    this.ask("start", { _tag: "start", seats: all.filter((seat) => !ifReady.includes(seat)), ifReady })
   }
 
   /** Copies, because a rule may put them into its state and change them there. */
   private get everybody(): ReadonlyArray<Player> {
-    this.seated ??= this.facts.players.map((player) => ({ ...player, options: { ...player.options } }))
+    this.seated ??= this.facts.players.map((player) => ({ ...player, options: mutableCopy(player.options) }))
     return this.seated
+  }
+
+  private get isOfLobby(): boolean {
+    return this.occasion.kind === "lobby move" || this.occasion.kind === "lobby timer"
   }
 
   private timeAt(tick: number): number {
@@ -338,34 +461,51 @@ export class Call {
   }
 
   private needLobby(call: string): void {
-    if (this.occasion.kind !== "lobby move") throw new TypeError(`Only one of the lobby's moves can use ctx.${call}.`)
+    if (!this.isOfLobby) throw new TypeError(`Only the lobby's moves and timers can use ctx.${call}.`)
     if (this.seat === null) this.refuse("Spectators cannot do that.")
-    if (this.stage !== "lobby" && this.stage !== "over") this.refuse("The match has already started.")
+    if (!isOpen(this)) this.refuse("The match has already started.")
   }
 
   /** A rule may still run after the end of its match, and what it asks for then has no effect. */
   private isInMatch(call: string): boolean {
     const isOn = this.stage !== "lobby" && this.stage !== "starting" && this.stage !== "over"
-    if (!isOn && this.occasion.kind === "lobby move") this.refuse(`ctx.${call} needs a match that is under way.`)
+    if (!isOn && this.isOfLobby) this.refuse(`ctx.${call} needs a match that is under way.`)
     return isOn
   }
 
   /** A migration also meets the timers of earlier versions. */
   private checkTimer(call: string, name: string, key: unknown): void {
     this.needClock(call)
-    if (!this.plan.timers.has(name) && this.occasion.kind !== "migration") {
-      throw new TypeError(`ctx.${call}: the game has no timer ${shown(name)}.${likely(name, this.plan.timers.keys())}`)
+    const { lobbyTimers, timers } = this.plan
+    if (!timers.has(name) && !lobbyTimers.has(name) && this.occasion.kind !== "migration") {
+      const names = [...timers.keys(), ...lobbyTimers.keys()]
+      throw new TypeError(`ctx.${call}: the game has no timer ${shown(name)}.${likely(name, names)}`)
     }
     if (!isKey(key)) throw new TypeError(`ctx.${call}: the key of a timer is a string or a number.`)
   }
 
-  private without(call: string, name: string, key: unknown): ReadonlyArray<Timer> {
-    this.checkTimer(call, name, key)
-    return this.timers.filter((one) => !isTimer(one, name, key))
+  private schedule(ms: number, given: Omit<Timer, "atMs">): void {
+    const timer = { ...given, atMs: this.timersNowMs + ms }
+    const others = this.timers.filter((one) => !isTimer(one, timer.name, timer.key))
+    const at = others.findLastIndex(({ atMs }) => atMs <= timer.atMs) + 1
+    this.timers = [...others.slice(0, at), timer, ...others.slice(at)]
+  }
+
+  private unschedule(name: string, key: TimerKey): void {
+    const others = this.timers.filter((one) => !isTimer(one, name, key))
+    if (others.length < this.timers.length) this.timers = others
+  }
+
+  private runningOrDue(name: string, key: TimerKey): Timer | undefined {
+    return [...this.timers, this.occasion.timer].find((one) => one !== undefined && isTimer(one, name, key))
+  }
+
+  private leftMsOf({ atMs }: Timer): number {
+    return Math.max(0, Math.round(atMs - this.timersNowMs))
   }
 
   private argOf(name: string, arg: unknown): Pick<Timer, "arg"> {
-    const Arg = this.plan.timers.get(name)?.Arg
+    const Arg = (this.plan.timers.get(name) ?? this.plan.lobbyTimers.get(name))?.Arg
     if (Arg === undefined && arg === undefined) return {}
     if (Arg === undefined && this.occasion.kind !== "migration") {
       throw new TypeError(`The timer "${name}" takes no argument. Define it with timer(schema, rule).`)
@@ -388,7 +528,8 @@ const values = [
   "now",
   "dateMs",
   "seed",
-  "random"
+  "random",
+  "currentTurn"
 ] as const
 const methods = [
   "player",
@@ -397,6 +538,9 @@ const methods = [
   "after",
   "cancel",
   "timeLeft",
+  "timeGranted",
+  "turn",
+  "endTurn",
   "announce",
   "emit",
   "end",

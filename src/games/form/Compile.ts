@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { forTest } from "../../core/data/SecretRandom.ts"
 import { contextView, envelopeIn, type FactRules } from "../../core/room/context/RoomFacts.ts"
-import type { MatchRules } from "../../core/room/Rules.ts"
+import type { MatchRules, MoveScope } from "../../core/room/Rules.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import { playersMax } from "../../protocol/Match.ts"
 import { emptyEnvelope, type Envelope, envelopeOf } from "../../protocol/RuleEnvelope.ts"
@@ -13,7 +13,7 @@ import { trySetup } from "./FirstState.ts"
 import type { Form } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
 import { checkForm } from "./Mistakes.ts"
-import { effectSchema, lenientSchema, pausesWhenAway, type Plan, planOf } from "./Plan.ts"
+import { effectSchema, hasTimers, lenientSchema, type Named, pausesWhenAway, type Plan, planOf } from "./Plan.ts"
 import { Transitions } from "./Transitions.ts"
 import { upgradeOf } from "./Upgrades.ts"
 import { viewRules } from "./Views.ts"
@@ -65,15 +65,21 @@ const factRulesOf = (plan: Plan): FactRules => {
   }
 }
 
-const membersOf = ({ form, lobbyMoves, moves, predicts, timers }: Plan): Pick<AnyGame, "has" | "moves" | "written"> => {
+const scopeOf = ({ lobbyMoves, turns }: Plan, name: string, { isForEveryone, isOutOfTurn }: Named): MoveScope =>
+  isForEveryone || lobbyMoves.has(name) ? "room" : isOutOfTurn || turns === null ? "match" : "turn"
+
+const membersOf = (plan: Plan): Pick<AnyGame, "has" | "moves" | "written"> => {
+  const { form, lobbyMoves, moves, predicts } = plan
   const allMoves = [...moves, ...lobbyMoves]
+  const timers = [...plan.timers, ...plan.lobbyTimers]
   const functions = Object.entries(form).filter(([, member]) =>
     typeof member === "function" && !Schema.isSchema(member)
   )
   return {
     has: {
       step: form.step !== undefined || predicts,
-      timers: timers.size > 0,
+      timers: hasTimers(plan),
+      turns: plan.turns !== null,
       spectatorMoves: allMoves.some(([, { isForEveryone }]) => isForEveryone),
       away: form.away !== undefined,
       back: form.back !== undefined,
@@ -87,7 +93,9 @@ const membersOf = ({ form, lobbyMoves, moves, predicts, timers }: Plan): Pick<An
         [...allMoves, ...timers].some(([, { isWithoutDraft }]) => isWithoutDraft)
     },
     moves: Object.fromEntries(
-      allMoves.map(([name, { Arg, path }]) => [name, { rule: path, hasArg: Arg !== undefined }])
+      allMoves.map((
+        [name, rule]
+      ) => [name, { rule: rule.path, hasArg: rule.Arg !== undefined, scope: scopeOf(plan, name, rule) }])
     ),
     written: Object.fromEntries([
       ...functions.flatMap(([name, rule]) => /^[a-z]/.test(name) ? [[name, marksOf(rule as Run).run]] : []),
@@ -100,17 +108,19 @@ const membersOf = ({ form, lobbyMoves, moves, predicts, timers }: Plan): Pick<An
 export const compile = (form: Form): AnyGame => {
   checkForm(form)
   const plan = planOf(form)
-  const { actionBytesMax, lifetime, migrations, prepare, startsAfreshAt, undoVersion } = form
+  const { absenceMs, actionBytesMax, lifetime, migrations, prepare, startsAfreshAt, undoVersion } = form
   const { name = "game", ordering = "tick", version = 1 } = form
   const factRules = factRulesOf(plan)
   const views = viewRules(form)
+  const members = membersOf(plan)
+  const contextRules = { ...factRules, has: members.has, outcome: views.outcome }
   const hasMoves = plan.moves.size + plan.lobbyMoves.size > 0
   const game = {
     definition: form,
-    ...given({ actionBytesMax, lifetime, name, ordering, prepare, startsAfreshAt, undoVersion, version }),
+    ...given({ absenceMs, actionBytesMax, lifetime, name, ordering, prepare, startsAfreshAt, undoVersion, version }),
     seats: typeof form.players === "function" ? { min: 1, max: playersMax } : plan.playersFor({}),
     ...factRules,
-    ...membersOf(plan),
+    ...members,
     ...schemasOf(plan),
     ...actionsOf(plan),
     ...views,
@@ -122,10 +132,13 @@ export const compile = (form: Form): AnyGame => {
     },
     // With prediction, every client has the generator anyway.
     initial: (seed: number, _options: unknown, secret = forTest(seed), last?: Envelope) =>
-      emptyEnvelope(secret, last !== undefined && hasMoves ? last.lobby : form.lobby?.setup?.() ?? null),
+      emptyEnvelope(
+        secret,
+        last !== undefined && (hasMoves || plan.lobbyTimers.size > 0) ? last.lobby : form.lobby?.setup?.() ?? null
+      ),
     stateIn: (room: RoomState) => envelopeIn(factRules, room),
     run: new Transitions(plan, factRules).run,
-    contextView: (room: RoomState) => contextView(factRules, views.outcome, room)
+    contextView: (room: RoomState) => contextView(contextRules, room)
   } as AnyGame
   if (prepare === undefined) trySetup(game)
   return game

@@ -20,8 +20,16 @@ type Given<Types, Name extends keyof ContextTypes> = Name extends keyof Types ? 
 
 /** The options of `after`, which are required if the timer is known to need an argument. */
 type TimerOptions<Args, Name> = unknown extends ArgOf<Args, Name>
-  ? [options?: { readonly key?: TimerKey; readonly arg?: unknown }]
-  : [options: { readonly key?: TimerKey; readonly arg: Frozen<ArgOf<Args, Name>> }]
+  ? [options?: TimerSettings & { readonly arg?: unknown }]
+  : [options: TimerSettings & { readonly arg: Frozen<ArgOf<Args, Name>> }]
+
+interface TimerSettings {
+  /** Makes it this player's own timer, which ends when they leave. The seat is also its key. */
+  readonly seat?: number
+  readonly key?: TimerKey
+  /** Keeps an outage of the servers from postponing it. @default false */
+  readonly keepsDate?: boolean
+}
 
 type ArgOf<Args, Name> = Name extends keyof Args ? Args[Name] : unknown
 
@@ -57,10 +65,32 @@ export interface Dice {
 export type TimerKey = string | number | null
 
 export interface Ending {
-  /** @default the player with the highest score, or null for a tie or without scores */
+  /** Null is a draw. @default the players with the highest score, unless all have it */
   readonly winner?: number | null | undefined
+  /** Takes the place of `winner` if a team wins. */
+  readonly winners?: ReadonlyArray<number> | undefined
+  /** Plain data of up to 1 KB, such as the reason. Every client and `onMatchEnd` get it. */
+  readonly data?: unknown
   /** By seat. @default the result of the game's `scores` */
   readonly scores?: Readonly<Record<string, number>> | undefined
+}
+
+export interface TurnSettings {
+  /** The time limit, or null for none. @default the `ms` of the game's `turns`, and none for an empty list */
+  readonly ms?: number | null
+  /** Whether every client learns whose turn it is. @default true, except for a list of seats in a game with `privateView` */
+  readonly shown?: boolean
+}
+
+export interface CurrentTurn {
+  /** The players to whom the turn was given. */
+  readonly seats: ReadonlyArray<number>
+  /** Those of them who have neither finished nor left. In `onTurnEnd`, they have run out of time. */
+  readonly waiting: ReadonlyArray<number>
+  /** Null without a time limit. */
+  readonly leftMs: number | null
+  /** By how much outages have prolonged the turn. */
+  readonly grantedMs: number
 }
 
 export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
@@ -72,7 +102,7 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   player(seat: number): Player<Given<Types, "playerOptions">>
   /** The seat of the next player after `seat`, or of the first player after the last one. `seat` may have left. */
   next(seat: number): number
-  /** What the server file's `onAuth` has returned for this seat, or null for a guest. */
+  /** What the server file's `onAuth` has returned for this seat. Null for a guest, and once the player has left. */
   account(seat: number): { readonly id: string; readonly data: Given<Types, "accountData"> } | null
   readonly options: Given<Types, "options">
   /** The lobby's state, which outlasts matches and which everybody sees. Change it in place. */
@@ -87,6 +117,16 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   readonly dateMs: number
   readonly random: Dice
 
+  /** Null in a game without `turns`, in `setup` before `ctx.turn`, and after the end. */
+  readonly currentTurn: CurrentTurn | null
+  /** Begins a turn for one seat, or a shared one for a list of seats. With an empty list, nobody may move. */
+  turn(seats: number | ReadonlyArray<number>, options?: TurnSettings): void
+  /**
+   * This player has finished their turn. A shared turn continues for the others.
+   * @default `ctx.seat`, or everybody in a rule that has no seat
+   */
+  endTurn(seat?: number): void
+
   /** Runs a timer after `ms`. Setting the same name and key again replaces it. Timers wait during pauses. */
   after<Name extends Given<Types, "timer">>(
     ms: number,
@@ -96,12 +136,14 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   cancel(timer: Given<Types, "timer">, key?: TimerKey): void
   /** In milliseconds, or null if the timer is not running. */
   timeLeft(timer: Given<Types, "timer">, key?: TimerKey): number | null
+  /** By how many milliseconds outages have postponed this timer. Its own rule can still ask. */
+  timeGranted(timer: Given<Types, "timer">, key?: TimerKey): number
 
-  /** Sends an event to the clients' `room.onEvent`, or with `to` to one seat's. */
-  announce(event: Given<Types, "event">, options?: { readonly to: number }): void
+  /** Sends an event to the clients' `room.onEvent`, or with `to` only to those seats. */
+  announce(event: Given<Types, "event">, options?: { readonly to: number | ReadonlyArray<number> }): void
   /** Sends an effect to the server file's `onEffect`. */
   emit(effect: Given<Types, "effect">): void
-  /** Ends the match, and cancels its timers. The rest of this rule still runs. */
+  /** Ends the match with a final result, and cancels its timers. The rest of this rule still runs. */
   end(ending?: Ending): void
   /** Removes a player, who cannot return to this room. The rule `leave` follows. */
   remove(seat: number): void
@@ -127,6 +169,8 @@ export interface SetupContext<Types extends Partial<ContextTypes> = ContextTypes
 export interface TimerContext<Types extends Partial<ContextTypes> = ContextTypes> extends Context<Types> {
   /** The key that was given to `after`, or null. */
   readonly key: any
+  /** The seat that was given to `after`. Other timers have none. */
+  readonly seat: number
 }
 
 export interface LobbyContext<Types extends Partial<ContextTypes> = ContextTypes> extends PlayerContext<Types> {
@@ -138,3 +182,8 @@ export interface LobbyContext<Types extends Partial<ContextTypes> = ContextTypes
    */
   start(seats?: ReadonlyArray<number>): void
 }
+
+/** Whatever would refuse a move of the lobby only stops a timer's rule. */
+export interface LobbyTimerContext<Types extends Partial<ContextTypes> = ContextTypes>
+  extends TimerContext<Types>, Pick<LobbyContext<Types>, "setOptions" | "start">
+{}

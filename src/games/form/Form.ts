@@ -1,10 +1,18 @@
 /** The argument of `game`, whose types follow from its schemas. */
 import type { BotContext } from "../../core/host/Bot.ts"
-import type { Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/room/Rules.ts"
+import type { AbsenceTimes, Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
-import type { Context, ContextTypes, LobbyContext, PlayerContext, SetupContext, TimerContext } from "./Context.ts"
+import type {
+  Context,
+  ContextTypes,
+  LobbyContext,
+  LobbyTimerContext,
+  PlayerContext,
+  SetupContext,
+  TimerContext
+} from "./Context.ts"
 import type { Frozen } from "./Marks.ts"
 
 /** A value with literals of every kind. As a contextual type, it keeps a rule's literals from being widened. */
@@ -63,6 +71,11 @@ export interface PredictionOptions {
   readonly publicActions?: boolean
 }
 
+export interface TurnOptions {
+  /** The time limit of each turn, unless `ctx.turn` gives another. @default none */
+  readonly ms?: number
+}
+
 export interface PlayerCount {
   /** With it, the game has a lobby, and a match starts for all its players at once. Without it, players drop in and out. */
   readonly min?: number
@@ -84,6 +97,13 @@ export interface Settings {
   readonly tickRate?: number
   /** With `committed`, moves and inputs go through a Raft log. Such a game has no clock and no lobby. @default "tick" */
   readonly ordering?: "tick" | "committed"
+  /** Lets only the player whose turn it is move. The first player begins, and `ctx.endTurn` passes the turn on. @default false */
+  readonly turns?: boolean | TurnOptions
+  /**
+   * How long an absent player keeps the seat.
+   * @default 10 s in the lobby, and in a match 2 minutes, or 15 s with `step`; with a `lifetime`, its `seatMs`
+   */
+  readonly absenceMs?: AbsenceTimes
   /** Whether players can join a match that is under way. @default false */
   readonly lateJoin?: boolean
   /** Whether a match pauses for everyone while a player is away. @default true with `step` and without `lifetime` */
@@ -119,6 +139,11 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   /** Runs when a player disconnects. It is followed by `back` or `leave`. */
   readonly away?: NoInfer<Rule<State, PlayerContext<Types>>>
   readonly back?: NoInfer<Rule<State, PlayerContext<Types>>>
+  /**
+   * Runs when a turn's players have all finished or left, or its time is up. Unless it calls `ctx.turn`, the turn then passes to the
+   * next player, or a shared turn begins again.
+   */
+  readonly onTurnEnd?: NoInfer<Rule<State, Context<Types>>>
   /** Runs when a guest signs in and keeps the seat. */
   readonly onSignIn?: NoInfer<Rule<State, PlayerContext<Types>>>
   /** Runs when a second or more has passed without ticks: the room slept, or no host ran it. */
@@ -188,12 +213,14 @@ export type MovePredictions<View, PrivateView, Moves = {}> = [keyof Moves] exten
     >
   }
 
-export interface LobbyRules<State, Moves, Hint> {
+export interface LobbyRules<State, Moves, Timers, Hint> {
   /** The lobby's own state, such as teams or a chat. It outlasts matches, and everybody sees it. */
   readonly State?: SchemaOf<State>
   readonly setup?: () => Result<State, Hint>
   /** Moves on the lobby's state. Players can make them at any time, also during a match. */
   readonly moves?: Moves
+  /** Timers on the lobby's state. They run only between matches, and the start of a match cancels them. */
+  readonly timers?: Timers
 }
 
 /** The types of a game that its schemas do not have. */
@@ -207,8 +234,12 @@ export interface GameTypes {
 
 /** How a match has ended. */
 export interface MatchEnd {
-  /** A seat, or null if nobody has won. */
+  /** A seat. Null if nobody has won, or several players have. */
   readonly winner: number | null
+  /** All winners. It is set if there are several, or if the result has `data`. */
+  readonly winners?: ReadonlyArray<number>
+  /** What the rules gave to `ctx.end`. */
+  readonly data?: any
 }
 
 /** A function for each of these moves. */
@@ -229,7 +260,12 @@ export interface Form
   readonly playerDefaults?: RoomOptions
   readonly moves?: Readonly<Record<string, Rule<any, PlayerContext>>>
   readonly timers?: Readonly<Record<string, Rule<any, TimerContext>>>
-  readonly lobby?: LobbyRules<any, Readonly<Record<string, Rule<any, LobbyContext>>>, never>
+  readonly lobby?: LobbyRules<
+    any,
+    Readonly<Record<string, Rule<any, LobbyContext>>>,
+    Readonly<Record<string, Rule<any, LobbyTimerContext>>>,
+    never
+  >
   readonly view?: (state: any) => unknown
   readonly privateView?: (state: any, seat: number) => unknown
   readonly predictMoves?: MovePredictions<any, any>

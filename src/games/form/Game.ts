@@ -4,7 +4,7 @@ import type { BackendSchemas, Game } from "../Game.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
 import { compile } from "./Compile.ts"
-import type { LobbyContext, PlayerContext, TimerContext } from "./Context.ts"
+import type { LobbyContext, LobbyTimerContext, PlayerContext, TimerContext } from "./Context.ts"
 import type {
   Form,
   Literals,
@@ -87,6 +87,7 @@ export const game = <
   Command = any,
   Summary = any,
   Timer extends string = never,
+  LobbyTimer extends string = never,
   // The arguments of the timers that were defined before this call. The compiler comes to the others too late.
   Args = {},
   Hint extends Literals = never,
@@ -94,11 +95,13 @@ export const game = <
   Members extends keyof Form = never,
   Shown extends Or<Frozen<View>, unknown> = any,
   Own extends Or<Frozen<PrivateView>, unknown> = any,
-  Moves extends Rules<State, PlayerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>> =
-    {},
+  Moves extends Rules<
+    State,
+    PlayerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+  > = {},
   LobbyMoves extends Rules<
     Lobby,
-    LobbyContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>
+    LobbyContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
   > = {}
 >(
   definition:
@@ -112,19 +115,40 @@ export const game = <
       /** What players can do. Each move is applied exactly once, and in order. */
       readonly moves?:
         & Moves
-        & NoInfer<Rules<State, PlayerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>>
+        & NoInfer<
+          Rules<
+            State,
+            PlayerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+          >
+        >
       /** The rules that `ctx.after` runs. */
       readonly timers?:
         & {
           readonly [Name in Timer]: NoInfer<
-            Rule<State, TimerContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>
+            Rule<
+              State,
+              TimerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+            >
           >
         }
         & { readonly [Name in keyof Args]: { readonly "~arg"?: [Args[Name]] } | Function }
       readonly lobby?: LobbyRules<
         Lobby,
         & LobbyMoves
-        & NoInfer<Rules<Lobby, LobbyContext<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>>>,
+        & NoInfer<
+          Rules<
+            Lobby,
+            LobbyContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+          >
+        >,
+        {
+          readonly [Name in LobbyTimer]: NoInfer<
+            Rule<
+              Lobby,
+              LobbyTimerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+            >
+          >
+        },
         Hint
       >
       /** A held control, such as a direction, which `step` receives. */
@@ -136,7 +160,7 @@ export const game = <
       /** What only this seat sees, such as a hand of cards. It requires `view`. */
       readonly privateView?: (state: NoInfer<State>, seat: number) => Own | NoInfer<Hint>
       readonly PrivateView?: SchemaOf<PrivateView>
-      /** What a room's creator can choose: up to 16 numbers, booleans and short strings. It requires `defaults`. */
+      /** What a room's creator can choose: up to 16 numbers, booleans, short strings and lists of those. It requires `defaults`. */
       readonly Options?: SchemaOf<Options>
       /** What a player can bring when joining, such as a character. It requires `playerDefaults`. */
       readonly PlayerOptions?: SchemaOf<PlayerOptions>
@@ -155,7 +179,7 @@ export const game = <
         NoInfer<Or<PrivateView, Own>>,
         NoInfer<Moves & LobbyMoves>
       >
-      /** A computer player. It runs on every tick, and returns a move, an input, both, or nothing. */
+      /** A computer player. It runs on every tick, or with `turns` in its own, and returns a move, an input, both, or nothing. */
       readonly bot?: (
         ctx: NoInfer<BotContext<Or<View, "view" extends Members ? Shown : State>, Or<PrivateView, Own>>>
       ) =>
@@ -177,11 +201,11 @@ export const game = <
       NoInfer<Value>,
       Command,
       NoInfer<Summary>,
-      NoInfer<Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>>,
+      NoInfer<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>,
       Hint
     >
 ): Game<
-  { state: State; lobby: Lobby; options: Options; playerOptions: PlayerOptions; timer: Timer },
+  { state: State; lobby: Lobby; options: Options; playerOptions: PlayerOptions; timer: Timer | LobbyTimer },
   Input,
   Or<View, "view" extends Members ? Shown : State> | ("lobbyView" extends Members ? never : Before<Players>),
   Or<Sent<Moves> | Sent<LobbyMoves>, any>,

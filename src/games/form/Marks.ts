@@ -1,4 +1,4 @@
-/** `move`, `timer`, `forEveryone` and `withoutDraft`, which add to a rule what a plain function cannot say. */
+/** The helpers such as `move` and `timer`, which add to a rule what a plain function cannot say. */
 import type { ArgumentSchema, SchemaOf } from "../StandardSchemas.ts"
 
 /** A registered symbol, because a game's bundle may contain its own copy of this module. */
@@ -12,6 +12,7 @@ export interface Marked {
   /** Set if the rule has an argument, even if its schema is `undefined` by mistake. */
   readonly takes?: { readonly Arg: unknown }
   readonly isForEveryone?: true
+  readonly isOutOfTurn?: true
   readonly isWithoutDraft?: true
 }
 
@@ -70,6 +71,18 @@ export const moveForEveryone = <Arg, State, Ctx, Sent = Arg>(
   rule: (state: State, arg: NoInfer<Arg>, ctx: Anyone<Ctx>) => void
 ): { (state: State, ctx: Ctx): void; readonly "~arg": [Input<Sent, Arg>]; readonly "~parsed": [Arg] } =>
   marked("moveForEveryone", rule, { takes: { Arg }, isForEveryone: true })
+
+/**
+ * In a game with `turns`, a move that any player of the match may make at any time.
+ * @example
+ * ```ts
+ * resign: outOfTurn((state, ctx) => ctx.end({ winner: ctx.next(ctx.seat) })),
+ * offer: outOfTurn(move(Schema.Int, (state, coins) => void (state.offer = coins)))
+ * ```
+ */
+export const outOfTurn = <State, Ctx, Marks = unknown>(
+  rule: ((state: State, ctx: Ctx) => void) & Marks
+): { (state: State, ctx: Ctx): void } & Pick<Marks, keyof Marks> => marked("outOfTurn", rule, { isOutOfTurn: true })
 
 /** The opposite of `Draft`. */
 export type Frozen<A> = A extends Uint8Array | string | number | boolean | null | undefined ? A

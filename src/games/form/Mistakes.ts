@@ -4,12 +4,13 @@ import { actionBytesCeiling, check, fitsExactly } from "../../core/data/ClientVa
 import { isContainer } from "../../core/data/StateHash.ts"
 import { asStored } from "../../core/data/StoredForm.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
-import { playersMax, RoomOptions } from "../../protocol/Match.ts"
+import { optionLimits, playersMax, RoomOptions } from "../../protocol/Match.ts"
+import { turnTimer } from "../../protocol/RuleEnvelope.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { schemaMistake } from "../StandardSchemas.ts"
-import type { Form, PredictionOptions } from "./Form.ts"
+import type { Form, PredictionOptions, TurnOptions } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
-import { effectSchema, hasLobby, lenientSchema, pausesWhenAway, planOf } from "./Plan.ts"
+import { effectSchema, hasLobby, hasTimers, lenientSchema, pausesWhenAway, planOf } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
 
 type Kind = "rule" | "schema" | "other"
@@ -28,6 +29,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   Summary: "schema",
   View: "schema",
   absence: "other",
+  absenceMs: "other",
   actionBytesMax: "other",
   ahead: "rule",
   away: "rule",
@@ -50,6 +52,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   onCommand: "rule",
   onErase: "rule",
   onSignIn: "rule",
+  onTurnEnd: "rule",
   onWake: "rule",
   ordering: "other",
   pauseAllowanceMs: "other",
@@ -71,6 +74,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   summary: "rule",
   tickRate: "other",
   timers: "other",
+  turns: "other",
   undoVersion: "other",
   version: "other",
   view: "rule"
@@ -92,6 +96,7 @@ const replacements: Readonly<Record<string, string>> = {
   playerView: "privateView",
   predictAction: "predictMoves",
   seats: "players",
+  turn: "turns",
   update: "step"
 }
 
@@ -112,8 +117,7 @@ const requirements: ReadonlyArray<readonly [keyof Form, keyof Form]> = [
   ["onCommand", "Command"],
   ["onAnswer", "Effect"],
   ["Answer", "onAnswer"],
-  ["predictPrivate", "privateView"],
-  ["pauseAllowanceMs", "timers"]
+  ["predictPrivate", "privateView"]
 ]
 
 const ofMatches: ReadonlyArray<keyof Form> = [
@@ -175,10 +179,11 @@ function* inRules(path: string, rules: unknown = {}): Iterable<string> {
     if (takes !== undefined) yield* schemaMistakes(`the argument of ${path}.${name}`, takes.Arg)
     else if (run.length > 2) {
       yield `${path}.${name} takes an argument, so it needs a schema: ${
-        path === "timers" ? "timer" : "move"
+        path.endsWith("timers") ? "timer" : "move"
       }(schema, rule)`
     }
-    if (isWithoutDraft && path === "lobby.moves") yield `${path}.${name} cannot use withoutDraft`
+    if (isWithoutDraft && path.startsWith("lobby.")) yield `${path}.${name} cannot use withoutDraft`
+    if (name === turnTimer) yield `the name of ${path}.${name} is reserved`
   }
 }
 
@@ -190,7 +195,7 @@ function* inOptions(
 ): Iterable<string> {
   if (form[schema] === undefined) return
   if (!fitsExactly(RoomOptions, defaults)) {
-    yield `${path} must be up to 16 numbers, booleans and strings of up to 64 characters`
+    yield `${path} must be ${optionLimits}`
   }
   const checked = check(
     schema === "Options" ? "set of options" : "player's choice",
@@ -216,7 +221,7 @@ function* inLobby(form: Form): Iterable<string> {
     yield `absence must be "bot", "forfeit" or a function of the options`
   }
   if (absence === "bot" && bot === undefined) yield `absence: "bot" requires bot`
-  yield* unknownIn("lobby", lobby, ["State", "setup", "moves"])
+  yield* unknownIn("lobby", lobby, ["State", "setup", "moves", "timers"])
   if ((lobby?.State === undefined) !== (lobby?.setup === undefined)) {
     yield "lobby.State and lobby.setup must be given together"
   }
@@ -225,6 +230,10 @@ function* inLobby(form: Form): Iterable<string> {
   yield* inRules("lobby.moves", lobby?.moves)
   for (const name of Object.keys(lobby?.moves ?? {})) {
     if (Object.hasOwn(moves, name)) yield `moves and lobby.moves both have "${name}"`
+  }
+  yield* inRules("lobby.timers", lobby?.timers)
+  for (const name of Object.keys(lobby?.timers ?? {})) {
+    if (Object.hasOwn(form.timers ?? {}, name)) yield `timers and lobby.timers both have "${name}"`
   }
 }
 
@@ -250,8 +259,8 @@ function* inNumbers(form: Form): Iterable<string> {
     yield* inOptions("Options", "internetDefaults", form, { ...defaults, ...internetDefaults })
   }
   if (pauseAllowanceMs === undefined) return
-  if (!pausesWhenAway(form) || Object.keys(form.timers!).length === 0) {
-    yield "pauseAllowanceMs requires timers, and a match that pauses"
+  if (!pausesWhenAway(form) || !hasTimers(planOf(form))) {
+    yield "pauseAllowanceMs requires timers or turns, and a match that pauses"
   }
   if (!isCountUpTo(pauseAllowanceMs, spanMaxMs)) {
     yield `pauseAllowanceMs is ${pauseAllowanceMs}, but must be whole milliseconds from 1 to a year`
@@ -323,6 +332,36 @@ function* inLifetime(form: Form): Iterable<string> {
   }
 }
 
+function* inTurns({ moves = {}, onTurnEnd, ordering, turns = false }: Form): Iterable<string> {
+  if (turns === false) {
+    if (onTurnEnd !== undefined) yield "onTurnEnd requires turns"
+    const name = Object.keys(moves).find((one) => marksOf(moves[one]!).isOutOfTurn)
+    if (name !== undefined) yield `moves.${name} uses outOfTurn, which requires turns`
+  }
+  if (typeof turns === "boolean") return
+  if (!Predicate.isRecord(turns)) yield "turns must be true, or an object such as { ms: 30_000 }"
+  yield* unknownIn("turns", turns, ["ms"])
+  const { ms }: TurnOptions = turns
+  if (ms === undefined) return
+  if (!isCountUpTo(ms, spanMaxMs)) {
+    yield `turns.ms is ${ms}, but must be whole milliseconds from 1 to a year`
+  }
+  if (ordering === "committed") yield `turns.ms needs a clock, so it cannot be used with ordering: "committed"`
+}
+
+function* inAbsence(form: Form): Iterable<string> {
+  const { absenceMs = {}, lifetime } = form
+  yield* unknownIn("absenceMs", absenceMs, ["lobby", "match"])
+  if (absenceMs.lobby !== undefined && !hasLobby(form)) yield "absenceMs.lobby requires players.min"
+  const [mostMs, most] = lifetime
+    ? [lifetime.roomMs, "lifetime.roomMs"]
+    : [60 * 60_000, "an hour. For longer, set lifetime"]
+  for (const [name, ms] of Object.entries(absenceMs)) {
+    if (ms === undefined || (isCountUpTo(ms, mostMs) && ms >= 1_000)) continue
+    yield `absenceMs.${name} is ${ms}, but must be whole milliseconds from a second to ${most}`
+  }
+}
+
 function* inForm(form: Form): Iterable<string> {
   const { moves = {}, ordering, predictMoves, shownTimers = [], timers = {} } = form
   yield* inMembers(form)
@@ -333,15 +372,16 @@ function* inForm(form: Form): Iterable<string> {
   yield* inOptions("PlayerOptions", "playerDefaults", form, form.playerDefaults)
   yield* unknownIn("predictMoves", predictMoves, Object.keys(moves))
   if (!Array.isArray(shownTimers)) yield "shownTimers must be an array of names"
+  const names = Object.keys({ ...timers, ...form.lobby?.timers })
   for (const name of shownTimers) {
-    if (!Object.hasOwn(timers, name)) {
-      yield `shownTimers has "${name}", which is no timer.${likely(name, Object.keys(timers))}`
-    }
+    if (!names.includes(name)) yield `shownTimers has "${name}", which is no timer.${likely(name, names)}`
   }
   yield* inNumbers(form)
   yield* inMigrations(form)
   yield* inPrediction(form)
   yield* inLifetime(form)
+  yield* inTurns(form)
+  yield* inAbsence(form)
   if (form.formerRules !== undefined && !Array.isArray(form.formerRules)) yield "formerRules must be an array of games"
   if (![undefined, "tick", "committed"].includes(ordering)) yield `ordering must be "tick" or "committed"`
   if (ordering !== "committed") return

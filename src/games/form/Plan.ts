@@ -2,7 +2,7 @@
 import type { Schema } from "effect"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { adapted, adaptedLeniently } from "../StandardSchemas.ts"
-import type { Form, PlayerCount } from "./Form.ts"
+import type { Form, PlayerCount, TurnOptions } from "./Form.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
 
 export interface Named extends Marked {
@@ -21,6 +21,9 @@ export interface Plan {
   readonly moves: ReadonlyMap<string, Named>
   readonly lobbyMoves: ReadonlyMap<string, Named>
   readonly timers: ReadonlyMap<string, Named>
+  readonly lobbyTimers: ReadonlyMap<string, Named>
+  /** Null if the game has no turns. */
+  readonly turns: TurnOptions | null
 }
 
 // Stored matches depend on these defaults, so they never change.
@@ -47,6 +50,9 @@ export const hasLobby = ({ players }: Form): boolean => typeof players === "func
 export const pausesWhenAway = ({ lifetime, pauseWhenAway, step }: Form): boolean =>
   pauseWhenAway ?? (step !== undefined && lifetime === undefined)
 
+export const hasTimers = ({ isCommitted, lobbyTimers, timers, turns }: Plan): boolean =>
+  timers.size + lobbyTimers.size > 0 || (turns !== null && !isCommitted)
+
 export const planOf = (form: Form): Plan => {
   const { players = {} } = form
   const fixed = typeof players === "function" ? {} : players
@@ -60,6 +66,8 @@ export const planOf = (form: Form): Plan => {
     playersFor: typeof players === "function" ? players : () => ({ min, max }),
     moves: named("moves", form.moves),
     lobbyMoves: named("lobby.moves", form.lobby?.moves),
-    timers: named("timers", form.timers)
+    timers: named("timers", form.timers),
+    lobbyTimers: named("lobby.timers", form.lobby?.timers),
+    turns: form.turns === true ? {} : form.turns || null
   }
 }

@@ -5,15 +5,17 @@ import { type Command, noCommands } from "../../core/room/Commands.ts"
 import { type FactRules, RoomFacts } from "../../core/room/context/RoomFacts.ts"
 import { dueMarginMs } from "../../core/room/RoomTime.ts"
 import type { RuleCall, SeatInput, Transition } from "../../core/room/Rules.ts"
+import { waitsFor, withoutMover } from "../../core/room/Turns.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
-import type { Stage } from "../../protocol/Match.ts"
-import type { Envelope, Facts } from "../../protocol/RuleEnvelope.ts"
+import { playersMax, type Stage } from "../../protocol/Match.ts"
+import { type Envelope, type Facts, type Timer, turnTimer } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import { adopted, changed, forget, mutableCopy } from "../twin/Twin.ts"
 import { Call, type Occasion, refused } from "./Call.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
-import type { Plan } from "./Plan.ts"
+import { hasTimers, type Named, type Plan } from "./Plan.ts"
+import { withFinalResult } from "./Results.ts"
 
 export interface Move {
   readonly move: string
@@ -69,6 +71,9 @@ class Progress {
   private commands: ReadonlyArray<Command> = noCommands
   private refusal: string | null = null
   private hasReadClock = false
+  private hasBegunTurn = false
+  /** See `Occasion`. */
+  ticksAhead = 0
 
   constructor(
     private readonly plan: Plan,
@@ -86,16 +91,27 @@ class Progress {
 
   /** A deadline that has just fired, or is left from the last match, needs the alarm in any case. */
   result(setsAlarm = false): Transition {
-    const { commands, envelope, first, hasReadClock, plan, refusal } = this
-    if (refusal !== null) return unchanged(first, refusal)
+    if (this.refusal !== null) return unchanged(this.first, this.refusal)
+    this.passTurns()
+    if (this.isOver && this.facts.originMs !== undefined) this.decide()
+    const { envelope, first, hasReadClock, plan } = this
     const atMs = envelope.timers[0]?.atMs ?? null
-    const isMoved = plan.timers.size > 0 && (setsAlarm || atMs !== (first.timers[0]?.atMs ?? null))
+    const isMoved = (setsAlarm || atMs !== (first.timers[0]?.atMs ?? null)) && hasTimers(plan)
+    const commands: ReadonlyArray<Command> = this.hasBegunTurn ? [{ _tag: "turn" }, ...this.commands] : this.commands
     return {
       state: envelope,
       commands: isMoved ? [{ _tag: "alarm", atMs }, ...commands] : commands,
-      refusal,
+      refusal: null,
       hasReadClock
     }
+  }
+
+  /** Uses the context of a rule that the game has not written. */
+  use(rule: string, body: (call: Call) => void): void {
+    this.call({ rule, ticksAhead: this.ticksAhead }, (call) => {
+      body(call)
+      return this.envelope[stateKey]
+    })
   }
 
   /** `body` returns the next state. */
@@ -110,7 +126,18 @@ class Progress {
     }
     this.refusal = call.refusal
     this.hasReadClock ||= call.hasReadClock
+    if (call.refusal !== null) return
+    this.hasBegunTurn ||= call.hasBegunTurn
     if (call.commands !== null) this.commands = [...this.commands, ...call.commands]
+  }
+
+  /** Runs a rule on the lobby's state. */
+  runInLobby({ path, run }: Named, given: ReadonlyArray<unknown>, occasion: Occasion): void {
+    this.call(occasion, (call) => {
+      checkReturned(call, path, call.within(() => run(call.lobby, ...given.map(mutableCopy), call.context)))
+      call.settleLobby()
+      return this.envelope[stateKey]
+    })
   }
 
   /** Runs a rule on the game's state. `given` comes from the log, which a rule that works in place could change by mistake. */
@@ -156,15 +183,54 @@ class Progress {
   }
 
   /** Runs the timers that are due at this time. One that they set runs in a later tick at the earliest. */
-  runTimers(untilMs: number, ticksAhead: number): void {
+  runTimers(untilMs: number): void {
     for (const timer of this.envelope.timers) {
       if (timer.atMs > untilMs + dueMarginMs) return
       if (!this.envelope.timers.includes(timer)) continue
-      const rule = this.plan.timers.get(timer.name)
-      if (rule === undefined) throw new TypeError(`The timer "${timer.name}" is due, but the game no longer has it.`)
       this.envelope = { ...this.envelope, timers: this.envelope.timers.filter((other) => other !== timer) }
-      this.run(rule, rule.Arg ? [timer.arg] : [], { rule: rule.path, key: timer.key, isRepeatable: true, ticksAhead })
+      const isTurn = timer.name === turnTimer
+      if (!isTurn) this.runTimer(timer)
+      else if (this.envelope.turn) this.envelope = { ...this.envelope, turn: { ...this.envelope.turn, isOver: true } }
+      this.passTurns(isTurn ? timer : undefined)
     }
+  }
+
+  private runTimer(timer: Timer): void {
+    const { arg, name, seat } = timer
+    const inLobby = this.plan.lobbyTimers.get(name)
+    const rule = inLobby ?? this.plan.timers.get(name)
+    if (rule === undefined) throw new TypeError(`The timer "${name}" is due, but the game no longer has it.`)
+    const seats = inLobby === undefined ? this.envelope.seats : this.facts.players.map((one) => one.seat)
+    if (seat !== undefined && !seats.includes(seat)) return
+    const given = rule.Arg ? [arg] : []
+    const occasion = { rule: rule.path, timer, isRepeatable: true, ticksAhead: this.ticksAhead, ...seat && { seat } }
+    if (inLobby === undefined) return this.run(rule, given, occasion)
+    this.runInLobby(rule, given, { ...occasion, kind: "lobby timer" })
+    this.refusal = null
+  }
+
+  /** Ends a turn that is over, and begins the next. Without players, that waits for the next one who joins. */
+  private passTurns(timer?: Timer): void {
+    const { form: { onTurnEnd }, turns } = this.plan
+    if (turns === null) return
+    for (let count = 0; this.envelope.turn?.isOver && this.envelope.seats.length > 0; count++) {
+      if (count > playersMax) throw new RangeError("onTurnEnd keeps beginning turns in which nobody can move.")
+      const occasion = { rule: "onTurnEnd", timer, isRepeatable: true, ticksAhead: this.ticksAhead }
+      const ended = this.envelope.turn
+      if (onTurnEnd !== undefined) this.run(marksOf(onTurnEnd), [], occasion)
+      if (this.envelope.turn?.seats !== ended.seats) continue
+      const staying = ended.isShared ? ended.seats.filter((seat) => this.envelope.seats.includes(seat)) : []
+      this.use("onTurnEnd", (call) => {
+        const seats = staying.length > 0 ? staying : call.next(ended.seats.at(-1) ?? 0)
+        const isHidden = ended.isHidden && ended.seats.length > 0
+        call.turn(seats, { ms: turns.ms ?? (ended.seats.length > 0 ? ended.ms : null), shown: !isHidden })
+      })
+    }
+  }
+
+  private decide(): void {
+    if (this.envelope.result!.winner === undefined) this.enter?.("scores")
+    this.envelope = withFinalResult(this.plan.form, this.envelope)
   }
 }
 
@@ -190,7 +256,7 @@ export class Transitions {
       case "move":
         return this.move(progress, call[1] as Move, call[2])
       case "timers":
-        progress.runTimers(Math.max(before.timers[0]?.atMs ?? 0, this.timeOf(facts, 0)), 0)
+        progress.runTimers(Math.max(before.timers[0]?.atMs ?? 0, this.timeOf(facts, 0)))
         return progress.result(true)
       case "setup":
         return this.setup(progress)
@@ -218,6 +284,7 @@ export class Transitions {
       return adopted("state", state)
     })
     for (const seat of seats) this.runFor(progress, "join", seat)
+    if (seats.length > 0) this.beginFirstTurn(progress)
     return progress.result(true)
   }
 
@@ -226,20 +293,24 @@ export class Transitions {
     const seats = [...before.seats.filter((other) => other !== seat), seat].sort((a, b) => a - b)
     progress.envelope = { ...before, seats }
     this.runFor(progress, "join", seat)
+    this.beginFirstTurn(progress)
     return progress.result()
+  }
+
+  private beginFirstTurn(progress: Progress): void {
+    if (this.plan.turns === null || progress.envelope.turn !== undefined) return
+    progress.use("turns", (call) => call.turn(call.next(0)))
   }
 
   private leave(progress: Progress, seat: SeatId): Transition {
     const before = progress.envelope
     if (!before.seats.includes(seat)) return unchanged(before)
     const seats = before.seats.filter((other) => other !== seat)
-    progress.envelope = { ...before, seats }
+    const timers = before.timers.filter((timer) => timer.seat !== seat)
+    progress.envelope = { ...before, seats, timers, ...before.turn && { turn: withoutMover(before.turn, seat) } }
     this.runFor(progress, "leave", seat)
     if (seats.length === 1 && this.plan.hasLobby && this.plan.playersFor(progress.facts.options).min > 1) {
-      progress.call({ rule: "leave" }, (call) => {
-        call.end({ winner: seats[0]! })
-        return progress.envelope[stateKey]
-      })
+      progress.use("leave", (call) => call.end({ winner: seats[0]! }))
     }
     return progress.result()
   }
@@ -255,10 +326,11 @@ export class Transitions {
   /** It runs the timers too, so that clients predict them. */
   private step(progress: Progress, inputs: ReadonlyArray<SeatInput<unknown>>): Transition {
     const { envelope: before, facts } = progress
+    progress.ticksAhead = 1
     if (this.stepRule !== undefined && !progress.isOver) {
       progress.run(this.stepRule, [inputs], { rule: "step", isRepeatable: true, ticksAhead: 1 })
     }
-    if (progress.envelope.timers.length > 0) progress.runTimers(this.timeOf(facts, 1), 1)
+    if (progress.envelope.timers.length > 0) progress.runTimers(this.timeOf(facts, 1))
     if (this.plan.predicts && before.facts !== undefined) {
       progress.envelope = { ...progress.envelope, facts: { ...before.facts, tick: facts.tick + 1 } }
     }
@@ -277,16 +349,14 @@ export class Transitions {
     const given = rule.Arg ? [arg] : []
     const occasion = { ...sender, rule: rule.path, isRepeatable: true }
     if (inLobby !== undefined) {
-      progress.call({ ...occasion, kind: "lobby move" }, (call) => {
-        checkReturned(call, rule.path, call.within(() => rule.run(call.lobby, ...given.map(mutableCopy), call.context)))
-        call.settleLobby()
-        return before[stateKey]
-      })
+      progress.runInLobby(rule, given, { ...occasion, kind: "lobby move" })
       return progress.result()
     }
     const stage = progress.isOver && facts.stage === "playing" ? "over" : facts.stage
     const mayMove = rule.isForEveryone === true || before.seats.includes(by as SeatId)
     if (stage !== "playing" || !mayMove) return unchanged(before, notPlaying[stage])
+    const needsTurn = this.plan.turns !== null && before.turn !== undefined && !rule.isForEveryone && !rule.isOutOfTurn
+    if (needsTurn && !waitsFor(before.turn, by as SeatId)) return unchanged(before, "It is not your turn.")
     const isOutside = typeof by === "number" && !before.seats.includes(by)
     const outsider = isOutside && { seat: null, name: facts.players.find(({ seat }) => seat === by)?.name }
     progress.run(rule, given, { ...occasion, ...outsider, kind: "move" })

@@ -3,17 +3,19 @@ import { check as checkValue } from "../../core/data/ClientValues.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { type FactRules, RoomFacts } from "../../core/room/context/RoomFacts.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
-import type { Envelope } from "../../protocol/RuleEnvelope.ts"
+import { type Envelope, turnTimer } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import type { Migration } from "../Game.ts"
 import { Call } from "./Call.ts"
 import type { Upgrade } from "./Form.ts"
 import type { Plan } from "./Plan.ts"
+import { withFinalResult } from "./Results.ts"
 import { checkSynchronous } from "./Transitions.ts"
 
-const checkTimers = ({ timers }: Plan, envelope: Envelope): void => {
+const checkTimers = ({ lobbyTimers, timers }: Plan, envelope: Envelope): void => {
   for (const { arg, name } of envelope.timers) {
-    const rule = timers.get(name)
+    if (name === turnTimer) continue
+    const rule = timers.get(name) ?? lobbyTimers.get(name)
     if (rule === undefined) {
       throw new TypeError(`The timer "${name}" is running, but this version lacks it. Replace it, and call ctx.cancel`)
     }
@@ -41,8 +43,9 @@ export const upgradeOf = (plan: Plan, factRules: FactRules, from: number, upgrad
     checkSynchronous(rule, next)
     if (isLast ? !isContainer(next) : next === undefined) throw new TypeError("It must return the new state")
     const envelope = call.envelopeWith(next)
-    if (isLast) checkTimers(plan, envelope)
-    return envelope
+    if (!isLast) return envelope
+    checkTimers(plan, envelope)
+    return withFinalResult(form, envelope)
   }
   return { ...others, state: convert }
 }

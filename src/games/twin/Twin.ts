@@ -81,4 +81,4 @@ export const adopted = (name: "state" | "lobby", value: unknown): unknown =>
   valueOf(settled(name, value, undefined).root)
 
 /** A copy that a rule may change. An object that was in two places becomes two objects. */
-export const mutableCopy = (value: unknown): unknown => twinOf(mirrored(value, undefined))
+export const mutableCopy = <A>(value: A): A => twinOf(mirrored(value, undefined)) as A

@@ -12,7 +12,8 @@ import type { BotContext, Thought } from "../../core/host/Bot.ts"
 import * as InputLedger from "../../core/room/InputLedger.ts"
 import * as Match from "../../core/room/Match.ts"
 import { mayIdle } from "../../core/room/Stepless.ts"
-import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
+import { mayMoveIn } from "../../core/room/Turns.ts"
+import type { Profile, RoomId, SeatId, SeatToken, Seq } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
@@ -58,6 +59,8 @@ export type BotRecord =
   | { readonly _tag: "rebased"; readonly seat: SeatId; readonly number: number; readonly hash: number }
 
 export interface BotOptions {
+  /** Called before each move, with the `seq` of the view on which the bot has chosen it. @internal */
+  readonly decided?: ((seen: number) => void) | undefined
   readonly room: RoomId
   readonly profile: Profile
   /**
@@ -97,21 +100,22 @@ const unseenMax = 16
 
 /** What a bot sees of one event, and when that arrived. */
 interface Seen {
+  readonly mayMove: boolean
   readonly game: unknown
   readonly own: unknown
-  readonly seq: number
+  readonly seq: Seq
   readonly atMs: number
 }
 
 /** Sends a bot's actions one at a time. After each, the bot must not think until it sees a view with the result. */
 const turnOf = Effect.fnUntraced(function*(held: HeldSeat, failure: (detail: string) => BotFailedError) {
-  const actions = yield* Mailbox.make<unknown>()
+  const actions = yield* Mailbox.make<readonly [action: unknown, seen: Seq]>()
   let latestSeq = 0
   let neededSeq = 0
   let isActing = false
   const actOnce = Effect.gen(function*() {
-    const action = yield* Effect.orDie(actions.take)
-    const result = yield* Effect.either(held.action(action))
+    const [action, seen] = yield* Effect.orDie(actions.take)
+    const result = yield* Effect.either(held.action(action, seen))
     if (result._tag === "Left" && result.left.reason === "invalid") return yield* failure(result.left.detail)
     neededSeq = latestSeq
     isActing = false
@@ -119,7 +123,7 @@ const turnOf = Effect.fnUntraced(function*(held: HeldSeat, failure: (detail: str
   return {
     run: repeatedly(actOnce),
     viewed: ({ view }: ShownView): void => void (latestSeq = view.seq),
-    act: (action: unknown): void => void (isActing = actions.unsafeOffer(action)),
+    act: (action: unknown, seen: Seq): void => void (isActing = actions.unsafeOffer([action, seen])),
     mayThink: (seq: number): boolean => !isActing && seq >= Math.min(neededSeq, latestSeq)
   }
 })
@@ -231,7 +235,13 @@ export const play = (
         // An input from before the pause may still be unacknowledged.
         if (view.match.stage !== "playing") return yield* sendDue
       }
-      coming.push({ game: view.game, own: privateView && held.privateView(shown), seq: view.seq, atMs: nowMs() })
+      coming.push({
+        mayMove: mayMoveIn(shown, seat),
+        game: view.game,
+        own: privateView && held.privateView(shown),
+        seq: view.seq,
+        atMs: nowMs()
+      })
       // Actions produce views between ticks. A bot that thought on each of them would act as fast as the network allows.
       const isSameTick = Action !== undefined && queue.tickOf(shown) === thoughtAtClock
       thoughtAtClock = queue.tickOf(shown)
@@ -247,11 +257,21 @@ export const play = (
         thoughtAtMs = now
         let thought: Thought
         try {
-          thought = bot({ view: newest.game, privateView: newest.own ?? null, seat, random: chance, memory })
+          thought = bot({
+            view: newest.game,
+            privateView: newest.own ?? null,
+            seat,
+            mayMove: newest.mayMove,
+            random: chance,
+            memory
+          })
         } catch (thrown) {
           return failure(thrown)
         }
-        if (thought.action !== undefined) turn.act(thought.action)
+        if (thought.action !== undefined) {
+          options.decided?.(newest.seq)
+          turn.act(thought.action, newest.seq)
+        }
         if (thought.input !== null) {
           const checked = check("input", stripped(Input, thought.input), Input)
           if (typeof checked === "string") return failure(checked)

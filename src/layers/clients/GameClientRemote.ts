@@ -90,10 +90,10 @@ const takeOverSession = (driver: SessionDriver, { Input }: AnyGame): Client["tak
             })
           }
         }),
-      action: (action) =>
+      action: (action, seen) =>
         Effect.suspend(() =>
           driver.holder === holder
-            ? driver.act(action)
+            ? driver.act(action, undefined, seen)
             : new ActionError({
               reason: "cancelled",
               detail: "The action was not sent, because the player has no seat."

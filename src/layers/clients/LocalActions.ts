@@ -6,7 +6,7 @@ import { sendAgainAfterMs } from "../../core/room/InputLedger.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type * as Action from "../../protocol/Action.ts"
-import type { RoomId, SeatToken, TokenHash } from "../../protocol/Ids.ts"
+import type { RoomId, SeatToken, Seq, TokenHash } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { ActionError } from "../../services/clients/GameClient.ts"
@@ -32,12 +32,13 @@ export const requestOf = (room: RoomId, by: Action.Actor, batch: RelayedBatch) =
   sender: senderOf(batch),
   number: batch.number,
   since: batch.since,
+  ...batch.seen && { seen: batch.seen },
   actions: batch.actions
 })
 
 export interface Dependencies {
   readonly game: AnyGame
-  readonly replica: Pick<ReplicaService, "barred" | "follow">
+  readonly replica: Pick<ReplicaService, "barred" | "follow" | "now">
   /** Starts a background task that ends with the node. */
   readonly run: (task: Effect.Effect<void>) => unknown
 }
@@ -58,12 +59,13 @@ export class LocalActions {
     private readonly relay: (batch: RelayedBatch, spectator: string | null) => Effect.Effect<void>
   ) {}
 
-  send(action: unknown, spectator: string | null): Effect.Effect<void, ActionError> {
-    const { game, run } = this.deps
+  send(action: unknown, spectator: string | null, seenSeq?: Seq): Effect.Effect<void, ActionError> {
+    const { game, replica, run } = this.deps
     const detail = Actions.refusalOf(game, spectator !== null)
     if (detail !== null) return Effect.fail(new ActionError({ reason: "refused", detail }))
     return this.pending.await((id) => {
-      this.update(ActionQueue.push(this.queue, { id, action, spectator }, game))
+      const seen = seenSeq ?? replica.now(this.room)?.seq ?? null
+      this.update(ActionQueue.push(this.queue, { id, action, spectator, seen }, game))
       if (this.closed !== null) this.close(this.closed)
       if (this.isSending || this.isIdle) return
       this.isSending = true

@@ -1,7 +1,7 @@
 /** `RoomFinder` on a node, and the part of it that a gateway shares. */
 import { Clock, Duration, Effect, Layer, Schedule } from "effect"
 import { emptyRoomMs } from "../../core/host/sequencer/Lifecycle.ts"
-import { hasBegun, idOf, isStalled, mayDisband, moveOf } from "../../core/host/WaitingRooms.ts"
+import { hasBegun, idOf, isBlocked, isLingering, isStalled, mayDisband, moveOf } from "../../core/host/WaitingRooms.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
 import * as QuickMatch from "../../core/room/QuickMatch.ts"
 import type { RoomState } from "../../core/room/Room.ts"
@@ -39,7 +39,7 @@ const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolea
   // Bots make way for a newcomer.
   seated: state.seats.filter(({ profile }) => !profile.bot).map(({ tokenHash }) => idOf(tokenHash)),
   isOpen: hasView && Seats.admits(game, state.match) && state.moderation?.isLocked !== true && phaseOf(state).isOpen &&
-    !state.suspended && !isStalled(game, state),
+    !state.suspended && !isStalled(game, state) && !isBlocked(game, state) && !isLingering(state),
   atMs
 })
 
@@ -125,7 +125,8 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
       if (hasBegun(state, seat)) return room
       yield* wake
       const isFree = mayDisband(state)
-      if (isFree && isStalled(game, state)) return null
+      const isHeldUp = isStalled(game, state) || (isBlocked(game, state) && state.match!.ready.includes(seat))
+      if (isFree && isHeldUp) return null
       const move = isFree ? moveOf(game, shown?.fillings ?? [], state, { avoided, seat }, atMs) : null
       if (move?.basis !== basis) {
         basis = move?.basis
@@ -169,18 +170,18 @@ const makeOnNode = Effect.fnUntraced(function*(isClosed: (room: RoomId) => boole
   const [client, election, server] = yield* Effect.all([GameClient, Election, GameServer])
   const replica = yield* Replica
   const sleeping = yield* Sleeping
-  const isBlocked = (room: RoomId): boolean =>
+  const cannotLoad = (room: RoomId): boolean =>
     replica.update().opaque?.().some((state) => state.room === room) === true ||
     isClosed(room)
   const isThere = (room: RoomId): boolean =>
-    replica.now(room)?.ended === false || sleeping?.has(room) === true || isBlocked(room)
+    replica.now(room)?.ended === false || sleeping?.has(room) === true || cannotLoad(room)
   const pause = Effect.sleep(Duration.millis(checkEveryMs))
 
   const exists = Effect.fnUntraced(function*(room: RoomId) {
     for (let waitedMs = 0; !isThere(room); yield* pause) {
       const { reign, role } = election.now()
       const isCurrent = role !== "electing" && replica.update().hasRules &&
-        (isBlocked(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
+        (cannotLoad(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
       waitedMs = isCurrent ? waitedMs + checkEveryMs : 0
       if (waitedMs > appearsWithinMs) return false
     }

@@ -375,7 +375,7 @@ const take = (deps: SeatDeps) =>
       within: (shown) => claim.ownedAmong(stateOf(shown)?.seats ?? [])?.seat ?? null,
       ...inputSender(server, room, standing, submit),
       act: (act, ballot) => submit((ownSeat) => (reign) => ({ _tag: "act", reign, room, seat: ownSeat, act, ballot })),
-      action: (action) => actions.send(action, null),
+      action: (action, seen) => actions.send(action, null, seen),
       relay,
       present: (isPresent) => Effect.suspend(() => perform(HeldSeats.present(held, isPresent))),
       leave: Effect.suspend(() => {

@@ -6,6 +6,7 @@ import * as Session from "../../core/client/session/State.ts"
 import { step } from "../../core/client/session/Step.ts"
 import { confirm, renewing, type TokenStore } from "../../core/client/session/TokenChain.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import type { Seq } from "../../protocol/Ids.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ClientMessage, Cluster, Lost, Welcome } from "../../protocol/Session.ts"
 import { awaitsRepair } from "../../protocol/Subscription.ts"
@@ -92,12 +93,12 @@ export class SessionDriver {
   }
 
   /** Queues an action of the player, or of a spectator with this name. */
-  act(action: unknown, spectator?: string): Effect.Effect<void, ActionError> {
+  act(action: unknown, spectator?: string, seen?: Seq): Effect.Effect<void, ActionError> {
     const { Action: schema, actionBytesMax: bytesMax } = this.deps.games[this.session.node!.game]!
     if (this.outdated !== null) return new ActionError({ reason: "cancelled", detail: this.outdated.detail })
     return schema === undefined
       ? Effect.fail(new ActionError({ reason: "refused", detail: "This game has no actions." }))
-      : this.pending.await((id) => this.put({ _tag: "action", id, action, schema, bytesMax, spectator }))
+      : this.pending.await((id) => this.put({ _tag: "action", id, action, schema, bytesMax, spectator, seen }))
   }
 
   opened(server: ServerSession, at: Place): void {

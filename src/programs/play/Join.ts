@@ -3,6 +3,7 @@ import { Command, Options } from "@effect/cli"
 import { Console, Effect, Layer, Option, Runtime, Stream } from "effect"
 import { hostname } from "node:os"
 import type { Player } from "../../core/client/session/State.ts"
+import { isEqual } from "../../core/data/StateHash.ts"
 import * as BotProfiles from "../../core/host/BotProfiles.ts"
 import * as Match from "../../core/room/Match.ts"
 import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
@@ -149,7 +150,7 @@ const open = Effect.fnUntraced(function*(room: RoomId, wanted: RoomOptions) {
     ({ rooms }) => Option.fromNullable(rooms.find((known) => known.room === room))
   ))
   const options = Option.match(found, { onNone: () => wanted, onSome: ({ options }) => options ?? {} })
-  if (Object.entries(wanted).some(([name, value]) => options[name] !== value)) {
+  if (Object.entries(wanted).some(([name, value]) => !isEqual(options[name], value))) {
     const detail = `Room ${room} is already open with ${RoomSet.written(options)}. Choose another with --room, or ` +
       "remove --set."
     return yield* new NodeProgram.StartError({ detail })

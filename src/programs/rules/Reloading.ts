@@ -19,7 +19,20 @@ const settledMs = 100
 
 /** Members that may come, go or change in any way while a node runs. */
 const free = new Set(
-  ["State", "away", "back", "ahead", "prepare", "migrations", "join", "leave", "scores", "roundWinner", "formerRules"]
+  [
+    "State",
+    "away",
+    "back",
+    "ahead",
+    "prepare",
+    "migrations",
+    "join",
+    "leave",
+    "scores",
+    "roundWinner",
+    "formerRules",
+    "onTurnEnd"
+  ]
 )
 
 /** A member with its functions reduced to their presence, since `following` calls their latest versions. */
@@ -28,8 +41,8 @@ const outlineOf = (given: unknown, depthLeft = 2): unknown => {
   // The text of a schema with an identifier is only that name.
   if (Schema.isSchema(member)) return [String(member.ast), shapeHash([member])]
   if (typeof member === "function") {
-    const { isForEveryone, takes } = marksOf(member as Run)
-    return ["function", isForEveryone, outlineOf(takes?.Arg)]
+    const { isForEveryone, isOutOfTurn, takes } = marksOf(member as Run)
+    return ["function", isForEveryone, isOutOfTurn, outlineOf(takes?.Arg)]
   }
   return Predicate.isRecord(member) && depthLeft > 0
     ? Record.map(member, (part) => outlineOf(part, depthLeft - 1))
@@ -38,9 +51,14 @@ const outlineOf = (given: unknown, depthLeft = 2): unknown => {
 
 /** The outline of a definition's member, as far as nodes, rooms and pages depend on it. */
 const fixedIn = (game: AnyGame, name: string): unknown => {
-  const { lobby, timers = {} } = game.definition
-  if (name === "timers") return Object.keys(timers).length > 0
-  if (name === "lobby") return outlineOf(lobby?.moves)
+  const { lobby } = game.definition
+  if (name === "timers") return game.has.timers
+  if (name === "turns") return game.has.turns
+  if (name === "lobby") {
+    return lobby?.timers && game.has.timers
+      ? [outlineOf(lobby.moves), true]
+      : outlineOf(lobby?.moves)
+  }
   // It may come or go, unless that changes whether a match pauses.
   if (name === "step") return game.match?.pauseWhenAway
   // Without `view`, clients see the state.

@@ -9,14 +9,20 @@ import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as Suggestions from "../cli/Suggestions.ts"
 import { StartError } from "../node/NodeProgram.ts"
 
+const scalarOf = (text: string): boolean | number | string => {
+  const value = tidy(text)
+  if (/^(?:true|false)$/i.test(value)) return value.toLowerCase() === "true"
+  return /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : value
+}
+
 /** Parses an option such as `points=7`. */
 const option = (text: string): readonly [name: string, value: RoomOptions[string]] | null => {
   const match = /^([A-Za-z][A-Za-z0-9]{0,31})\s*=\s*(.{1,64})$/.exec(text)
-  if (match === null) return null
-  const value = tidy(match[2]!)
-  if (/^(?:true|false)$/i.test(value)) return [match[1]!, value.toLowerCase() === "true"]
-  return [match[1]!, /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : value]
+  return match === null ? null : [match[1]!, scalarOf(match[2]!)]
 }
+
+/** The items of an option whose default is a list are separated by commas. */
+const listOf = (text: string): RoomOptions[string] => text.split(",").filter((item) => item.trim() !== "").map(scalarOf)
 
 export const set: Options.Options<RoomOptions> = OptionChecks.parsedOption(
   Options.repeated(Options.text("set")).pipe(
@@ -59,9 +65,10 @@ export const check = (game: AnyGame, given: RoomOptions): Effect.Effect<RoomOpti
   const unknown = names.includes(null) ? undefined : Object.keys(given).find((one) => !known.includes(spelt(one)))
   // Values are tried as given, then in lower case.
   for (const fold of [(text: string) => text, (text: string) => text.toLowerCase()]) {
-    const entries = Object.entries(given).map((
-      [key, value]
-    ) => [spelt(key), typeof value === "string" ? fold(value) : value])
+    const entries = Object.entries(given).map(([key, value]) => {
+      if (Array.isArray(match?.defaults[spelt(key)])) return [spelt(key), listOf(fold(String(value)))]
+      return [spelt(key), typeof value === "string" ? fold(value) : value]
+    })
     const all: RoomOptions = { ...match?.defaults, ...Object.fromEntries(entries) }
     if (match !== undefined && unknown === undefined && Schema.is(match.Options)(all)) return Effect.succeed(all)
   }

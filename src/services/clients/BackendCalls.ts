@@ -84,8 +84,12 @@ export interface RoomDetails<State = unknown, Summary = unknown> extends RoomInf
   readonly options: RoomOptions | null
   /** The game's whole state, including hidden information. */
   readonly state: State
-  /** The winner's seat. Null after a draw, and until the match is over. */
+  /** The winner's seat. Null after a draw, if several have won, and until the match is over. */
   readonly winner: number | null
+  /** All winners. It is set if there are several, or if the result has `data`. */
+  readonly winners?: ReadonlyArray<number>
+  /** What the rules gave to `ctx.end`. */
+  readonly data?: unknown
   /** The effects and results that have not been handled yet, oldest first. */
   readonly effects: ReadonlyArray<{ readonly key: string; readonly effect?: unknown; readonly result?: unknown }>
   /** The rule that has failed, and when. */

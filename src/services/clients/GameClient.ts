@@ -7,7 +7,7 @@ import type { Fault } from "../../core/client/session/State.ts"
 import type { Player } from "../../core/client/session/State.ts"
 import type { ReceivedView as ShownView } from "../../core/client/session/Views.ts"
 import type { EndReason } from "../../protocol/Event.ts"
-import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { RoomId, SeatId, Seq } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Act, RoomOptions } from "../../protocol/Match.ts"
 import type { Measure } from "../../protocol/Moderation.ts"
@@ -48,13 +48,14 @@ export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
 /**
  * An action was not applied, or may not have been. `reason` is one of these:
  * - `refused`: the rules refused it, and `detail` is their reason.
+ * - `late`: it was made before the current turn or match began.
  * - `invalid`: it does not match the game's `Action` schema, or is too large.
  * - `overflow`: too many actions are waiting.
  * - `cancelled`: it was not applied, because the seat or room was left or the game was updated.
  * - `unknown`: it was sent, but its result can no longer be found out. It was applied at most once.
  */
 export class ActionError extends DetailedError<ActionError>()("ActionError", {
-  reason: Schema.Literal("refused", "invalid", "overflow", "cancelled", "unknown")
+  reason: Schema.Literal("refused", "late", "invalid", "overflow", "cancelled", "unknown")
 }) {}
 
 /** A moderation action had no effect. `detail` says why. */
@@ -128,8 +129,9 @@ export interface HeldSeat {
   /**
    * Queues one of the game's actions and completes once it has been applied. Actions are applied exactly once, in the
    * order queued, also across a change of host. Interrupting the effect does not withdraw the action.
+   * `seen` is the `seq` of the view on which the player has decided, and by default that of the latest one.
    */
-  readonly action: (action: unknown) => Effect.Effect<void, ActionError>
+  readonly action: (action: unknown, seen?: Seq) => Effect.Effect<void, ActionError>
   /** Sends a match action once. Delivery is unreliable, so repeat it until a view shows it (see `Match.due`). */
   readonly act: (act: Act, ballot: number) => Effect.Effect<void>
   /** Reports whether the player is reachable. While the player is not, the seat is kept but marked as away. */

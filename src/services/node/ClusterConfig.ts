@@ -68,10 +68,10 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    */
   readonly freezeAfterMs: number
   /**
-   * How long a match stays paused for a player before a bot takes over or the player forfeits.
-   * @default 15000
+   * How long a match waits for a player before a bot takes over or the player forfeits, unless the game has `absenceMs`.
+   * @default null, which is 15 s in a game with `step`, and otherwise 2 minutes
    */
-  readonly dropAfterMs: number
+  readonly dropAfterMs: number | null
   /**
    * The maximum number of inputs applied per seat in one tick.
    * @default 4
@@ -153,7 +153,7 @@ export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<Cluster
     preemptAfterMs: 2_000,
     seatKeptMs: 10_000,
     seatKeptAfterRestartMs: 120_000,
-    dropAfterMs: 15_000,
+    dropAfterMs: null,
     inputsPerTick: 4,
     digestEvery: 60
   }

@@ -9,6 +9,7 @@ import * as Match from "../../core/room/Match.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
 import * as Room from "../../core/room/Room.ts"
 import { hasSecrets, privateView } from "../../core/room/Secrets.ts"
+import { mayMove } from "../../core/room/Turns.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { AppliedInput } from "../../protocol/Event.ts"
 import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
@@ -58,7 +59,14 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
       if (due !== null) yield append({ _tag: "acted", seat, ...due })
       if (game.bot === undefined || (state.match?.stage ?? "playing") !== "playing") continue
       const own = privateView(game, before, seat)
-      const { action, input } = game.bot({ view, privateView: own, seat, random: chance, memory: memories.of(seat) })
+      const { action, input } = game.bot({
+        view,
+        privateView: own,
+        seat,
+        mayMove: mayMove(game, before, seat),
+        random: chance,
+        memory: memories.of(seat)
+      })
       if (action !== undefined) yield append({ _tag: "actions", by: seat, actions: [parsed(game, action)] })
       acted ||= action !== undefined
       if (input !== null) inputs.push([seat, lastInput + 1 as InputNumber, input])

@@ -5,6 +5,7 @@ import { EventOracle } from "./oracles/Events.ts"
 import { ExactnessOracle } from "./oracles/Exactness.ts"
 import { JournalOracle } from "./oracles/Journals.ts"
 import type { Oracles } from "./oracles/Oracles.ts"
+import type { TurnOracle } from "./oracles/Turns.ts"
 import { UndoneOracle } from "./oracles/Undone.ts"
 import { UpgradeOracle } from "./oracles/Upgrades.ts"
 import type { World } from "./oracles/World.ts"
@@ -20,13 +21,14 @@ interface Dependencies {
   readonly verbose: boolean
   readonly injector: () => FaultInjector
   readonly twins: () => Twins
+  readonly turns: TurnOracle
 }
 
 export const observerOf = (
   settings: Settings,
   world: Pick<World, "cables" | "disturbances" | "fail" | "nowMs" | "quorum">,
   oracles: Oracles,
-  { injector, note, twins, verbose }: Dependencies
+  { injector, note, turns, twins, verbose }: Dependencies
 ) => {
   const { fail } = world
   /** The name of the last process with each id. */
@@ -68,6 +70,7 @@ export const observerOf = (
       undone.noticed(process, notice)
       events.noticed(process, notice)
     },
+    decided: turns.decided.bind(turns),
     played: oracles.played.bind(oracles),
     unseated: oracles.unseated.bind(oracles),
     showed: oracles.showed.bind(oracles),

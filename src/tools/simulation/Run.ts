@@ -11,6 +11,7 @@ import { observerOf } from "./Observer.ts"
 import { Oracles } from "./oracles/Oracles.ts"
 import { invariantCheck } from "./oracles/Rules.ts"
 import * as RulesOracle from "./oracles/Rules.ts"
+import { TurnOracle } from "./oracles/Turns.ts"
 import type { World } from "./oracles/World.ts"
 import type { ClusterOptions } from "./ProcessFactory.ts"
 import * as Rollout from "./Rollout.ts"
@@ -57,7 +58,10 @@ export class Run {
     const { fail } = this
     const nowMs = (): number => time.elapsedMs
     const disturbances = this.disturbances = new Disturbances(nowMs)
-    const options = clusterOptionsOf(this.withCheckedRules(settings), plan, chance, verbose)
+    const turns = new TurnOracle({ fail })
+    const { game, upgrade } = this.withCheckedRules(settings)
+    const watched = { ...settings, game: turns.watching(game), upgrade: upgrade && turns.watching(upgrade) }
+    const options = clusterOptionsOf(watched, plan, chance, verbose)
     const world = { ...rulesOf(settings), cables: () => this.cluster.cables, disturbances, fail, nowMs }
     this.oracles = new Oracles(
       {
@@ -72,7 +76,8 @@ export class Run {
       note: (who, words) => trace.note(nowMs(), who, words),
       verbose,
       injector: () => this.injector,
-      twins: () => this.twins
+      twins: () => this.twins,
+      turns
     })
     const handler = backendOf(settings, chance, this.oracles)
     this.cluster = new SimulatedCluster(lan, time, scheduler, chance, observer, { ...options, handler })

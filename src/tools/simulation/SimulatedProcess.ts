@@ -30,6 +30,8 @@ const askAgainMs = 500
 export interface ProcessObserver {
   readonly noticed: (process: SimulatedProcess, notice: Notice) => void
   readonly played: (process: SimulatedProcess, bot: number, record: BotsPlaying.BotRecord) => void
+  /** The bot with this name has chosen a move on the view of this event. */
+  readonly decided?: (bot: string, seen: number) => void
   /** A bot was refused a seat or lost its seat, so it no longer waits for acknowledgements. */
   readonly unseated?: (process: SimulatedProcess, bot: number) => void
   /** A fiber died with a defect. */
@@ -152,6 +154,7 @@ export abstract class SimulatedProcess {
       room: mainRoom,
       profile,
       record: (record) => observer.played(this, number, record),
+      decided: (seen) => observer.decided?.(profile.name, seen),
       ...(mayReturn === true && { token: digest(profile.name).slice(0, 32) as SeatToken })
     })
     const staying = (client: Client): Client => ({

@@ -25,6 +25,7 @@ export const promises = {
   "reaches": "a node that can reach the host, directly or through others, keeps playing",
   "order": "committed rooms are linearizable: inputs have one order, which respects real time",
   "actions": "a player's actions are never applied twice or out of order",
+  "turns": "a move is applied only in a turn, and in a match, whose beginning its player had seen",
   "events": "a client receives each announced event exactly once and in order, or learns of a gap or a rollback",
   "effects": "an effect is delivered only once its event is safe, none is lost, and no key has two meanings",
   "upgrade": "a match continues in a new version with its seats, from its newest state, which is migrated once",

@@ -22,6 +22,7 @@ import { type Answer, optionRulesOf } from "../../core/room/Rules.ts"
 import * as Seats from "../../core/room/Seats.ts"
 import { digest } from "../../core/room/SeatTokens.ts"
 import { hasJoined, hasSecrets } from "../../core/room/Secrets.ts"
+import { mayMove, moversOf, turnIn } from "../../core/room/Turns.ts"
 import { movesOf } from "../../games/form/Moves.ts"
 import type { AnyGame, Outcome } from "../../games/Game.ts"
 import { gameProblem } from "../../games/Given.ts"
@@ -29,7 +30,7 @@ import * as RuleWarnings from "../../games/RuleWarnings.ts"
 import type { AppliedInput, EventOf, SeatRecord } from "../../protocol/Event.ts"
 import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
-import type { Envelope } from "../../protocol/RuleEnvelope.ts"
+import { type Envelope, turnTimer } from "../../protocol/RuleEnvelope.ts"
 import { checkSleep, matching, sleptMsMin, StateGuard, valid, warn } from "./Checks.ts"
 import { replayed } from "./Recorded.ts"
 import { migratedRoom } from "./Saved.ts"
@@ -119,6 +120,11 @@ class LocalRoom {
     return this.game.contextView(this.room).result
   }
 
+  get turn(): ReadonlyArray<number> | null {
+    const turn = turnIn(this.game, this.room)
+    return turn === undefined ? null : moversOf(turn)
+  }
+
   get lobby(): unknown {
     return (this.room.game as Envelope).lobby
   }
@@ -152,7 +158,7 @@ class LocalRoom {
     return first === undefined ? null : this.timeLeft(first.name, first.key)
   }
 
-  timeLeft(name: string, key: unknown = null): number | null {
+  timeLeft(name: string = turnTimer, key: unknown = null): number | null {
     const timer = timersIn(this.room).find((one) => isTimer(one, name, key))
     return timer === undefined ? null : Math.max(0, Math.round(timer.atMs - this.room.time!.elapsedMs))
   }
@@ -212,6 +218,9 @@ class LocalRoom {
     for (const { awaySince, seat } of this.room.seats) {
       if (awaySince === null && Match.isOpen(this.room.match)) this.ready(seat)
     }
+    // The start may be waiting for a player who is away.
+    while (Match.isOpen(this.room.match) && this.room.match.until !== null) this.step()
+    this.skipCountdown()
     const { min } = this.game.match!.players(this.options)
     if (this.room.match.stage !== "playing" && this.room.seats.filter((one) => one.awaySince === null).length < min) {
       throw new RangeError(
@@ -303,11 +312,12 @@ class LocalRoom {
     while (!this.isClosed) {
       const { deadlineMs, elapsedMs, originMs } = this.room.time
       // A context rounds the time to milliseconds. A paused match moves its timers along.
-      const isDue = deadlineMs !== null && deadlineMs <= endMs + 1 && this.stage === "playing"
+      const isDue = deadlineMs !== null && deadlineMs <= endMs + 1 && this.stage !== "frozen"
       if (!isDue && endMs - elapsedMs < 0.5) return
       const untilMs = isDue ? deadlineMs : endMs
       if (untilMs - elapsedMs < sleptMsMin) this.step()
       else this.apply("a timer", { _tag: "timed", atMs: Math.ceil(originMs! + untilMs) })
+      this.skipCountdown()
     }
   }
 
@@ -354,7 +364,14 @@ class LocalRoom {
     if (!this.seats.includes(seat) || this.stage !== "playing" || !hasJoined(this.room, seat as SeatId)) return
     const { memories, random, view } = this
     const privateView = this.game.privateView ? this.privateView(seat) : null
-    const { action, input } = this.game.bot!({ view, privateView, seat, random, memory: memories.of(seat) })
+    const { action, input } = this.game.bot!({
+      view,
+      privateView,
+      seat,
+      mayMove: mayMove(this.game, this.room, seat),
+      random,
+      memory: memories.of(seat)
+    })
     if (input !== null) this.input(seat, input)
     if (action !== undefined) this.send(seat, action)
   }

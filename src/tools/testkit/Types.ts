@@ -42,6 +42,8 @@ export interface TestRoom<G extends AnyGame> {
   readonly lobby: G["~types"]["lobby"]
   readonly options: G["~types"]["options"]
   readonly stage: Stage
+  /** The seats that may move, even in a hidden turn. Null unless the game has `turns` and is being played. */
+  readonly turn: ReadonlyArray<number> | null
   /** Null unless the match is over. */
   readonly result: MatchEnd | null
   /** The moves of a seat, or of a spectator with this name. Each returns the reason for a refusal, or null. */
@@ -50,8 +52,8 @@ export interface TestRoom<G extends AnyGame> {
   predicted(
     seat: number
   ): MoveCalls<ActionOf<G>, { readonly view: ViewOf<G>; readonly privateView: NonNullable<G["PrivateView"]>["Type"] }>
-  /** In milliseconds, or null if the timer is not running. */
-  timeLeft(timer: G["~types"]["timer"], key?: string | number | null): number | null
+  /** In milliseconds, or null if the timer is not running. Without a name, it is the time left in the turn. */
+  timeLeft(timer?: G["~types"]["timer"], key?: string | number | null): number | null
   /** Returns the player's seat. */
   join(
     name: string,

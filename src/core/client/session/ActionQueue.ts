@@ -2,7 +2,7 @@
  * The sender's side of exactly-once actions (see `protocol/Action`). Actions wait in order, and one batch at a time is
  * repeated until its result arrives. Pure.
  */
-import { actionBytesMax, actionsPerBatchMax, type Batch, type Result } from "../../../protocol/Action.ts"
+import { actionBytesMax, actionsPerBatchMax, type Batch, lateReasons, type Result } from "../../../protocol/Action.ts"
 import { Profile, type Seq } from "../../../protocol/Ids.ts"
 import { schemaProblem } from "../../../protocol/SchemaProblem.ts"
 import { type ActionRules, sendable } from "../../room/Actions.ts"
@@ -16,13 +16,14 @@ const batchBytesMax = 8 * actionBytesMax
 /**
  * Why an action was not applied, or may not have been.
  * - `refused`: the rules refused it, and `detail` is their reason.
+ * - `late`: it was made before its player had seen the current turn or match begin.
  * - `invalid`: it does not match the game's `Action` schema or is too large.
  * - `overflow`: too many actions are waiting.
  * - `cancelled`: it was not applied, because the seat or room was left or the game was updated.
  * - `unknown`: it was sent, but its result can no longer be found out. It was applied at most once.
  */
 export interface ActionFailure {
-  readonly reason: "refused" | "invalid" | "overflow" | "cancelled" | "unknown"
+  readonly reason: "refused" | "late" | "invalid" | "overflow" | "cancelled" | "unknown"
   readonly detail: string
 }
 
@@ -37,6 +38,8 @@ export interface Entry {
   readonly action: unknown
   /** The spectator's name, or null for a player's action. */
   readonly spectator: string | null
+  /** The last event that the player had seen when making it, or null before the first view. */
+  readonly seen: Seq | null
 }
 
 /** The batch in flight. */
@@ -87,11 +90,13 @@ const forgotten: ActionFailure = {
   detail: "The room no longer knows whether this action was applied. Check the view before sending it again."
 }
 
+const isLate = (detail: string): boolean => detail === lateReasons.play || detail === lateReasons.turn
+
 const outcomes = ({ ids }: Flight, { refusals }: Result): ReadonlyArray<Settled> =>
   ids.map((id, index) => {
     if (refusals === null) return { id, error: forgotten }
     const detail = refusals.find(([at]) => at === index)?.[1]
-    return { id, error: detail === undefined ? null : { reason: "refused", detail } }
+    return { id, error: detail === undefined ? null : { reason: isLate(detail) ? "late" : "refused", detail } }
   })
 
 /** Settles the batch in flight if its result is known and the sender has seen the room up to that event. */
@@ -113,10 +118,12 @@ const launch = (queue: ActionQueue, since: Seq): ActionQueue => {
   const number = queue.number + 1
   const ids = taken.map(({ id }) => id)
   const actions = taken.map(({ action }) => action)
+  const seen = taken.map((entry) => entry.seen ?? since)
+  const stamps = seen.some((seq) => seq !== since) && { seen }
   return {
     number,
     waiting: queue.waiting.slice(taken.length),
-    flight: { number, since, actions, spectator, ids, dueAtMs: -Infinity, result: null }
+    flight: { number, since, ...stamps, actions, spectator, ids, dueAtMs: -Infinity, result: null }
   }
 }
 
@@ -131,8 +138,14 @@ export const due = (
   const launches = before.flight === null && first !== undefined && (isSeated || first.spectator !== null)
   const queue = launches ? launch(before, seen) : before
   if (queue.flight === null || nowMs < queue.flight.dueAtMs) return [queue, null]
-  const { actions, number, since, spectator } = queue.flight
-  return [withFlight(queue, { dueAtMs: nowMs + sendAgainAfterMs }), { number, since, actions, spectator }]
+  const { actions, number, seen: stamps, since, spectator } = queue.flight
+  return [withFlight(queue, { dueAtMs: nowMs + sendAgainAfterMs }), {
+    number,
+    since,
+    ...stamps && { seen: stamps },
+    actions,
+    spectator
+  }]
 }
 
 /** Gives up `all` actions, or only those of the `player`. `why` is a clause such as "the room ended". */

@@ -163,6 +163,8 @@ export type Input =
     readonly id: number
     readonly action: unknown
     readonly schema?: Schema.Schema.AnyNoContext | undefined
+    /** The event of the view on which the player has decided, if that is not the shown one. */
+    readonly seen?: ActionQueue.Entry["seen"] | undefined
     /** The game's `actionBytesMax`. */
     readonly bytesMax?: number | undefined
     readonly spectator?: string | undefined

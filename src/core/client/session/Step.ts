@@ -424,7 +424,8 @@ const reportRollback = (draft: Draft, byMs: number): void => {
 const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "action" }>): void => {
   const { actions, room, seat, spectatorName, views } = draft.state
   const { action, bytesMax, id, schema, spectator = seat === null ? spectatorName : null } = input
-  draft.settle(ActionQueue.push(actions, { id, action, spectator }, { Action: schema, actionBytesMax: bytesMax }))
+  const seen = input.seen ?? views.shown?.view.seq ?? null
+  draft.settle(ActionQueue.push(actions, { id, action, spectator, seen }, { Action: schema, actionBytesMax: bytesMax }))
   if (room === null) draft.abandon("all", "the client has not entered a room")
   else if (seat === null && views.over !== null) draft.abandon("all", "the room ended")
 }

@@ -12,6 +12,7 @@ import { parsed } from "../../room/Actions.ts"
 import * as Match from "../../room/Match.ts"
 import { after, type RecordedGame } from "../../room/Recorded.ts"
 import * as Room from "../../room/Room.ts"
+import { mayMove } from "../../room/Turns.ts"
 
 /** The parts of a `Game` that a sequel needs. */
 export interface PlayableGame extends RecordedGame, Pick<PlayedByBots, "bot"> {
@@ -58,6 +59,7 @@ export class Sequel {
         view,
         privateView: null,
         seat,
+        mayMove: mayMove(this.game, this.state, seat),
         random: this.chance,
         memory: this.memories.of(seat)
       })

@@ -252,7 +252,7 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
   if (found instanceof Failed && winner === undefined) return failed("scores", found.thrown)
   const outcome = found instanceof Failed ? null : found
   const result = Outbox.resultOf(players, { options, round: match === null ? 1 : match.round + (hasBegun ? 0 : 1) }, {
-    winner: winner === undefined ? outcome?.winner ?? null : winner === null ? null : seatOf(winner)!,
+    ...winner === undefined ? outcome ?? { winner: null } : { winner: winner === null ? null : seatOf(winner)! },
     standings: [...scores.map(({ player, score }) => ({ seat: seatOf(player)!, score })), ...outcome?.standings ?? []]
   })
   if (match === null && outcome?.over && result.winner !== outcome.winner) return hasResult

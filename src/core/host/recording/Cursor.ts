@@ -9,6 +9,7 @@ import { blamedIn } from "../../room/context/RuleNames.ts"
 import { checkInvariant } from "../../room/GameInvariant.ts"
 import type { RoomState } from "../../room/Room.ts"
 import { privateView, sharedView } from "../../room/Secrets.ts"
+import { mayMove } from "../../room/Turns.ts"
 import { summariesOf } from "../backend/Summaries.ts"
 import type { Bot } from "../Bot.ts"
 import { type CheckedRules, stateBytesMax } from "../faults/StateCheck.ts"
@@ -95,7 +96,16 @@ export class Cursor {
     const view = sharedView(rules, state.game)
     for (const { seat } of state.seats) {
       const own = privateView(rules, state, seat)
-      if (rule === "bot") rules.bot?.({ view, privateView: own, seat, random: Random.source(state.seed), memory: {} })
+      if (rule === "bot") {
+        rules.bot?.({
+          view,
+          privateView: own,
+          seat,
+          mayMove: mayMove(rules, state, seat),
+          random: Random.source(state.seed),
+          memory: {}
+        })
+      }
     }
   }
 }

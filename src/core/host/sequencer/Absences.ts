@@ -45,8 +45,12 @@ export class Absences {
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
   private readonly awayTimes = new AwayTimes()
   private allowanceMs = 0
+  private readonly withoutBot: SeatRules
 
-  constructor(private readonly game: AttendedRules, private readonly times: AbsenceTimes) {}
+  constructor(private readonly game: AttendedRules, private readonly times: AbsenceTimes) {
+    const { absenceMs, has, lifetime, match } = game
+    this.withoutBot = { has, ...absenceMs && { absenceMs }, ...lifetime && { lifetime }, ...match && { match } }
+  }
 
   /**
    * Records which of the nodes that serve seats in these rooms are missing. Call it before each tick. `allowanceMs` is that
@@ -85,15 +89,17 @@ export class Absences {
     if (this.game.ordering === "committed") this.awayTimes.update(state, nowMs)
     if (soleNode !== null && soleNode !== vacantNode && this.nodes.size === 0) return none
     const drafts: Array<Draft> = []
+    let abandoning = 0
     for (const record of state.seats) {
       const _tag = record.awaySince === null
         ? this.ifMissing(state, record, nowMs)
         : keepsSeats
         ? null
         : this.ifAway(state, record)
-      if (_tag !== null) drafts.push({ _tag, seat: record.seat })
+      if (_tag === "abandoned") abandoning++
+      else if (_tag !== null) drafts.push({ _tag, seat: record.seat })
     }
-    return drafts
+    return abandoning > 0 && abandoning === state.match?.players.length ? [{ _tag: "abandoned" }] : drafts
   }
 
   /** How long an absent player has been away. `skippedTicks` are those that the clock of an idle room lacks. */
@@ -110,16 +116,16 @@ export class Absences {
 
   /** The periods on which the absent players' seats depend at the moment. */
   periods(state: RoomState): ReadonlyArray<Period> {
-    const { game, isSuperseded, times } = this
+    const { isSuperseded, times } = this
     const periods: Array<Period> = []
-    for (const { awaySince: since, seat } of state.seats) {
-      if (since === null) continue
-      const hasLasted = (ms: number): boolean => {
+    for (const { awaySince, seat } of state.seats) {
+      if (awaySince === null) continue
+      const hasLasted = (ms: number, since: number = awaySince): boolean => {
         periods.push({ since, ms })
         return this.isOver(state, { since, ms })
       }
-      // Without `match`, no rule is called that could throw.
-      seatExpiry({ ...game.lifetime && { lifetime: game.lifetime } }, times, state, { seat, hasLasted, isSuperseded })
+      // Without `bot`, no rule is called that could throw.
+      seatExpiry(this.withoutBot, times, state, { seat, hasLasted, isSuperseded })
     }
     return periods
   }
@@ -141,12 +147,12 @@ export class Absences {
     return nowMs - absence.sinceMs >= Math.max(afterMs, this.moveMs(room, record)) ? "away" : null
   }
 
-  private ifAway(state: RoomState, { awaySince, seat }: SeatRecord): "left" | "substituted" | null {
+  private ifAway(state: RoomState, { awaySince, seat }: SeatRecord): ReturnType<typeof seatExpiry> {
     const { game, isSuperseded, times } = this
-    const hasLasted = (ms: number): boolean =>
+    const hasLasted = (ms: number, since: number = awaySince!): boolean =>
       game.ordering === "committed"
         ? this.awayTimes.awayMs(state.room, seat) >= ms
-        : this.isOver(state, { since: awaySince!, ms })
+        : this.isOver(state, { since, ms })
     return seatExpiry(game, times, state, { seat, hasLasted, isSuperseded })
   }
 }

@@ -108,6 +108,13 @@ export class IdleRooms {
     if (isSettled && count.seq === before.seq) count.seq = after.seq
   }
 
+  /** Drops the ticks that have been counted but not logged. */
+  forget(state: RoomState): void {
+    const count = this.countOf(state)
+    count.skipped = 0
+    count.unchecked = 0
+  }
+
   /** Has the room's next tick logged. */
   nudge(state: RoomState): void {
     this.countOf(state).seq = 0

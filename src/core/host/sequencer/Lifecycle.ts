@@ -10,21 +10,23 @@ import { mainRoom, type SeatId } from "../../../protocol/Ids.ts"
 import { emptyRoomMs, shardedRoomsMax } from "../../../protocol/Limits.ts"
 import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { isManaged, isUnclaimed } from "../../room/BackendRecord.ts"
-import { isOn } from "../../room/Match.ts"
+import { isOn, reconnectSeconds } from "../../room/Match.ts"
 import { pendingIn } from "../../room/Outbox.ts"
 import { phaseOf } from "../../room/Phase.ts"
+import { isDeserted } from "../../room/Players.ts"
 import type { AnyRules, RoomState } from "../../room/Room.ts"
 
-type Rules = Pick<AnyRules, "lifetime">
+type Rules = Pick<AnyRules, "absenceMs" | "lifetime">
 
 // ---------------------------------------------------------------- seats
 
 export interface SeatTimes {
-  readonly dropAfterMs: number
+  readonly dropAfterMs: number | null
   readonly seatKeptMs: number
 }
 
 export interface SeatRules extends Rules {
+  readonly has: Pick<AnyRules["has"], "step">
   // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
   readonly match?: { readonly absence: (options: any) => "bot" | "forfeit" }
   readonly bot?: unknown
@@ -32,7 +34,8 @@ export interface SeatRules extends Rules {
 
 export interface Absence {
   readonly seat: SeatId
-  readonly hasLasted: (ms: number) => boolean
+  /** Whether this long has passed since the player went away, or since the given tick. */
+  readonly hasLasted: (ms: number, since?: number) => boolean
   /** Whether some nodes have restarted with a newer version, and wait there for this room. */
   readonly isSuperseded: boolean
 }
@@ -56,8 +59,7 @@ export const isInviter = ({ room }: RoomState, seat: SeatId): boolean => seat ==
 export const reservesSeats = ({ lifetime }: Rules, { backend, match, room }: RoomState): boolean =>
   backend?.created !== undefined || lifetime !== undefined || isQuickRoom(room) || (match !== null && isOn(match))
 
-/** Long enough for a reload or a failover. */
-const reconnectMs = 10_000
+const reconnectMs = 1_000 * reconnectSeconds
 
 /** Whether an absent player may only be reconnecting, so that no newcomer may take the seat yet. */
 export const mayBeReconnecting = ({ profile }: SeatRecord, awayMs: number): boolean =>
@@ -70,31 +72,63 @@ export const keepsAllSeats = (
   sinceRestartMs: number
 ): boolean => lifetime === undefined && sinceRestartMs < seatKeptAfterRestartMs
 
-/** The room's time at which an absent player's seat runs out. A seat that a bot plays lasts as long as the match. */
-export const seatEndMs = ({ lifetime }: Rules, { match, time }: RoomState, seat: SeatId): number =>
-  lifetime === undefined || (match !== null && isOn(match) && match.substituted.includes(seat))
-    ? Infinity
-    : (time?.away.find(([one]) => one === seat)?.[1] ?? Infinity) + (lifetime.seatMs ?? lifetime.roomMs)
+/** A real-time match pauses for an absent player. Any other can wait for a phone that was locked. */
+const usualDropMs = ({ has }: SeatRules): number => has.step ? 15_000 : 120_000
 
-/** The event that is due for an absent player's seat, or null while the seat is kept. */
+/** A match from which all players are away waits this many times as long as for one of them. */
+const desertedFactor = 5
+
+/** How long a player who goes away from a game in play keeps the seat, unless the game has a lifetime. */
+export const keptInPlayMs = (rules: SeatRules, times: SeatTimes): number =>
+  rules.absenceMs?.match ?? (rules.match === undefined ? times.seatKeptMs : times.dropAfterMs ?? usualDropMs(rules))
+
+const isInPlay = ({ match }: RoomState, seat: SeatId): boolean =>
+  match === null || (isOn(match) && match.players.includes(seat))
+
+/**
+ * The room's time at which an absent player's seat runs out. A seat that a bot plays lasts as long as the match, and none runs
+ * out while all players of the match are away.
+ */
+export const seatEndMs = ({ absenceMs, lifetime }: Rules, state: RoomState, seat: SeatId): number => {
+  const { match, time } = state
+  const isPlayer = isInPlay(state, seat)
+  if (lifetime === undefined || (isPlayer && (match?.substituted.includes(seat) || isDeserted(state)))) return Infinity
+  const keptMs = absenceMs?.[isPlayer ? "match" : "lobby"] ?? lifetime.seatMs ?? lifetime.roomMs
+  return (time?.away.find(([one]) => one === seat)?.[1] ?? Infinity) + keptMs
+}
+
+/**
+ * The event that is due for an absent player's seat, or null while the seat is kept. Nobody forfeits to an opponent who is away
+ * too. Once one of them is back, the others still have time to reconnect. If none returns, the match is `abandoned`.
+ */
 export const seatExpiry = (
   rules: SeatRules,
   times: SeatTimes,
   state: RoomState,
   { hasLasted, isSuperseded, seat }: Absence
-): "left" | "substituted" | null => {
-  const { match, options, time } = state
+): "abandoned" | "left" | "substituted" | null => {
+  const { match, options, reunitedAt, time } = state
   if (state.suspended !== undefined) return null
   if (state.paused !== undefined) return null
   const isOver = (ms: number): boolean =>
     rules.lifetime === undefined ? hasLasted(ms) : seatEndMs(rules, state, seat) <= (time?.elapsedMs ?? 0)
-  if (state.seats.some((record) => record.seat === seat && isUnclaimed(record)) && !isOver(reservedMs)) return null
-  const left = isSuperseded && !isOver(seatKeptForUpdateMs) ? null : "left"
-  if (match === null || !isOn(match) || !match.players.includes(seat)) {
-    return isOver(Math.max(times.seatKeptMs, isInviter(state, seat) ? invitationMs : 0)) ? left : null
+  const isReserved = state.seats.some((record) => record.seat === seat && isUnclaimed(record))
+  const isHeld = (): boolean => isSuperseded && !isOver(seatKeptForUpdateMs)
+  const inPlayMs = keptInPlayMs(rules, times)
+  if (isInPlay(state, seat) && isDeserted(state)) {
+    const waitMs = Math.max(desertedFactor * inPlayMs, isReserved ? reservedMs : 0)
+    return (rules.lifetime === undefined ? hasLasted(waitMs) && !isHeld() : isExpired(rules, state))
+      ? "abandoned"
+      : null
   }
-  if (!match.awaited.includes(seat) || !isOver(times.dropAfterMs)) return null
-  return rules.match?.absence(options) === "bot" && rules.bot !== undefined ? "substituted" : left
+  if (isReserved && !isOver(reservedMs)) return null
+  if (match === null || !isInPlay(state, seat)) {
+    const keptMs = match === null ? inPlayMs : rules.absenceMs?.lobby ?? times.seatKeptMs
+    return isOver(Math.max(keptMs, isInviter(state, seat) ? invitationMs : 0)) && !isHeld() ? "left" : null
+  }
+  if (!match.awaited.includes(seat) || !isOver(inPlayMs)) return null
+  if (reunitedAt !== undefined && !hasLasted(Math.min(reconnectMs, inPlayMs), reunitedAt)) return null
+  return rules.bot !== undefined && rules.match?.absence(options) === "bot" ? "substituted" : isHeld() ? null : "left"
 }
 
 // ---------------------------------------------------------------- rooms

@@ -83,14 +83,16 @@ const mustWait = (state: RoomState, from: PeerId, seat: SeatId): boolean => {
 }
 
 const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, request: Action.Request): Decision => {
-  const { actions, by, digest, number, sender } = request
+  const { actions, by, digest, number, sender, since } = request
   if (Actions.resultOf(state, sender, request) !== null) return []
   if (Actions.refusalOf(rules, typeof by === "string") !== null) return []
   if (typeof by !== "string" && mustWait(state, from, by)) return []
+  const mayBeLate = typeof by !== "string" && (rules.has.turns || state.began !== undefined)
   const taken: Draft = {
     _tag: "actions",
     by,
     actions,
+    ...mayBeLate && { seen: actions.map((_, at) => request.seen?.[at] ?? since) },
     batch: { sender, number, ...digest !== undefined && { digest } }
   }
   // A committed game's clock counts its moves. Replays and the choice between two diverged logs rely on that.

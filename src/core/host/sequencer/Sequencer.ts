@@ -7,7 +7,9 @@ import type { AppliedInput } from "../../../protocol/Event.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { InputMessage, SeatInputs } from "../../../protocol/Input.ts"
 import type { RoomChange } from "../../../protocol/RoomChange.ts"
+import type { Outages } from "../../../protocol/RoomTime.ts"
 import { guard } from "../../../protocol/Validation.ts"
+import { postponed } from "../../room/Outages.ts"
 import * as Outbox from "../../room/Outbox.ts"
 import * as Pauses from "../../room/Pauses.ts"
 import { phaseOf } from "../../room/Phase.ts"
@@ -27,7 +29,7 @@ import { type AwayMs, decide, type Decision, type Request, seatingBy } from "./R
 import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
 import type { TickSchedule } from "./TickSchedule.ts"
-import { dueInTicks } from "./Timers.ts"
+import { dueInTicks, progressBeforeDeadlineMs } from "./Timers.ts"
 
 export interface SequencedGame
   extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules>, Pick<Inputs.Timed, "prediction">
@@ -37,6 +39,16 @@ export interface SequencerSettings extends AbsenceTimes {
   /** The most inputs of one seat in one tick. */
   readonly inputsPerTick: number
 }
+
+/** What a runner knows of the times in which nobody could play. */
+export interface OutageSource {
+  /** Whether the room's timers have to wait now. */
+  readonly holds: (state: Room.RoomState) => boolean
+  readonly past: () => Outages
+}
+
+/** Without an `OutageSource`, a longer gap in a room with players is an outage, and a shorter one a failover. */
+const gapMinMs = 2 * progressBeforeDeadlineMs
 
 type FaultRequest = Extract<InputMessage, { readonly _tag: "halt" | "restart" }>
 
@@ -67,7 +79,8 @@ export class Sequencer {
     private readonly ruleRunner: RuleRunner,
     readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 },
     isResting: IdleRooms["isResting"] = null,
-    schedule?: TickSchedule
+    schedule?: TickSchedule,
+    private readonly outages: OutageSource | null = null
   ) {
     this.absences = new Absences(game, settings)
     this.isInput = guards.get(game) ?? guards.set(game, guard(game.Input)).get(game)!
@@ -108,6 +121,7 @@ export class Sequencer {
     const { dated, time } = state
     const hasDate = this.game.ordering !== "committed"
     if ((time === undefined && !hasDate) || !phaseOf(state).plays || this.ruleRunner.isHeld(state)) return none
+    if (this.isHeld(state)) return none
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
     const dateMs = Math.max(0, Math.round(atMs))
@@ -119,10 +133,27 @@ export class Sequencer {
     const countsPauses = Pauses.areCounted(this.game)
     const change = countsPauses !== (time.pauses !== undefined) && { countsPauses }
     const firstDate = hasDate && dated === undefined && { dateMs }
-    const isBehind = Sleep.isBehind(time, dueMs)
+    const outages = this.outagesOf(state, dateMs, dueMs)
+    const isBehind = outages !== null || Sleep.isBehind(time, dueMs)
     if (!isBehind && !change && !firstDate) return none
     const loggedMs = isBehind ? dateMs : Math.max(0, Math.floor(time.originMs! + time.elapsedMs))
-    return [{ _tag: "timed", atMs: loggedMs, ...change, ...firstDate }]
+    return [{ _tag: "timed", atMs: loggedMs, ...change, ...firstDate, ...outages && { outages } }]
+  }
+
+  /** The outages since the room's last event, or null if they affect none of its timers. */
+  private outagesOf(state: Room.RoomState, nowMs: number, dueMs: number): Outages | null {
+    const { deadlineMs, elapsedMs, originMs } = state.time!
+    if (deadlineMs === null || originMs === null) return null
+    if (this.outages === null) return dueMs - originMs - elapsedMs > gapMinMs && hasPlayers(state) ? [[0, nowMs]] : null
+    const recent = this.outages.past().filter(([, untilMs]) => untilMs > originMs + elapsedMs)
+    if (recent.length === 0 || postponed(state, recent, nowMs) === state) return null
+    // An idle room's ticks were counted during the outage too.
+    this.idle?.forget(state)
+    return recent
+  }
+
+  private isHeld(state: Room.RoomState): boolean {
+    return state.time?.deadlineMs != null && this.outages?.holds(state) === true
   }
 
   /** Decides on a request. The driver must append the events immediately. */
@@ -134,6 +165,9 @@ export class Sequencer {
     }
     const decision = this.decided(room, from, request)
     if (typeof decision === "string") return decision
+    if (request._tag === "quit-seat" && this.outages !== null && (this.isHeld(state) || this.timed(state).length > 0)) {
+      this.idle?.forget(state)
+    }
     // In a room without timers, a new date causes nothing that the request would have to wait for.
     const date = state.time === undefined && decision.length > 0 ? this.timed(state) : none
     return this.afterSkipped(state, date.length === 0 ? decision : [...date, ...decision])
@@ -147,7 +181,7 @@ export class Sequencer {
     if (state.sealed !== undefined || this.ruleRunner.stop.isOn) return []
     if (request._tag === "halt") return this.ruleRunner.onHalt(state, request)
     if (request._tag === "restart") return this.ruleRunner.onRestart(state, request)
-    if (this.ruleRunner.isHeld(state) && request._tag !== "quit-seat") return []
+    if ((this.ruleRunner.isHeld(state) || this.isHeld(state)) && request._tag !== "quit-seat") return []
     // The first move after a deploy must not be refused because it has arrived before the retry.
     const retry = state.suspended !== undefined && request._tag === "actions" ? this.ruleRunner.due(state) : []
     if (retry.length > 0) return retry
@@ -172,7 +206,9 @@ export class Sequencer {
     if (ruleRunner.stop.isOn) return answering(stopped)
     if (state?.paused !== undefined) return answering(paused)
     if (state?.stranded !== undefined) return answering(stranded)
-    if (state !== null && (state.sealed !== undefined || ruleRunner.isHeld(state))) return answering(busy)
+    if (state !== null && (state.sealed !== undefined || ruleRunner.isHeld(state) || this.isHeld(state))) {
+      return answering(busy)
+    }
     if (state?.ended === false) {
       // As with an action, the retry after a deploy and a deadline that has passed come first.
       const first = state.suspended !== undefined && change._tag !== "resume"
@@ -210,7 +246,9 @@ export class Sequencer {
     if (this.skips(state)) return none
     const drafts = this.ticked(room, nowMs, keepsSeats, takesInputs)
     if (this.idle === null) return drafts
-    const due = this.idle.ordersAll ? 1 : dueInTicks(this.game, state, this.absences.periods(state))
+    const due = this.idle.ordersAll
+      ? 1
+      : dueInTicks(this.game, state, this.absences.periods(state), this.outages === null)
     // A seat that is kept beyond its time has no timer.
     const isSeatHeld = room.soleNode === null && (keepsSeats || this.absences.isSuperseded)
     const events = this.idle.tick(state, drafts, due, hasPlayers(state) && !isSeatHeld)
@@ -226,7 +264,7 @@ export class Sequencer {
     }
     const due = this.ruleRunner.due(state)
     if (due.length > 0) return due
-    if (this.ruleRunner.isHeld(state)) return none
+    if (this.ruleRunner.isHeld(state) || this.isHeld(state)) return none
     let rule = "absence"
     try {
       const timed = this.timed(state, 1)

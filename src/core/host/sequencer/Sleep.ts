@@ -6,6 +6,7 @@ import { isFinished } from "../../room/BackendRecord.ts"
 import { pendingIn } from "../../room/Outbox.ts"
 import { holdsDeadline } from "../../room/Pauses.ts"
 import type { AnyRules, RoomState } from "../../room/Room.ts"
+import { turnIn, waitsFor } from "../../room/Turns.ts"
 import { listedStatus, listedSummaries } from "../backend/Summaries.ts"
 import { hasPlayers, roomEndMs, seatEndMs } from "./Lifecycle.ts"
 
@@ -48,7 +49,7 @@ export const isIdle = (rules: AnyRules, state: RoomState, wallMs: number): boole
     pendingIn(state).length === 0 :
     state.match?.until == null && (wakeAtMs(rules, state) ?? Infinity) > wallMs + restMs
 
-/** What to store beside the room. It changes with seats, stages, deadlines, summaries and effects, and once a minute during play. */
+/** What to store beside the room. It changes with seats, stages, deadlines, turns, summaries and effects, and once a minute during play. */
 export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
   const { ended, former, match, seats, time } = state
   const status = listedStatus(rules, state)
@@ -65,7 +66,8 @@ export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
         seat,
         name: profile.name,
         id: account?.id ?? null,
-        ...(summaries[at] !== undefined && { summary: summaries[at] })
+        ...(summaries[at] !== undefined && { summary: summaries[at] }),
+        ...(waitsFor(turnIn(rules, state), seat) && { hasTurn: true as const })
       })),
     ...(status && { status }),
     ...(former && { former }),
@@ -89,6 +91,7 @@ export const ownRoom = (
       stage,
       players: players.map(({ name, seat }) => ({ seat, name })),
       ...(stage === null && status === "over" && { isOver: true }),
+      ...(own.hasTurn && { hasTurn: true }),
       ...(own.summary !== undefined && { summary: own.summary })
     }
 }

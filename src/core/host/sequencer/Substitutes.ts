@@ -8,13 +8,14 @@ import { source } from "../../data/Random.ts"
 import { parsed, sendable } from "../../room/Actions.ts"
 import type * as Room from "../../room/Room.ts"
 import { privateView } from "../../room/Secrets.ts"
+import { mayMove } from "../../room/Turns.ts"
 import { type Bot, Memories } from "../Bot.ts"
 import { attempt, orThrow } from "../faults/TimeLimit.ts"
 import type { Bots, LiveRoom } from "../LiveRoom.ts"
 import * as Boundary from "./Boundary.ts"
 
 export interface PlayedByBots
-  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "parsing" | "PrivateView" | "privateView" | "view">
+  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "has" | "parsing" | "PrivateView" | "privateView" | "view">
 {
   readonly Input: Schema.Schema.AnyNoContext
   readonly bot?: Bot
@@ -55,7 +56,14 @@ export class Substitutes {
     const drafts: Array<Room.Draft> = []
     for (const seat of match.substituted) {
       const own = privateView(this.game, state, seat)
-      const thought = bot({ view, privateView: own, seat, random: chance, memory: memories.of(seat) })
+      const thought = bot({
+        view,
+        privateView: own,
+        seat,
+        mayMove: mayMove(this.game, state, seat),
+        random: chance,
+        memory: memories.of(seat)
+      })
       const input = thought.input === null ? null : Boundary.input(this.game.Input, thought.input)
       if (input !== null && typeof input !== "string") wanted.push([seat, bySubstitute, input.value])
       if (thought.action === undefined || this.game.Action === undefined) continue

@@ -4,6 +4,7 @@
  * Skipped ticks die with their host. A timer that no other host could restore from its own clock therefore has its
  * progress logged now and then.
  */
+import { returnMs } from "../../room/Outages.ts"
 import * as Pauses from "../../room/Pauses.ts"
 import type { AnyRules, RoomState } from "../../room/Room.ts"
 import { dueMarginMs } from "../../room/RoomTime.ts"
@@ -19,6 +20,15 @@ export interface Period {
 }
 
 const progressEveryMs = (periodMs: number): number => Math.max(5_000, periodMs / 10)
+
+/** A node keeps no record of its uptime, so after a crash it counts the outage from the room's last event. */
+export const progressBeforeDeadlineMs = 2_000
+
+const nearDeadlineMs = (state: RoomState): number => {
+  const { deadlineMs = null, elapsedMs = 0 } = state.time ?? {}
+  if (deadlineMs === null || Pauses.holdsDeadline(state) || !hasPlayers(state)) return Infinity
+  return Math.max(progressBeforeDeadlineMs, deadlineMs - elapsedMs - returnMs)
+}
 
 /** Clients show the whole seconds that are left. */
 const countdownTicks = ({ tickRate }: AnyRules, { clock, match }: RoomState): number =>
@@ -52,11 +62,17 @@ const lobbyPeriods = ({ lifetime }: AnyRules, { match, seats }: RoomState): Read
     : seats.flatMap(({ awaySince }) => awaySince === null ? [] : { since: awaySince, ms: 1_000 * stalledSeconds })
 
 /** How many ticks after this state the next one has to be logged, or infinity. `absences` are those that may end a seat. */
-export const dueInTicks = (rules: AnyRules, state: RoomState, absences: ReadonlyArray<Period>): number => {
+export const dueInTicks = (
+  rules: AnyRules,
+  state: RoomState,
+  absences: ReadonlyArray<Period>,
+  logsProgress = false
+): number => {
   if (state.suspended !== undefined) return Infinity
   const tickMs = 1_000 / rules.tickRate
   const timers = [
     countdownTicks(rules, state),
+    logsProgress ? Math.ceil(nearDeadlineMs(state) / tickMs) : Infinity,
     ...leftMs(rules, state).map((ms) => Math.ceil(ms / tickMs)),
     ...[...absences, ...lobbyPeriods(rules, state)].map(({ ms, since }) =>
       Math.min(since + Math.round(ms / tickMs) - state.clock, Math.ceil(progressEveryMs(ms) / tickMs))

@@ -1,6 +1,6 @@
 /** Checks the options that a player brings to a seat. */
 import { foreignOf } from "../../../protocol/ForeignMark.ts"
-import { RoomOptions } from "../../../protocol/Match.ts"
+import { optionLimits, RoomOptions } from "../../../protocol/Match.ts"
 import { check, fitsExactly } from "../../data/ClientValues.ts"
 import type { AnyRules } from "../Rules.ts"
 
@@ -12,7 +12,7 @@ export const playerOptionsProblem = (
 ): string | null => {
   if (playerOptions === undefined) return "This game defines no PlayerOptions."
   if (!fitsExactly(RoomOptions, given)) {
-    return "A player's options are up to 16 numbers, booleans and strings of up to 64 characters."
+    return `A player's options are ${optionLimits}.`
   }
   const { defaults, Options } = playerOptions
   const all = { ...defaults, ...given as RoomOptions }

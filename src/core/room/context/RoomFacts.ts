@@ -2,10 +2,12 @@
 import type { ContextView } from "../../../protocol/ContextView.ts"
 import type { RoomSnapshot as RoomState } from "../../../protocol/Event.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
-import type { Envelope, Facts, Timer } from "../../../protocol/RuleEnvelope.ts"
+import { type Envelope, type Facts, type Timer, type Turn, turnTimer } from "../../../protocol/RuleEnvelope.ts"
 import { isSame } from "../../data/Same.ts"
 import { isFinished } from "../BackendRecord.ts"
+import { endIn } from "../MatchEnds.ts"
 import { type AnyRules, optionRulesOf } from "../Rules.ts"
+import { moversOf, turnIn } from "../Turns.ts"
 
 export type FactRules = Pick<
   AnyRules,
@@ -77,36 +79,33 @@ export const envelopeIn = (rules: FactRules, room: RoomState): Envelope => {
   return isSame(facts, stored.facts) ? envelope : { ...envelope, facts }
 }
 
-/** The backend may have ended the match, or everybody may have left it. */
-const resultIn = (outcome: AnyRules["outcome"], room: RoomState): ContextView["result"] => {
-  const { backend, game, match } = room
-  const { result } = game as Envelope
-  if (match === null ? result === null && !isFinished(room) : match.stage !== "over") return null
-  const finished = backend?.finished
-  const isBackends = finished !== undefined && (match === null || match.round === finished.round)
-  return { winner: (isBackends ? finished : result && outcome(game))?.winner ?? null }
-}
-
 /** Sums of tick periods are inexact. */
 const tickMargin = 0.001
 
 /** Most views show no context. One object for all of them needs no comparison. */
 const noContext: ContextView = { timers: [], result: null, lobby: null }
 
+const dueTickOf = ({ atMs }: Timer, tickRate: number, { clock, time }: RoomState): number =>
+  clock + Math.max(0, Math.ceil((atMs - time!.elapsedMs) * tickRate / 1_000 - tickMargin))
+
+const turnView = (turn: Turn, tickRate: number, room: RoomState): NonNullable<ContextView["turn"]> => {
+  const timer = timersIn(room).find(({ name }) => name === turnTimer)
+  return { seats: turn.isHidden ? null : moversOf(turn), dueTick: timer ? dueTickOf(timer, tickRate, room) : null }
+}
+
 export const contextView = (
-  { shownTimers, tickRate }: FactRules,
-  outcome: AnyRules["outcome"],
+  rules: FactRules & Pick<AnyRules, "has" | "outcome">,
   room: RoomState
 ): ContextView => {
+  const { outcome, shownTimers, tickRate } = rules
   const timers = (shownTimers.length === 0 ? [] : timersIn(room)).filter(({ name }) => shownTimers.includes(name))
-  const result = resultIn(outcome, room)
+  const turn = turnIn(rules, room)
+  const result = endIn(outcome, room)
   const { lobby } = room.game as Envelope
-  if (timers.length === 0 && result === null && lobby === null) return noContext
+  if (timers.length === 0 && turn === undefined && result === null && lobby === null) return noContext
   return {
-    timers: timers.map(({ atMs, key, name }) => {
-      const ticksLeft = Math.ceil((atMs - room.time!.elapsedMs) * tickRate / 1_000 - tickMargin)
-      return { name, key, dueTick: room.clock + Math.max(0, ticksLeft) }
-    }),
+    timers: timers.map((timer) => ({ name: timer.name, key: timer.key, dueTick: dueTickOf(timer, tickRate, room) })),
+    ...turn && { turn: turnView(turn, tickRate, room) },
     result,
     lobby
   }

@@ -1,18 +1,19 @@
 /** Names rules as the game's definition does, such as `moves.bid` or `timers.turn`. */
+import { turnTimer } from "../../../protocol/RuleEnvelope.ts"
 import type { Cause } from "../../../protocol/Suspension.ts"
 import type { RuleCall, Rules } from "../Rules.ts"
 import { isEnvelope } from "./OwnState.ts"
 
-const moveOf = (action: unknown): string => String((action as { readonly move?: unknown } | null)?.move)
+export const moveOf = (action: unknown): string => String((action as { readonly move?: unknown } | null)?.move)
 
 /** The rule with which a call begins. */
 export const ruleOf = ({ moves }: Pick<Rules, "moves">, state: unknown, call: RuleCall): string => {
   if (call[0] === "move") return moves[moveOf(call[1])]?.rule ?? "moves"
   const timer = call[0] === "timers" && isEnvelope(state) ? state.timers[0] : undefined
-  return timer === undefined ? call[0] : `timers.${timer.name}`
+  return timer === undefined ? call[0] : timer.name === turnTimer ? "onTurnEnd" : `timers.${timer.name}`
 }
 
-export const isTimerRule = (rule: string): boolean => /^timers(\.|$)/.test(rule)
+export const isTimerRule = (rule: string): boolean => /^(timers|lobby\.timers|onTurnEnd)(\.|$)/.test(rule)
 
 /** The names in the logs and recordings of 0.6.0 and earlier. */
 const storedNames: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([

@@ -88,6 +88,7 @@ const resultOf = (game: AnyGame, action: unknown, settled: PromiseSettledResult<
   if (settled.status === "fulfilled") return { status: "applied" }
   const { message, reason } = settled.reason as ClientError
   if (reason === "unknown" || reason === "cancelled") return { status: reason, message }
+  if (reason === "late") return { status: "refused", late: true, message }
   if (game.Action === undefined) return { status: "refused", message }
   // What a schema's filter has thrown is not for players.
   let hasThrown = false
@@ -190,14 +191,14 @@ export class JsonPlayer {
       this.waiting = [...waiting.filter(({ type }) => type !== request.type), request]
       return
     }
-    const { room } = playing!
+    const { room, states } = playing!
     switch (request.type) {
       case "actions":
         return this.act(room, request)
       case "input":
         return this.attempt("input", () => room.setInput(request.input))
       case "ready":
-        return room.setReady(request.ready)
+        return room.setReady(request.ready && states.hasOptions(request.options))
       case "add-bot":
         return room.addBot(request.level)
       case "leave":
@@ -264,7 +265,9 @@ export class JsonPlayer {
         const position = { ...ticket.position, seq, clock }
         opening.positions.handOver(ticket.room, position)
         states.heard = { epoch: ticket.epoch, view: { ...position, room: ticket.room } } as unknown as Heard
-        if (ticket.readyAfter !== undefined) room.client.readyAfter = ticket.readyAfter
+        if (ticket.readyAfter !== undefined) {
+          room.client.wasReady = { round: ticket.readyAfter, options: ticket.readyFor ?? null }
+        }
         await room.go(() => {
           room.seating.choose({ ...join, room: ticket.room }, role)
           room.seating.retry = { ...ticket.grant && { grant: ticket.grant } }
@@ -318,7 +321,8 @@ export class JsonPlayer {
   }
 
   private act(room: ConnectedRoom, request: Actions): string | void {
-    const { actions, number, since } = request
+    const { actions, number, seen, since } = request
+    if ((seen ?? actions).length !== actions.length) return "seen: Expected one number for each action."
     const { batch: last } = this
     if (isEqual(request, last.unsettled)) return
     if (last.unsettled !== null) return `number: Wait for the results of batch ${last.number} before sending another.`
@@ -329,7 +333,8 @@ export class JsonPlayer {
       // A node would refuse the whole batch for one action that is too large. Every server leaves out the same ones.
       const checked = actions.map((action) => Boundary.actions([action], game.actionBytesMax))
       const fitting = actions.filter((_, at) => typeof checked[at] !== "string")
-      const sent = fitting.length === 0 ? [] : room.client.sendBatch({ actions: fitting, number, since })
+      const stamps = seen && { seen: seen.filter((_, at) => typeof checked[at] !== "string") }
+      const sent = fitting.length === 0 ? [] : room.client.sendBatch({ actions: fitting, number, since, ...stamps })
       const settled = await Promise.allSettled(sent)
       this.batch = { number, unsettled: null }
       // On another server, the batch still has its true result.

@@ -4,6 +4,7 @@ import { Countdowns } from "../../../browser/client/Context.ts"
 import { hear, type Heard } from "../../../core/client/session/Hearing.ts"
 import type { ReceivedView } from "../../../core/client/session/Views.ts"
 import { jsonPatch } from "../../../core/data/JsonPatch.ts"
+import { isEqual } from "../../../core/data/StateHash.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
@@ -44,6 +45,11 @@ export class JsonStates {
   ) {
     // Timers count from the view, so that a state changes only with it.
     this.countdowns = new Countdowns(game, () => 0)
+  }
+
+  /** Whether these are the room's options now. By default, it asks about those that the client was last sent. */
+  hasOptions(options: State["options"] | undefined = this.sent?.options): boolean {
+    return options === undefined || this.latest === null || isEqual(options, this.stateOf(this.latest).options)
   }
 
   get isUrgent(): boolean {
@@ -109,12 +115,13 @@ export class JsonStates {
       },
       lobby: context?.lobby ?? null,
       result: context?.result ?? null,
+      ...this.game.has.turns && { turn: values.turn ? { ...values.turn, msLeft: this.countdowns.timeLeft() } : null },
       timers: context?.timers.map(({ key, name }) => ({ name, key, msLeft: this.countdowns.timeLeft(name, key)! })) ??
         []
     }
   }
 
-  private ticketOf({ epoch, view: { lineage, match, room } }: ReceivedView): string {
+  private ticketOf({ epoch, view: { lineage, match, options = {}, room } }: ReceivedView): string {
     const { isReady, session: { cluster, losses, reigns, seat, viewedIn } } = this.room.client
     const grant = seat?.retry?.grant
     const ticket: Ticket = {
@@ -128,7 +135,7 @@ export class JsonStates {
         ...losses.owed && { unreportedTicks: losses.owed.ticks }
       },
       ...grant && { grant },
-      ...isReady && match && { readyAfter: match.round }
+      ...isReady && match && { readyAfter: match.round, readyFor: options }
     }
     return Buffer.from(encodeBody(ticket, "msgpack")).toString("base64url")
   }

@@ -5,6 +5,7 @@
  */
 import { Effect, Stream } from "effect"
 import type { Resting } from "../../../core/client/session/Pings.ts"
+import { keptInPlayMs } from "../../../core/host/sequencer/Lifecycle.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { Deploy } from "../../../protocol/Deploy.ts"
@@ -240,7 +241,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
 
   const sessions = new Set<ClientSession>()
   const admitted = new Set<ClientSession>()
-  const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
+  const keptMs = keptInPlayMs(game, { dropAfterMs, seatKeptMs })
   const quotas = yield* AddressQuotas.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
   const seats = yield* ClientSeats.make(quotas)

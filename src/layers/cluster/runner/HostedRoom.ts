@@ -2,6 +2,7 @@
 import { Audience } from "../../../core/cluster/Audience.ts"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { arePlain, RecordWriter } from "../../../core/cluster/RecordStream.ts"
+import type { Uptime } from "../../../core/cluster/Uptime.ts"
 import type { Plan } from "../../../core/host/backend/Plan.ts"
 import { isExpiring } from "../../../core/host/Expiry.ts"
 import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
@@ -16,6 +17,7 @@ import type { TickSchedule } from "../../../core/host/sequencer/TickSchedule.ts"
 import { hasMove } from "../../../core/room/Durability.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import * as Room from "../../../core/room/Room.ts"
+import { isDue } from "../../../core/room/RoomTime.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Head } from "../../../protocol/Event.ts"
@@ -82,14 +84,19 @@ export class HostedRoom extends LiveRoom {
     readonly reign: ReignRef,
     state: Room.RoomState,
     lastMove: number = state.seq,
-    private readonly schedule?: TickSchedule
+    private readonly schedule?: TickSchedule,
+    runner?: { readonly uptime: Uptime; isUp(): boolean }
   ) {
     super(state)
     this.moves = [lastMove]
     const { config, counters, game, nowMs } = context
     this.records = new RecordWriter(game.has.withoutDraft)
     this.journal = new RoomJournal(game, shard.shard, reign.epoch, this.records)
-    this.sequencer = new Sequencer(game, config, context.wallMs, context.ruleRunner, counters, null, schedule)
+    const outages = runner && {
+      holds: (now: Room.RoomState): boolean => !runner.isUp() && this.needsStorage(now),
+      past: () => runner.uptime.outagesOf(shard, context.wallMs())
+    }
+    this.sequencer = new Sequencer(game, config, context.wallMs, context.ruleRunner, counters, null, schedule, outages)
     this.usedAtMs = this.hostedAtMs = nowMs()
   }
 
@@ -233,6 +240,14 @@ export class HostedRoom extends LiveRoom {
     const decision = this.sequencer.request(this, from, message)
     if (typeof decision === "string") return { reason: decision }
     if (decision.length > 0 && this.order(decision).isSeatRefused) return { reason: "refused" }
+  }
+
+  /** Players of a real-time game go on without the storage, until a move or a timer has to wait for it. */
+  private needsStorage(state: Room.RoomState): boolean {
+    const { game } = this.context
+    const time = state.time!
+    return mayIdle(game) || this.awaitsJournal(state) ||
+      isDue({ ...time, elapsedMs: time.elapsedMs + 1_000 / game.tickRate })
   }
 
   /** A room that idles has few other events than moves. If those are stored too, a crash undoes nothing that a client has seen. */

@@ -389,6 +389,7 @@ export const layer = (options: Options = {}) =>
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context
     const shards = new Shards(context)
     const storing = yield* Storing.make(membership, nowMs, measure)
+    shards.isStorageDown = () => (storesActions || waitsForJournal) && storing.trouble() !== null
     const placing = yield* Placing.make(context, shards, storing)
     context.post.activity.busyWhile(() => shards.rooms.size > 0 || !placing.isReady() || storing.trouble() !== null)
     yield* listen(context, shards, placing, storing)

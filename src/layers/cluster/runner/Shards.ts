@@ -10,6 +10,7 @@ import { Effect } from "effect"
 import { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { memberOf } from "../../../core/cluster/Registry.ts"
 import { ShardLocks } from "../../../core/cluster/ShardLocks.ts"
+import { Uptime } from "../../../core/cluster/Uptime.ts"
 import type { Proposal, Verdict } from "../../../core/host/faults/Trial.ts"
 import { suspendedIn } from "../../../core/host/sequencer/Lifecycle.ts"
 import { TickSchedule } from "../../../core/host/sequencer/TickSchedule.ts"
@@ -58,6 +59,9 @@ export class Shards {
   readonly roomLocks = new RoomLocks()
   /** Called after each flush, when a room may have been shown, stored or lost. */
   readonly observers = new Set<() => void>()
+  readonly uptime = new Uptime()
+  /** Whether moves wait for a storage that is failing. */
+  isStorageDown: () => boolean = () => false
   /** Once set, no more events are ordered. */
   isStopped = false
   /** Called with each state that clients have seen but the journal lacks, when the others have removed this runner. */
@@ -66,6 +70,7 @@ export class Shards {
   private readonly schedule: TickSchedule
   /** For each shard, the latest epoch that began without a copy. Rooms from before it have come from the journal. */
   private readonly coldStarts = new Map<number, Epoch>()
+  private readonly ownedSinceMs = new WeakMap<OwnedShard, number>()
 
   constructor(private readonly context: RunnerContext) {
     this.locks = new ShardLocks(context.group)
@@ -98,9 +103,21 @@ export class Shards {
     return !this.isStopped && !shard.isHeldUp(nowMs, room) && this.context.membership.hasLease(nowMs)
   }
 
+  /** Whether players can play here now. */
+  isUp(): boolean {
+    const { membership, nowMs, wallMs } = this.context
+    const isUp = membership.hasLease(nowMs()) && !this.isStorageDown()
+    if (this.uptime.look(isUp, Math.round(wallMs()))) this.schedule.wakeAll()
+    return isUp
+  }
+
+  ownedAtMs(shard: OwnedShard): number {
+    return this.ownedSinceMs.get(shard)!
+  }
+
   /** Starts hosting a room from `state`. Only plain ticks follow the event `lastMove`. */
   host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>, lastMove: number = state.seq): HostedRoom {
-    const room = new HostedRoom(this.context, shard, this.reignOf(shard), state, lastMove, this.schedule)
+    const room = new HostedRoom(this.context, shard, this.reignOf(shard), state, lastMove, this.schedule, this)
     this.rooms.set(state.room, room)
     this.schedule.wake(state.room)
     this.context.post.activity.stir()
@@ -148,6 +165,7 @@ export class Shards {
   /** The runner's periodic tick. */
   tickAll(): void {
     const { isThere, ruleRunner, wallMs } = this.context
+    if (this.context.game.has.timers) this.isUp()
     this.schedule.begin(wallMs(), (gateway) => !isThere(gateway))
     const rooms = this.awake()
     ruleRunner.survey(() => rooms.map(({ state }) => state))
@@ -255,6 +273,7 @@ export class Shards {
     const states = cause === "start" ? [] : [...this.standby.copies.byShard.get(number)!.rooms.values()]
     const shard = new OwnedShard(number, lock, new Map())
     this.owned.set(number, shard)
+    this.ownedSinceMs.set(shard, Math.round(this.context.wallMs()))
     // Tick immediately: the old owner's last tick and this runner's next one may each be a whole period away.
     this.tick(states.flatMap((state) => {
       const room = this.inherit(shard, state)

@@ -1,6 +1,7 @@
 /** Starts the parts of a runner that move rooms between its memory, the storage and other versions of the game. */
 import { Effect } from "effect"
 import { isRetiring } from "../../../core/cluster/Registry.ts"
+import { recordEveryMs } from "../../../core/cluster/Uptime.ts"
 import { listingOf, ownRoom } from "../../../core/host/sequencer/Sleep.ts"
 import { keepsTime } from "../../../core/room/RoomTime.ts"
 import { ownRoomsMax, pageOfOwnRooms } from "../../../protocol/OwnRoomOrder.ts"
@@ -29,6 +30,7 @@ import * as StoredRoomSweep from "./StoredRoomSweep.ts"
 import type { Storing } from "./Storing.ts"
 import * as Transfers from "./Transfers.ts"
 import * as UndoneRows from "./UndoneRows.ts"
+import { UptimeRows } from "./UptimeRows.ts"
 import * as Versions from "./Versions.ts"
 import * as Waking from "./Waking.ts"
 
@@ -116,7 +118,9 @@ export const start = Effect.fnUntraced(
     const fetch = yield* MigrationReceiver.make(context, shards, versions, transfers)
     yield* supervised("rooms that cannot be hosted", paced(sendEveryMs, idleMs, storeUnhosted(shards, transfers)))
     const expired = ExpiredRows.make(context, shards, storing, transfers)
-    const wake = yield* Waking.make(context, shards, { expired, fetch, transfers })
+    const uptime = new UptimeRows(context, shards, storing)
+    if (game.has.timers) yield* supervised("uptime records", paced(recordEveryMs, recordEveryMs, uptime.write))
+    const wake = yield* Waking.make(context, shards, { expired, fetch, transfers, uptime })
     yield* Retention.start(context, shards, { expired, versions, wake })
     const sweeping = yield* StoredRoomSweep.make(context, shards, storing, { fetch, transfers, versions })
     yield* supervised("room sweep", paced(StoredRoomSweep.everyMs, StoredRoomSweep.everyMs, sweeping.look))

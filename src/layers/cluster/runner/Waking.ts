@@ -28,6 +28,7 @@ import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
 import { isTombstone } from "./Tombstones.ts"
 import type { Transfers } from "./Transfers.ts"
+import type { UptimeRows } from "./UptimeRows.ts"
 
 const refusals = {
   "no-room": "The room does not exist, or the game does not accept these options.",
@@ -62,6 +63,7 @@ interface Parts {
   readonly expired: ExpiredRows
   readonly fetch: Fetch
   readonly transfers: Transfers
+  readonly uptime: UptimeRows
 }
 
 type End = Pick<Head, "seed" | "seq" | "why">
@@ -82,7 +84,7 @@ const opened = (
 }
 
 export const make = Effect.fnUntraced(
-  function*(context: RunnerContext, shards: Shards, { expired, fetch, transfers }: Parts) {
+  function*(context: RunnerContext, shards: Shards, { expired, fetch, transfers, uptime }: Parts) {
     const { game, group, measure, nowMs } = context
     const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
@@ -109,7 +111,11 @@ export const make = Effect.fnUntraced(
         if (shard === undefined || shards.unstored.has(room)) return yield* away
         const admitted = Effect.suspend(() => admit(shard, room, purpose === "close" ? "due" : purpose))
         const resume = (state: RoomState, cause?: "migrated" | "woken") =>
-          Effect.map(admitted, () => shards.resume(shard, state, cause))
+          Effect.gen(function*() {
+            if (state.time?.deadlineMs != null && !(yield* uptime.read(shard))) return yield* away
+            yield* admitted
+            return shards.resume(shard, state, cause)
+          })
 
         /** The room is stored before it is hosted, and then has to be the only one of its name. */
         const open = Effect.fnUntraced(function*(replaced: Namesake | undefined, end: End | null) {

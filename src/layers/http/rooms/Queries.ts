@@ -4,12 +4,14 @@ import { describe } from "../../../core/data/text/Thrown.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { listingOf } from "../../../core/host/sequencer/Sleep.ts"
 import { ownState } from "../../../core/room/context/OwnState.ts"
+import { endIn } from "../../../core/room/MatchEnds.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import * as Secrets from "../../../core/room/Secrets.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { statusOf } from "../../../protocol/Listing.ts"
+import type { MatchEnd } from "../../../protocol/Match.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { Player, PlayerView, RoomDetails, RoomInfo, RoomPage } from "../../../services/clients/BackendCalls.ts"
 import type { FoundRoom, PortEntry, PortPage, PortQuery, RoomPortService } from "../../../services/clients/RoomPort.ts"
@@ -93,11 +95,9 @@ const viewOf = (game: AnyGame, state: RoomState, player: Player): Call<PlayerVie
     : Effect.succeed({ id, seq: state.seq, seat, ...views })
 }
 
-const winnerOf = (game: AnyGame, { backend, game: state, match }: RoomState): number | null => {
-  const finished = backend?.finished
-  if (finished !== undefined && (match === null || match.round === finished.round)) return finished.winner
-  const winner = attempt(() => game.outcome(state).winner)
-  return winner instanceof Failed ? null : winner
+const endOf = (game: AnyGame, state: RoomState): MatchEnd => {
+  const end = attempt(() => endIn(game.outcome, state))
+  return end === null || end instanceof Failed ? { winner: null } : end
 }
 
 export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<RoomDetails | PlayerView> =>
@@ -109,7 +109,7 @@ export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<
       seq: state.seq,
       options: state.options,
       state: ownState(state.game),
-      winner: statusOf(entry.listing, entry.isAwake) === "over" ? winnerOf(backend.game, state) : null,
+      ...endOf(backend.game, state),
       effects: pendingIn(state).map(({ _tag, round: _round, seq: _seq, ...pending }) => pending),
       suspended: state.suspended === undefined ? null : Struct.pick(state.suspended, "rule", "atMs")
     })

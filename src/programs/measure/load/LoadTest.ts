@@ -46,7 +46,14 @@ class Player {
     if (match !== null && match.stage !== "playing") return match.ready ? undefined : room.setReady()
     if (match?.players.includes(seat) === false) return
     try {
-      const { action, input } = bot({ view, privateView, seat, random: clock.random, memory: this.memory })
+      const { action, input } = bot({
+        view,
+        privateView,
+        seat,
+        mayMove: room.turn?.mine,
+        random: clock.random,
+        memory: this.memory
+      })
       if (input != null) room.setInput(stripped(room.game!.Input, input))
       this.timeInputs()
       if (action !== undefined) void this.act(action)

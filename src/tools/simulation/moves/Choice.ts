@@ -5,6 +5,7 @@ import type { Memories } from "../../../core/host/Bot.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import type { SeatInput } from "../../../core/room/Rules.ts"
 import { hasJoined } from "../../../core/room/Secrets.ts"
+import { mayMove } from "../../../core/room/Turns.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import { idle, type Move, presentIn } from "./Move.ts"
@@ -13,6 +14,12 @@ import type { Position } from "./Referee.ts"
 import type { Values } from "./Values.ts"
 
 export const isPlaying = ({ state: { match } }: Position): boolean => match === null || match.stage === "playing"
+
+/** A player whose turn it is. A few moves come from anybody, for those that need no turn. */
+const moverOf = (game: AnyGame, state: Position["state"], anybody: SeatId, random: Source): SeatId =>
+  mayMove(game, state, anybody) || random() < 0.05
+    ? anybody
+    : pick(random, presentIn(state).filter((seat) => mayMove(game, state, seat))) ?? anybody
 
 /** Mostly inputs and actions, and now and then anything else that reaches the rules. */
 export const generated = (game: AnyGame, values: Values, position: Position, random: Source): Move => {
@@ -35,7 +42,7 @@ export const generated = (game: AnyGame, values: Values, position: Position, ran
     return { _tag: "answer", answer: value === undefined ? { ok: false, reason: "Refused." } : { ok: true, value } }
   }
   const all: ReadonlyArray<readonly [weight: number, isPossible: unknown, make: () => Move]> = [
-    [60, player && game.Action, () => action(player!)],
+    [60, player && game.Action, () => action(moverOf(game, state, player!, random))],
     [game.Input === Schema.Null ? 1 : 40, player, inputs],
     [8, true, () => idle],
     [4, game.has.spectatorMoves, () => action(null)],
@@ -69,7 +76,14 @@ export const ofBots = (game: AnyGame, position: Position, memories: Memories, ra
   const inputs = [] as Array<SeatInput<unknown>>
   for (const seat of presentIn(state).filter((one) => hasJoined(state, one))) {
     try {
-      const thought = bot({ view, privateView: privateViews.get(seat), seat, random, memory: memories.of(seat) })
+      const thought = bot({
+        view,
+        privateView: privateViews.get(seat),
+        seat,
+        mayMove: mayMove(game, state, seat),
+        random,
+        memory: memories.of(seat)
+      })
       const action = thought.action === undefined
         ? ""
         : check("action", thought.action, game.Action, game.actionBytesMax)

@@ -5,6 +5,7 @@ import { isSame } from "../../../core/data/Same.ts"
 import { Memories } from "../../../core/host/Bot.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { hasJoined } from "../../../core/room/Secrets.ts"
+import { mayMove as hasTurn } from "../../../core/room/Turns.ts"
 import { isPlaying, ofBots } from "./Choice.ts"
 import { idle, type Move, presentIn } from "./Move.ts"
 import { pick } from "./Primitives.ts"
@@ -109,7 +110,7 @@ class Prober {
   private moved(position: Position, tries: number): Position | null {
     const { random, referee, referee: { game }, survey, values } = this
     const { privateViews, state, view } = position
-    const players = presentIn(state).filter((seat) => hasJoined(state, seat))
+    const players = presentIn(state).filter((seat) => hasJoined(state, seat) && hasTurn(game, state, seat))
     if (players.length === 0) return null
     let next: Position | null = position
     const failure = referee.watch(Math.ceil(tries), (at) => {

@@ -1,0 +1,93 @@
+/** Reads and writes the records of `core/cluster/Uptime`. Each is a row of the journal, fenced like those of its shard's rooms. */
+import { Effect, Iterable } from "effect"
+import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
+import { recordEveryMs } from "../../../core/cluster/Uptime.ts"
+import { returnMs } from "../../../core/room/Outages.ts"
+import type { RoomState } from "../../../core/room/Room.ts"
+import { encodeBody } from "../../../protocol/Frame.ts"
+import type { RoomId, Seq } from "../../../protocol/Ids.ts"
+import { bodyReader } from "../../../protocol/Reading.ts"
+import { duePerPage, type JournalRow } from "../../../protocol/Registry.ts"
+import { UptimeRecord } from "../../../protocol/RoomTime.ts"
+import { shardOf } from "../Ring.ts"
+import { reservedName } from "./RoomJournal.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+
+const readRecord = bodyReader(UptimeRecord)
+const readsAtOnce = 4
+/** How often to look for sleeping rooms that have to wake soon. */
+const searchEveryMs = 10_000
+
+const nameOf = ({ shard }: OwnedShard): RoomId => reservedName(`uptime-${shard}`)
+
+export class UptimeRows {
+  /** When each shard was last seen to have a timer due soon. */
+  private readonly nearAtMs = new Map<number, number>()
+  private searchedAtMs = -Infinity
+  private writes = 0
+
+  constructor(
+    private readonly context: RunnerContext,
+    private readonly shards: Shards,
+    private readonly storing: Storing
+  ) {}
+
+  /** Call before a stored room with a timer is hosted. Returns false if the storage does not answer. */
+  read(shard: OwnedShard): Effect.Effect<boolean> {
+    const { group } = this.context
+    const { uptime } = this.shards
+    return Effect.gen(this, function*() {
+      if (uptime.knows(shard)) return true
+      const rows = yield* this.storing.journal(group, nameOf(shard))
+      if (rows === null) return false
+      const record = rows.length === 0 ? null : readRecord(rows.at(-1)!.bytes)
+      if (rows.length > 0 && record === null) {
+        const result = "each room counts the outage from its last event"
+        yield* Effect.annotateLogs(Effect.logError("a record of uptime is damaged"), { shard: shard.shard, result })
+      }
+      if (!uptime.knows(shard)) uptime.inherit(shard, record, this.shards.ownedAtMs(shard))
+      return true
+    })
+  }
+
+  /** Stores a record for each shard that has a timer due soon. */
+  readonly write: Effect.Effect<void> = Effect.gen(this, function*() {
+    const { context: { group, nowMs, wallMs }, nearAtMs, shards, storing } = this
+    if (!shards.isUp() || !storing.mayAppend()) return
+    const untilMs = Math.round(wallMs() + returnMs + 2 * searchEveryMs)
+    const isNear = ({ time }: RoomState): boolean => (time?.originMs ?? 0) + (time?.deadlineMs ?? Infinity) < untilMs
+    for (const [shard, { rooms }] of shards.owned) {
+      if (Iterable.some(rooms.values(), isNear)) nearAtMs.set(shard, nowMs())
+    }
+    for (const shard of yield* this.withSleepers(untilMs)) nearAtMs.set(shard, nowMs())
+    // A room may fall asleep between two searches.
+    const near = [...shards.owned.values()].filter(({ shard }) =>
+      nowMs() - (nearAtMs.get(shard) ?? -Infinity) < searchEveryMs + 2 * recordEveryMs
+    )
+    const known = yield* Effect.filter(near, (shard) => this.read(shard), { concurrency: readsAtOnce })
+    if (known.length > 0 && shards.isUp()) yield* storing.append(group, known.map((shard) => this.rowOf(shard)))
+  })
+
+  /** The shards in which a sleeping room has to wake by then, or none if it is too soon for another search. */
+  private withSleepers(untilMs: number): Effect.Effect<Iterable<number>> {
+    const { context: { group, nowMs }, shards, storing } = this
+    if (nowMs() - this.searchedAtMs < searchEveryMs || shards.owned.size === 0) return Effect.succeed([])
+    this.searchedAtMs = nowMs()
+    return Effect.map(
+      storing.rooms("journal", (all) => all.due({ group, untilMs, after: null })),
+      (due) =>
+        due === null || due.length >= duePerPage
+          ? shards.owned.keys()
+          : due.flatMap(({ room }) => shards.rooms.has(room) ? [] : shardOf(group, room))
+    )
+  }
+
+  private rowOf(shard: OwnedShard): JournalRow {
+    const upAtMs = Math.round(this.context.wallMs())
+    const record: UptimeRecord = { upAtMs, outages: this.shards.uptime.outagesOf(shard, upAtMs) }
+    const place = { room: nameOf(shard), shard: shard.shard, epoch: shard.lock.epoch, seq: ++this.writes as Seq }
+    return { ...place, isSnapshot: true, bytes: encodeBody(record, "msgpack") }
+  }
+}

@@ -5,13 +5,14 @@ import type { Context } from "hostless/games"
 export const migrations = {
   1: (old: any, ctx: Context) => {
     // Version 1 counted down in `step`, ten times a second.
-    ctx.after(old.timer * 100, old.turn === null ? "nextHand" : "turn")
+    if (old.turn === null) ctx.after(old.timer * 100, "nextHand")
+    ctx.turn(old.turn ?? [], { ms: old.turn === null ? null : old.timer * 100 })
     // A finished match keeps its winner.
     if (ctx.stage === "over") ctx.end()
     ctx.lobby.chat = old.chat
-    // The names, the options and the generator are now in the context.
-    const { deck, faceDown, hands, moves, pile, players, suspect, top, turn } = old
+    // The names, the options, the turn and the generator are now in the context.
+    const { deck, faceDown, hands, moves, pile, players, suspect, top } = old
     const points = Object.fromEntries(Object.keys(players).map((seat) => [seat, players[seat].points]))
-    return { deck, faceDown, hands, log: moves, pile, points, suspect, top, turn }
+    return { deck, faceDown, hands, log: moves, pile, points, suspect, top }
   }
 }

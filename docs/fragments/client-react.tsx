@@ -1,10 +1,10 @@
 import game from "../examples/first-game/game.ts"
 
 import type { GameRoom } from "hostless/client"
-import { useMoves, useRoom, useSeat, useView } from "hostless/react"
+import { useMoves, useRoom, useTurn } from "hostless/react"
 
 const Table = ({ room }: { room: GameRoom<typeof game> }) => {
-  const isMyTurn = useView(room, (view) => view?.turn) === useSeat(room)
+  const isMyTurn = useTurn(room)?.mine
   const { error, moves } = useMoves(room)
   return <button disabled={!isMyTurn} onClick={() => moves.roll(2)}>{error?.message ?? "Roll"}</button>
 }

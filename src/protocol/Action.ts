@@ -7,6 +7,7 @@
  * receipt has a digest of the batch, so that another batch with the same number is refused.
  */
 import { Schema } from "effect"
+import { Account } from "./Account.ts"
 import { Count, Profile, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 
@@ -46,8 +47,14 @@ export type Batch = typeof Batch.Type
 /** The hash of a batch as it was sent, before its actions were parsed. Missing in what 0.6.0 or earlier stored. */
 export const digest = optional(Count)
 
+/** What the client's node adds to a batch: a spectator's account, and the actions that exceed the client's rate limit. */
+export const vouched = {
+  account: optional(Account),
+  limited: optional(Schema.Array(Count).pipe(Schema.maxItems(actionsPerBatchMax)))
+}
+
 /** A batch on its way from a node into the log. `sender` is the hash of the sender's secret. The parser sets `digest`. */
-export const Request = Schema.Struct({ ...Batch.fields, sender: TokenHash, by: Actor, digest })
+export const Request = Schema.Struct({ ...Batch.fields, ...vouched, sender: TokenHash, by: Actor, digest })
 export type Request = typeof Request.Type
 
 /** `[index in the batch, reason]` for each refused action. */

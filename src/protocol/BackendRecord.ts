@@ -43,6 +43,8 @@ export const BackendRecord = Schema.Struct({
   imported: optional(Count),
   /** If set, only these accounts may play or watch. */
   admitted: optional(AccountIds),
+  /** Set if everybody may watch nevertheless. */
+  isWatchable: optional(Schema.Literal(true)),
   /** Oldest first. */
   keys: optional(Schema.Array(KeyPage).pipe(Schema.maxItems(keyPagesMax))),
   /** The hashes of the keys of the latest calls that ended a match or repaired the state. */

@@ -6,14 +6,14 @@
  */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
-import { Actions, actionsPerBatchMax, Actor, digest, Receipts, Seen } from "./Action.ts"
+import { Actions, actionsPerBatchMax, Actor, digest, Receipts, Seen, vouched } from "./Action.ts"
 import { announcedFields } from "./Announced.ts"
 import { BackendRecord, FormerAccounts, keyBytes } from "./BackendRecord.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
-import { Measure, Moderation } from "./Moderation.ts"
+import { bannedMax, Measure, Moderation } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
 import { MatchResult, Outbox, salt, Settlement } from "./Outbox.ts"
 import { Pause, Placement } from "./Placement.ts"
@@ -78,6 +78,7 @@ const Creation = Schema.Struct({
     Schema.maxItems(seatsMax)
   ),
   isOpen: Schema.Boolean,
+  isWatchable: optional(Schema.Literal(true)),
   start: Schema.Boolean
 })
 
@@ -177,6 +178,7 @@ export const ActionsTaken = Schema.TaggedStruct("actions", {
   batch: optional(Schema.Struct({ sender: TokenHash, number: Count, digest })),
   /** See `Batch`. Without it, no action is late. */
   seen: optional(Seen),
+  ...vouched,
   /** `[index, action]` for each action at which the rules have failed. `actions` has a placeholder there. */
   failed: optional(Schema.Array(Schema.Tuple(Count, Schema.Unknown)).pipe(Schema.maxItems(actionsPerBatchMax))),
   /** The errors of the first few of those, with which every node can save a recording. */
@@ -210,7 +212,9 @@ const Removed = Schema.TaggedStruct("removed", {
   seat: Schema.NullOr(SeatId),
   account: Schema.NullOr(Account.fields.id),
   /** Set if the room also forgets the account. Only a game with `onErase` has such events. */
-  erases: optional(Schema.Literal(true))
+  erases: optional(Schema.Literal(true)),
+  /** Set if the account may not watch either. */
+  bans: optional(Schema.Literal(true))
 })
 
 /** The backend has ended the match. */
@@ -390,6 +394,8 @@ export const RoomSnapshot = Schema.Struct({
   moderation: optional(Moderation),
   /** The aliases of removed players. */
   barredAliases: optional(Moderation.fields.barred),
+  /** Who may neither play nor watch: the hash of an account's token, or of a client's `sender`. Oldest first. */
+  banned: optional(Schema.Array(TokenHash).pipe(Schema.maxItems(bannedMax))),
   /** Set if the game has actions. A sender has at most one receipt. Their events ascend, and none is beyond `seq`. */
   receipts: optional(Receipts),
   /** Set if the room's effects are delivered. */

@@ -7,6 +7,8 @@ import { Profile, SeatId, Seq, TokenHash } from "./Ids.ts"
 
 /** The maximum number of banned players per room. Beyond it, the oldest ban is lifted. */
 export const barredMax = 64
+/** The same for those who may not even watch. */
+export const bannedMax = 1_024
 /** Equal to the maximum number of seats in a room. */
 const mutedMax = 256
 

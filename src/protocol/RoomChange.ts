@@ -28,6 +28,8 @@ export const Create = Schema.TaggedStruct("create", {
   seats: perSeat(ReservedSeat),
   /** Lets anybody who knows the id watch, or take a free seat. */
   isOpen: optional(Schema.Boolean),
+  /** Lets anybody who knows the id watch. */
+  isWatchable: optional(Schema.Literal(true)),
   /** Begins the match at once, instead of when all players are connected and ready. */
   start: optional(Schema.Boolean)
 })

@@ -14,6 +14,7 @@ import words from "../../docs/fragments/long-match.ts"
 import jokers from "../../docs/fragments/migrations.ts"
 import race from "../../docs/fragments/race.ts"
 import { WithEffect, WithValibot, WithZod } from "../../docs/fragments/schemas.ts"
+import ships from "../../docs/fragments/seat-timers.ts"
 import { Shop } from "../../docs/fragments/server-effects.ts"
 import lowest from "../../docs/fragments/simultaneous.ts"
 import Sticks from "../../docs/fragments/turns.ts"
@@ -30,7 +31,7 @@ describe("the example of an election", async () => void await import("../../docs
 test("Pig is played to its end", () => {
   const room = testRoom(pig, { players })
   for (let turn = 0; turn < 200 && room.result === null; turn++) {
-    const moves = room.moves(room.view.turn)
+    const moves = room.moves(room.turn![0]!)
     expect(room.view.pot < 10 ? moves.roll(2) : moves.bank()).toBeNull()
   }
   expect(room.view.points[room.result!.winner!]).toBeGreaterThanOrEqual(30)
@@ -41,7 +42,7 @@ test.each([["Pig", pig], ["Sticks", Sticks]] as const)(
   (_, rules) => {
     const room = testRoom(rules as typeof pig, { players: [...players, "Cleo"] })
     room.leave(1)
-    expect(room.view.turn).toBe(2)
+    expect(room.turn).toEqual([2])
     room.leave(2)
     expect(room.result).toEqual({ winner: 3 })
     room.leave(3)
@@ -57,7 +58,7 @@ test("simultaneous picks stay secret, and the round ends with the last pick or t
   expect(picked(1, 1, 5).result).toEqual({ winner: 3 })
   expect(picked(1, 1, 1).result).toEqual({ winner: null })
   const room = picked(4, 2)
-  expect([room.view, room.privateView(1), room.result]).toEqual([{ picked: ["1", "2"] }, { pick: 4 }, null])
+  expect([room.view, room.turn, room.privateView(1), room.result]).toEqual([{}, [3], { pick: 4 }, null])
   room.sleep(15_000)
   expect(room.result).toEqual({ winner: 2 })
 })
@@ -83,7 +84,7 @@ test("the port from Colyseus cheers, and resets three seconds after the finish",
 
 test("the port from boardgame.io hides the pile, and ends with the gold", () => {
   const room = testRoom(dig, { players })
-  expect(room.view).toEqual({ turn: 1, left: 12 })
+  expect(room.view).toEqual({ left: 12 })
   room.state.pile = ["sand", "sand", "gold"]
   room.moves(1).dig(2)
   room.moves(2).dig(1)
@@ -101,7 +102,15 @@ test("a spectator can chat, but cannot take sticks", () => {
   const room = testRoom(Sticks, { players })
   expect([room.moves(1).take(2), room.moves("Cleo").say("Hi")]).toEqual([null, null])
   expect(room.moves("Cleo").take(1)).not.toBeNull()
-  expect(room.view).toEqual({ turn: 2, sticks: 19, chat: ["Cleo: Hi"] })
+  expect(room.view).toEqual({ sticks: 19, chat: ["Cleo: Hi"] })
+})
+
+test("a ship respawns, unless its player has left", () => {
+  const room = testRoom(ships, { players })
+  for (const seat of [1, 2]) room.moves(seat).crash()
+  room.leave(1)
+  room.sleep(3_000)
+  expect(room.view.health).toEqual({ 1: 0, 2: 3 })
 })
 
 test("each player sees a hand, and nobody sees the deck", () => {
@@ -123,7 +132,7 @@ test("a turn of a long match passes after a day", () => {
   const room = testRoom(words, { players })
   expect(room.moves(1).play("cat")).toBeNull()
   room.sleep(day)
-  expect([room.view.turn, room.effects.length]).toEqual([1, 3])
+  expect([room.turn, room.effects.length]).toEqual([[1], 2])
 })
 
 test("a chess player who runs out of bought days loses", () => {
@@ -140,7 +149,7 @@ test("commands and answers change the state", () => {
   const paid = testRoom(shop)
   paid.join("Ada", { id: "u1" })
   expect(paid.command({ account: "u1", coins: 3 })).toBeNull()
-  expect([paid.view.coins, paid.summary(1)]).toEqual([{ 1: 3 }, "your turn"])
+  expect([paid.view.coins, paid.summary(1)]).toEqual([{ 1: 3 }, 3])
   const room = testRoom(Shop, { players })
   room.moves(1).buy()
   room.answer({ ok: true, value: { coins: 7 } })

@@ -68,17 +68,17 @@ describe.each(["servers", "runners", "tabs"] as const)("a match of the cards tem
       const fromMs = world.nowMs
       await upgrade(running)
       const rooms = await reload(way, running, world)
-      const leftMs = rooms[0]!.timeLeft("turn")!
+      const leftMs = rooms[0]!.timeLeft()!
       // Tabs that all close together can lose their last second of plain ticks, in which the old rules counted down.
       assert.isAtMost(leftMs, (way === "tabs" ? seconds + 1 : seconds) * 1_000)
       assert.isAtLeast(leftMs, (seconds - 1) * 1_000 - (world.nowMs - fromMs))
       assert.deepEqual(rooms.map(({ privateView }) => privateView), hands)
-      assert.deepInclude(rooms[0]!.view, { top, turn })
+      assert.deepEqual([rooms[0]!.view.top, rooms[0]!.turn!.seats], [top, [turn]])
       assert.deepEqual(rooms[1]!.lobby, { chat })
       await world.sleep(leftMs - 500)
-      assert.strictEqual(rooms[0]!.view.turn, turn)
+      assert.deepEqual(rooms[0]!.turn!.seats, [turn])
       await world.sleep(1_000)
-      assert.deepInclude(rooms[0]!.view, { turn: rooms[1]!.seat })
+      assert.deepEqual(rooms[0]!.turn!.seats, [rooms[1]!.seat])
       await rooms[1]!.moves.draw!()
       assert.deepEqual(Object.values(rooms[1]!.view.handSizes), [7, 7])
     }, { limitMs: 90_000 }))
@@ -91,12 +91,12 @@ describe.each(["servers", "runners", "tabs"] as const)("a match of the cards tem
       const { chat } = old[0]!.view
       await upgrade(running)
       const rooms = await reload(way, running, world)
-      assert.isNull(rooms[0]!.view.turn)
+      assert.deepEqual(rooms[0]!.turn!.seats, [])
       assert.isAtMost(rooms[0]!.timeLeft("nextHand")!, 4_000)
       await world.sleep(4_500)
       assert.deepEqual(rooms[0]!.view.points, points)
       assert.deepEqual(rooms[1]!.lobby, { chat })
       assert.deepEqual(rooms.map(({ privateView }) => privateView.hand.length), [6, 6])
-      await rooms.find(({ seat, view }) => view.turn === seat)!.moves.draw!()
+      await rooms.find(({ turn }) => turn!.mine)!.moves.draw!()
     }, { limitMs: 90_000 }))
 })

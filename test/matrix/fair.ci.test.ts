@@ -1,11 +1,11 @@
 import { describe, it } from "vitest"
-import { everywhere, onRunners, onServers } from "./fair.ts"
+import { everywhere, ofSpectators, onRunners, onServers, withAccounts } from "./fair.ts"
 
 describe.each(["runners", "tabs"] as const)("%s", (way) => {
-  it.each(Object.entries(everywhere))("%s", (_, tell) => tell(way))
+  it.each(Object.entries({ ...everywhere, ...ofSpectators }))("%s", (_, tell) => tell(way))
 })
 
 describe("runners", () => {
-  it.each(Object.entries(onServers))("%s", (_, tell) => tell("runners"))
+  it.each(Object.entries({ ...onServers, ...withAccounts }))("%s", (_, tell) => tell("runners"))
   it.each(Object.entries(onRunners))("%s", (_, tell) => tell())
 })

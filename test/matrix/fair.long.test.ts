@@ -1,6 +1,9 @@
 import { describe, it } from "vitest"
-import { everywhere, onServers } from "./fair.ts"
+import { everywhere, ofSpectators, onServers, withAccounts } from "./fair.ts"
 
 describe.each(["servers", "Raft"] as const)("%s", (way) => {
-  it.each(Object.entries({ ...everywhere, ...onServers }))("%s", (_, tell) => tell(way))
+  it.each(Object.entries({ ...everywhere, ...ofSpectators, ...onServers, ...withAccounts }))(
+    "%s",
+    (_, tell) => tell(way)
+  )
 })

@@ -1,5 +1,6 @@
 /** Stories about fairness: turns, outages, absences, lobbies and results. Each runs on servers and between tabs. */
 import assert from "node:assert/strict"
+import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom } from "../../src/browser/client/index.ts"
 import { type AnyGame, game, move, moveForEveryone, outOfTurn, Schema } from "../../src/entries/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
@@ -407,3 +408,80 @@ export const onRunners = {
       assert.deepEqual(ada.view.log, ["sold 0", "first 40", "second 40"], "refilled: by more than the outage")
     }, alone)
 } satisfies Record<string, () => Promise<void>>
+
+const Chat = game({
+  State,
+  setup,
+  moves: {
+    say: moveForEveryone(Schema.String, (state, text, ctx) => {
+      state.log.push(`${ctx.account(ctx.seat)?.id ?? "?"}: ${text}`)
+      if (text === "spam") ctx.remove(ctx.seat)
+    }),
+    ban: move(Schema.String, (_, id, ctx) => ctx.remove(id))
+  }
+})
+
+const accounts = { onAuth: ({ token }: { token: string | null }) => ({ id: token! }) }
+
+const watch = async (running: Running, name: string, options: JoinOptions = {}) => {
+  const page = await running.join(name, { spectate: true, token: name, ...options }) as Page
+  page.onError(() => {})
+  return page
+}
+
+export const ofSpectators = {
+  "a flood is limited, and the rules remove a spectator who has no account": (way) =>
+    story(way, Chat, null, async (running, world) => {
+      const [ada] = await joined(running, ["Ada"])
+      const sam = await watch(running, "Sam", { token: undefined })
+      const results = await Promise.all(Array.from({ length: 200 }, () => failureOf(sam.moves.say!("hi"))))
+      assert.equal(results.at(-1), "refused: You are sending too quickly.", "flooded: nothing was refused")
+      near("flooded", sam.view.log.length, 25, 5)
+      await failOver(running)
+      await world.sleep(2_000)
+      await Promise.all(["spam", "more"].map((text) => failureOf(sam.moves.say!(text))))
+      await until(world, "Sam is still there", () => sam.connection.isRemoved === true)
+      await world.sleep(500)
+      assert.equal(ada!.view.log.at(-1), "?: spam")
+    })
+} satisfies Record<string, (way: Way) => Promise<void>>
+
+export const withAccounts = {
+  "the rules and the backend ban a spectator's account": (way) =>
+    story(way, Chat, accounts, async (running, world) => {
+      const ada = await running.join("Ada", { token: "Ada" }) as Page
+      const pests = [await watch(running, "Sam"), await watch(running, "Tom")]
+      await pests[0]!.moves.say!("hi")
+      await ada.moves.ban!("Sam")
+      await running.backend().remove("table", "Tom")
+      await until(world, "they are still there", () => pests.every(({ connection }) => connection.isRemoved))
+      await failOver(running)
+      await ada.moves.say!("secret")
+      assert.deepEqual(ada.view.log, ["Sam: hi", "Ada: secret"])
+      await world.sleep(1_000)
+      for (const pest of pests) assert.deepEqual(pest.view.log, ["Sam: hi"], "watched: after the ban")
+      assert.match(await failureOf(running.join("Sam")), /^removed/)
+      assert.match(await failureOf(running.join("Tom", { token: "Tom" })), /^removed/)
+    }),
+
+  "a backend's room can be watched without offering seats": (way) =>
+    story(way, Chat, accounts, async (running) => {
+      const { id: room } = await running.backend().create({ seats: [{ account: "Ada" }], watchable: true })
+      await (await watch(running, "Sam", { room })).moves.say!("hi")
+      assert.match(await failureOf(running.join("Tom", { room, token: "Tom" })), /^locked/)
+    }),
+
+  "a player's list of rooms says whose turn it is": (way) =>
+    story(way, turnsWith(day, { lifetime: { roomMs: 30 * day } }), accounts, async (running, world) => {
+      const pages = [await running.join("Ada", { token: "Ada" }), await running.join("Bo", { token: "Bo" })] as Array<
+        Page
+      >
+      await begin(world, pages)
+      await pages[0]!.moves.take!()
+      await world.sleep(500)
+      const lists = await Promise.all(
+        pages.map((page) => (page as never as ConnectedRoom).finder.find({ _tag: "own" }))
+      )
+      assert.deepEqual(lists.map(([room]) => room!.hasTurn), [undefined, true])
+    })
+} satisfies Record<string, (way: Way) => Promise<void>>

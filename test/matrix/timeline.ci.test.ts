@@ -83,7 +83,7 @@ describe("a dev server", () => {
       }
       await world.sleep(4_000)
       const hands = () => rooms.map(({ privateView }) => privateView!.hand)
-      const onTurn = () => rooms.find(({ seat, view }) => view.turn === seat)!
+      const onTurn = () => rooms.find(({ turn }) => turn?.mine)!
       const seen = []
       for (let move = 0; move < 7; move++) {
         seen.push(hands())

@@ -6,9 +6,9 @@ test("the turn passes after 20 seconds, or when its player leaves", () => {
   const room = testRoom(game, { players: ["Ada", "Bo", "Cleo"] })
   expect(room.moves(2).roll(1)).toBe("It is not your turn.")
   room.sleep(20_000)
-  expect(room.view.turn).toBe(2)
+  expect(room.turn).toEqual([2])
   room.leave(2)
-  expect(room.view.turn).toBe(3)
+  expect(room.turn).toEqual([3])
 })
 
 test("banking 30 points wins", () => {

@@ -20,9 +20,9 @@ const choose = ({ handSizes, suspect, top }: View, { hand }: PrivateView, random
   return { move: "draw" } as const
 }
 
-/** Called on every tick. The bot takes a second or two, so that people can follow its moves. */
-export const bot = ({ memory, privateView, random, seat, view }: BotContext<View, PrivateView>) => {
-  memory.ticks = view.turn === seat ? (memory.ticks ?? 0) + 1 : 0
+/** Called on every tick of its turn. The bot takes a second or two, so that people can follow its moves. */
+export const bot = ({ memory, privateView, random, view }: BotContext<View, PrivateView>) => {
+  memory.ticks = (memory.ticks ?? 0) + 1
   if (memory.ticks <= rules.tickRate || random() > 0.4) return null
   memory.ticks = 0
   return choose(view, privateView, random)

@@ -26,13 +26,13 @@ test("a card must follow the suit or rank, in its player's turn", () => {
   expect(room.moves(ada).play("A♥")).toBe("You do not hold that card.")
   expect(room.moves(bo).play("3♣")).toBe("It is not your turn.")
   expect(room.moves(ada).play("7♠")).toBeNull()
-  expect(room.view.turn).toBe(bo)
+  expect(room.turn).toEqual([bo])
 })
 
 test.each([["2♥", 4], ["Q♥", 2]])("after %s the next player is skipped, and holds %i cards", (card, size) => {
   const room = table(card, "9♦")
   room.moves(ada).play(card)
-  expect(room.view).toMatchObject({ turn: 3, handSizes: { [bo]: size } })
+  expect([room.turn, room.view.handSizes[bo]]).toEqual([[3], size])
 })
 
 test.each([["play", "7♠"], ["claim", { card: "9♦", suit: "♣" }]] as const)(
@@ -54,23 +54,24 @@ test("a bluff looks exactly like a real eight", () => {
 test("the loser of a call draws cards", () => {
   const [real, bluff] = [claimed("8♦"), claimed("K♣")]
   for (const room of [real, bluff]) room.moves(bo).call()
-  expect(real.view).toMatchObject({ turn: 3, top: "8♦", handSizes: { [ada]: 1, [bo]: 2 + rules.wrongCallDraws } })
-  expect(bluff.view).toMatchObject({ turn: bo, top: "K♣", handSizes: { [ada]: 1 + rules.caughtDraws, [bo]: 2 } })
+  expect(real.view).toMatchObject({ top: "8♦", handSizes: { [ada]: 1, [bo]: 2 + rules.wrongCallDraws } })
+  expect([real.turn, bluff.turn]).toEqual([[3], [bo]])
+  expect(bluff.view).toMatchObject({ top: "K♣", handSizes: { [ada]: 1 + rules.caughtDraws, [bo]: 2 } })
 })
 
 test("the last card wins the hand, unless it is a bluff", () => {
   const room = table("8♦")
   room.moves(ada).claim({ card: "8♦", suit: "♠" })
-  expect(room.view).toMatchObject({ turn: null, points: { [ada]: 2 } })
+  expect([room.turn, room.view.points[ada]]).toEqual([[], 2])
   room.tick(rules.pauseSeconds * game.tickRate)
-  expect(room.view).toMatchObject({ turn: bo, handSizes: { [ada]: rules.handSize } })
+  expect([room.turn, room.view.handSizes[ada]]).toEqual([[bo], rules.handSize])
   expect(table("K♣").moves(ada).claim({ card: "K♣", suit: "♠" })).toBe("You cannot go out on a bluff.")
 })
 
 test("a player who runs out of time draws a card", () => {
   const room = table("9♦")
   room.tick(rules.turnSeconds * game.tickRate)
-  expect(room.view).toMatchObject({ turn: bo, handSizes: { [ada]: 2 } })
+  expect([room.turn, room.view.handSizes[ada]]).toEqual([[bo], 2])
 })
 
 test("a spectator can only chat", () => {

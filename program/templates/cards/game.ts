@@ -2,7 +2,7 @@
  * Sly Eights. Match the top card's suit or rank, and be the first to empty your hand. Eights are wild and are played
  * face down, so any card can pose as one, until the next player calls the bluff.
  *
- * hostless runs the lobby and the countdown, and calls `setup` when a match starts. Moves and timers then change the
+ * hostless runs the lobby, the countdown and the turns, and calls `setup` when a match starts. Moves and timers then change the
  * state in place, until one of them calls `ctx.end`. A move that refuses changes nothing.
  */
 import { type Context, game, move, moveForEveryone, type PlayerContext, Schema } from "hostless/games"
@@ -21,17 +21,8 @@ const deal = (points: State["points"], log: Lines, ctx: Context): State => {
   const [top, ...deck] = ctx.random.shuffle(allCards)
   const seats = ctx.players.map(({ seat }) => seat).sort((a, b) => points[a] - points[b])
   const hands = Object.fromEntries(seats.map((seat) => [seat, deck.splice(0, rules.handSize)]))
-  ctx.after(rules.turnSeconds * 1000, "turn")
-  return { points, log, hands, deck, pile: [top], top, faceDown: false, suspect: null, turn: seats[0] }
-}
-
-const giveTurn = (state: State, seat: number, ctx: Context) => {
-  state.turn = seat
-  ctx.after(rules.turnSeconds * 1000, "turn")
-}
-
-const checkTurn = (state: State, ctx: PlayerContext) => {
-  if (state.turn !== ctx.seat) ctx.refuse("It is not your turn.")
+  ctx.turn(seats[0])
+  return { points, log, hands, deck, pile: [top], top, faceDown: false, suspect: null }
 }
 
 /** Takes cards from the deck. An empty deck is refilled from the pile. */
@@ -40,15 +31,13 @@ const draw = (state: State, seat: number, count: number, ctx: Context) => {
   state.hands[seat].push(...state.deck.splice(0, count))
 }
 
-const drawAndPass = (state: State, seat: number, ctx: Context) => {
+const drawOne = (state: State, seat: number, ctx: Context) => {
   draw(state, seat, 1, ctx)
   state.suspect = null
   append(state.log, ctx.player(seat).name, "draws a card")
-  giveTurn(state, ctx.next(seat), ctx)
 }
 
 const discard = (state: State, card: string, ctx: PlayerContext) => {
-  checkTurn(state, ctx)
   if (!state.hands[ctx.seat].includes(card)) ctx.refuse("You do not hold that card.")
   state.hands[ctx.seat] = state.hands[ctx.seat].filter((other) => other !== card)
   state.pile.push(card)
@@ -59,9 +48,8 @@ const discard = (state: State, card: string, ctx: PlayerContext) => {
 const winHand = (state: State, ctx: PlayerContext) => {
   const points = Math.max(...Object.values(state.hands).map((hand) => hand.length))
   state.points[ctx.seat] += points
-  state.turn = null
   append(state.log, ctx.name, `wins the hand: +${points}`)
-  ctx.cancel("turn")
+  ctx.turn([])
   if (state.points[ctx.seat] >= ctx.options.pointsToWin) ctx.end({ winner: ctx.seat })
   else ctx.after(rules.pauseSeconds * 1000, "nextHand")
 }
@@ -72,6 +60,7 @@ export default game({
   version: 1,
   tickRate: rules.tickRate,
   players: { min: 2, max: 5 },
+  turns: { ms: rules.turnSeconds * 1000 },
   Options: Schema.Struct({ pointsToWin: Schema.Int.pipe(Schema.between(1, 100)) }),
   defaults: { pointsToWin: 15 },
   State,
@@ -80,7 +69,6 @@ export default game({
     state.deck.push(...state.hands[ctx.seat])
     delete state.hands[ctx.seat]
     state.suspect = null
-    if (state.turn === ctx.seat) giveTurn(state, ctx.next(ctx.seat), ctx)
   },
 
   moves: {
@@ -92,10 +80,10 @@ export default game({
       if (state.hands[ctx.seat].length === 0) return winHand(state, ctx)
       const next = ctx.next(ctx.seat)
       const rank = rankOf(card)
-      if (rank !== "2" && rank !== "Q") return giveTurn(state, next, ctx)
+      if (rank !== "2" && rank !== "Q") return ctx.endTurn()
       if (rank === "2") draw(state, next, 2, ctx)
       append(state.log, ctx.player(next).name, rank === "2" ? "draws 2" : "is skipped")
-      giveTurn(state, ctx.next(next), ctx)
+      ctx.turn(ctx.next(next))
     }),
     /** Plays a card face down as an eight, and names the suit to follow. */
     claim: move(Claim, (state, { card, suit }, ctx) => {
@@ -105,35 +93,34 @@ export default game({
       }
       Object.assign(state, { top: `8${suit}`, faceDown: true, suspect: ctx.seat })
       append(state.log, ctx.name, `claims an eight and asks for ${suit}`)
-      giveTurn(state, ctx.next(ctx.seat), ctx)
+      ctx.endTurn()
     }),
     /** Turns the claimed card face up, after which it counts as itself. */
     call: (state, ctx) => {
-      checkTurn(state, ctx)
       const { pile, suspect } = state
       if (suspect === null) return ctx.refuse("There is no claim to call.")
       Object.assign(state, { top: pile.at(-1), faceDown: false, suspect: null })
       if (isEight(state.top)) {
         draw(state, ctx.seat, rules.wrongCallDraws, ctx)
         append(state.log, ctx.name, `calls a real eight and draws ${rules.wrongCallDraws}`)
-        giveTurn(state, ctx.next(ctx.seat), ctx)
+        ctx.endTurn()
       } else {
         draw(state, suspect, rules.caughtDraws, ctx)
         append(state.log, ctx.player(suspect).name, `is caught with ${state.top} and draws ${rules.caughtDraws}`)
-        giveTurn(state, ctx.seat, ctx)
+        ctx.turn(ctx.seat)
       }
     },
     draw: (state, ctx) => {
-      checkTurn(state, ctx)
-      drawAndPass(state, ctx.seat, ctx)
+      drawOne(state, ctx.seat, ctx)
+      ctx.endTurn()
     }
   },
-  timers: {
-    // This timer runs only during somebody's turn.
-    turn: (state, ctx) => drawAndPass(state, state.turn!, ctx),
-    nextHand: (state, ctx) => Object.assign(state, deal(state.points, state.log, ctx))
+  // A player who has run out of time draws a card.
+  onTurnEnd: (state, ctx) => {
+    for (const seat of ctx.currentTurn!.waiting) drawOne(state, seat, ctx)
   },
-  shownTimers: ["turn", "nextHand"],
+  timers: { nextHand: (state, ctx) => Object.assign(state, deal(state.points, state.log, ctx)) },
+  shownTimers: ["nextHand"],
   // The lobby's state outlasts matches, and everybody sees it.
   lobby: {
     State: Schema.Struct({ chat: Lines }),
@@ -142,9 +129,9 @@ export default game({
   },
 
   View,
-  view: ({ faceDown, hands, log, points, suspect, top, turn }) => {
+  view: ({ faceDown, hands, log, points, suspect, top }) => {
     const handSizes = Object.fromEntries(Object.entries(hands).map(([seat, hand]) => [seat, hand.length]))
-    return { faceDown, handSizes, log, points, suspect, top, turn }
+    return { faceDown, handSizes, log, points, suspect, top }
   },
   PrivateView,
   privateView: ({ hands }, seat) => ({ hand: allCards.filter((card) => hands[seat]?.includes(card)) }),

@@ -5,7 +5,7 @@ import type { Claim, PrivateView, View } from "./schemas.ts"
 type Seen = Draft<{ view: View; privateView: PrivateView; seat: number }>
 
 const show = ({ privateView, seat, view }: Seen, card: string, top: string, faceDown: boolean) => {
-  if (view.turn !== seat || !privateView.hand.includes(card)) return
+  if (!privateView.hand.includes(card)) return
   privateView.hand = privateView.hand.filter((other) => other !== card)
   view.handSizes[seat]--
   Object.assign(view, { top, faceDown, suspect: null })

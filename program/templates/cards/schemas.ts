@@ -21,8 +21,6 @@ const Table = Schema.Struct({
   faceDown: Schema.Boolean,
   /** The seat whose claim can be called now. */
   suspect: Schema.NullOr(Seat),
-  /** Null between two hands. */
-  turn: Schema.NullOr(Seat),
   log: Lines
 })
 

@@ -127,6 +127,8 @@ export class ConnectedRoom implements Room {
   private isRequested = false
   /** Set if a room that awaits repair has unseated the player, who asks for the seat again when the room continues. */
   private isSeatOwed = false
+  /** The room that has last removed this client. */
+  private removedFrom: RoomId | null = null
   private framedAtMs: number | null = null
   private readonly changes = new Listeners<void>()
   private readonly errors = new Listeners<ClientError>()
@@ -570,6 +572,7 @@ export class ConnectedRoom implements Room {
       return this.end(error)
     }
     this.keeper?.refused(error)
+    if (reason === "removed") this.removedFrom = this.seating.wanted.room
     // The built-in page, which has no game, explains a removal itself.
     if (reason === "removed" && this.game !== undefined) this.opening.tab?.showRemoval?.(true)
     // The seat is still in the stored room, and a repair brings it back.
@@ -580,8 +583,8 @@ export class ConnectedRoom implements Room {
     const waitsForSeat = this.setup.spectate === "if-full" && !this.finder.quick.isRunning
     if (waitsForSeat && (reason === "full" || reason === "started")) return this.queue.enter(false)
     this.queue.leave()
-    // A listener may look at `connection.isSuperseded`.
-    if (this.arrival === null && reason === "token") this.refresh()
+    // A listener may look at `connection`.
+    if (this.arrival === null && (reason === "token" || reason === "removed")) this.refresh()
     if (this.arrival === null) this.report(error)
     else if (reason !== "token" || this.seating.retry === undefined) this.arrival(error)
   }
@@ -594,6 +597,7 @@ export class ConnectedRoom implements Room {
         error,
         isClosed,
         isSuperseded: this.seating.superseded !== null,
+        isRemoved: this.removedFrom === this.shown.view.room && client.play.seat === null,
         link: withRoom(gameLinkOf(client, this.opening), this.shown.view.room),
         tab: tab?.node
       }

@@ -3,6 +3,7 @@ import type { ActionQueue } from "../../core/client/session/ActionQueue.ts"
 import { type Unconfirmed, unconfirmed } from "../../core/client/session/Unconfirmed.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
 import { parsed } from "../../core/room/Actions.ts"
+import { mayMoveIn } from "../../core/room/Turns.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomState } from "./Room.ts"
@@ -24,9 +25,9 @@ export class OptimisticViews {
   views(shown: ReceivedView, queue: ActionQueue, seat: SeatId | null, idles?: boolean): Views | null {
     this.pending = unconfirmed(this.pending, shown, queue, idles)
     const { actions, base: { own, view: { game, match } } } = this.pending
-    // Outside a match, the game's moves are refused.
+    // Outside a match and out of turn, the game's moves are refused.
     const plays = seat !== null && (match === null || (match.stage === "playing" && match.players.includes(seat)))
-    if (!plays || actions.length === 0) {
+    if (!plays || !mayMoveIn(this.pending.base, seat) || actions.length === 0) {
       this.last = null
       return null
     }

@@ -113,6 +113,8 @@ export interface ConnectionState {
   readonly download?: Download
   /** Set while another device or tab has taken this client's seat. Tell the player, and offer `playHere()`. */
   readonly isSuperseded?: true
+  /** Set once the moderator, the rules or the backend have removed this player or spectator from the room. */
+  readonly isRemoved?: true
   /** In a tab that is a light client, the name of the replica that serves it. `node` is still the tab's own. */
   readonly servedBy?: string
   /** The names of the node that the client uses and of the room's host. */

@@ -64,6 +64,7 @@ export interface Circumstances {
   readonly error: ClientError | null
   readonly isClosed: boolean
   readonly isSuperseded: boolean
+  readonly isRemoved: boolean
   readonly link: string
   readonly tab: Pick<NodeInTab, "party" | "status"> | undefined
 }
@@ -103,6 +104,7 @@ const connectionOf = (client: Client, epoch: number, circumstances: Circumstance
         fault: { kind: fault.kind, message: faultMessages[fault.kind], canRestart: fault.canRestart && seat !== null }
       },
     ...circumstances.isSuperseded && !circumstances.isClosed && { isSuperseded: true },
+    ...circumstances.isRemoved && { isRemoved: true },
     node: node?.name ?? null,
     // Apps compare `node` with `host` to find out whether their own tab hosts.
     ...own && node && own.id !== node.peerId && { node: own.node, servedBy: node.name },

@@ -169,6 +169,12 @@ export const useRooms = <G extends AnyGame>(room: BasicRoom<G>): RoomState["room
 export const useConnection = <G extends AnyGame>(room: BasicRoom<G>): RoomState["connection"] =>
   useValue(room, "connection")
 
+/** Whether this player or spectator has been removed from the room. */
+export const useIsRemoved = <G extends AnyGame>(room: BasicRoom<G>): boolean => {
+  const read = (): boolean => (room as Room<G>).connection.isRemoved === true
+  return useSyncExternalStore(room.subscribe, read, read)
+}
+
 /** Whether this player may lock the room and remove players, and whether it is locked. */
 export const useModeration = <G extends AnyGame>(room: Room<G>): RoomState["moderation"] => useValue(room, "moderation")
 

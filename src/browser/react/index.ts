@@ -19,6 +19,7 @@ export {
   useEvent,
   useFrame,
   useHostChange,
+  useIsRemoved,
   useMatch,
   useModeration,
   usePlayers,

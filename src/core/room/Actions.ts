@@ -17,9 +17,10 @@ import { check, fitsExactly } from "../data/ClientValues.ts"
 import { hash, isEqual } from "../data/StateHash.ts"
 import { type Applying, around, callIn, withResult } from "./Applying.ts"
 import { isFinished } from "./BackendRecord.ts"
+import { hashOfAccount, isBanned } from "./Bans.ts"
 import { moveOf, moveProblem } from "./context/RuleNames.ts"
 import * as Match from "./Match.ts"
-import type { AnyRules, Transition } from "./Rules.ts"
+import type { AnyRules, Spectator, Transition } from "./Rules.ts"
 import { callPublicly } from "./Trail.ts"
 import { lateness } from "./Turns.ts"
 
@@ -118,15 +119,38 @@ export const isAction = ({ Action, parsing }: AnyRules, action: unknown): boolea
 
 export const isInLobby = ({ match }: RoomState): boolean => match !== null && !Match.isOn(match)
 
+interface Sender {
+  readonly by: Actor
+  readonly spectator?: Spectator
+}
+
+const senderOf = ({ account, batch, by }: EventOf<"actions">): Sender =>
+  typeof by === "number" || batch === undefined
+    ? { by }
+    : { by, spectator: { account: account ?? null, hash: account ? hashOfAccount(account.id) : batch.sender } }
+
+/** A ban takes effect at the end of its event, but already stops the rest of the batch. */
+const isRemoved = (state: Applying, hash: TokenHash): boolean =>
+  isBanned(state, hash) || state.commands?.some((command) => command._tag === "ban" && command.hash === hash) === true
+
 /** The result of the rules, or why they do not get the move. The reasons become part of the room's state, so they must not change. */
-const attempt = (rules: AnyRules, state: Applying, by: Actor, action: unknown, seen?: Seq): Transition | string => {
+const attempt = (
+  rules: AnyRules,
+  state: Applying,
+  { by, spectator }: Sender,
+  action: unknown,
+  seen?: Seq
+): Transition | string => {
   const { moderation, seats } = state
   if (!isAction(rules, action)) return notAnAction
   if (isFinished(state)) return "The match is over."
   if (state.commands?.some(({ _tag }) => _tag === "close")) return "The room is closed."
   if (typeof by === "string") {
     if (moderation?.isLocked === true) return "The moderator has locked this room."
-    return rules.has.spectatorMoves ? callIn(rules, state, "move", action, by) : "You are not playing in a match."
+    if (spectator !== undefined && isRemoved(state, spectator.hash)) return "You have been removed from this room."
+    return rules.has.spectatorMoves
+      ? callIn(rules, state, "move", action, by, ...spectator ? [spectator] as const : [] as const)
+      : "You are not playing in a match."
   }
   if (!seats.some(({ seat }) => seat === by)) return "You have no seat in this room."
   if (moderation?.muted.includes(by) === true) return "The moderator has muted you."
@@ -178,12 +202,12 @@ export const withOptions = (rules: AnyRules, state: Applying): Applying | string
 }
 
 /** The room after one action, or the reason for refusing it. */
-const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown, seen?: Seq): Applying | string => {
-  const result = attempt(rules, state, by, action, seen)
+const after = (rules: AnyRules, state: Applying, sender: Sender, action: unknown, seen?: Seq): Applying | string => {
+  const result = attempt(rules, state, sender, action, seen)
   if (typeof result === "string") return result
   if (result.refusal !== null) return result.refusal
   const next = withResult(state, result)
-  return typeof by === "number" && isInLobby(state) ? withOptions(rules, next) : unlessOver(rules, next)
+  return typeof sender.by === "number" && isInLobby(state) ? withOptions(rules, next) : unlessOver(rules, next)
 }
 
 /** Marks an action as one that the rules must not get. */
@@ -203,8 +227,10 @@ export const storedReason = (reason: string): string => reason.slice(0, reasonLe
 export const apply = (
   rules: AnyRules,
   { retried: _retried, ...before }: RoomState,
-  { actions, batch, by, failed, seen, seq }: EventOf<"actions">
+  event: EventOf<"actions">
 ): Applying => {
+  const { actions, batch, failed, limited, seen, seq } = event
+  const sender = senderOf(event)
   const refusals: Array<readonly [number, string]> = []
   const state = actions.reduce((now: Applying, action, index) => {
     const next = now.suspended !== undefined
@@ -213,7 +239,9 @@ export const apply = (
       ? "The game is paused in the inspector."
       : failed?.some(([at]) => at === index)
       ? "The game could not make this move."
-      : after(rules, now, by, action, seen?.[index])
+      : limited?.includes(index)
+      ? "You are sending too quickly."
+      : after(rules, now, sender, action, seen?.[index])
     if (typeof next !== "string") return next
     refusals.push([index, storedReason(next)])
     return now

@@ -8,6 +8,7 @@ import { storedReason } from "./Actions.ts"
 import { forgotten } from "./Announcing.ts"
 import { afterCall, type Applying, callIn, withResult } from "./Applying.ts"
 import { idsOf, placeholderName, withCall, withRecord } from "./BackendRecord.ts"
+import { hashOfAccount, withBan } from "./Bans.ts"
 import * as CommandKeys from "./CommandKeys.ts"
 import { isEnvelope } from "./context/OwnState.ts"
 import * as Match from "./Match.ts"
@@ -82,13 +83,17 @@ const allAway = (rules: AnyRules, state: Applying): Applying =>
 
 /** The players join and are then away, so the rules need no third kind of seat. */
 export const created = (rules: AnyRules, empty: RoomState, creation: Creation): Applying => {
-  const { atMs, digest, isOpen, seats, start } = creation
+  const { atMs, digest, isOpen, isWatchable, seats, start } = creation
   const seated = seats.reduce<Applying>(
     (now, one) =>
       Players.seated(rules, now, { ...one, _tag: "seated", seq: now.seq, seat: now.nextSeat, node: noNode }),
     { ...empty, ...(empty.time && { time: { ...empty.time, originMs: atMs } }) }
   )
-  const state = withRecord(seated, { created: digest, ...(!isOpen && { admitted: idsOf(seated.seats) }) })
+  const state = withRecord(seated, {
+    created: digest,
+    ...(!isOpen && { admitted: idsOf(seated.seats) }),
+    ...isWatchable && { isWatchable }
+  })
   if (state.match === null) return allAway(rules, state)
   if (!start) return { ...state, seats: state.seats.map((record) => ({ ...record, awaySince: state.clock })) }
   const match = { ...Match.opened, stage: "playing", round: 1, players: state.seats.map(({ seat }) => seat) } as const
@@ -104,7 +109,7 @@ const readSnapshot = /* @__PURE__ */ bodyReader(RoomSnapshot)
 export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): Applying => {
   const stored = readSnapshot(bytes)
   if (stored === null) throw new TypeError("The imported room cannot be decoded.")
-  const { backend, barredAliases, clock, former, game, match, moderation, nextSeat, options, outbox } = stored
+  const { backend, banned, barredAliases, clock, former, game, match, moderation, nextSeat, options, outbox } = stored
   const { receipts, restarts, secret, suspended, time } = stored
   const { seq } = empty
   const state: RoomState = {
@@ -123,6 +128,7 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
     ...forgotten(rules, stored, seq),
     ...(empty.dated && { dated: { ...empty.dated, clock } }),
     ...(backend && { backend }),
+    ...(banned && { banned }),
     ...(barredAliases && { barredAliases }),
     ...(former && { former }),
     ...(moderation && { moderation: { ...moderation, last: null } }),
@@ -149,9 +155,11 @@ export const commanded = (
   return refusal === null ? unlessOver(rules, withResult(state, result)) : state
 }
 
-export const removed = (rules: AnyRules, before: RoomState, { account, seat }: EventOf<"removed">): Applying => {
+export const removed = (rules: AnyRules, before: RoomState, { account, bans, seat }: EventOf<"removed">): Applying => {
   const admitted = before.backend?.admitted?.filter((id) => id !== account)
-  const state = withRecord(before, { ...(admitted && { admitted }) })
+  const state = withRecord(bans && account !== null ? withBan(before, hashOfAccount(account)) : before, {
+    ...(admitted && { admitted })
+  })
   return seat === null ? state : Players.ruled(rules, state, { _tag: "remove", seat })
 }
 

@@ -53,4 +53,8 @@ export const withFormer = <State extends RoomState>(state: State, added: Readonl
   }
 }
 
+/** The same for a spectator. */
+export const withMention = <State extends RoomState>(state: State, id: string): State =>
+  accountsIn(state).includes(id) ? state : withFormer(state, [id])
+
 export const isErasure = (event: Event): boolean => event._tag === "removed" && event.erases === true

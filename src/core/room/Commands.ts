@@ -1,12 +1,16 @@
 /** What a rule can ask of its room. The room carries it out once the event has been applied. */
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
-import type { SeatId } from "../../protocol/Ids.ts"
+import type { SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 
 export type Command =
   | { readonly _tag: "emit"; readonly effect: unknown }
   | { readonly _tag: "announce"; readonly event: unknown; readonly to: SeatId | undefined }
   | { readonly _tag: "remove"; readonly seat: SeatId }
+  /** Also takes away the seat that this hash names. */
+  | { readonly _tag: "ban"; readonly hash: TokenHash }
+  /** The rules have read a spectator's account, so an erasure has to find the room. */
+  | { readonly _tag: "mention"; readonly account: string }
   | { readonly _tag: "lock"; readonly on: boolean }
   | { readonly _tag: "close" }
   | { readonly _tag: "options"; readonly options: RoomOptions }

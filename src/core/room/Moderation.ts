@@ -82,11 +82,13 @@ export const barringAliases = (state: RoomState, seat: SeatId): Pick<RoomState, 
 
 /** Why moderation denies this token a new seat, or null if it does not. */
 export const refusalOf = (
-  { barredAliases = [], moderation }: RoomState,
+  { banned = [], barredAliases = [], moderation }: RoomState,
   tokenHash: TokenHash,
   alias?: TokenHash
 ): Extract<SeatRefusal, "locked" | "removed"> | null => {
-  const isBarred = [...moderation?.barred ?? [], ...barredAliases].some((one) => one === tokenHash || one === alias)
+  const isBarred = [...moderation?.barred ?? [], ...barredAliases, ...banned].some((one) =>
+    one === tokenHash || one === alias
+  )
   return isBarred ? "removed" : moderation?.isLocked === true ? "locked" : null
 }
 

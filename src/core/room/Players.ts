@@ -1,6 +1,6 @@
 /** Applies the events that concern a room's players: taking and leaving seats, starting a match, and moderation. */
 import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
-import { type SeatId, seatIdMax } from "../../protocol/Ids.ts"
+import { type SeatId, seatIdMax, type TokenHash } from "../../protocol/Ids.ts"
 import type { Match as MatchRecord } from "../../protocol/Match.ts"
 import type { Measure, MeasureOf } from "../../protocol/Moderation.ts"
 import { derive } from "../data/SecretRandom.ts"
@@ -8,6 +8,7 @@ import { asStored } from "../data/StoredForm.ts"
 import { withoutSeat } from "./Announcing.ts"
 import { afterCall, type Applying, around, callIn, withResult } from "./Applying.ts"
 import { idsOf, isUnclaimed, withFormer } from "./BackendRecord.ts"
+import { withBan } from "./Bans.ts"
 import type { Command } from "./Commands.ts"
 import { playerOptionsProblem } from "./context/PlayerOptions.ts"
 import * as Match from "./Match.ts"
@@ -213,6 +214,12 @@ export const moderated = (rules: AnyRules, state: Applying, measure: Measure): A
     case "close":
       return next
   }
+}
+
+export const banned = (rules: AnyRules, before: Applying, hash: TokenHash): Applying => {
+  const state = withBan(before, hash)
+  const seat = state.seats.find(({ tokenHash }) => tokenHash === hash)?.seat
+  return seat === undefined ? state : ruled(rules, state, { _tag: "remove", seat })
 }
 
 /** Applies a measure that the rules have taken. They may repeat it on every tick. */

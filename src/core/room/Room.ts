@@ -17,7 +17,7 @@ import * as Announcing from "./Announcing.ts"
 import { afterCall, type Applying, around, withResult } from "./Applying.ts"
 import { erased } from "./BackendEvents.ts"
 import * as Backend from "./BackendEvents.ts"
-import { idsOf, isFinished, withFormer } from "./BackendRecord.ts"
+import { idsOf, isFinished, withFormer, withMention } from "./BackendRecord.ts"
 import { blamedIn } from "./context/RuleNames.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
@@ -276,6 +276,8 @@ const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): Ro
     if (command._tag === "alarm" || command._tag === "turn") return state
     if (command._tag === "start") return Players.started(rules, state, command)
     if (command._tag === "announce") return Announcing.announced(rules, state, command)
+    if (command._tag === "ban") return Players.banned(rules, state, command.hash)
+    if (command._tag === "mention") return withMention(state, command.account)
     if (command._tag === "change") return command.of(state)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
   }, before)

@@ -1,9 +1,10 @@
 /** The part of a game that is needed to apply a room's events. `game` derives it from a definition. */
 // oxlint-disable typescript/no-explicit-any -- each game has its own states, moves and options
 import type { Schema } from "effect"
+import type { Account } from "../../protocol/Account.ts"
 import type { ContextView } from "../../protocol/ContextView.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
-import type { SeatId } from "../../protocol/Ids.ts"
+import type { SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { MatchEnd, RoomOptions } from "../../protocol/Match.ts"
 import type { SecretRandom } from "../data/SecretRandom.ts"
 import type { Command } from "./Commands.ts"
@@ -69,12 +70,25 @@ export interface Outcome extends MatchEnd {
   readonly over: boolean
 }
 
+/** A spectator who makes a move. `hash` stands for the account, or without one for the client. */
+export interface Spectator {
+  readonly account: Account | null
+  readonly hash: TokenHash
+}
+
+/** How many moves for everyone, and moves of the lobby, one client may make. */
+export interface RateLimit {
+  readonly perSecond: number
+  /** How many it may make at once. */
+  readonly burst: number
+}
+
 /** What a room asks of its rules. `setup` also runs `join` for the first players, and `step` also runs the timers that are due. */
 export type RuleCall =
   | readonly [rule: "setup" | "timers"]
   | readonly [rule: "step", inputs: ReadonlyArray<SeatInput<unknown>>]
   /** A spectator has a name instead of a seat. */
-  | readonly [rule: "move", action: unknown, by: SeatId | string]
+  | readonly [rule: "move", action: unknown, by: SeatId | string, spectator?: Spectator]
   | readonly [rule: "join" | "leave" | "away" | "back" | "onSignIn", seat: SeatId]
   | readonly [rule: "onWake", sleptMs: number]
   | readonly [rule: "onAnswer", effect: unknown, answer: Answer<unknown>]
@@ -138,6 +152,7 @@ export interface Rules {
   /** Set if the schema of a move may transform its argument. */
   readonly parsing?: MoveParsing
   readonly actionBytesMax?: number
+  readonly rateLimit?: RateLimit | false
   readonly Event?: Schema.Schema.AnyNoContext
   readonly Effect?: Schema.Schema.AnyNoContext
   readonly Answer?: Schema.Schema.AnyNoContext

@@ -2,11 +2,13 @@
 import { check } from "../../core/data/ClientValues.ts"
 import { isSame } from "../../core/data/Same.ts"
 import { Draws, type SecretRandom } from "../../core/data/SecretRandom.ts"
+import { hashOfAccount } from "../../core/room/Bans.ts"
 import type { Command } from "../../core/room/Commands.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
 import { isOpen } from "../../core/room/Match.ts"
 import { endOf } from "../../core/room/MatchEnds.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
+import type { Spectator } from "../../core/room/Rules.ts"
 import { roundOf, seedOf } from "../../core/room/Seeds.ts"
 import { withoutMover } from "../../core/room/Turns.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
@@ -74,6 +76,8 @@ export interface Occasion {
   readonly kind?: "move" | "lobby move" | "lobby timer" | "command" | "migration"
   readonly seat?: number | null
   readonly name?: string | undefined
+  /** Who has made the move. A player who only watches this match has a seat, although the rule's `seat` is null. */
+  readonly sender?: SeatId | Spectator | undefined
   /** The timer that is due. */
   readonly timer?: Timer | undefined
   /** Set in `step`, whose tick is one ahead of the facts. */
@@ -210,10 +214,15 @@ export class Call {
     return (players.find((one) => one.seat > seat) ?? players[0]!).seat
   }
 
-  account(seat: number): unknown {
+  account(given: number | null): unknown {
     const { occasion: { isRepeatable, rule }, room } = this
     if (room === undefined || (isRepeatable === true && this.plan.predicts)) {
       throw new TypeError(`With prediction, clients run ${rule}, so it cannot read an account. Do that in join.`)
+    }
+    const seat = given === null && this.isDated ? this.senderFor("account") : given as number
+    if (typeof seat === "object" && seat !== null) {
+      if (seat.account !== null) this.ask("account", { _tag: "mention", account: seat.account.id })
+      return mutableCopy(seat.account)
     }
     const wasTaken = Number.isInteger(seat) && seat >= 1 && seat < room.nextSeat
     if (!wasTaken || !this.isDated) this.player(seat)
@@ -392,8 +401,11 @@ export class Call {
     }
   }
 
-  remove(seat: number): void {
-    this.ask("remove", { _tag: "remove", seat: seat as SeatId })
+  /** In a log without a date, anything but a seat's number fails. */
+  remove(given: number | string | null): void {
+    const whom = given === null && this.isDated ? this.senderFor("remove") : given
+    const hash = typeof whom === "string" && this.isDated ? hashOfAccount(whom) : (whom as Spectator | null)?.hash
+    this.ask("remove", hash === undefined ? { _tag: "remove", seat: whom as SeatId } : { _tag: "ban", hash })
   }
 
   lock(isLocked = true): void {
@@ -439,6 +451,13 @@ export class Call {
 
   private get isOfLobby(): boolean {
     return this.occasion.kind === "lobby move" || this.occasion.kind === "lobby timer"
+  }
+
+  /** Whom a `ctx.seat` of null stands for. */
+  private senderFor(call: string): SeatId | Spectator {
+    const { seat, sender } = this.occasion
+    if (seat === null && sender !== undefined) return sender
+    throw new RangeError(`ctx.${call}: null stands for a spectator, and only in that spectator's move.`)
   }
 
   private timeAt(tick: number): number {

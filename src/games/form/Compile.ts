@@ -108,7 +108,7 @@ const membersOf = (plan: Plan): Pick<AnyGame, "has" | "moves" | "written"> => {
 export const compile = (form: Form): AnyGame => {
   checkForm(form)
   const plan = planOf(form)
-  const { absenceMs, actionBytesMax, lifetime, migrations, prepare, startsAfreshAt, undoVersion } = form
+  const { absenceMs, actionBytesMax, lifetime, migrations, prepare, rateLimit, startsAfreshAt, undoVersion } = form
   const { name = "game", ordering = "tick", version = 1 } = form
   const factRules = factRulesOf(plan)
   const views = viewRules(form)
@@ -117,7 +117,18 @@ export const compile = (form: Form): AnyGame => {
   const hasMoves = plan.moves.size + plan.lobbyMoves.size > 0
   const game = {
     definition: form,
-    ...given({ absenceMs, actionBytesMax, lifetime, name, ordering, prepare, startsAfreshAt, undoVersion, version }),
+    ...given({
+      absenceMs,
+      actionBytesMax,
+      lifetime,
+      name,
+      ordering,
+      prepare,
+      rateLimit,
+      startsAfreshAt,
+      undoVersion,
+      version
+    }),
     seats: typeof form.players === "function" ? { min: 1, max: playersMax } : plan.playersFor({}),
     ...factRules,
     ...members,

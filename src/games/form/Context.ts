@@ -102,8 +102,8 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   player(seat: number): Player<Given<Types, "playerOptions">>
   /** The seat of the next player after `seat`, or of the first player after the last one. `seat` may have left. */
   next(seat: number): number
-  /** What the server file's `onAuth` has returned for this seat. Null for a guest, and once the player has left. */
-  account(seat: number): { readonly id: string; readonly data: Given<Types, "accountData"> } | null
+  /** What the server file's `onAuth` has returned for this seat, or with null for the spectator who moves. Null for a guest, and once the player has left. */
+  account(seat: number | null): { readonly id: string; readonly data: Given<Types, "accountData"> } | null
   readonly options: Given<Types, "options">
   /** The lobby's state, which outlasts matches and which everybody sees. Change it in place. */
   readonly lobby: Given<Types, "lobby">
@@ -145,8 +145,11 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   emit(effect: Given<Types, "effect">): void
   /** Ends the match with a final result, and cancels its timers. The rest of this rule still runs. */
   end(ending?: Ending): void
-  /** Removes a player, who cannot return to this room. The rule `leave` follows. */
-  remove(seat: number): void
+  /**
+   * Removes a player, who cannot take another seat in this room. The rule `leave` follows. An account's id, or null for the
+   * spectator who moves, also bans from watching.
+   */
+  remove(whom: number | string | null): void
   /** Refuses new players, or admits them again. */
   lock(isLocked?: boolean): void
   /** Ends the room. */

@@ -1,6 +1,6 @@
 /** The argument of `game`, whose types follow from its schemas. */
 import type { BotContext } from "../../core/host/Bot.ts"
-import type { AbsenceTimes, Answer, ErasedAccount, Lifetime, SeatInput } from "../../core/room/Rules.ts"
+import type { AbsenceTimes, Answer, ErasedAccount, Lifetime, RateLimit, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
@@ -120,6 +120,8 @@ export interface Settings {
   readonly prediction?: boolean | PredictionOptions
   /** The maximum size of one move as MessagePack, up to 15,360. @default 1024 */
   readonly actionBytesMax?: number
+  /** How fast one client may make moves for everyone and moves of the lobby. Others are refused. @default { perSecond: 5, burst: 20 } */
+  readonly rateLimit?: RateLimit | false
   /** Loads what the rules need, such as WebAssembly. Nodes wait for it once, before they call any rule. */
   readonly prepare?: () => Promise<unknown>
   /** The game's earlier versions from `define`. Their replays need them, and so do the logs of 0.4.0 and earlier. */

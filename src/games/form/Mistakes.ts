@@ -65,6 +65,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   prediction: "other",
   prepare: "rule",
   privateView: "rule",
+  rateLimit: "other",
   roundWinner: "rule",
   scores: "rule",
   setup: "rule",
@@ -362,6 +363,15 @@ function* inAbsence(form: Form): Iterable<string> {
   }
 }
 
+function* inRateLimit({ rateLimit = false }: Form): Iterable<string> {
+  if (rateLimit === false) return
+  yield* unknownIn("rateLimit", rateLimit, ["perSecond", "burst"])
+  const { burst, perSecond } = rateLimit
+  if (!(perSecond > 0 && perSecond < Infinity && isCountUpTo(burst, Infinity))) {
+    yield "rateLimit must be false, or have a positive perSecond and a burst of at least 1"
+  }
+}
+
 function* inForm(form: Form): Iterable<string> {
   const { moves = {}, ordering, predictMoves, shownTimers = [], timers = {} } = form
   yield* inMembers(form)
@@ -382,6 +392,7 @@ function* inForm(form: Form): Iterable<string> {
   yield* inLifetime(form)
   yield* inTurns(form)
   yield* inAbsence(form)
+  yield* inRateLimit(form)
   if (form.formerRules !== undefined && !Array.isArray(form.formerRules)) yield "formerRules must be an array of games"
   if (![undefined, "tick", "committed"].includes(ordering)) yield `ordering must be "tick" or "committed"`
   if (ordering !== "committed") return

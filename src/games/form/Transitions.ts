@@ -4,7 +4,7 @@ import { isContainer } from "../../core/data/StateHash.ts"
 import { type Command, noCommands } from "../../core/room/Commands.ts"
 import { type FactRules, RoomFacts } from "../../core/room/context/RoomFacts.ts"
 import { dueMarginMs } from "../../core/room/RoomTime.ts"
-import type { RuleCall, SeatInput, Transition } from "../../core/room/Rules.ts"
+import type { RuleCall, SeatInput, Spectator, Transition } from "../../core/room/Rules.ts"
 import { waitsFor, withoutMover } from "../../core/room/Turns.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
@@ -254,7 +254,7 @@ export class Transitions {
       case "step":
         return this.step(progress, call[1])
       case "move":
-        return this.move(progress, call[1] as Move, call[2])
+        return this.move(progress, call[1] as Move, call[2], call[3])
       case "timers":
         progress.runTimers(Math.max(before.timers[0]?.atMs ?? 0, this.timeOf(facts, 0)))
         return progress.result(true)
@@ -338,7 +338,7 @@ export class Transitions {
   }
 
   /** A spectator has a name and no seat. */
-  private move(progress: Progress, { arg, move }: Move, by: SeatId | string): Transition {
+  private move(progress: Progress, { arg, move }: Move, by: SeatId | string, spectator?: Spectator): Transition {
     const { envelope: before, facts } = progress
     const inLobby = this.plan.lobbyMoves.get(move)
     const rule = inLobby ?? this.plan.moves.get(move)!
@@ -347,7 +347,7 @@ export class Transitions {
       return unchanged(before, "Spectators cannot make this move.")
     }
     const given = rule.Arg ? [arg] : []
-    const occasion = { ...sender, rule: rule.path, isRepeatable: true }
+    const occasion = { ...sender, sender: typeof by === "number" ? by : spectator, rule: rule.path, isRepeatable: true }
     if (inLobby !== undefined) {
       progress.runInLobby(rule, given, { ...occasion, kind: "lobby move" })
       return progress.result()

@@ -17,11 +17,11 @@ import { background } from "../../services/node/Supervisor.ts"
 import { PendingActions } from "./PendingActions.ts"
 import { freshToken, hashToken } from "./Tokens.ts"
 
-const senders = new WeakMap<RelayedBatch, TokenHash>()
+const senders = new WeakMap<RelayedBatch["actions"], TokenHash>()
 
 /** A session asks for it with each view, until the batch has its result. */
-export const senderOf = (batch: RelayedBatch): TokenHash =>
-  senders.get(batch) ?? senders.set(batch, hashToken(batch.sender)).get(batch)!
+export const senderOf = ({ actions, sender }: RelayedBatch): TokenHash =>
+  senders.get(actions) ?? senders.set(actions, hashToken(sender)).get(actions)!
 
 /** The message that asks the host to apply a batch. */
 export const requestOf = (room: RoomId, by: Action.Actor, batch: RelayedBatch) => (reign: ReignRef): InputMessage => ({
@@ -32,6 +32,8 @@ export const requestOf = (room: RoomId, by: Action.Actor, batch: RelayedBatch) =
   sender: senderOf(batch),
   number: batch.number,
   since: batch.since,
+  ...batch.account && { account: batch.account },
+  ...batch.limited && { limited: batch.limited },
   ...batch.seen && { seen: batch.seen },
   actions: batch.actions
 })

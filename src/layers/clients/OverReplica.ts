@@ -187,7 +187,11 @@ export const make = Effect.fnUntraced(
       placement: LocalView.stateOf,
       reigns,
       viewFailed: (shown, rule, error) => ruleRunner.viewFailed(LocalView.stateOf(shown)!, rule, error),
-      admitted: (shown) => LocalView.stateOf(shown)?.backend?.admitted,
+      admitted: (shown) => {
+        const backend = LocalView.stateOf(shown)?.backend
+        return backend?.isWatchable ? undefined : backend?.admitted
+      },
+      banned: (shown) => LocalView.stateOf(shown)?.banned,
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       viewer: Secrets.hasSecrets(game) ? viewer : null,
       spectatorAction: (room, name, action) =>

@@ -25,6 +25,8 @@ export interface CreateRequest<Data = unknown> {
    * @default false
    */
   readonly open?: boolean | undefined
+  /** Lets anybody who knows the id watch, without offering seats. @default false */
+  readonly watchable?: boolean | undefined
   /**
    * Begins the match at once, instead of when all players are connected and ready.
    * @default false

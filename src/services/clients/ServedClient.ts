@@ -2,7 +2,7 @@
 import { Context, Effect, Layer, type Scope } from "effect"
 import type { Player } from "../../core/client/session/State.ts"
 import type * as Action from "../../protocol/Action.ts"
-import type { RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
+import type { RoomId, SeatId, SeatToken, TokenHash } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { ReignMarks } from "../../protocol/ReignMarks.ts"
 import type { Grant, Renewal } from "../../protocol/SeatTokens.ts"
@@ -11,7 +11,7 @@ import type { OwnView } from "../../protocol/View.ts"
 import { type Client, GameClient, type HeldSeat, type SeatError, type ShownView } from "./GameClient.ts"
 
 /** A batch of actions from a client that keeps its own queue. `sender` is that client's secret. */
-export interface RelayedBatch extends Action.Batch {
+export interface RelayedBatch extends Action.Batch, Pick<Action.Request, "account" | "limited"> {
   readonly sender: SeatToken
 }
 
@@ -49,6 +49,8 @@ export interface Served extends Client {
   readonly viewer: ((token: SeatToken, renewal?: Renewal) => (shown: ShownView) => OwnView | null) | null
   /** The only accounts that may see this view, if the backend has restricted its room. */
   readonly admitted: (shown: ShownView) => ReadonlyArray<string> | undefined
+  /** The hashes of those who must not see this view (see `core/room/Bans`). */
+  readonly banned: (shown: ShownView) => ReadonlyArray<TokenHash> | undefined
   /** What a gateway's runners have reported. Null on any other node. */
   readonly runners: {
     /** All rooms in their memory. */

@@ -257,7 +257,12 @@ class LocalRoom {
       return "Spectators cannot act in this game."
     }
     const move = (action as { readonly move: string }).move
-    this.apply(`the move ${move}`, { _tag: "actions", by, actions: [action], batch: { sender, number: this.room.seq } })
+    this.apply(`the move ${move}`, {
+      _tag: "actions",
+      by,
+      actions: [action],
+      batch: { sender: typeof by === "string" ? digest(by) as TokenHash : sender, number: this.room.seq }
+    })
     const [refusal] = this.room.receipts!.kept.at(-1)!.refusals
     this.skipCountdown()
     return refusal?.[1] ?? null

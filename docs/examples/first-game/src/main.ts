@@ -19,12 +19,12 @@ addButton("Roll one", () => room.moves.roll(1).catch(showError))
 addButton("Roll two", () => room.moves.roll(2).catch(showError))
 addButton("Bank", () => room.moves.bank().catch(showError))
 
-room.subscribe(({ match, players, result, seat, view }) => {
+room.subscribe(({ match, players, result, turn, view }) => {
   ready.disabled = match?.ready === true || match?.stage === "playing"
   if (match?.stage === "countdown") heading.textContent = `Starting in ${match.secondsLeft}`
   else if (view === null) heading.textContent = `${players.length} in the lobby`
   else if (result !== null) heading.textContent = `Player ${result.winner} wins!`
-  else heading.textContent = view.turn === seat ? "Your turn" : `Player ${view.turn}'s turn`
+  else heading.textContent = turn?.mine ? "Your turn" : `Player ${turn?.seats}'s turn`
 })
 
 room.onView((view) => {
@@ -33,6 +33,6 @@ room.onView((view) => {
 })
 
 room.onFrame(() => {
-  const leftMs = room.timeLeft("turn")
+  const leftMs = room.timeLeft()
   document.querySelector("output")!.value = leftMs === null ? "" : `${Math.ceil(leftMs / 1000)} s left`
 })

@@ -1,5 +1,5 @@
 import type { Player as Seated } from "hostless/client"
-import { useMoves, useOptions, usePlayers, usePrivateView, useSeat, useSecondsLeft, useView } from "hostless/react"
+import { useMoves, useOptions, usePlayers, usePrivateView, useSecondsLeft, useTurn, useView } from "hostless/react"
 import { useState } from "react"
 import { follows, isEight, rules, suitOf, suits } from "../cards.ts"
 import type { PrivateView, View } from "../schemas.ts"
@@ -9,10 +9,11 @@ import type { RoomProps } from "./props.ts"
 const Player = ({ player, room, view }: RoomProps & { player: Seated; view: View }) => {
   const { away, color, name, seat, self } = player
   const { pointsToWin } = useOptions(room)
-  const seconds = useSecondsLeft(room, "turn") ?? 0
+  const seconds = useSecondsLeft(room) ?? 0
+  const hasTurn = useTurn(room)?.seats?.includes(seat)
   return (
     <li
-      className={`player ${self ? "self" : ""} ${view.turn === seat ? "turn" : ""}`}
+      className={`player ${self ? "self" : ""} ${hasTurn ? "turn" : ""}`}
       data-seat={seat}
       style={{ "--color": color }}
     >
@@ -23,7 +24,7 @@ const Player = ({ player, room, view }: RoomProps & { player: Seated; view: View
       <small>
         <span className="points">{view.points[seat]}</span> of {pointsToWin} points
       </small>
-      <progress aria-label="Time left" max={rules.turnSeconds} value={view.turn === seat ? seconds : 0} />
+      <progress aria-label="Time left" max={rules.turnSeconds} value={hasTurn ? seconds : 0} />
     </li>
   )
 }
@@ -31,11 +32,12 @@ const Player = ({ player, room, view }: RoomProps & { player: Seated; view: View
 /** Your cards and moves. A card shows at once. If the rules refuse it, it comes back, and `error` has the reason. */
 const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) => {
   const { error, moves, pending } = useMoves(room)
-  const turnSeconds = useSecondsLeft(room, "turn") ?? 0
+  const turnSeconds = useSecondsLeft(room) ?? 0
   const pauseSeconds = useSecondsLeft(room, "nextHand") ?? 0
-  const current = usePlayers(room).find(({ seat }) => seat === view.turn)
+  const turn = useTurn(room)
+  const current = usePlayers(room).find(({ seat }) => turn?.seats?.includes(seat))
   const [chosen, choose] = useState<string | null>(null)
-  const isMyTurn = useSeat(room) === view.turn
+  const isMyTurn = turn?.mine === true
   // A refusal can arrive after the turn has passed. It is shown until the next one begins.
   const [[wasMyTurn, stale], setTurn] = useState([isMyTurn, error] as const)
   if (isMyTurn !== wasMyTurn) setTurn([isMyTurn, isMyTurn ? error : stale])

@@ -8,6 +8,7 @@ import { check } from "../../data/ClientValues.ts"
 import { hash } from "../../data/StateHash.ts"
 import { describe, loggable } from "../../data/text/Thrown.ts"
 import { accountsIn, isFinished, placeholderName, withCall, withRecord } from "../../room/BackendRecord.ts"
+import { hashOfAccount, isBanned } from "../../room/Bans.ts"
 import * as CommandKeys from "../../room/CommandKeys.ts"
 import { withOwnState } from "../../room/context/OwnState.ts"
 import { blamedIn, isTimerRule } from "../../room/context/RuleNames.ts"
@@ -94,8 +95,8 @@ const create = (
   change: ChangeOf<"create">,
   atMs: number
 ): Decided => {
-  const { isOpen = false, options: given = {}, start = false } = change
-  const created = hash([given, change.seats, isOpen, start])
+  const { isOpen = false, isWatchable, options: given = {}, start = false } = change
+  const created = hash([given, change.seats, isOpen, start, ...isWatchable ? [isWatchable] : []])
   if (!("seeds" in target)) return target.backend?.created === created ? repeated : taken
   const options = optionsOf(rules, given)
   if (typeof options === "string") return rejected("invalid", options, "options")
@@ -104,7 +105,7 @@ const create = (
   const seats = seatsOf(rules, change)
   if ("_tag" in seats) return seats
   const opened = opening(target.room, target.seeds, optionRulesOf(rules) && options, null, target.before)
-  return [{ ...opened, creation: { digest: created, atMs, seats, isOpen, start } }]
+  return [{ ...opened, creation: { digest: created, atMs, seats, isOpen, ...isWatchable && { isWatchable }, start } }]
 }
 
 /** Why the rules cannot take a state that they have not produced, or null. */
@@ -203,14 +204,17 @@ const command = (rules: BackendRules, state: RoomState, change: ChangeOf<"comman
   return obstacleOf(state) ?? (rules.ordering === "committed" ? [draft, { _tag: "tick", inputs: [] }] : [draft])
 }
 
+/** Only a gateway knows who is watching, so any account can be removed. */
 const remove = (state: RoomState, { player }: ChangeOf<"remove">): Decided => {
   const record = state.seats.find(({ account, seat }) => seat === player || account?.id === player)
-  const account = record?.account?.id ?? state.backend?.admitted?.find((id) => id === player) ?? null
-  if (record !== undefined || account !== null) {
-    return obstacleOf(state) ?? [{ _tag: "removed", seat: record?.seat ?? null, account }]
+  if (typeof player === "string") {
+    if (record === undefined && (isBanned(state, hashOfAccount(player)) || hasEnded(state))) return repeated
+    return obstacleOf(state) ?? [{ _tag: "removed", seat: record?.seat ?? null, account: player, bans: true }]
   }
-  const hasLeft = typeof player === "number" ? player < state.nextSeat : accountsIn(state).includes(player)
-  return hasLeft ? repeated : rejected("not-found", "This player has never had a seat in the room.", "player")
+  if (record !== undefined) {
+    return obstacleOf(state) ?? [{ _tag: "removed", seat: record.seat, account: record.account?.id ?? null }]
+  }
+  return player < state.nextSeat ? repeated : rejected("not-found", "Nobody has ever had this seat.", "player")
 }
 
 const erase = (rules: BackendRules, state: RoomState, { account }: ChangeOf<"erase">): Decided => {

@@ -83,7 +83,7 @@ const mustWait = (state: RoomState, from: PeerId, seat: SeatId): boolean => {
 }
 
 const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, request: Action.Request): Decision => {
-  const { actions, by, digest, number, sender, since } = request
+  const { account, actions, by, digest, limited, number, sender, since } = request
   if (Actions.resultOf(state, sender, request) !== null) return []
   if (Actions.refusalOf(rules, typeof by === "string") !== null) return []
   if (typeof by !== "string" && mustWait(state, from, by)) return []
@@ -92,6 +92,8 @@ const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, reques
     _tag: "actions",
     by,
     actions,
+    ...account && { account },
+    ...limited && { limited },
     ...mayBeLate && { seen: actions.map((_, at) => request.seen?.[at] ?? since) },
     batch: { sender, number, ...digest !== undefined && { digest } }
   }

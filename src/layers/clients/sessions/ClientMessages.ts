@@ -5,6 +5,7 @@
 import { Effect } from "effect"
 import type { Watcher } from "../../../core/client/session/RoomFeed.ts"
 import { loggable } from "../../../core/data/text/Thrown.ts"
+import { MoveAllowance } from "../../../core/host/MoveAllowance.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { markChecked, notBeforeSeen, type Timed } from "../../../core/host/sequencer/Inputs.ts"
 import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
@@ -16,7 +17,7 @@ import type { AnyGame } from "../../../games/Game.ts"
 import type { Result } from "../../../protocol/Action.ts"
 import { protocolVersion } from "../../../protocol/Discovery.ts"
 import { decodeBody, FrameError } from "../../../protocol/Frame.ts"
-import type { RoomId } from "../../../protocol/Ids.ts"
+import type { RoomId, TokenHash } from "../../../protocol/Ids.ts"
 import type { NumberedInput } from "../../../protocol/Input.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
@@ -30,6 +31,7 @@ import { type Served, ServedClient } from "../../../services/clients/ServedClien
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { queued } from "../../network/queues/HandleEach.ts"
+import { senderOf } from "../LocalActions.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import * as ClientSeats from "./ClientSeats.ts"
 import { type ClientSession, encode, invalidMessagesMax, refuse } from "./ClientSession.ts"
@@ -101,6 +103,9 @@ class ClientActions implements Watcher {
   /** The client's latest batch. */
   private batch: SendActions | null = null
   isAnswered = true
+  private allowance: MoveAllowance | null = null
+  /** The moves of that batch that exceed the rate limit. A repeat costs nothing. */
+  private limited: ReadonlyArray<number> = []
 
   constructor(
     private readonly session: ClientSession,
@@ -109,11 +114,15 @@ class ClientActions implements Watcher {
     private readonly submit: (request: Effect.Effect<void>) => void
   ) {}
 
+  get senderHash(): TokenHash | null {
+    return this.batch && senderOf(this.batch)
+  }
+
   /**
    * Returns false for a batch that no correct client sends. A connection has only one sender, so that it cannot push
    * other senders' receipts out of the room.
    */
-  receive(sent: SendActions): boolean {
+  receive(sent: SendActions, nowMs: number): boolean {
     if (sent.sender !== (this.batch ?? sent).sender) return false
     const checked = Boundary.actions(sent.actions, this.game.actionBytesMax)
     // Actions without a normal form cannot be digested, and their refusal needs only their number.
@@ -122,6 +131,10 @@ class ClientActions implements Watcher {
     const { room } = batch
     const spectator = batch.spectator && Boundary.playerName(session.access?.name ?? batch.spectator)
     if (room !== session.room || (spectator !== null && session.awaitsAdmission)) return true
+    this.allowance ??= new MoveAllowance(game, nowMs)
+    if (batch.number !== this.batch?.number || batch.since !== this.batch.since) {
+      this.limited = this.allowance.charge(batch.actions, nowMs)
+    }
     this.batch = batch
     this.isAnswered = false
     session.feed?.eager.add(session)
@@ -138,9 +151,13 @@ class ClientActions implements Watcher {
     }
     if (this.isAnswered) return typeof checked !== "string"
     // A player who is not seated here yet repeats the batch later.
+    const { actions, number, seen, sender, since } = batch
+    const { limited } = this
+    // The client's own message may have any other fields.
+    const relayed = { actions, number, sender, since, ...seen && { seen }, ...limited.length > 0 && { limited } }
     const request = spectator === null
-      ? session.seating?.held.relay(batch)
-      : gameClient.relay(room, spectator, batch)
+      ? session.seating?.held.relay(relayed)
+      : gameClient.relay(room, spectator, { ...relayed, ...session.access && { account: session.access.account } })
     if (request !== undefined) this.submit(request)
     return true
   }
@@ -288,7 +305,7 @@ export const make = Effect.fnUntraced(function*(
         return forwardInputs(forInputs, session, message) ? undefined : reject(session)
       case "actions":
         session.actions ??= new ClientActions(session, game, gameClient, submit)
-        return session.actions.receive(message) ? undefined : reject(session)
+        return session.actions.receive(message, now()) ? undefined : reject(session)
       case "ping":
         answerPing(session, message)
         return message.rests && rest(session)

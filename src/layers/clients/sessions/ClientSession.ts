@@ -13,7 +13,7 @@ import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
 import type { Account } from "../../../protocol/Account.ts"
 import type { Result } from "../../../protocol/Action.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
-import type { RoomId, SeatId } from "../../../protocol/Ids.ts"
+import type { RoomId, SeatId, TokenHash } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { NodeMessage, SendActions } from "../../../protocol/Session.ts"
 import { isBackendRoom } from "../../../protocol/Unlisted.ts"
@@ -73,8 +73,10 @@ export interface Access {
 
 /** See `ClientActions`. */
 interface Actions extends Watcher {
+  /** Null before the first batch. */
+  readonly senderHash: TokenHash | null
   readonly isAnswered: boolean
-  readonly receive: (batch: SendActions) => boolean
+  readonly receive: (batch: SendActions, nowMs: number) => boolean
   readonly result: () => Result | null
 }
 

@@ -8,6 +8,7 @@ import { RoomFeed } from "../../../core/client/session/RoomFeed.ts"
 import type { Fault } from "../../../core/client/session/State.ts"
 import { viewCodec } from "../../../core/client/session/ViewCodec.ts"
 import { admits } from "../../../core/room/BackendRecord.ts"
+import { hashOfAccount } from "../../../core/room/Bans.ts"
 import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { SeatError, type ShownView } from "../../../services/clients/GameClient.ts"
@@ -27,7 +28,10 @@ const tooLarge: Fault = { kind: "view", canRestart: false }
 const notAdmitted = new SeatError({ reason: "locked", explanation: "This room is reserved for other players." })
 
 /** Why the client must not get this view, or null. */
-const refusalOf = (gameClient: Served, { access }: ClientSession, shown: ShownView): SeatError | null => {
+const refusalOf = (gameClient: Served, { access, actions }: ClientSession, shown: ShownView): SeatError | null => {
+  const banned = gameClient.banned(shown)
+  const hash = banned && (access === null ? actions?.senderHash : hashOfAccount(access.account.id))
+  if (hash != null && banned!.includes(hash)) return new SeatError({ reason: "removed" })
   if (admits(gameClient.admitted(shown), access?.account.id)) return null
   const isRemoved = access !== null && gameClient.isRemoved(shown.view.room, tokenOfAccount(access.account))
   return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
@@ -117,7 +121,8 @@ export const make = Effect.fnUntraced(
     const oversized = new WeakMap<RoomFeed, OversizedViews>()
 
     const show = (shown: ShownView, feed: RoomFeed): void => {
-      const isNews = feed.newest === null || gameClient.admitted(shown) !== gameClient.admitted(feed.newest)
+      const isNews = feed.newest === null || gameClient.admitted(shown) !== gameClient.admitted(feed.newest) ||
+        gameClient.banned(shown) !== gameClient.banned(feed.newest)
       const newcomers = isNews
         ? sessionsOf(feed).filter((session) => !turnsAway(session, shown) && session.awaitsAdmission)
         : none

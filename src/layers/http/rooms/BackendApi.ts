@@ -46,6 +46,8 @@ const Details: Schema.Schema<Calls.RoomDetails> = named(
     options: NullOr(RoomOptions),
     state: GameValue,
     winner: NullOr(Int),
+    winners: optional(List(Int)),
+    data: optional(GameValue),
     effects: List(Struct({ key: Text, effect: optional(GameValue), result: optional(GameValue) })),
     suspended: NullOr(Struct({ rule: Text, atMs: Int }))
   })

@@ -46,7 +46,10 @@ const newRoomOf = (id: string): Call<RoomId> => {
     : invalid("id", "Expected a UUID, such as the result of crypto.randomUUID()")
 }
 
-export const create = (backend: Backend, { id, open, options, seats, start }: RequestOf<"create">): Call<RoomChanged> =>
+export const create = (
+  backend: Backend,
+  { id, open, options, seats, start, watchable }: RequestOf<"create">
+): Call<RoomChanged> =>
   Effect.gen(function*() {
     const room = yield* newRoomOf(id ?? backend.randomUuid())
     const reserved = []
@@ -62,6 +65,7 @@ export const create = (backend: Backend, { id, open, options, seats, start }: Re
       seats: reserved,
       ...(options !== undefined && { options: { ...options } }),
       ...(open === true && { isOpen: true }),
+      ...(watchable === true && { isWatchable: true as const }),
       ...(start !== undefined && { start })
     }, { seats: seats.length })
   })

@@ -39,6 +39,7 @@ export const requests = {
     options: optional(RoomOptions),
     seats: perSeat(Schema.Struct({ account, name: optional(playerName), data: optional(GameValue) })),
     open: flag,
+    watchable: flag,
     start: flag
   }),
   list: Schema.Struct({

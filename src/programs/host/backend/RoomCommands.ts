@@ -125,6 +125,7 @@ const create = Command.make(
     }),
     options: jsonOption("options", "the game's options"),
     open: flag("open", "also admits other players who know the id"),
+    watchable: flag("watchable", "lets anybody who knows the id watch"),
     start: flag("start", "begins the match at once"),
     target
   },
@@ -172,7 +173,7 @@ const remove = Command.make(
       (rooms) => rooms.remove(id, player ?? missing("--account or --seat")),
       changeText("Removed the player from")
     )
-).pipe(Command.withDescription("Removes a player from a room."))
+).pipe(Command.withDescription("Removes a player or a spectator from a room."))
 
 const end = Command.make(
   "end",

@@ -397,6 +397,7 @@ export class MemoryGame {
 
   readonly client: Served = {
     admitted: () => undefined,
+    banned: () => undefined,
     barred: () => Effect.never,
     hasSeat: () => false,
     isOutdated: () => false,

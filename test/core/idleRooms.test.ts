@@ -16,7 +16,7 @@ const deadlines = {
   deadline: note("deadline"),
   onWake: note("woken")
 }
-const match = { players: { min: 2, max: 2 }, pauseWhenAway: true }
+const match = { players: { min: 2, max: 2 }, pauseWhenAway: true, absenceMs: { match: 15_000 } }
 const lifetime = { roomMs: 21_700, seatMs: 13_100 }
 
 const games = {

@@ -9,7 +9,9 @@ const playing = () => {
     act: (_: Notes, __: string, ctx: Context) => ctx.after(5_000, "deadline"),
     deadline: note("deadline")
   }, 2).tick()
-  for (const act of ["ready", "vote"]) for (const seat of [1, 2]) host.request({ _tag: "act", seat, act, ballot: 1 })
+  for (const [ballot, act] of ["ready", "vote"].entries()) {
+    for (const seat of [1, 2]) host.request({ _tag: "act", seat, act, ballot })
+  }
   host.tick(31).act("move")
   const away = (seat: number) => host.request({ _tag: "quit-seat", seat, for: "away" })
   return { host, away, hasFired: () => host.notes.includes("deadline") }

@@ -70,11 +70,11 @@ describe("real time", () => {
 
   it("a deadline that has passed comes before a late move", () => {
     const host = hosting()
-    host.move(dayMs)
-    host.wallMs += 2 * dayMs
+    host.move(1_500)
+    host.wallMs += 3_000
     const request = { _tag: "actions", by: 1, actions: [playing({ points: 1 })], sender: "1".repeat(64), number: 1 }
     host.order(...host.sequencer.request(new LiveRoom(host.state), node, request as never) as ReadonlyArray<object>)
-    assert.deepEqual(host.game(), { points1: { 1: 1 }, missed: 1, sleptMs: 2 * dayMs })
+    assert.deepEqual(host.game(), { points1: { 1: 1 }, missed: 1, sleptMs: 3_000 })
   })
 
   it("does not run backwards under a host whose clock is behind", () => {

@@ -111,7 +111,7 @@ describe.each(engines)("%s", (way) => {
       shownTimers: ["roll"],
       migrations: {
         1: (old, ctx) => {
-          ctx.after(ctx.timeLeft("deadline")!, "roll")
+          ctx.after(ctx.timeLeft("deadline")!, "roll", { keepsDate: true })
           ctx.cancel("deadline")
           return { n: old.n + ctx.players.length }
         }

@@ -4,6 +4,7 @@ import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom } from "../../src/browser/client/index.ts"
 import { type AnyGame, game, move, moveForEveryone, outOfTurn, Schema } from "../../src/entries/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
+import type { Play } from "../mutation/Mutant.ts"
 import { failureOf } from "./guests.ts"
 import type { JoinOptions } from "./harness/Driver.ts"
 import type { Running } from "./harness/Running.ts"
@@ -485,3 +486,13 @@ export const withAccounts = {
       assert.deepEqual(lists.map(([room]) => room!.hasTurn), [undefined, true])
     })
 } satisfies Record<string, (way: Way) => Promise<void>>
+
+const stories = { ...everywhere, ...onServers, ...ofSpectators }
+
+export interface Scenario {
+  readonly way: Way
+  readonly title: keyof typeof stories
+}
+
+export const tell: Play<Scenario> = ({ title, way }) =>
+  stories[title](way).then(() => null, ({ message }: Error) => message)

@@ -6,8 +6,8 @@ import type { Scenario } from "./stories.ts"
 /** Every engine acknowledges this one move, but does not apply it. */
 const dropOneMove = edit(
   "core/room/Actions.ts",
-  ": after(rules, now, by, action)",
-  ": action.arg?.move === 'Bo-2' ? now : after(rules, now, by, action)"
+  ": after(rules, now, sender, action, seen?.[index])",
+  ": action.arg?.move === 'Bo-2' ? now : after(rules, now, sender, action, seen?.[index])"
 )
 
 const bursts: Scenario = { way: "LAN", title: "bursts of legal and illegal moves meet a stall and a failover" }

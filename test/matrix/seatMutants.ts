@@ -31,7 +31,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "banning a guest's aliases",
-    edits: [edit("core/room/Moderation.ts", ", ...barredAliases]", "]")],
+    edits: [edit("core/room/Moderation.ts", ", ...barredAliases, ...banned]", ", ...banned]")],
     scenario: on("bans follow the seat"),
     caughtBy: /^removed guest/
   },

@@ -30,6 +30,7 @@ import { mutants as deletions } from "../matrix/backendMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
+import { mutants as fair } from "../matrix/fairMutants.ts"
 import { mutants as stepless } from "../matrix/idleMutants.ts"
 import { mutants as isolated } from "../matrix/isolatedMutants.ts"
 import { mutants as kept } from "../matrix/kept/mutants.ts"
@@ -68,6 +69,7 @@ const suites = {
   savedMatches,
   clocks,
   kept,
+  fair,
   near,
   stepless,
   edits,

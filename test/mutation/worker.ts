@@ -30,6 +30,7 @@ import { play as deletions } from "../matrix/backendDeletions.ts"
 import { play as clocks } from "../matrix/clocks.ts"
 import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
+import { tell as fair } from "../matrix/fair.ts"
 import { play as stepless } from "../matrix/idle.ts"
 import { play as isolated } from "../matrix/isolated.ts"
 import { tell as kept } from "../matrix/kept/stories.ts"
@@ -78,6 +79,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   savedMatches,
   clocks,
   kept,
+  fair,
   near,
   stepless,
   edits,

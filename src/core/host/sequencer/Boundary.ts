@@ -118,11 +118,11 @@ interface Chosen {
  */
 export const request = <R extends Chosen>(given: R, rules: ActionRules): R | null => {
   if (given.profile !== undefined) return { ...given, profile: profile(given.profile) }
-  if (given.actions === undefined || given.since === undefined) return given
+  if (given.actions === undefined) return given
   const checked = actions(given.actions, rules.actionBytesMax)
   if (typeof checked === "string") return null
   const by = typeof given.by === "string" ? playerName(given.by) : given.by
-  const digest = digestOf({ actions: checked.value, since: given.since })
+  const digest = digestOf({ actions: checked.value, since: given.since ?? 0 })
   return { ...given, actions: checked.value.map((action) => parsed(rules, action)), by, digest }
 }
 

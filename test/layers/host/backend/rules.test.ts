@@ -35,7 +35,7 @@ it.each<[(ctx: LobbyContext) => void, RegExp]>([
   [(ctx) => {
     for (let sale = 0; sale < 1_025; sale++) ctx.emit({ seat: 1, item: 1, sale })
   }, /more effects at once/],
-  [(ctx) => ctx.setOptions({ size: 2 }), /Only one of the lobby's moves/],
+  [(ctx) => ctx.setOptions({ size: 2 }), /Only the lobby's moves and timers/],
   [(ctx) => ctx.refuse("No."), /Only a move or a command can refuse, not step/]
 ])("a wrong command names its cause: %#", (mistake, cause) => {
   const game = market("tick", { step: (_state, _inputs, ctx) => mistake(ctx as LobbyContext) })

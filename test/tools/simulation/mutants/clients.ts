@@ -21,6 +21,18 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^actions:/
   },
   {
+    lacks: "refusing a bot's move from an earlier turn",
+    edits: [edit("core/room/Turns.ts", `scope === "turn" && seen < began.turn`, "false")],
+    // A's move is held back while its turn times out and comes round again.
+    scenario: {
+      nodes: 2,
+      game: "turns",
+      durationMs: 14_000,
+      faults: [6_000, 7_700, 9_500, 11_300].map((atMs) => at(atMs, stuck(A, B, 1_000)))
+    },
+    caughtBy: /^turns:/
+  },
+  {
     lacks: "input deduplication",
     edits: [
       edit(

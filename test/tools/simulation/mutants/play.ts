@@ -6,6 +6,7 @@ import { market } from "../../../layers/host/backend/shop.ts"
 import { chimes } from "../../../layers/host/events/chimes.ts"
 import { showdown } from "../../../layers/host/secrets/showdown.ts"
 import { idleTally } from "../../../layers/node/mesh/tally.ts"
+import { turnsWith } from "../../../matrix/fair.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
 import { tallies } from "../upgraded.ts"
 import { playCatchUp } from "./catchUp.ts"
@@ -20,7 +21,12 @@ const chiming = {
   predictedChimes: () => chimes({ prediction: true })
 }
 
-const testGames = { notebook: scribbling, showdown, market, idleTally, ...chiming } as Record<string, typeof market>
+const turns = () => turnsWith(400)
+
+const testGames = { notebook: scribbling, showdown, market, idleTally, turns, ...chiming } as Record<
+  string,
+  typeof market
+>
 
 export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace) => {
   if ("rule" in scenario) return rules[scenario.rule]()

@@ -122,7 +122,7 @@ export const request = <R extends Chosen>(given: R, rules: ActionRules): R | nul
   const checked = actions(given.actions, rules.actionBytesMax)
   if (typeof checked === "string") return null
   const by = typeof given.by === "string" ? playerName(given.by) : given.by
-  const digest = digestOf({ actions: checked.value, since: given.since ?? 0 })
+  const digest = digestOf({ actions: checked.value, since: given.since ?? 0 as Seq })
   return { ...given, actions: checked.value.map((action) => parsed(rules, action)), by, digest }
 }
 

@@ -91,7 +91,7 @@ describe.each(["servers", "runners", "tabs"] as const)("a match of the cards tem
       const { chat } = old[0]!.view
       await upgrade(running)
       const rooms = await reload(way, running, world)
-      assert.deepEqual(rooms[0]!.turn!.seats, [])
+      assert.deepEqual(rooms.map(({ turn }) => turn!.mine), [false, false])
       assert.isAtMost(rooms[0]!.timeLeft("nextHand")!, 4_000)
       await world.sleep(4_500)
       assert.deepEqual(rooms[0]!.view.points, points)

@@ -16,7 +16,7 @@ const places = {
   "the embedded storage": async () => ["--data-dir", temporaryDirectory()],
   "PostgreSQL": async () => ["--storage", (await postgres()).url],
   "a peer": async () => ["--data-dir", temporaryDirectory(), "--election", "bully", "--private"],
-  "a peer of a committed game": async () => ["--data-dir", temporaryDirectory(), "--private"]
+  "a peer of a committed game": async (own: string) => ["--data-dir", temporaryDirectory(), "--private", "--peer", own]
 }
 type Place = keyof typeof places
 
@@ -24,7 +24,7 @@ const setUp = async (place: Place) => {
   const lan = new Lan()
   const project = projectWith({ "package.json": `{ "type": "module" }` }, "pg")
   const address = lan.nextAddress()
-  const own = await places[place]()
+  const own = await places[place](address)
   let editions = 0
   const fileWith = (members: string): string => {
     const file = join(project, `game-${++editions}.js`)

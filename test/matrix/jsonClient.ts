@@ -1,7 +1,7 @@
 /** A client of the JSON session in virtual time. It does only what docs/json-session.md says, and checks every message. */
 import { Schema } from "effect"
+import assert from "node:assert/strict"
 import { applyPatch } from "rfc6902"
-import { assert } from "vitest"
 import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import { JsonPlayer } from "../../src/layers/clients/json/JsonPlayer.ts"
 import { JsonMessage, type State } from "../../src/protocol/JsonSession.ts"
@@ -70,7 +70,7 @@ export class JsonClient {
 
   async joined(): Promise<this> {
     await this.until(() => this.state ?? this.end)
-    assert.isUndefined(this.end)
+    assert.equal(this.end, undefined)
     return this
   }
 
@@ -158,7 +158,7 @@ export class JsonClient {
     if (message.type === "results") this.batch = null
     if (message.type !== "state" && message.type !== "patch") return
     this.state = structuredClone(message.type === "state" ? message.state : this.state)
-    if (message.type === "patch") assert.isEmpty(applyPatch(this.state, [...message.patch]).filter(Boolean))
+    if (message.type === "patch") assert.deepEqual(applyPatch(this.state, [...message.patch]).filter(Boolean), [])
     this.ticket = message.ticket ?? this.ticket
     this.events.push(...message.eventsMissed ? ["gap"] : [], ...message.events?.map(({ event }) => event) ?? [])
   }

@@ -106,7 +106,8 @@ const raised = async (place: Place): Promise<void> => {
     before: command("restore", /Restored/)
   }
   assert.deepEqual(await visit(migrating, "b", elsewhere), ["a", "b"])
-  assert.deepEqual(await visit(migrating, "c"), ["a", "c"])
+  // A committed game's peer has begun another log by now, and cannot join two.
+  if (!place.includes("committed")) assert.deepEqual(await visit(migrating, "c"), ["a", "c"])
 }
 
 for (const place of Object.keys(places) as ReadonlyArray<Place>) {

@@ -1,6 +1,6 @@
 /** Stories in which a default would lose, leak or falsify something. A failure begins with the promise that was broken. */
 import { Schema } from "effect"
-import { assert } from "vitest"
+import assert from "node:assert/strict"
 import { Draws, forTest } from "../../../src/core/data/SecretRandom.ts"
 import { type AnyGame, game, move } from "../../../src/entries/games.ts"
 import * as RoomFile from "../../../src/layers/http/rooms/RoomFile.ts"
@@ -36,7 +36,7 @@ const backUp = async (running: Running): Promise<ReadonlyArray<string>> => {
   for (let after = all.at(-1)!.next; after !== null; after = all.at(-1)!.next) {
     all.push(await operate(running)(entrance(running), "backup-set-aside", { after }))
   }
-  assert.isEmpty(all.flatMap(({ unreadable }) => unreadable))
+  assert.deepEqual(all.flatMap(({ unreadable }) => unreadable), [])
   return all.flatMap(({ rooms }) => rooms)
 }
 
@@ -66,22 +66,22 @@ const dropsPrediction = (changes: Definition, restMs = 0) => (way: Way) =>
     assert.equal(rolls[0], first, "kept")
     const state = await stateOf(running, "table")
     const guesses = [(known.game as Envelope).random, forTest(known.seed ^ (state.migrated?.seq ?? 0))]
-    assert.notInclude(guesses.map((random) => new Draws(random).below(2 ** 30 + 1)), rolls[1]!, "hidden")
-    assert.match(state.secret!, /^[\da-f]{32}$/, "hidden")
+    assert.ok(guesses.every((random) => new Draws(random).below(2 ** 30 + 1) !== rolls[1]), "hidden")
+    assert.match(state.secret ?? "", /^[\da-f]{32}$/, "hidden")
     // The next host has it from the log, and keeps it.
     await running.killHost("table")
     await running.settle()
-    assert.includeOrderedMembers([...await roll(running)], [...rolls], "kept")
+    assert.deepEqual((await roll(running)).slice(0, -1), rolls, "kept")
     assert.equal((await stateOf(running, "table")).secret, state.secret, "kept")
   }, { release: asServers })
 
 const holdsOldMatches = (rules: Definition, restMs: number) => async (way: Way) => {
   let rooms: ReadonlyArray<string> = []
   const afresh = gameOf(way, { ...rules, version: 2, migrations: {}, startsAfreshAt: 2 })
-  const restore = async (running: Running) =>
-    Object.fromEntries(
-      (await operate(running)(entrance(running), "restore", { rooms })).rooms.map(({ id, result }) => [id, result])
-    )
+  const restore = async (running: Running) => {
+    const answer = await operate(running)(entrance(running), "restore", { rooms })
+    return ["table", "other"].map((room) => answer.rooms.find(({ id }) => id === room)?.result)
+  }
   const options = { release: asServers, nodes: modes[way].engine === "runners" ? ["A", "gateway 1"] : ["A"] }
   await story(way, gameOf(way, rules), { onEffect: () => {} }, async (running, world) => {
     await play(running, "Ada", "table", "old")
@@ -92,11 +92,11 @@ const holdsOldMatches = (rules: Definition, restMs: number) => async (way: Way) 
     rooms = await backUp(running)
   }, options)
   await story(way, gameOf(way, { ...rules, version: 2 }), { onEffect: () => {} }, async (running) => {
-    assert.include(await restore(running), { table: "restored", other: "restored" }, "saved")
+    assert.deepEqual(await restore(running), ["restored", "restored"], "saved")
     assert.deepEqual((await play(running, "Ada", "table")).moves, ["old"], "saved")
   }, { ...options, seed: 2 })
   await story(way, afresh, { onEffect: () => {} }, async (running) => {
-    assert.include(await restore(running), { table: "set-aside", other: "restored" }, "given up")
+    assert.deepEqual(await restore(running), ["set-aside", "restored"], "given up")
     assert.deepEqual((await play(running, "Ada", "table")).moves, [], "given up")
   }, { ...options, seed: 3 })
 }

@@ -2,6 +2,8 @@
 
 import asyncio
 import functools
+import inspect
+import ipaddress
 import json
 import secrets
 import threading
@@ -32,7 +34,7 @@ NOTICES_MAX = 10_000
 # Old versions of websockets define this name lazily, where a type checker cannot see it.
 open_socket = getattr(websockets, "connect")
 
-Options = dict[str, bool | float | str]
+Options = dict[str, bool | float | str | list[Any]]
 
 
 class SessionError(Exception):
@@ -70,6 +72,16 @@ def server_of(link: str, key: str) -> Server:
     scheme = "wss" if parts.scheme in ("https", "wss") else "ws"
     folder = parts.path.removesuffix("/session").rstrip("/")
     return Server(f"{scheme}://{parts.netloc}{folder}/session?json=1", parse_qs(parts.fragment).get("key", [key])[0])
+
+
+def proxy_options(url: str) -> dict[str, None]:
+    """From version 15 on, websockets uses the system's web proxy, which cannot reach this machine's own addresses."""
+    host = urlsplit(url).hostname or ""
+    try:
+        is_own = ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        is_own = f".{host}".rstrip(".").endswith(".localhost")
+    return {"proxy": None} if is_own and "proxy" in inspect.signature(open_socket).parameters else {}
 
 
 def encode(value: Any) -> str:
@@ -258,7 +270,13 @@ class Room:
         protocols: Any = ["hostless", f"key.{server.key}"] if server.key else ["hostless"]
         try:
             socket = await open_socket(
-                server.url, subprotocols=protocols, open_timeout=self._patience, close_timeout=0.2, ping_interval=None, max_size=None
+                server.url,
+                subprotocols=protocols,
+                open_timeout=self._patience,
+                close_timeout=0.2,
+                ping_interval=None,
+                max_size=None,
+                **proxy_options(server.url),
             )
         except (OSError, EOFError, asyncio.TimeoutError, websockets.exceptions.WebSocketException) as cause:
             if getattr(getattr(cause, "response", cause), "status_code", None) == 401:
@@ -328,19 +346,27 @@ class Room:
 
     async def _receive(self, socket: Any) -> None:
         while True:
+            # A timeout must not cancel `recv`, which would lose the part of a message that has arrived.
+            message = asyncio.ensure_future(socket.recv())
             try:
-                text = await asyncio.wait_for(socket.recv(), QUIET_SECONDS)
-            except asyncio.TimeoutError:
-                await socket.send('{"type":"ping"}')
-                try:
-                    text = await asyncio.wait_for(socket.recv(), self._patience)
-                except asyncio.TimeoutError:
-                    # A large state on a slow link looks like silence, and would never arrive with the same patience.
-                    self._patience = min(PATIENCE_SECONDS_MAX, 2 * self._patience)
-                    raise
+                await self._await_message(socket, message)
+            finally:
+                message.cancel()
+                await asyncio.gather(message, return_exceptions=True)
+            text = message.result()
             if not isinstance(text, str):
                 raise SessionError("version", "The server has no JSON session. It needs hostless 0.6.0 or later.")
             self._handle(json.loads(text))
+
+    async def _await_message(self, socket: Any, message: "asyncio.Future[Any]") -> None:
+        await asyncio.wait([message], timeout=QUIET_SECONDS)
+        if not message.done():
+            await socket.send('{"type":"ping"}')
+            await asyncio.wait([message], timeout=self._patience)
+        if not message.done():
+            # A large state on a slow link looks like silence, and would never arrive with the same patience.
+            self._patience = min(PATIENCE_SECONDS_MAX, 2 * self._patience)
+            raise asyncio.TimeoutError
 
     def _handle(self, message: dict[str, Any]) -> None:
         kind = message["type"]

@@ -174,6 +174,27 @@ it("names the field of an invalid message, and disconnects a client that sends m
     assert.equal(await client.until(() => client.closedBy), "invalid")
   }))
 
+it("treats null as an absent field, unless it is a value of the game", () => {
+  const Nulls = game({
+    State: Schema.Struct({ log: Schema.Array(Schema.NullOr(Schema.String)) }),
+    setup: () => ({ log: [] }),
+    moves: {
+      pass: (state) => void state.log.push("pass"),
+      say: move(Schema.Null, (state, text) => void state.log.push(text))
+    }
+  })
+  return withClients("runners", async (open) => {
+    const client = await open({ name: null, code: null, token: null, options: null, resume: null }).joined()
+    const results = await client.act({ move: "pass", arg: null }, { move: "say", arg: null }, { move: "pass", arg: 0 })
+    assert.deepEqual(results.map(({ status }) => status), ["applied", "applied", "refused"])
+    assert.deepEqual([client.state.view.log, client.of("error")], [["pass", null], []])
+    for (const join of [{ seatToken: null }, { misspelt: null }, { room: "replay--7" }]) {
+      const refused = open(join)
+      assert.include((await refused.until(() => refused.end)).message, join.room ? "reserved" : Object.keys(join)[0]!)
+    }
+  }, Nulls)
+})
+
 it("ends a session that cannot succeed, and frees the seat of a player who leaves", () =>
   withClients("servers", async (open) => {
     const reasonOf = async (client: JsonClient) => (await client.until(() => client.end)).reason

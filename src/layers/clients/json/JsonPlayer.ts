@@ -3,7 +3,7 @@
  * ordinary connection to this node, so both have the same keys, accounts, quotas and rules for returning to a seat. This
  * module only translates between that client's API and JSON.
  */
-import type { Schema } from "effect"
+import { Predicate, type Schema, SchemaAST } from "effect"
 import { ClientError } from "../../../browser/client/ClientError.ts"
 import { ConnectedRoom } from "../../../browser/client/ConnectedRoom.ts"
 import * as Opening from "../../../browser/client/Opening.ts"
@@ -15,7 +15,7 @@ import { isEqual } from "../../../core/data/StateHash.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
-import { moveProblem } from "../../../core/room/context/RuleNames.ts"
+import { moveOf, moveProblem } from "../../../core/room/context/RuleNames.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { mainRoom, type SeatToken } from "../../../protocol/Ids.ts"
@@ -64,6 +64,21 @@ interface Invalid {
 
 const invalid = (problem: string): Invalid => ({ type: "invalid", problem })
 
+/** Most serialisers write a field without a value as null. */
+const withoutNulls = ({ ast }: Schema.Schema.AnyNoContext, message: Readonly<Record<string, unknown>>): object => {
+  const optional = SchemaAST.getPropertySignatures(ast).filter(({ isOptional }) => isOptional).map(({ name }) => name)
+  return Object.fromEntries(
+    Object.entries(message).filter(([name, value]) => value !== null || !optional.includes(name))
+  )
+}
+
+/** The same goes for the argument of a move that takes none. */
+const withoutNullArgument = ({ moves }: AnyGame, action: unknown): unknown => {
+  if (!Predicate.isRecord(action) || action["arg"] !== null || moves[moveOf(action)]?.hasArg !== false) return action
+  const { arg: _, ...rest } = action
+  return rest
+}
+
 const parse = (bytes: Uint8Array): JsonRequest | Invalid => {
   let value: unknown
   try {
@@ -74,8 +89,9 @@ const parse = (bytes: Uint8Array): JsonRequest | Invalid => {
   }
   const schema = requests.get((value as { readonly type?: unknown } | null)?.type)
   if (schema === undefined) return invalid(`type: Expected one of ${[...requests.keys()].join(", ")}.`)
-  const problem = schemaProblem(schema, value, true)
-  return problem === null ? value as JsonRequest : { ...invalid(problem), isJoin: schema === requests.get("join") }
+  const request = withoutNulls(schema, value as Readonly<Record<string, unknown>>)
+  const problem = schemaProblem(schema, request, true)
+  return problem === null ? request as JsonRequest : { ...invalid(problem), isJoin: schema === requests.get("join") }
 }
 
 const serverOf = ({ page }: Elsewhere): { readonly url: string; readonly key: string } => ({
@@ -321,7 +337,8 @@ export class JsonPlayer {
   }
 
   private act(room: ConnectedRoom, request: Actions): string | void {
-    const { actions, number, seen, since } = request
+    const { number, seen, since } = request
+    const actions = request.actions.map((action) => withoutNullArgument(this.node.game, action))
     if ((seen ?? actions).length !== actions.length) return "seen: Expected one number for each action."
     const { batch: last } = this
     if (isEqual(request, last.unsettled)) return

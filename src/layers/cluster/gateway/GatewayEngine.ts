@@ -4,9 +4,11 @@ import { Context, Effect, Layer, Random, Schedule, SubscriptionRef } from "effec
 import { isRetiring } from "../../../core/cluster/Registry.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import { pageOfOwnRooms } from "../../../protocol/OwnRoomOrder.ts"
+import { isShowing, showingPrefix } from "../../../protocol/RoomName.ts"
 import type { ShardMessage, ShardMessageOf } from "../../../protocol/Shards.ts"
 import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
+import { SeatError } from "../../../services/clients/GameClient.ts"
 import { OwnRooms, type OwnRoomsService } from "../../../services/clients/OwnRooms.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
 import { RoomPort } from "../../../services/clients/RoomPort.ts"
@@ -233,7 +235,15 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       ...client,
       runners,
       cluster: cluster.changes,
-      take: (room, player) => Effect.zipRight(use(room), client.take(room, player))
+      // These servers show no replays, and must not open an ordinary room under such a name.
+      open: (room, options) => isShowing(room) ? Effect.void : client.open(room, options),
+      take: (room, player) =>
+        isShowing(room)
+          ? new SeatError({
+            reason: "refused",
+            explanation: `Room names that start with ${showingPrefix} are reserved.`
+          })
+          : Effect.zipRight(use(room), client.take(room, player))
     }))
   )
 })).pipe(Layer.provide(Supervision.layerGateway))

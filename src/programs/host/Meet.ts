@@ -10,6 +10,7 @@ import * as OwnAddress from "../../layers/node/OwnAddress.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as SecretOption from "../cli/SecretOption.ts"
+import { numberIn } from "../node/Hosting.ts"
 import * as IceOptions from "../node/IceOptions.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
 import { StartError } from "../node/NodeProgram.ts"
@@ -66,10 +67,10 @@ const options = {
     Args.withDescription("a folder from \"hostless build\" to serve; its page then uses this meeting server"),
     Args.optional
   ),
-  port: OptionChecks.integer("port", 0, NodeOptions.portMax).pipe(
-    Options.withPseudoName("PORT"),
-    Options.withDescription(`the port for the relay and the page; 0 picks any free port (default: ${defaults.port})`),
-    Options.withDefault(defaults.port)
+  port: OptionChecks.optional(
+    OptionChecks.integer("port", 0, NodeOptions.portMax),
+    "PORT",
+    `the port for the relay and the page; 0 picks any free port (or PORT; default: ${defaults.port})`
   ),
   ip: NodeOptions.ip,
   connections: OptionChecks.count("connections", 1, 100_000, defaults.connectionsMax, "the maximum number of clients"),
@@ -130,7 +131,7 @@ const meet = Effect.fnUntraced(function*(given: Given) {
   const port = yield* MeetServer.serve({
     ...yield* iceServersOf(given),
     address,
-    port: given.port,
+    port: Option.getOrUndefined(given.port) ?? (yield* numberIn("PORT", NodeOptions.portMax)) ?? defaults.port,
     directory: directory === undefined ? undefined : resolve(directory),
     allowEmbed: given.allowEmbed,
     connectionsMax: given.connections,

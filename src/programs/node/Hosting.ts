@@ -22,7 +22,7 @@ export const httpPort = OptionChecks.optional(
   "the port for the page; 0 picks any free port (or GAME_HTTP_PORT, or else PORT if it is free; default: the first free port from 8080)"
 )
 
-const numberIn = Effect.fnUntraced(function*(variable: string, max: number) {
+export const numberIn = Effect.fnUntraced(function*(variable: string, max: number) {
   const text = yield* Effect.orDie(Config.withDefault(Config.string(variable), undefined))
   if (text === undefined) return undefined
   if (/^\d+$/.test(text) && Number(text) <= max) return Number(text)

@@ -18,6 +18,12 @@ test("meet reads the TURN secret from a file", async () => {
   assert.deepNestedInclude(await response.json(), { uris: ["turn:127.0.0.1:3478"] })
 })
 
+test("meet reads PORT, unless it has --port", async () => {
+  const url = await new Run(["meet", "--ip", "127.0.0.1"], { PORT: "0" }).firstLine()
+  assert.match(url, /^ws:\/\/127\.0\.0\.1:(?!8090)\d+/)
+  assert.match(await new Run(meet, { PORT: "http" }).firstLine(), /^ws:/)
+})
+
 test("meet starts for a user without a home directory, as under systemd's DynamicUser", async () => {
   const preload = join(temporaryDirectory(), "homeless.cjs")
   writeFileSync(preload, `require("node:os").homedir = () => { throw new Error("uv_os_homedir returned ENOENT") }`)

@@ -14,8 +14,9 @@ export interface File {
   readonly version: string
 }
 
-/** This includes `..`. */
-const isHidden = (path: string): boolean => path.split(sep).some((part) => part.startsWith("."))
+/** This includes `..`, but not the `.well-known` at the top of a site (RFC 8615). */
+const isHidden = (path: string): boolean =>
+  path.split(sep).filter(Boolean).some((part, at) => part.startsWith(".") && (at > 0 || part !== ".well-known"))
 
 /** Both paths must be real. */
 const isInside = (root: string, path: string): boolean => {

@@ -186,6 +186,7 @@ export const make = (
     HttpServerRequest.HttpServerRequest,
     (request) => files.client("index.html", request.headers)
   )
+  const sceneOfApp = app !== null && socket.scene === null ? below("", app) : null
 
   return others.pipe(
     HttpRouter.get("/", app === null ? index : below("", app)),
@@ -200,9 +201,9 @@ export const make = (
     HttpRouter.options("/api/recover", forApps(preflight)),
     HttpRouter.options("/api/moderate", forApps(preflight)),
     HttpRouter.get("/qr.svg", qrCode(socket)),
-    HttpRouter.get("/scene.js", toLoad(files.scene)),
-    HttpRouter.get("/scene/*", toLoad(below("/scene/", files.besideScene))),
-    // An app may have a directory of this name.
+    // An app may have files of these names.
+    HttpRouter.get("/scene.js", sceneOfApp ?? toLoad(files.scene)),
+    HttpRouter.get("/scene/*", sceneOfApp ?? toLoad(below("/scene/", files.besideScene))),
     HttpRouter.get("/rules/*", app === null ? toLoad(below("/rules/", rules.module)) : below("", app)),
     HttpRouter.get("/*", below("", app ?? files.client)),
     Effect.catchTag("RouteNotFound", () => Effect.succeed(PageFiles.notFound)),

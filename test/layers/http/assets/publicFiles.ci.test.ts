@@ -18,8 +18,15 @@ import { get as getFrom, house } from "../page/gatewayHouse.ts"
 
 const address = "127.0.0.1"
 const hashed = ["assets/a-12345678.js", "hostless-0123456789ab/node.js"]
-const own = ["index.html", "deep/a.js", "hero-portrait.png", "assets/level-tutorial.json", ...hashed]
-const hidden = [".env.txt", "deep/.git/a.txt"]
+const own = [
+  "index.html",
+  "deep/a.js",
+  "hero-portrait.png",
+  "assets/level-tutorial.json",
+  ".well-known/a.json",
+  ...hashed
+]
+const hidden = [".env.txt", "deep/.git/a.txt", "deep/.well-known/a.txt", ".well-known/.a.txt"]
 const links = {
   "same.js": "deep/a.js",
   "alias": "deep",
@@ -193,7 +200,8 @@ describe.each(Object.entries(servers))("%s", (name, serve) => {
         "bug.json": "{\n  \"hostlessRecording\": 1 }",
         "match.json": Buffer.from("\ufeff{\"hostlessRoom\":1}", "utf16le"),
         "rooms.backup": "{\"hostlessBackup\":1}",
-        "server.pem": ""
+        "server.pem": "",
+        "production.env": "KEY=secret"
       }
       for (const [path, contents] of Object.entries(files)) {
         Fs.writeFileSync(join(directory, path), contents)
@@ -274,10 +282,24 @@ it.scopedLive("a node marks an app's page of any size without changing its text"
     }
   }))
 
+it.scopedLive("an app's textures, scenes and well-known files are served", () =>
+  Effect.gen(function*() {
+    const app = site()
+    const bytes = Buffer.from("86168796f6d69636000102", "hex")
+    const paths = ["deep/sky.env", "scene/level.glb", "scene.js", ".well-known/assetlinks.json"]
+    Fs.mkdirSync(join(app, "scene"))
+    for (const path of paths) Fs.writeFileSync(join(app, path), bytes)
+    const { port } = yield* house({}, { app })
+    for (const path of paths) {
+      const { body } = yield* Effect.promise(() => request(new URL(path, `http://${address}:${port}`)))
+      assert.deepEqual(body, bytes, path)
+    }
+  }))
+
 it("a copy holds the public files, and no link", () => {
   const to = Fs.mkdtempSync(join(tmpdir(), "hostless-copy-"))
   assert.deepStrictEqual(PublicFiles.copy(site(), to), {
-    hidden: [".env.txt", "alias/.git", "deep/.git"],
+    hidden: [".env.txt", ".well-known/.a.txt", "alias/.git", "alias/.well-known", "deep/.git", "deep/.well-known"],
     links: ["away", "dangling.txt", "hostless.json", "loop", "out.html", "out.txt", "shown.txt"]
   })
   const files = Fs.readdirSync(to, { recursive: true, encoding: "utf8" })

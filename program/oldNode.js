@@ -1,5 +1,10 @@
-/** Exits with a clear message on a Node that is too old, before other modules fail obscurely. Import it first. */
+/** Exits with a clear message on another runtime or a Node that is too old, before other modules fail obscurely. Import it first. */
 import module from "node:module"
+
+if ("bun" in process.versions || "deno" in process.versions) {
+  console.error("hostless needs Node, and cannot run on Bun or Deno. Start it with npx, or with bunx without --bun.")
+  process.exit(1)
+}
 
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number)
 

@@ -144,6 +144,9 @@ export const attach = <G extends AnyGame>(
   options: AttachOptions<G>
 ): Promise<Attached<G>> =>
   new Promise((resolve, reject) => {
+    if ("bun" in process.versions || "deno" in process.versions) {
+      throw new TypeError("attach needs Node, and cannot run on Bun or Deno.")
+    }
     const { routing, server: main } = typeof Object(server).routing === "function"
       ? server as FastifyApp
       : { server: server as FastifyApp["server"], routing: undefined }

@@ -172,6 +172,16 @@ describe("errors before anything starts", () => {
     }
   })
 
+  test.each(["bun", "deno"])("under %s, the command and attach say that they need Node", (runtime) => {
+    const imitated = ["--import", `data:text/javascript,process.versions.${runtime} = "2.0.0"`]
+    const attaching = `import { attach } from "hostless/attach"; await attach({}, {})`
+    for (const args of [["program/hostless.js"], ["--input-type=module", "--eval", attaching]]) {
+      const { status, stderr } = spawnSync(process.execPath, [...imitated, ...args], { encoding: "utf8" })
+      assert.equal(status, 1)
+      assert.include(stderr, "needs Node, and cannot run on Bun or Deno")
+    }
+  })
+
   slow(test)("GAME_IP is respected, and --ip overrides it", async () => {
     const lan = new Lan()
     const wrong = await run(["play", "gather", "--headless"], { GAME_IP: "192.0.2.77" })

@@ -18,7 +18,7 @@ const upToLastTick = (seen: unknown, recorded: FrozenDice["recorded"]): unknown 
   const lineOf = (line: string): string => known.has(line) ? line : line.replace(/ \(\d+\)$/, "")
   const replacer = (key: string, value: unknown): unknown =>
     key === "lines"
-      ? (value as ReadonlyArray<string>).filter((line) => !/^2 holds/.test(line)).map(lineOf)
+      ? (value as ReadonlyArray<string>).filter((line) => !line.startsWith("2 holds")).map(lineOf)
       : key === "hands"
       ? Object.values(value as Record<string, ReadonlyArray<number>>).map(({ length }) => length)
       : value

@@ -279,7 +279,10 @@ export const everywhere = {
       turns: true,
       Event: Schema.String,
       State,
-      setup: (ctx) => (ctx.turn([1, 3], { ms: 20_000 }), { log: [] }),
+      setup: (ctx) => {
+        ctx.turn([1, 3], { ms: 20_000 })
+        return { log: [] }
+      },
       moves: {
         bite: (_, ctx) => {
           ctx.announce("bitten", { to: [1, 3] })
@@ -294,7 +297,7 @@ export const everywhere = {
       const pages = await started(running, world, ["Ada", "Bo", "Cy"])
       const heard = pages.map(() => [] as Array<unknown>)
       for (const [at, page] of pages.entries()) page.onEvent((event) => heard[at]!.push(event))
-      const turns = async () => (await world.sleep(500), pages.map(({ turn }) => turn))
+      const turns = () => world.sleep(500).then(() => pages.map(({ turn }) => turn))
       const hidden = (...mine: Array<boolean>) => mine.map((one) => ({ seats: null, mine: one }))
       assert.deepEqual(await turns(), hidden(true, false, true), "leaked: the werewolves")
       await pages[0]!.moves.bite!()

@@ -20,7 +20,13 @@ const scripted = (members = {}, options = three) => {
     }),
     options
   )
-  return { room, run: (given, seat = 1) => (rule = given, room.moves(seat).run()) }
+  return {
+    room,
+    run: (given, seat = 1) => {
+      rule = given
+      return room.moves(seat).run()
+    }
+  }
 }
 
 const logged = (state, ctx) => void state.log.push(`${ctx.currentTurn.seats} waits for ${ctx.currentTurn.waiting}`)
@@ -76,7 +82,13 @@ describe("turns", () => {
 
   it("are undone with a refused move", () => {
     const { room, run } = scripted()
-    assert.equal(run((ctx) => (ctx.turn(3), ctx.refuse("No."))), "No.")
+    assert.equal(
+      run((ctx) => {
+        ctx.turn(3)
+        ctx.refuse("No.")
+      }),
+      "No."
+    )
     assert.deepEqual(room.turn, [1])
   })
 
@@ -92,7 +104,12 @@ describe("turns", () => {
 
   it("call a bot only in its own", () => {
     const asked: Array<number> = []
-    const { room } = scripted({ bot: ({ seat }) => (asked.push(seat), { move: "pass" }) })
+    const { room } = scripted({
+      bot: ({ seat }) => {
+        asked.push(seat)
+        return { move: "pass" }
+      }
+    })
     room.addBot(2)
     room.tick(5)
     room.moves(1).pass()
@@ -160,11 +177,25 @@ describe("the lobby", () => {
       setup: () => ({ rings: 0 }),
       moves: {
         hurry: (_, ctx) => ctx.after(5_000, "begin"),
-        trick: move(Schema.Int, (_, stake, ctx) => (ctx.start(), ctx.setOptions({ stake })))
+        trick: move(Schema.Int, (_, stake, ctx) => {
+          ctx.start()
+          ctx.setOptions({ stake })
+        })
       },
-      timers: { begin: (lobby, ctx) => (lobby.rings++, ctx.start()), double: (_, ctx) => ctx.setOptions({ stake: 2 }) }
+      timers: {
+        begin: (lobby, ctx) => {
+          lobby.rings++
+          ctx.start()
+        },
+        double: (_, ctx) => ctx.setOptions({ stake: 2 })
+      }
     },
-    moves: { win: (_, ctx) => (ctx.end({ winner: ctx.seat }), ctx.after(3_000, "double")) }
+    moves: {
+      win: (_, ctx) => {
+        ctx.end({ winner: ctx.seat })
+        ctx.after(3_000, "double")
+      }
+    }
   })
   const waiting = () => testRoom(Waiting, { ...three, start: false })
 

@@ -66,9 +66,9 @@ const invalid = (problem: string): Invalid => ({ type: "invalid", problem })
 
 /** Most serialisers write a field without a value as null. */
 const withoutNulls = ({ ast }: Schema.Schema.AnyNoContext, message: Readonly<Record<string, unknown>>): object => {
-  const optional = SchemaAST.getPropertySignatures(ast).filter(({ isOptional }) => isOptional).map(({ name }) => name)
+  const optional = new Set(SchemaAST.getPropertySignatures(ast).filter((one) => one.isOptional).map(({ name }) => name))
   return Object.fromEntries(
-    Object.entries(message).filter(([name, value]) => value !== null || !optional.includes(name))
+    Object.entries(message).filter(([name, value]) => value !== null || !optional.has(name))
   )
 }
 

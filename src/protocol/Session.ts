@@ -248,7 +248,9 @@ export const Refused = Schema.TaggedStruct("refused", {
    * Set if the room has been sealed, so that no further action can be applied. It is the result of the connection's
    * latest batch, or null if that has not been applied.
    */
-  last: optional(Schema.NullOr(Action.Result))
+  last: optional(Schema.NullOr(Action.Result)),
+  /** Set if the client may not watch the room either, so that no action of it gets a result. */
+  isShutOut: optional(Schema.Literal(true))
 })
 
 /**

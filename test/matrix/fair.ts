@@ -459,6 +459,7 @@ export const withAccounts = {
       await ada.moves.ban!("Sam")
       await running.backend().remove("table", "Tom")
       await until(world, "they are still there", () => pests.every(({ connection }) => connection.isRemoved))
+      for (const pest of pests) assert.match(await failureOf(pest.moves.say!("again")), /^cancelled/)
       await failOver(running)
       await ada.moves.say!("secret")
       assert.deepEqual(ada.view.log, ["Sam: hi", "Ada: secret"])

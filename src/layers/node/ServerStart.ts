@@ -81,12 +81,13 @@ export const refusePeerRooms = Effect.fnUntraced(function*(place: DataDirectory,
   const advice = holdsBoth ? "To open the embedded storage that is also there, add \"--storage raft\"." : (
     "To move them, start that server with a backend token, and run \"hostless backup FILE --stop\". "
     + "Then start this one on a new data directory, and run \"hostless restore FILE\". "
-    + "To keep the players' links working, set GAME_KEY to the key in them."
+    + "To keep the players' links working, set GAME_KEY to their key, which is \"key\" in the data directory's page.json."
   )
   return yield* new StartError({
     detail: [
       `${place.dataDir} holds the rooms of a peer cluster, which this server cannot open. Nothing was changed.`,
       "To keep them, run \"hostless serve\" with \"--election bully\" or the --election or --quorum that it had, and with \"--private\".",
+      "Start the cluster's other servers with \"--private --join INVITATION\", or each will play alone.",
       advice
     ].join("\n  ")
   })

@@ -50,7 +50,7 @@ export const of = (asked: Asked, selectedBy: string | null): OwnPeers | null => 
       `  ${["hostless serve", quoted(file), "…", ...options].join(" ")}`
     const added = lacks.map(({ options }) => options)
     const privately = isOpen ? ["--private"] : []
-    const mayUseBully = lacks.length > 0 && !isCommitted && !asked.quorum && Option.isNone(asked.election)
+    const mayUseBully = !isCommitted && !asked.quorum && Option.isNone(asked.election)
     return [
       selectedBy === null
         ? `${game.name} is a committed game, and runs on a peer cluster.`
@@ -67,10 +67,15 @@ export const of = (asked: Asked, selectedBy: string | null): OwnPeers | null => 
       command(...privately, ...added),
       ...isOpen ? ["Give it to each of the others:", command("--private --join INVITATION", ...added)] : [],
       "Keep your other options. A server continues the rooms in its data directory.",
-      ...isOpen ? ["To keep the players' links working, set GAME_KEY to the key in them."] : [],
+      ...isOpen
+        ? [
+          "To keep the players' links working, set GAME_KEY to their key, which is \"key\" in the data directory's page.json."
+        ]
+        : [],
       ...mayUseBully
         ? [
-          "To let both sides of a split play on, and lose one side's moves:",
+          "Play then needs most of the servers, so of two neither may stop.",
+          "To let both sides of a split play on instead, and lose one side's moves:",
           command(...privately, "--election bully")
         ]
         : [],

@@ -96,10 +96,12 @@ const accessOf = (setup: Setup): string =>
     }, without encryption. `
       + "To change that, add --private."
 
-const continuation = ({ command, storage }: Setup): string =>
+const continuation = ({ command, election, quorum, storage }: Setup): string =>
   storage === "embedded"
     ? "when you start the server again"
-    : `on any other ${command === "play" ? "nodes" : "servers"}`
+    : `on any other ${command === "play" ? "nodes" : "servers"}${
+      quorum || Option.contains(election, "raft" as const) ? ", if they are a majority" : ""
+    }`
 
 /** Where the embedded storage is, or why your own game has none. */
 const roomsOf = ({ dataDir = Option.none(), file, selectedBy }: Setup): ReadonlyArray<string> => {

@@ -109,8 +109,8 @@ export const scenarios = {
   },
   "a removed player stays out, and can still be erased": () => {
     const room = created()
-    const answers = ["bo", "bo", 2, "cy"].map((player) => room.change({ _tag: "remove", player }))
-    same(answers, ["applied", "repeat", "repeat", "not-found player"])
+    const answers = ["bo", "bo", 2, 9, "cy", "cy"].map((player) => room.change({ _tag: "remove", player }))
+    same(answers, ["applied", "repeat", "repeat", "not-found player", "applied", "repeat"])
     same([room.enter("bo"), room.notes.at(-1), accountsOf(room.listing)], ["removed", "leave 2", ["ada", "bo"]])
     const { former: _, ...asInEarlierReleases } = room.state
     same(hash(room.state), hash(asInEarlierReleases))

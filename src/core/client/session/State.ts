@@ -124,6 +124,8 @@ export interface State {
   readonly fault?: Fault & { readonly subscription: number } | undefined
   /** Set from a refusal that `awaitsRepair` until the next view. */
   readonly isBarred?: boolean
+  /** Set while the room admits this client not even as a spectator. */
+  readonly isShutOut?: boolean
   readonly losses: Losses.Losses
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
   readonly played?: Played | undefined

@@ -106,6 +106,11 @@ class Draft {
     this.settle(ActionQueue.abandon(this.state.actions, whose, why))
   }
 
+  /** Lets actions through again, because the client asks for a room anew or gets its views. */
+  readmit(): void {
+    if (this.state.isBarred || this.state.isShutOut) this.set({ isBarred: false, isShutOut: false })
+  }
+
   resendActions(): void {
     this.set({ actions: ActionQueue.sendAgain(this.state.actions) })
   }
@@ -172,7 +177,7 @@ export const step = (
 const enter = (draft: Draft, room: RoomId, player: Player | null): void => {
   const { room: before, seat, subscription } = draft.state
   if (player?.token !== seat?.token) draft.abandon("player", "the player left the seat")
-  if (draft.state.isBarred) draft.set({ isBarred: false })
+  draft.readmit()
   if (room !== before) {
     draft.abandon("all", "the client left the room")
     draft.set({ room, since: subscription + 1, views: Views.none, losses: Losses.none, seat: null, fault: undefined })
@@ -206,7 +211,7 @@ const receive = (draft: Draft, message: FromNode): void => {
     case "view":
       // Each subscription reports a fault before its first view.
       if (message.subscription > (draft.state.fault?.subscription ?? Infinity)) draft.set({ fault: undefined })
-      if (draft.state.isBarred) draft.set({ isBarred: false })
+      draft.readmit()
       if (message.subscription >= since) viewed(draft, message)
       return
     case "room-fault":
@@ -395,7 +400,10 @@ const seated = (draft: Draft, { grant, name, seat: number }: Message<"seated">):
   draft.resendActions()
 }
 
-const refused = (draft: Draft, { detail, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">): void => {
+const refused = (
+  draft: Draft,
+  { detail, isShutOut, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">
+): void => {
   draft.set({ seat: null })
   if (reason === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
   else if (reason === "ended" || reason === "closed" || reason === "expired") {
@@ -408,6 +416,7 @@ const refused = (draft: Draft, { detail, last, reason }: Omit<Message<"refused">
       `the node refused the seat (${reason})`
     )}
   if (awaitsRepair(reason)) draft.set({ isBarred: true })
+  if (isShutOut) draft.set({ isShutOut })
   draft.out({ _tag: "refused", reason, detail })
 }
 
@@ -433,6 +442,7 @@ const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "actio
 const advanceActions = (draft: Draft): void => {
   const { fault, isWelcome, options: { sender }, room, seat, views: { base, shown, withheld } } = draft.state
   if (draft.state.isBarred) return draft.abandon("all", "the room waits for corrected rules")
+  if (draft.state.isShutOut) return draft.abandon("all", "the room does not admit this client")
   if (shown === null || room === null) return
   // A result counts events in the node's log, which after a reconnect may not be the log of the shown view.
   if (base !== null && withheld === null) draft.settle(ActionQueue.settle(draft.state.actions, shown.view.seq))

@@ -15,7 +15,7 @@ import type { Result } from "../../../protocol/Action.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import type { RoomId, SeatId, TokenHash } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
-import type { NodeMessage, SendActions } from "../../../protocol/Session.ts"
+import type { NodeMessage, Refused, SendActions } from "../../../protocol/Session.ts"
 import { isBackendRoom } from "../../../protocol/Unlisted.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { heartbeatMs } from "../../../protocol/ViewBits.ts"
@@ -483,9 +483,7 @@ export const refuse = (
   session: ClientSession,
   subscription: number,
   { detail, reason }: SeatError,
-  last?: Result | null
+  more: Pick<typeof Refused.Type, "isShutOut" | "last"> = {}
 ): void => {
-  session.send(
-    encode({ _tag: "refused", subscription, reason, detail, ...(last !== undefined && { last }) })
-  )
+  session.send(encode({ _tag: "refused", subscription, reason, detail, ...more }))
 }

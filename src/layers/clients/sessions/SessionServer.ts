@@ -146,7 +146,10 @@ const notifyBarred = (gameClient: Served, session: ClientSession, error: SeatErr
   const isSealed = shown != null && gameClient.isSealed(shown)
   session.resync()
   session.sendLastView()
-  refuse(session, session.subscription, error, isSealed ? session.actions?.result() ?? null : undefined)
+  refuse(session, session.subscription, error, {
+    ...isSealed && { last: session.actions?.result() ?? null },
+    ...(error.reason === "removed" || error.reason === "locked") && { isShutOut: true }
+  })
 }
 
 interface Feeds {

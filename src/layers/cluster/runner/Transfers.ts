@@ -112,7 +112,13 @@ export const make = (
       if (state === null || isUnused(state)) return
       const row = undoneRow(shard, state)
       yield* succeeded(storing.append(group, [row]))
-      const details = { room: state.room, version: versionOf(from), reason, row: row.room }
+      const details = {
+        room: state.room,
+        version: versionOf(from),
+        reason,
+        row: row.room,
+        listedBy: "hostless rooms discarded"
+      }
       yield* Effect.annotateLogs(Effect.logWarning("history set aside"), details)
     })
   }

@@ -226,7 +226,10 @@ const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   const store = yield* PageStore
   const before = store?.found.access
   const key = options.key ?? before?.key ?? randomKey()
-  const ownKey = before?.ownKey ?? randomKey()
+  // Every player gets `key`, so an owner's key that has been given as that is spent.
+  const isSpent = before?.ownKey === key.toLowerCase()
+  if (isSpent) yield* Effect.logWarning("The key for players was the owner's key, so the owner has a new one.")
+  const ownKey = isSpent ? randomKey() : before?.ownKey ?? randomKey()
   const bindPage = (server: Listener, host: string): Effect.Effect<number, GatewayError> => {
     const bindAt = (requestedPort: number | null): Effect.Effect<number, GatewayError> => {
       const asRequested = bind(server, host, requestedPort ?? undefined)
@@ -443,7 +446,7 @@ const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: M
   const { keys } = yield* addressOf(options)
   const store = yield* PageStore
   // The port is the app's.
-  if (store?.found.access === null) {
+  if (store !== null && store.found.access?.ownKey !== keys.ownKey) {
     yield* store.save({ access: { key: keys.key, ownKey: keys.ownKey, port: 0, requestedPort: 0 } })
   }
   const tokens = yield* tokensOf(options, keys)

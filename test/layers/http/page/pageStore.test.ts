@@ -18,12 +18,12 @@ const scratch = (): string => {
 }
 
 /** Starts and stops a page server. `loaded` runs between reading the file and writing it. */
-const serve = (directory: string, loaded = (): void => {}) => {
+const serve = (directory: string, loaded = (): void => {}, key?: string) => {
   const warnings: Array<string> = []
   return PageServer.pipe(
     Effect.map(({ key, ownKey, page }) => ({ key, ownKey, page, warnings })),
     Effect.provide(
-      PageServerHttp.layer({ address: "127.0.0.1", port: 0 }).pipe(
+      PageServerHttp.layer({ address: "127.0.0.1", port: 0, key }).pipe(
         Layer.provide(Layer.tap(PageStoreFile.layer(directory), () => Effect.sync(loaded))),
         Layer.provide(NodeIdentityKept.layer({ directory })),
         Layer.provide(
@@ -44,6 +44,15 @@ describe("the page of a node with a data directory", () => {
       assert.deepStrictEqual(yield* serve(directory), first)
       assert.isEmpty(first.warnings)
       if (process.platform !== "win32") assert.strictEqual(Fs.statSync(file).mode & 0o777, 0o600)
+    }))
+
+  it.live("replaces an owner's key that is given as the players' key", () =>
+    Effect.gen(function*() {
+      const directory = scratch()
+      const { ownKey: given } = yield* serve(directory)
+      const { key, ownKey } = yield* serve(directory, undefined, given)
+      assert.deepEqual([key, ownKey === given], [given, false])
+      assert.strictEqual((yield* serve(directory)).ownKey, ownKey)
     }))
 
   for (const name of [PageStoreFile.fileName, NodeIdentityKept.fileName]) {

@@ -16,6 +16,7 @@ import { shifted } from "../core/room/Suspended.ts"
 import type { EventOf } from "../protocol/Event.ts"
 import type { RoomSecret, Seq } from "../protocol/Ids.ts"
 import { equals } from "../protocol/Reign.ts"
+import { turnTimer } from "../protocol/RuleEnvelope.ts"
 import type { RulesId } from "../protocol/RulesId.ts"
 import { upgradeRoom } from "../upgrade/Room.ts"
 import type { AnyGame } from "./Game.ts"
@@ -46,6 +47,11 @@ export interface Options {
 const savedBy = ({ name }: AnyGame, { room }: RoomState, version: number): string =>
   `Room "${room}" was saved by version ${version} of ${name}`
 
+const hasTimer = ({ has, written }: AnyGame, name: string): boolean =>
+  name === turnTimer
+    ? has.turns
+    : [`timers.${name}`, `lobby.timers.${name}`].some((rule) => Object.hasOwn(written, rule))
+
 /** The room under other code of its own version. */
 const refitted = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | string => {
   const loaded = load(game, old)
@@ -54,11 +60,12 @@ const refitted = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
   }
   const problem = structureProblem(game, old)
   if (problem !== null) return `${savedBy(game, old, game.version)}, and does not fit these rules: ${problem}.`
-  const lost = timersIn(old).find(({ name }) => !Object.hasOwn(game.written, `timers.${name}`))
+  const lost = timersIn(old).find(({ name }) => !hasTimer(game, name))
   if (lost !== undefined) {
-    return `${
-      savedBy(game, old, game.version)
-    }, and its timer "${lost.name}" is running, but the game has no such timer.`
+    const what = lost.name === turnTimer
+      ? "a turn with a time limit is running, but the game has no turns"
+      : `its timer "${lost.name}" is running, but the game has no such timer`
+    return `${savedBy(game, old, game.version)}, and ${what}.`
   }
   const { match, receipts, seq, time = RoomTime.keepsTime(game) ? RoomTime.begunIn(game, old) : undefined } = old
   return {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom } from "../../src/browser/client/index.ts"
+import { withSource } from "../../src/core/host/faults/Revision.ts"
 import { type AnyGame, game, move, moveForEveryone, outOfTurn, Schema } from "../../src/entries/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
@@ -379,6 +380,21 @@ const Auction = game({
 const alone = { nodes: ["server"] }
 
 export const onRunners = {
+  "an edit of the rules keeps a turn and a lobby's timer running": () => {
+    const lobby = { timers: { begin: () => {} }, moves: { hurry: (_, ctx) => ctx.after(60_000, "begin") } }
+    const edition = (fingerprint: string) =>
+      withSource(turnsWith(60_000, { lobby, shownTimers: ["begin"] }), () => ({ digest: fingerprint, fingerprint }))
+    return story("runners", edition("a"), null, async (running, world) => {
+      await started(running, world)
+      await (await running.join("Cy", { room: "lobby" }) as Page).moves.hurry!()
+      running.close("Ada", "Bo", "Cy")
+      running.release = { ...running.release, game: edition("b") }
+      await running.restart("server")
+      near("timer", (await running.join("Ada") as Page).timeLeft(), 55_000, 5_000)
+      near("timer", (await running.join("Cy", { room: "lobby" }) as Page).timeLeft("begin"), 55_000, 5_000)
+    }, alone)
+  },
+
   "a database outage does not run out a turn": () =>
     story("runners", turnsWith(30_000), null, async (running, world) => {
       const [ada, bo] = await started(running, world)

@@ -49,7 +49,7 @@ const winHand = (state: State, ctx: PlayerContext) => {
   const points = Math.max(...Object.values(state.hands).map((hand) => hand.length))
   state.points[ctx.seat] += points
   append(state.log, ctx.name, `wins the hand: +${points}`)
-  ctx.turn([])
+  ctx.turn([], { ms: null })
   if (state.points[ctx.seat] >= ctx.options.pointsToWin) ctx.end({ winner: ctx.seat })
   else ctx.after(rules.pauseSeconds * 1000, "nextHand")
 }

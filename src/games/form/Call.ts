@@ -319,7 +319,7 @@ export class Call {
     const isShared = Array.isArray(given)
     const hasSecrets = form.privateView !== undefined
     const settings = optionsOf("turn", options, ["ms", "shown"]) as TurnSettings
-    const { ms = seats.length === 0 ? null : turns.ms ?? null, shown: isShown = !(isShared && hasSecrets) } = settings
+    const { ms = turns.ms ?? null, shown: isShown = !(isShared && hasSecrets) } = settings
     if (!isShown && !hasSecrets) throw new TypeError("ctx.turn: shown: false requires privateView.")
     if (ms !== null) {
       this.needClock("turn with ms")
@@ -327,7 +327,8 @@ export class Call {
     }
     if (!this.isInMatch("turn") || this.result !== null) return
     const waiting = seats.filter((seat) => this.before.seats.includes(seat))
-    const isOver = seats.length > 0 && waiting.length === 0
+    // Skipping a hidden turn would tell everybody that its players have left.
+    const isOver = seats.length > 0 && waiting.length === 0 && (isShown || ms === null)
     this.ownTurn = {
       seats,
       waiting,

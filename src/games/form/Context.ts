@@ -76,7 +76,7 @@ export interface Ending {
 }
 
 export interface TurnSettings {
-  /** The time limit, or null for none. @default the `ms` of the game's `turns`, and none for an empty list */
+  /** The time limit, or null for none. @default the `ms` of the game's `turns` */
   readonly ms?: number | null
   /** Whether every client learns whose turn it is. @default true, except for a list of seats in a game with `privateView` */
   readonly shown?: boolean

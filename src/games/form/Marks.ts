@@ -20,7 +20,9 @@ export const marksOf = (rule: Run): Marked => Reflect.get(rule, key) ?? { run: r
 
 /** The result calls the rule, so that one rule can use another. The rule itself may be in use without the mark. */
 const marked = (helper: string, rule: unknown, marks: Omit<Marked, "run">): never => {
-  if (typeof rule !== "function") throw new TypeError(`${helper} needs a function as its last argument.`)
+  if (typeof rule !== "function") {
+    throw new TypeError(`${helper} needs ${marks.takes ? "a schema, and then " : ""}a function as its last argument.`)
+  }
   const known = marksOf(rule as Run)
   return Object.assign((...given: ReadonlyArray<unknown>) => known.run(...given), {
     [key]: { ...known, ...marks }

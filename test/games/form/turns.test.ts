@@ -62,13 +62,24 @@ describe("turns", () => {
     assert.deepEqual([room.turn, room.state.log], [[3], ["1,3 waits for "]])
   })
 
-  it("can be a break, with a time limit only if it is given one", () => {
+  it("can be a break, which lasts as long as any other turn", () => {
     const { room, run } = scripted()
     run((ctx) => ctx.turn([]))
+    assert.deepEqual([room.turn, room.timeLeft()], [[], 10_000])
+    run((ctx) => ctx.turn([], { ms: null }))
     assert.deepEqual([room.turn, room.timeLeft()], [[], null])
     run((ctx) => ctx.turn([], { ms: 2_000 }))
     room.sleep(2_000)
     assert.deepEqual([room.turn, room.timeLeft()], [[1], 10_000])
+  })
+
+  it("take their whole time if they are hidden and their players have left", () => {
+    const { room, run } = scripted({ view: () => ({}), privateView: () => null })
+    room.leave(2)
+    run((ctx) => ctx.turn([2]))
+    assert.deepEqual([room.turn, room.timeLeft()], [[], 10_000])
+    room.sleep(10_000)
+    assert.deepEqual(room.turn, [3])
   })
 
   it("skip a seat that has left, and fail a rule that names only such seats for ever", () => {

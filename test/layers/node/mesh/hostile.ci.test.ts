@@ -62,9 +62,10 @@ const timely = (value: unknown, around: Around): unknown => {
     if (key !== "inputs" || !Array.isArray(inner)) return timely(inner, around)
     return inner.map((one, i) => [...one.slice(0, -2), i + 1, oneOf(inputs, around)])
   }
-  // A request with random seat tokens or a player's random options is refused, so most go without.
+  // A request with random seat tokens, accounts or options is refused, so most go without.
   const isRefused = (key: string) =>
-    ("tokenHash" in value && (key === "proof" || key === "next")) || ("color" in value && key === "options")
+    ("tokenHash" in value && /^(?:proof|next|account|alias|replaces|options)$/.test(key)) ||
+    ("color" in value && key === "options")
   const entries = Object.entries(value).filter(([key]) => !isRefused(key) || chance() < 0.2)
   return Object.fromEntries(entries.map(([key, inner]) => [key, said(key, inner)]))
 }

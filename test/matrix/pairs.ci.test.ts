@@ -91,6 +91,8 @@ describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
       const [ada, bo] = await both(running)
       const heard = [listen(ada), listen(bo)]
       await ada.moves.whisper!({ note: 2, to: bo.seat })
+      // All tabs closed at once, which was an outage for their players.
+      if (way === "tabs") await world.sleep(20_000)
       await until(world, () => viewOf(ada).deadlines === 1 && viewOf(bo).deadlines === 1)
       assert.deepEqual([ada.privateView, bo.privateView], hands)
       assert.deepEqual(heard, [["deadline"], ["note 2", "deadline"]])

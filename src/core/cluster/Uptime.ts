@@ -27,7 +27,7 @@ export class Uptime {
   private upAtMs: number | null = null
   private wasDown = false
   /** What earlier owners have left. Each epoch of a shard is another object. */
-  private readonly inherited = new WeakMap<object, Outages>()
+  private readonly inherited = new WeakMap<object, UptimeRecord>()
 
   /** Notes whether players can play on this runner now. Returns whether an outage has just ended. */
   look(isUp: boolean, nowMs: number): boolean {
@@ -44,15 +44,19 @@ export class Uptime {
     return this.inherited.has(shard)
   }
 
-  /** `ownedAtMs` is when this runner got the shard. Without a record, each room counts from its own last event. */
+  /**
+   * `ownedAtMs` is when this runner got the shard. The newest record counts. Without any, each room counts from its
+   * own last event.
+   */
   inherit(shard: object, record: UptimeRecord | null, ownedAtMs: number): void {
     const { outages = none, upAtMs = 0 } = record ?? {}
+    if (upAtMs <= (this.inherited.get(shard)?.upAtMs ?? -1)) return
     const gap: Outages = ownedAtMs - upAtMs < outageMinMs ? none : [[upAtMs, ownedAtMs]]
-    this.inherited.set(shard, [...outages, ...gap])
+    this.inherited.set(shard, { upAtMs, outages: [...outages, ...gap] })
   }
 
   outagesOf(shard: object, nowMs: number): Outages {
-    const inherited = this.inherited.get(shard) ?? none
+    const inherited = this.inherited.get(shard)?.outages ?? none
     return inherited.length + this.own.length === 0 ? none : latest([...inherited, ...this.own], nowMs)
   }
 }

@@ -118,7 +118,7 @@ export const start = Effect.fnUntraced(
     const fetch = yield* MigrationReceiver.make(context, shards, versions, transfers)
     yield* supervised("rooms that cannot be hosted", paced(sendEveryMs, idleMs, storeUnhosted(shards, transfers)))
     const expired = ExpiredRows.make(context, shards, storing, transfers)
-    const uptime = new UptimeRows(context, shards, storing)
+    const uptime = new UptimeRows(context, shards, storing, versions)
     if (game.has.timers) yield* supervised("uptime records", paced(recordEveryMs, recordEveryMs, uptime.write))
     const wake = yield* Waking.make(context, shards, { expired, fetch, transfers, uptime })
     yield* Retention.start(context, shards, { expired, versions, wake })

@@ -14,40 +14,58 @@ import { reservedName } from "./RoomJournal.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import type { Versions } from "./Versions.ts"
 
 const readRecord = bodyReader(UptimeRecord)
 const readsAtOnce = 4
 /** How often to look for sleeping rooms that have to wake soon. */
 const searchEveryMs = 10_000
 
-const nameOf = ({ shard }: OwnedShard): RoomId => reservedName(`uptime-${shard}`)
+const nameOf = (shard: number): RoomId => reservedName(`uptime-${shard}`)
 
 export class UptimeRows {
   /** When each shard was last seen to have a timer due soon. */
   private readonly nearAtMs = new Map<number, number>()
+  /** The shards for which an earlier owner of this version has left a record. */
+  private readonly recorded = new WeakSet<OwnedShard>()
   private searchedAtMs = -Infinity
   private writes = 0
 
   constructor(
     private readonly context: RunnerContext,
     private readonly shards: Shards,
-    private readonly storing: Storing
+    private readonly storing: Storing,
+    private readonly versions: Versions
   ) {}
 
   /** Call before a stored room with a timer is hosted. Returns false if the storage does not answer. */
-  read(shard: OwnedShard): Effect.Effect<boolean> {
-    const { group } = this.context
-    const { uptime } = this.shards
+  read(shard: OwnedShard, room?: RoomState): Effect.Effect<boolean> {
     return Effect.gen(this, function*() {
-      if (uptime.knows(shard)) return true
-      const rows = yield* this.storing.journal(group, nameOf(shard))
+      const isKnown = this.shards.uptime.knows(shard) || (yield* this.inherit(shard, this.context.group, shard.shard))
+      if (!isKnown || room?.migrated === undefined || this.recorded.has(shard)) return isKnown
+      // Until this version has records, those of the room's last one tell its sleep from an outage.
+      const groups = yield* this.versions.others
+      if (groups === null) return false
+      return yield* Effect.every(groups, (group) => this.inherit(shard, group, shardOf(group, room.room)))
+    })
+  }
+
+  /** Gives the shard the record of shard `number` in that group. */
+  private inherit(shard: OwnedShard, group: string, number: number): Effect.Effect<boolean> {
+    return Effect.gen(this, function*() {
+      const rows = yield* this.storing.journal(group, nameOf(number))
       if (rows === null) return false
       const record = rows.length === 0 ? null : readRecord(rows.at(-1)!.bytes)
       if (rows.length > 0 && record === null) {
         const result = "each room counts the outage from its last event"
-        yield* Effect.annotateLogs(Effect.logError("a record of uptime is damaged"), { shard: shard.shard, result })
+        yield* Effect.annotateLogs(Effect.logError("a record of uptime is damaged"), { shard: number, result })
       }
-      if (!uptime.knows(shard)) uptime.inherit(shard, record, this.shards.ownedAtMs(shard))
+      if (group === this.context.group) {
+        // A read that has overtaken this one may have been followed by this runner's own record.
+        if (this.shards.uptime.knows(shard)) return true
+        if (record !== null) this.recorded.add(shard)
+      }
+      this.shards.uptime.inherit(shard, record, this.shards.ownedAtMs(shard))
       return true
     })
   }
@@ -87,7 +105,7 @@ export class UptimeRows {
   private rowOf(shard: OwnedShard): JournalRow {
     const upAtMs = Math.round(this.context.wallMs())
     const record: UptimeRecord = { upAtMs, outages: this.shards.uptime.outagesOf(shard, upAtMs) }
-    const place = { room: nameOf(shard), shard: shard.shard, epoch: shard.lock.epoch, seq: ++this.writes as Seq }
+    const place = { room: nameOf(shard.shard), shard: shard.shard, epoch: shard.lock.epoch, seq: ++this.writes as Seq }
     return { ...place, isSnapshot: true, bytes: encodeBody(record, "msgpack") }
   }
 }

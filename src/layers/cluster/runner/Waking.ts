@@ -112,7 +112,7 @@ export const make = Effect.fnUntraced(
         const admitted = Effect.suspend(() => admit(shard, room, purpose === "close" ? "due" : purpose))
         const resume = (state: RoomState, cause?: "migrated" | "woken") =>
           Effect.gen(function*() {
-            if (state.time?.deadlineMs != null && !(yield* uptime.read(shard))) return yield* away
+            if (state.time?.deadlineMs != null && !(yield* uptime.read(shard, state))) return yield* away
             yield* admitted
             return shards.resume(shard, state, cause)
           })

@@ -73,6 +73,8 @@ const timely = (value: unknown, around: Around): unknown => {
 interface Scene {
   /** The minimum number of times that each message is sent. */
   readonly times?: number
+  /** Leaves out the other conversations, whose messages can keep these from being read. */
+  readonly only?: Conversation
   readonly dying?: ReadonlyArray<number>
   readonly options?: Omit<NonNullable<Parameters<typeof makeCluster>[0]>, "game">
   readonly game?: AnyGame
@@ -94,7 +96,7 @@ const takenBy = ({ Input, State }: AnyGame) => ({ inputs: valuesOf(Input, 40), s
 /** Sends all messages. Returns the components that failed, and the cluster after the sender has gone. */
 const afterAll = (
   state: string,
-  { dying = [], game = tally, options = {}, times = soaked(1, 8) }: Scene,
+  { dying = [], game = tally, only, options = {}, times = soaked(1, 8) }: Scene,
   taken: Pick<Around, "inputs" | "states"> = takenBy(game)
 ) =>
   Effect.gen(function*() {
@@ -109,9 +111,10 @@ const afterAll = (
     }
     const puppet = yield* Puppet.make(cluster.lan, liar, game, options.settings)
     yield* advance(1_000)
-    const inTurn = messages.map((message) => [chance(), message] as const).sort(([a], [b]) => a - b)
+    const inTurn = messages.filter(([name]) => name === (only ?? name)).map((message) => [chance(), message] as const)
+      .sort(([a], [b]) => a - b)
     let known: Reign | undefined
-    const turns = Math.ceil(times * messages.length / perTurn)
+    const turns = Math.ceil(times * inTurn.length / perTurn)
     for (let turn = 0; turn < turns && ended.length === 0; turn++) {
       const { reign } = Context.get(cluster.live()[0]!.context, Election).standing.pipe(Effect.runSync)
       known = reign ?? known
@@ -163,7 +166,7 @@ describe("a peer that sends arbitrary well-formed messages", () => {
         return true
       }
       const game = tallyOf({ tickRate: 5, Input: tally.Input.pipe(Schema.filter(isRight)) })
-      const { ended } = yield* afterAll("a planted fault", { game, times: 20 }, takenBy(tally))
+      const { ended } = yield* afterAll("a planted fault", { game, only: "input", times: 60 }, takenBy(tally))
       assert.isNotEmpty(ended.filter((detail) => detail.includes("planted")))
     }))
 })

@@ -1,5 +1,6 @@
 /** The host's tick loop. It ticks on schedule, and only while this node can assume that it is the host. */
 import { Duration, Effect } from "effect"
+import type { RoomId } from "../../../protocol/Ids.ts"
 import type { ElectionService } from "../../../services/Election.ts"
 import type { MediumService } from "../../../services/network/Medium.ts"
 import type { StallsService } from "../../../services/network/Stalls.ts"
@@ -19,6 +20,8 @@ const restMs = 1
 const earlyMs = 1.5
 /** After a stall, requests are dropped until this loop has seen it. In a slow game that must not take until the next tick. */
 const sleepMaxMs = 100
+/** Over the internet, a host orders at most this much play that no follower has acknowledged. */
+const unseenMaxMs = 2_000
 
 /** Never ends. `running` is open while there may be rooms to tick. */
 export const make = (
@@ -36,12 +39,19 @@ export const make = (
   }
 ): Effect.Effect<never> =>
   Effect.gen(function*() {
-    const { detector, nowMs, periodMs } = context
+    const { config, detector, nowMs, periodMs, store } = context
     const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
     const clock = yield* Effect.clock
     /** The reign may have ended while the tick waited for the lock. */
     const locked = (hosting: Hosting, step: () => Effect.Effect<unknown>): Effect.Effect<unknown> =>
       lock.run(Effect.suspend(() => context.hosting === hosting && hosting.running ? step() : Effect.void))
+    const isFarAhead = (room: RoomId): boolean => {
+      const { shown, state } = store.get(room)!
+      return shown !== null && Math.min(state.seq - shown.seq, state.clock - shown.clock) * periodMs > unseenMaxMs
+    }
+    /** Whether the host is cut off, or its links still stand but no longer carry its events. */
+    const isUnseen = ({ followers }: Hosting): boolean =>
+      followers.isCutOff(nowMs()) || (config.isInternet === true && followers.size > 0 && store.ids().some(isFarAhead))
     let restedAtMs = nowMs()
     let hasSlept = false
     while (true) {
@@ -82,7 +92,7 @@ export const make = (
       }
       hasSlept = false
       // Ticks that nobody sees would lengthen this side's log, until it outweighs the play that the others have seen.
-      if (hosting.followers.isCutOff(nowMs())) {
+      if (isUnseen(hosting)) {
         pace.paused()
         hosting.nextTickAt = nowMs() + Math.min(periodMs, sleepMaxMs)
         continue

@@ -13,17 +13,15 @@ export default defineConfig({
   // Relative URLs, so that the page works under any path.
   base: "./",
   resolve: { alias: [{ find: "phaser?url", replacement: `${phaser}?url` }] },
-  // No React plugin: esbuild's JSX support is enough for a production build.
-  esbuild: { jsx: "automatic" },
   build: {
     outDir: "../../../../dist/web",
     emptyOutDir: true,
     target,
     license: { fileName: "licences.md" },
-    rollupOptions: {
+    rolldownOptions: {
       // "use client" only matters for server-side rendering, which is not used.
-      onwarn: (warning, warn) => {
-        if (warning.code !== "MODULE_LEVEL_DIRECTIVE") warn(warning)
+      onLog: (level, log, report) => {
+        if (log.code !== "MODULE_LEVEL_DIRECTIVE") report(level, log)
       },
       input: ["src/showcase/page/index.html", "src/showcase/page/relay/index.html"]
     }

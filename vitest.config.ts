@@ -36,15 +36,10 @@ const projects: Options = {
   // Concurrent tests start processes.
   maxConcurrency: processors,
   pool: "forks",
-  poolOptions: {
-    forks: {
-      // Imports are loaded once per worker instead of once per file.
-      isolate: false,
-      minForks: 1,
-      maxForks: processors,
-      execArgv
-    }
-  },
+  // Imports are loaded once per worker instead of once per file.
+  isolate: false,
+  maxWorkers: processors,
+  execArgv,
   projects: [
     {
       name: "unit",
@@ -82,7 +77,8 @@ const serial = (include: ReadonlyArray<string>, testTimeoutMs: number): Options 
   globalSetup: ["test/journeys/process/setup.ts", "test/setup/scratch.ts"],
   setupFiles: ["test/setup/breathe.ts"],
   pool: "forks",
-  poolOptions: { forks: { minForks: 1, maxForks: 1, execArgv } },
+  maxWorkers: 1,
+  execArgv,
   testTimeout: testTimeoutMs,
   hookTimeout: 300_000
 })
@@ -119,7 +115,7 @@ const modes: Readonly<Record<string, () => Options>> = {
     server: { deps: { external: [/\/dist\//] } },
     pool: "forks",
     // One process for each file: most of them wait for the nodes that they start.
-    poolOptions: { forks: { minForks: 1, maxForks: 4 } },
+    maxWorkers: 4,
     testTimeout: 600_000,
     hookTimeout: 600_000,
     slowTestThreshold: 5000

@@ -23,7 +23,7 @@ const parts = [
   {
     name: "memory",
     // Without isolation, a worker loads the source once instead of once for each file.
-    options: [`--poolOptions.forks.maxForks=${availableParallelism()}`, "--no-isolate"],
+    options: [`--maxWorkers=${availableParallelism()}`, "--no-isolate"],
     includes: (/** @type {string} */ file) => !startsProcesses(file)
   },
   { name: "processes", options: [], includes: startsProcesses }

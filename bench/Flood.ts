@@ -77,14 +77,15 @@ interface Look {
 
 const look = (node: NodeProcess.NodeProcess) =>
   node.read(`${node.url}/metrics`, 2_000).pipe(
-    Effect.filterOrFail((text) => text !== null, () =>
-      new NodeProcess.BenchError({ detail: "The host does not answer." })),
+    Effect.filterOrFail(
+      (text) => text !== null,
+      () => new NodeProcess.BenchError({ detail: "The host does not answer." })
+    ),
     Effect.retry(Schedule.recurs(3)),
     Effect.map((text): Look => ({
       ticks: Array.from(
         text.matchAll(/^hostless_tick_deviation_seconds_bucket\{.*?le="([^"]+)".*?\} (\d+)/gm),
-        ([, bound, count]) =>
-          [bound === "+Inf" ? Infinity : Number(bound), Number(count)] as const
+        ([, bound, count]) => [bound === "+Inf" ? Infinity : Number(bound), Number(count)] as const
       ),
       residentMB: Number(/^hostless_resident_bytes(?:\{.*\})? (\S+)/m.exec(text)?.[1] ?? 0) / 1e6
     }))

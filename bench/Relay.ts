@@ -44,7 +44,7 @@ const options = {
 /** Runs to completion and returns the exit code. */
 const run = (setup: Setup): Effect.Effect<number, BenchError> =>
   Effect.async((resume) => {
-    const runner = join(root, "node_modules", "vite-node", "vite-node.mjs")
+    const runner = join(root, "node_modules", "vite-node", "dist", "cli.mjs")
     const child = spawn(process.execPath, [runner, "load.ts", JSON.stringify(setup)], {
       cwd: join(root, "bench", "relay"),
       stdio: ["ignore", "inherit", "inherit"]

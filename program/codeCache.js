@@ -1,6 +1,6 @@
 /**
- * Runs a CommonJS bundle with V8's code cache, which saves compiling it at every start. Node 20 has no cache of its own,
- * and cannot use one for ES modules.
+ * Runs a CommonJS bundle with V8's code cache, which saves compiling it at every start. Node's own cache holds
+ * only what is compiled while a module loads, and so lacks the functions that run later.
  */
 /// <reference lib="es2024.arraybuffer" />
 import {

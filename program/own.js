@@ -73,10 +73,6 @@ export const gameFile = (args) => {
 
 /** Why the game in this file cannot be run, or null. @param {string} file */
 export const problemWith = (file) => {
-  const runtime = ["bun", "deno"].find((name) => name in process.versions)
-  if (runtime !== undefined) {
-    return `hostless needs Node to run your own game, but this is ${runtime}. Use "npx hostless".`
-  }
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return `There is no file ${file}.`
   let entry = ""
   try {

@@ -32,7 +32,7 @@ const standIn = (library) => {
 /** @param {string} url */
 const isOwn = (url) => url.startsWith("file:") && !/\/node_modules\/(?!\.hostless\/)/.test(url)
 
-/** @type {import("node:module").ResolveHook} */
+/** @type {import("node:module").ResolveHookSync} */
 export const resolve = (specifier, context, next) => {
   const { conditions, parentURL = "" } = context
   const isProvided = Object.hasOwn(provided, specifier) && conditions.includes("import") && isOwn(parentURL)
@@ -40,8 +40,6 @@ export const resolve = (specifier, context, next) => {
   if (isProvided) return { url: standIn(specifier), shortCircuit: true }
   // The imports of a reloaded module are reloaded too, except for packages.
   const again = /[?&](again=\d+)/.exec(parentURL)?.[1]
-  const bypass = (/** @type {import("node:module").ResolveFnOutput} */ found) =>
-    again !== undefined && isOwn(found.url) ? { ...found, url: `${found.url}?${again}` } : found
   // Some packages are made for bundlers, and have directories such as `boardgame.io/core` as their entry points.
   const asDirectory = (/** @type {unknown} */ error) => {
     const isDirectory = /** @type {NodeJS.ErrnoException} */ (error).code === "ERR_UNSUPPORTED_DIR_IMPORT"
@@ -50,7 +48,7 @@ export const resolve = (specifier, context, next) => {
   }
   try {
     const found = next(specifier, context)
-    return found instanceof Promise ? found.then(bypass, asDirectory) : bypass(found)
+    return again !== undefined && isOwn(found.url) ? { ...found, url: `${found.url}?${again}` } : found
   } catch (error) {
     return asDirectory(error)
   }

@@ -33,7 +33,7 @@ const { output } = await build({
   // The app shares these with us. Other packages are bundled, because several are ES modules only.
   external: /^(?:effect|react|boardgame\.io|ws)(?:\/|$)/,
   checks: { ineffectiveDynamicImport: false, pluginTimings: false },
-  transform: { target: "node20", define: { "import.meta.env": "undefined" } },
+  transform: { target: "node26", define: { "import.meta.env": "undefined" } },
   output: {
     dir: resolve(given),
     format: "cjs",

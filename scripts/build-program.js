@@ -34,7 +34,7 @@ const bundle = (dir, input, output = {}) =>
     treeshake: { moduleSideEffects: (_, isExternal) => isExternal ? false : undefined },
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
     transform: {
-      target: "node20",
+      target: "node26",
       // A bundle cannot find the optional native add-ons of `ws` and `msgpackr`, which have JavaScript fallbacks.
       define: {
         "import.meta.env": "undefined",
@@ -73,7 +73,7 @@ const addonChunk = {
   load: { filter: { id: /addon$/ }, handler: (id) => id === "\0addon" ? `module.exports = require("${addon}")` : null }
 }
 
-/** Node 20 caches compiled code only for scripts, so the command is CommonJS. @param {string} dir */
+/** `program/codeCache.js` can cache only a script, so the command is CommonJS. @param {string} dir */
 const program = async (dir) => {
   const { output } = await bundle(
     dir,

@@ -10,6 +10,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, ut
 import { createRequire } from "node:module"
 import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
+import "../program/oldNode.js"
 
 const help = `Usage: node scripts/build.js [--if-needed] [--to-play | --studies]
 
@@ -208,19 +209,8 @@ const replace = (next, place) => {
   }
 }
 
-/** Vite's requirement, and `engines` in package.json. The built program also runs on older versions. */
-const isNodeTooOld = () => {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number)
-  return major === 20 ? minor < 19 : major === 22 ? minor < 12 : major < 22
-}
-
 /** @param {Target} target */
 const build = async ({ directory, stamp, steps, what }) => {
-  if (isNodeTooOld()) {
-    throw new Error(
-      `building needs Node 20.19 or 22.12 or newer, and this is ${process.versions.node}. Install one from https://nodejs.org.`
-    )
-  }
   // A fresh clone gets advice instead of an import error from each script.
   scriptOf("rolldown", "rolldown")
   const began = new Date()

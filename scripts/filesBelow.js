@@ -12,7 +12,7 @@ export const filesBelow = (root, below) => {
   if (!existsSync(directory)) return []
   return readdirSync(directory, { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => relative(root, join(entry.parentPath ?? entry.path, entry.name)).split(sep).join("/"))
+    .map((entry) => relative(root, join(entry.parentPath, entry.name)).split(sep).join("/"))
     .filter((path) => !/(?:^|\/)(?:node_modules|dist|compat\/releases)\//.test(path))
     .sort()
 }

@@ -9,17 +9,13 @@ import { writeImage } from "./release/image.js"
 import { archiveOf, writeExecutable, writeScript } from "./release/oneFile.js"
 import { playOnce } from "./release/trial.js"
 
-/**
- * The newest version that starts on a minimal Linux: later ones need libatomic, which Debian does not install by
- * default.
- */
-const nodeMajor = 24
+const nodeMajor = 26
 
 const help = `Usage: npm run package -- [script] [executable] [image] [--out DIR] [--node FILE]
 
 Builds files that run without installation: by default the script and the executable. Both are smoke-tested.
 
-  script       hostless.cjs, for machines with Node 20 or newer
+  script       hostless.cjs, for machines with Node ${nodeMajor} or newer
   executable   hostless-SYSTEM-PROCESSOR, for this platform, with Node included
   image        hostless-image.tar, an OCI image; needs Linux and umoci, but no container engine
 

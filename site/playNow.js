@@ -34,8 +34,7 @@ const reachOf = ({ relays, stun }) => {
 }
 
 /** @param {Servers} servers */
-export const playNowPage = (servers) =>
-  `---
+export const playNowPage = (servers) => `---
 sidebar: false
 aside: false
 ---
@@ -45,10 +44,10 @@ aside: false
 These games run entirely in your browser. There is no game server: every tab is a node, and one of them hosts.
 
 ${
-    Object.entries(games).map(([title, about]) =>
-      `- <a href="./play/${title.toLowerCase()}/index.html" target="_self"><strong>${title}</strong></a>. ${about}`
-    ).join("\n")
-  }
+  Object.entries(games).map(([title, about]) =>
+    `- <a href="./play/${title.toLowerCase()}/index.html" target="_self"><strong>${title}</strong></a>. ${about}`
+  ).join("\n")
+}
 
 ${reachOf(servers)}
 

@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
           check-latest: true
       - run: npm ci
       - name: Build and smoke-test the executable
@@ -55,7 +55,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm run release -- "${GITHUB_REF_NAME#v}" --dry-run
       - uses: actions/download-artifact@v4

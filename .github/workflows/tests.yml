@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages, and some tests create network namespaces and containers.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     timeout-minutes: 45
     steps:
@@ -41,7 +41,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run types

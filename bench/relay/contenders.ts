@@ -69,8 +69,10 @@ const socketIo = async (): Promise<Running> => {
       new Promise((done) => {
         const socket = io(`http://${host}:${port}`, { transports: ["websocket"], query: { channel }, forceNew: true })
         socket.on("event", heard)
-        socket.once("connect", () =>
-          done({ send: (move) => void socket.emit("event", move), close: async () => socket.disconnect() }))
+        socket.once(
+          "connect",
+          () => done({ send: (move) => void socket.emit("event", move), close: async () => socket.disconnect() })
+        )
       })
   }
 }

@@ -1,9 +1,9 @@
 /** The program in one file: a script for machines with Node, and a single executable application for those without. */
 import { createHash } from "node:crypto"
-import { chmodSync, copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { brotliCompressSync, constants } from "node:zlib"
-import { readJson, root, run } from "./commands.js"
+import { readJson, run } from "./commands.js"
 
 /** Packs a directory in the launcher's format. The output is reproducible. @param {string} directory */
 export const archiveOf = (directory) => {
@@ -24,8 +24,7 @@ export const archiveOf = (directory) => {
 /** @typedef {ReturnType<typeof archiveOf>} Archive */
 
 /** @param {Archive} archive @param {string} source the arguments of `Buffer.from` that give its bytes */
-const launcher = ({ files, id }, source) =>
-  `${readFileSync(join(import.meta.dirname, "launcher.cjs"), "utf8")}
+const launcher = ({ files, id }, source) => `${readFileSync(join(import.meta.dirname, "launcher.cjs"), "utf8")}
 exports.launch({ id: "${id}", files: ${files}, bytes: () => Buffer.from(${source}) })
 `
 
@@ -37,23 +36,11 @@ export const writeScript = (archive, file) =>
 
 /** @param {Archive} archive @param {string} file @param {{ node: string, scratch: string }} tools */
 export const writeExecutable = (archive, file, { node, scratch }) => {
-  const [main, program, output, config] = ["main.cjs", "program.br", "blob", "sea.json"].map((name) =>
-    join(scratch, name)
-  )
+  const [main, program, config] = ["main.cjs", "program.br", "sea.json"].map((name) => join(scratch, name))
   writeFileSync(main, launcher(archive, `require("node:sea").getRawAsset("program")`))
   writeFileSync(program, archive.bytes)
-  writeFileSync(config, JSON.stringify({ main, output, assets: { program }, disableExperimentalSEAWarning: true }))
-  run(node, "--experimental-sea-config", config)
-  copyFileSync(node, file)
-  chmodSync(file, 0o755)
-  const isMac = process.platform === "darwin"
-  if (isMac) run("codesign", "--remove-signature", file)
-  const marks = [
-    "--sentinel-fuse",
-    "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2",
-    "--macho-segment-name",
-    "NODE_SEA"
-  ]
-  run(process.execPath, join(root, "node_modules/postject/dist/cli.js"), file, "NODE_SEA_BLOB", output, ...marks)
-  if (isMac) run("codesign", "--sign", "-", file)
+  const settings = { main, output: file, assets: { program }, disableExperimentalSEAWarning: true }
+  writeFileSync(config, JSON.stringify(settings))
+  run(node, "--build-sea", config)
+  if (process.platform === "darwin") run("codesign", "--force", "--sign", "-", file)
 }

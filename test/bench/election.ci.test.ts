@@ -31,11 +31,10 @@ describe("the election benchmark's count of undone play", () => {
 
   it("includes each new loss of a surviving node, which breaks Raft's promise", () => {
     const node = (peerId: string, lossesTold: number) => ({ peerId, counters: { lossesTold } })
-    const undone = undoneBetween([node("a", 1), node("b", 0), node("killed", 1)], [
-      node("a", 2),
-      node("b", 1),
-      node("new", 1)
-    ])
+    const undone = undoneBetween(
+      [node("a", 1), node("b", 0), node("killed", 1)],
+      [node("a", 2), node("b", 1), node("new", 1)]
+    )
     assert.strictEqual(undone, 2)
     assert.deepStrictEqual(brokenIn({ election: "raft", undone, broken: [] }), ["play was undone 2 times"])
     assert.isEmpty(brokenIn({ election: "bully", undone, broken: [] }))

@@ -135,7 +135,7 @@ test("exported room and recording", async () => {
 
 test("tab: parties", async () => {
   mkdirSync(frozen(name, "tabs"), { recursive: true })
-  const viteNode = join("node_modules", "vite-node", "vite-node.mjs")
+  const viteNode = join("node_modules", "vite-node", "dist", "cli.mjs")
   await complete(root, executable, viteNode, "test/layers/tab/light/freeze.ts", frozen(name, "tabs", "parties.json.gz"))
 })
 

@@ -113,11 +113,14 @@ describe("Delta", () => {
   })
 
   it("skips subtrees that are the same object", () => {
-    const trap = new Proxy({}, {
-      ownKeys: () => {
-        throw new Error("looked into")
+    const trap = new Proxy(
+      {},
+      {
+        ownKeys: () => {
+          throw new Error("looked into")
+        }
       }
-    })
+    )
     deepStrictEqual(Delta.diff({ shared: trap, a: 1 }, { shared: trap, a: 2 }), { a: 2 })
   })
 

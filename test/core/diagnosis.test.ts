@@ -68,9 +68,11 @@ describe("the diagnosis", () => {
     const [finding] = diagnose({ ...calm, isQuotaUsedUp, network: { ...home, ...here }, stranded })
     return `${finding!.code}: ${finding!.causes.join(" ")}`
   }
-  const [strict, blocked, unnamed] = [{ nat: "strict" }, { stun: "silent", nat: "unknown" }, {
-    stun: "unnamed"
-  }] as const
+  const [strict, blocked, unnamed] = [
+    { nat: "strict" },
+    { stun: "silent", nat: "unknown" },
+    { stun: "unnamed" }
+  ] as const
 
   it.each<[Side, Side, string]>([
     [strict, strict, "strict-nat-both: strict-nat-both"],

@@ -52,10 +52,14 @@ describe("buffered inputs", () => {
     const buffer = new InputBuffer()
     for (const n of [11, 2, 1]) buffer.offer(seat(n), none, numbered(1, 5))
     const taken = buffer.take(2)
-    assert.deepStrictEqual(taken.map(([who, number]) => [who, number]) as unknown, [[1, 1], [1, 2], [2, 1], [2, 2], [
-      11,
-      1
-    ], [11, 2]])
+    assert.deepStrictEqual(taken.map(([who, number]) => [who, number]) as unknown, [
+      [1, 1],
+      [1, 2],
+      [2, 1],
+      [2, 2],
+      [11, 1],
+      [11, 2]
+    ])
   })
 
   it("respect the limits per seat and per tick, with a fair share for each seat", () => {

@@ -1,7 +1,7 @@
 /** Random room logs as a host would order them: numbered without gaps, across several reigns. */
 import { invariants } from "../../src/core/room/Invariants.ts"
-import * as Room from "../../src/core/room/Room.ts"
 import type { RoomState } from "../../src/core/room/Room.ts"
+import * as Room from "../../src/core/room/Room.ts"
 import type { Event } from "../../src/protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"

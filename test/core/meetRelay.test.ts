@@ -76,11 +76,14 @@ it("refuses what is outside its subset, with the reason", () => {
 it("limits the subscribers of a topic", () => {
   const relay = new MeetRelay(10)
   const clients = Array.from({ length: subscribersMax + 1 }, (_, n) => subscribe(relay, `${n}`))
-  assert.deepStrictEqual([inside(clients), clients.at(-1)!.received[0]], [subscribersMax, [
-    "CLOSED",
-    "s",
-    refusals.roomFull
-  ]])
+  assert.deepStrictEqual(
+    [inside(clients), clients.at(-1)!.received[0]],
+    [subscribersMax, [
+      "CLOSED",
+      "s",
+      refusals.roomFull
+    ]]
+  )
   clients[0]!.close()
   assert.isTrue(subscribe(relay, "late").isIn())
 })

@@ -130,11 +130,10 @@ describe("taking turns", () => {
       (now, seat) => pongPlay.join(now, seat as never, null!),
       pongPlay.initial(1, { seatsMax: 4 })
     )
-    assert.deepEqual([state.seats, Object.keys(state.paddles).length, state.phase], [
-      Math.min(4, count),
-      Math.min(4, count),
-      "serving"
-    ])
+    assert.deepEqual(
+      [state.seats, Object.keys(state.paddles).length, state.phase],
+      [Math.min(4, count), Math.min(4, count), "serving"]
+    )
     assert.isNull(schemaProblem(PongState, state, true))
     const started = pongPlay.step(state, [])
     assert.equal(pongPlay.join(started, 9 as never, null!), started)

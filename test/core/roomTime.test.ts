@@ -38,13 +38,10 @@ const hosting = (game: AnyGame = lettersOf(1, sleeping)) => {
   }
   const sequencer = new Sequencer(game, ClusterConfig.defaults, () => host.wallMs, supervisorOf(game))
   const profile = { name: "Ada", color: "#123456" }
-  host.order({ _tag: "opened", room, seed: 1, secret: "0".repeat(32), options: game.match?.defaults }, {
-    _tag: "seated",
-    seat: 1,
-    tokenHash: "1".repeat(64),
-    profile,
-    node
-  })
+  host.order(
+    { _tag: "opened", room, seed: 1, secret: "0".repeat(32), options: game.match?.defaults },
+    { _tag: "seated", seat: 1, tokenHash: "1".repeat(64), profile, node }
+  )
   host.ticks(1)
   return Object.assign(host, { sequencer, rules: game })
 }

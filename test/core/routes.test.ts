@@ -171,9 +171,10 @@ describe("frames at the meeting server", () => {
     const [a, b] = [join(relay, "x", "a"), join(relay, "x", "b")]
     for (let count = 0; count < 3; count++) a.send("b")
     relay.report(1)
-    assert.deepEqual([b.frames(), join(relay, "x", "c").states(), join(relay, "y", "d").states()], [2, ["used-up"], [
-      "available"
-    ]])
+    assert.deepEqual(
+      [b.frames(), join(relay, "x", "c").states(), join(relay, "y", "d").states()],
+      [2, ["used-up"], ["available"]]
+    )
     relay.report(hourMs)
     a.send("b", hourMs)
     assert.deepEqual([b.frames(), b.states()], [3, ["available", "used-up", "available"]])

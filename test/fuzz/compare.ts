@@ -41,7 +41,7 @@ for (const target of chosen) {
 
 for (const { close } of targets) await close?.()
 
-const [viteNode, count] = ["../../node_modules/vite-node/vite-node.mjs", "count.ts"]
+const [viteNode, count] = ["../../node_modules/vite-node/dist/cli.mjs", "count.ts"]
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
 const told = execFileSync(process.execPath, [viteNode!, count!, ...directories], { encoding: "utf8" })
 rmSync(scratch, { recursive: true })

@@ -11,7 +11,7 @@ interface Row {
   readonly edges: number
 }
 
-const [viteNode, config, main] = ["../../node_modules/vite-node/vite-node.mjs", "vite.config.ts", "main.ts"]
+const [viteNode, config, main] = ["../../node_modules/vite-node/dist/cli.mjs", "vite.config.ts", "main.ts"]
   .map((path) => fileURLToPath(new URL(path, import.meta.url))) as [string, string, string]
 
 test("fuzzing finds no bug, and gets coverage in every target", async () => {

@@ -261,9 +261,11 @@ const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 const eventRelay: Target = {
   name: "event relay",
   seeds: () => {
-    const lines = [Hello, Send].flatMap((schema) => valuesOf(schema, 12)).concat([{ history: 3 }, { ping: 1 }, {
-      bye: true
-    }])
+    const lines = [Hello, Send].flatMap((schema) => valuesOf(schema, 12)).concat([
+      { history: 3 },
+      { ping: 1 },
+      { bye: true }
+    ])
     const hello = { hello: { name: "Ada", heartbeat: true } }
     return lines.map((line) => Buffer.concat([hello, line].map((one) => encodeFrame(one, "json"))))
   },

@@ -99,10 +99,11 @@ describe("a host", () => {
     assert.match(lines[0]!, /"room-77".*health: Expected an integer/)
   })
 
-  it.each([[3_000_000, /^$/], [3_500_000, /"main" is getting large: it is 3\.34 MiB/], [
-    4_500_000,
-    /"main" is too large: it is 4\.29 MiB, and the limit is 4 MiB/
-  ]])("compares a state of %d bytes with the limit", (bytes, expected) => {
+  it.each([
+    [3_000_000, /^$/],
+    [3_500_000, /"main" is getting large: it is 3\.34 MiB/],
+    [4_500_000, /"main" is too large: it is 4\.29 MiB, and the limit is 4 MiB/]
+  ])("compares a state of %d bytes with the limit", (bytes, expected) => {
     assert.match(logsOf(Schema.Any, 1, () => [roomOf(new Uint8Array(bytes))]).join(), expected)
   })
 

@@ -24,9 +24,12 @@ it.each<[string, Schema.Schema.Any, unknown, unknown]>([
   ["an optional field", optional, { a: undefined }, {}],
   ["an exact one", listOf({ a: Schema.optionalWith(Schema.Int, { exact: true }) }), { a: undefined }, {}],
   ["a required one that allows it", listOf({ a: Schema.UndefinedOr(Schema.Int) }), { a: undefined }, {}],
-  ["an unknown one", listOf({ a: Schema.Unknown, b: Schema.Any }), { a: undefined, b: [{ c: undefined }] }, {
-    b: [{}]
-  }],
+  [
+    "an unknown one",
+    listOf({ a: Schema.Unknown, b: Schema.Any }),
+    { a: undefined, b: [{ c: undefined }] },
+    { b: [{}] }
+  ],
   ["a record's entry", Schema.Array(Schema.Record({ key: Schema.String, value: Schema.Int })), { a: undefined }, {}],
   ["fields that State does not name", optional, { b: undefined, c: 1 }, { c: 1 }],
   ["a required field", listOf({ a: Schema.Int }), { a: undefined }, null],

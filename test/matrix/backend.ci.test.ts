@@ -37,10 +37,11 @@ it("servers: a sleeping room whose migration has failed is listed as suspended",
       await asleep()
       await running.update(shopFor(way, { version: 2, migrations: { 1: () => "wrong" } }))
       check("command", await reasonOf(send(1)), "unreadable")
-      check("listed", [await listed({ status: "suspended", account: ada }), await listed({ status: "asleep" })], [
-        [id],
-        []
-      ])
+      check(
+        "listed",
+        [await listed({ status: "suspended", account: ada }), await listed({ status: "asleep" })],
+        [[id], []]
+      )
       check("inspected", (await new Inspector(running, world).inspect({ id })).status, "suspended")
       await rooms().delete(id)
       check("deleted", await listed(), [])

@@ -93,9 +93,11 @@ export const deletions = {
       await running.start("A")
       await untilGone(steps)
       await reboot()
-      check("spared", [await listed(), await items(roomOf("expired")), filesWith(steps, ada)], [[roomOf("expired")], [
-        1
-      ], []])
+      check(
+        "spared",
+        [await listed(), await items(roomOf("expired")), filesWith(steps, ada)],
+        [[roomOf("expired")], [1], []]
+      )
     }
   },
 

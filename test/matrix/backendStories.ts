@@ -9,10 +9,11 @@ export const stories = {
     tell: async ({ create, items, listed, rooms, running, send, until }) => {
       check("repeats", (await Promise.all([create(), create()])).filter(({ isRepeat }) => isRepeat).length, 1)
       check("other seats", await reasonOf(create(id, [cy])), "conflict")
-      check("no room", [await reasonOf(send(1, roomOf("none"))), await reasonOf(items(roomOf("none")))], [
-        "not-found",
-        "not-found"
-      ])
+      check(
+        "no room",
+        [await reasonOf(send(1, roomOf("none"))), await reasonOf(items(roomOf("none")))],
+        ["not-found", "not-found"]
+      )
       const room = await running.join(bo, { room: id })
       check("seat", room.seat, 2)
       check("stranger", await reasonOf(running.join(cy, { room: id })) !== null, true)

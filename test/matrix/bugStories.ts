@@ -51,10 +51,10 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         assert.lengthOf((await running.roomOf("Ada")).players, 1)
         assert.isNull(await ledger.move("Ada", { note: "none" }))
         if (mode.engine !== "tabs") {
-          assert.sameMembers([...new Set(reported.map(({ result, room, rule }) => `${room} ${rule} ${result}`))], [
-            "table moves.play refused",
-            "table join refused"
-          ])
+          assert.sameMembers(
+            [...new Set(reported.map(({ result, room, rule }) => `${room} ${rule} ${result}`))],
+            ["table moves.play refused", "table join refused"]
+          )
           assert.deepInclude(reported[0]!.event, {
             by: 1,
             actions: [{ move: "play", arg: { note: "fail", move: "Ada-3" }, parsed: true }]

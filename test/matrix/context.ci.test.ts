@@ -299,11 +299,10 @@ it("the inspector shows the game's own state, and rewinds its dice and timers", 
     await control("step", { by: -2, unit: "move" })
     const { deadlineInMs, state } = (await inspect()).position
     assert.deepEqual(Object.keys(state as object).sort(), ["hidden", "missed", "peeking", "points", "turn"])
-    assert.deepEqual([ada.view!.points, ada.view!.peeking, ada.privateView!.die], [
-      { 1: 0, 2: 0 },
-      [1],
-      state.hidden[1]
-    ])
+    assert.deepEqual(
+      [ada.view!.points, ada.view!.peeking, ada.privateView!.die],
+      [{ 1: 0, 2: 0 }, [1], state.hidden[1]]
+    )
     near(deadlineInMs, 1_500)
     await control("play")
     await ada.moves.roll(3)

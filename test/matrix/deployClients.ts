@@ -111,10 +111,10 @@ const stories = {
     await ada.moves.play!({ move: "old" })
     await running.redeploy({ game: gameOf(way, "strict", { State: Strict }) })
     await world.sleep(3_000)
-    assert.deepEqual([ada.connection.status, await ada.moves.play!({ move: "new" }).catch(({ reason }) => reason)], [
-      "suspended",
-      "cancelled"
-    ])
+    assert.deepEqual(
+      [ada.connection.status, await ada.moves.play!({ move: "new" }).catch(({ reason }) => reason)],
+      ["suspended", "cancelled"]
+    )
   },
 
   "an open page gets its seat back once the rules are corrected": async ({ one, running, way, world }) => {

@@ -137,8 +137,10 @@ it("runners: a committed game forgets a seated player, whose match goes on", () 
       await rooms().erase(ada)
       await other.moves.add!(1)
       const { players, state } = await rooms().read("table")
-      check("kept", [players.map(({ account }) => account), (state as State).accounts, await items("table")], [[bo], [
-        bo
-      ], [1]])
+      check(
+        "kept",
+        [players.map(({ account }) => account), (state as State).accounts, await items("table")],
+        [[bo], [bo], [1]]
+      )
     }
   }))

@@ -147,10 +147,10 @@ it("names the field of an invalid message, and disconnects a client that sends m
     for (const [message, field] of joins) {
       const refused = open(null)
       refused.send(message)
-      assert.deepEqual([(await refused.until(() => refused.end)).reason, refused.of("error")[0]!.field], [
-        "invalid",
-        field
-      ])
+      assert.deepEqual(
+        [(await refused.until(() => refused.end)).reason, refused.of("error")[0]!.field],
+        ["invalid", field]
+      )
     }
     for (const [message, field] of before) assert.equal(await fieldOf(message), field, JSON.stringify(message))
     client.send(join)
@@ -233,9 +233,10 @@ it("stays ready on another server, and pauses a match only while the program is 
     await bo.until(() => bo.state.match!.stage === "playing")
     const { length } = bo.messages
     await world.sleep(2_000)
-    assert.deepEqual([...new Set(bo.messages.slice(length).map((one) => "state" in one && one.state.match!.stage))], [
-      "playing"
-    ])
+    assert.deepEqual(
+      [...new Set(bo.messages.slice(length).map((one) => "state" in one && one.state.match!.stage))],
+      ["playing"]
+    )
     ada.isFrozen = true
     await bo.until(() => bo.state.match!.stage === "frozen", 2_000)
     ada.isFrozen = false

@@ -19,8 +19,7 @@ export const ofGame: Record<string, Message> = {
   "sleeping, committed": thrownBy({ lifetime: { roomMs: 60_000 } })
 }
 
-export const sourceWith = (members: string) =>
-  `import { Schema } from "effect"
+export const sourceWith = (members: string) => `import { Schema } from "effect"
 import { game } from "hostless/games"
 export default game({
   name: "plain", tickRate: 10, players: { max: 4 }, State: Schema.Struct({ n: Schema.Int }),

@@ -30,29 +30,30 @@ interface Stage<Options, Opened> {
   readonly open: (name: string | undefined, options?: Options) => Promise<Opened>
 }
 
-const onServers = (
-  way: Way,
-  tell: (stage: Stage<JoinOptions, Room>) => Promise<void>,
-  rules = game,
-  hooks: typeof accounts | null = null
-) =>
-() =>
-  story(way, rules, hooks, (running, world) => {
-    const browser = new Browser("shared")
-    const open = async (name: string | undefined, options?: JoinOptions) => {
-      const tab = {
-        name,
-        storage: new WebStorage(),
-        browser: browser.profile(new Thread(world).clock, {}),
-        ...options
+const onServers =
+  (
+    way: Way,
+    tell: (stage: Stage<JoinOptions, Room>) => Promise<void>,
+    rules = game,
+    hooks: typeof accounts | null = null
+  ) =>
+  () =>
+    story(way, rules, hooks, (running, world) => {
+      const browser = new Browser("shared")
+      const open = async (name: string | undefined, options?: JoinOptions) => {
+        const tab = {
+          name,
+          storage: new WebStorage(),
+          browser: browser.profile(new Thread(world).clock, {}),
+          ...options
+        }
+        const room = await running.visit("tab", tab)
+        room.onError(() => {})
+        await world.sleep(200)
+        return room
       }
-      const room = await running.visit("tab", tab)
-      room.onError(() => {})
-      await world.sleep(200)
-      return room
-    }
-    return tell({ world, browser, open })
-  })
+      return tell({ world, browser, open })
+    })
 
 const closedTabs = async ({ browser, open, world }: Stage<JoinOptions, Room>) => {
   const [ada, bo, twin] = [await open("Ada"), await open("Bo"), await open("Ada")]

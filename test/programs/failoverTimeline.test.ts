@@ -29,17 +29,27 @@ const recordOf = (peerId: PeerId, peer: PeerId, messages: Array<Message>, notes:
 
 describe("the timeline of a failover", () => {
   const records = [
-    recordOf(newHost, follower, [
-      [113, "received", 7, "progress", "sync-answer"],
-      [114, "sent", 1, "replication", "events"],
-      [118, "sent", 2, "replication", "packed"],
-      [135, "sent", 3, "replication", "packed"]
-    ], [{ atMs: 50, role: "host" }, { atMs: 104, about: oldHost }, { atMs: 110, role: "host" }]),
-    recordOf(follower, newHost, [
-      [115, "received", 1, "replication", "events"],
-      [119, "received", 2, "replication", "packed"],
-      [136, "received", 3, "replication", "packed"]
-    ], [{ atMs: 60, label: "first tick" }, { atMs: 120, label: "first tick" }])
+    recordOf(
+      newHost,
+      follower,
+      [
+        [113, "received", 7, "progress", "sync-answer"],
+        [114, "sent", 1, "replication", "events"],
+        [118, "sent", 2, "replication", "packed"],
+        [135, "sent", 3, "replication", "packed"]
+      ],
+      [{ atMs: 50, role: "host" }, { atMs: 104, about: oldHost }, { atMs: 110, role: "host" }]
+    ),
+    recordOf(
+      follower,
+      newHost,
+      [
+        [115, "received", 1, "replication", "events"],
+        [119, "received", 2, "replication", "packed"],
+        [136, "received", 3, "replication", "packed"]
+      ],
+      [{ atMs: 60, label: "first tick" }, { atMs: 120, label: "first tick" }]
+    )
   ]
   const failover = { failedAtMs: 100, failoverMs: 27, follower, newHost, oldHost }
 

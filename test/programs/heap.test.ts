@@ -22,7 +22,7 @@ const youngAfter = async (megabytesPerSecond: number, flags: ReadonlyArray<strin
     }
     console.log(String(getHeapSpaceStatistics().find((one) => one.space_name === "new_space").space_size / 2 ** 20))`
   const { stderr, stdout } = await promisify(execFile)(
-    process.env["TEST_NODE"] ?? process.execPath,
+    process.execPath,
     [...flags, "--input-type=module", "-e", script],
     { env: { ...process.env, NODE_OPTIONS } }
   )

@@ -29,9 +29,7 @@ it.each<[string, Definition, Definition]>([
   ["lifetime", { lifetime: { roomMs: 1_000 } }, { lifetime: { roomMs: 2_000 } }],
   ["timers", {}, { timers: { turn: same } }],
   ["onWake", { onWake: same }, {}],
-  ["moves", { moves: { cheer: move(Schema.Int, same) } }, {
-    moves: { cheer: moveForEveryone(Schema.Int, same) }
-  }],
+  ["moves", { moves: { cheer: move(Schema.Int, same) } }, { moves: { cheer: moveForEveryone(Schema.Int, same) } }],
   ["pauseWhenAway, step", lobby, { ...lobby, pauseWhenAway: false }],
   ["Options", lobby, { ...lobby, Options: Schema.Struct({ size: Schema.optional(Schema.Int) }) }],
   ["Input, tickRate", {}, { tickRate: 7, Input: Schema.Literal("other") }]

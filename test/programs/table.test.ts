@@ -44,10 +44,14 @@ describe("a table", () => {
   })
 
   test("is not widened by emphasis", () => {
-    const inked = Table.format([{ ...columns[0]!, ink: () => Ink.colored.bad }, columns[1]!], [{
-      name: "Ada",
-      score: 1
-    }], Ink.colored)
+    const inked = Table.format(
+      [{ ...columns[0]!, ink: () => Ink.colored.bad }, columns[1]!],
+      [{
+        name: "Ada",
+        score: 1
+      }],
+      Ink.colored
+    )
     // oxlint-disable-next-line no-control-regex -- it is these that are taken out
     assert.deepEqual(inked.map((line) => line.replace(/\u001b\[\d+m/g, "")), ["  name  score", "  Ada       1"])
     assert.include(inked[1]!, "\u001b[31mAda \u001b[39m")

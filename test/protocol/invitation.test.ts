@@ -12,13 +12,16 @@ describe("an invitation", () => {
   it("keeps its text and its keys from release to release", () => {
     const { discovery, links, signalling, topic } = Invitation.keysOf(invitation)
     const keys = [links, discovery, signalling].map((key) => Buffer.from(key).toString("hex").slice(0, 16))
-    assert.deepEqual([text, ...keys, topic], [
-      "h1-000g40r40m30e209185gr38e1zwrpmb1",
-      "7270c7c28fb3d32a",
-      "4f3bf88b313a7562",
-      "50085f4537bebaca",
-      "f1d1ec8a38f34b3ca5002628339a6d19"
-    ])
+    assert.deepEqual(
+      [text, ...keys, topic],
+      [
+        "h1-000g40r40m30e209185gr38e1zwrpmb1",
+        "7270c7c28fb3d32a",
+        "4f3bf88b313a7562",
+        "50085f4537bebaca",
+        "f1d1ec8a38f34b3ca5002628339a6d19"
+      ]
+    )
   })
 
   it("is different each time", () => {

@@ -79,10 +79,12 @@ describe("a page's URL", () => {
   const root = { invitation, match: "", inviter: "Ada" }
   const own = `#join=${secret}`
 
-  it.each([["?tv", `?tv${own}`], [`#/join%3D${secret}).`, own], ["#/lobby", "#/lobby"], [
-    `#/a?join=${secret}`,
-    `#/a?join=${secret}`
-  ]])(
+  it.each([
+    ["?tv", `?tv${own}`],
+    [`#/join%3D${secret}).`, own],
+    ["#/lobby", "#/lobby"],
+    [`#/a?join=${secret}`, `#/a?join=${secret}`]
+  ])(
     "%s becomes %s, and still leads to the game",
     (before, after) => {
       const page = pageAt(site + before)

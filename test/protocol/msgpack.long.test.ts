@@ -67,8 +67,10 @@ const value = (depthLeft: number): Bytes => {
     ]
 }
 
-const nested =
-  (): Bytes => [...times(depthMax - 3 + below(5), () => pick([[0x91], [0x81, 0xa1, 0x61]])).flat(), ...value(2)]
+const nested = (): Bytes => [
+  ...times(depthMax - 3 + below(5), () => pick([[0x91], [0x81, 0xa1, 0x61]])).flat(),
+  ...value(2)
+]
 
 const altered = (bytes: Bytes): Bytes => {
   const at = below(bytes.length)

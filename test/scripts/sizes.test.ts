@@ -8,9 +8,12 @@ it("a size may shrink, or grow by up to a tenth", () => {
 })
 
 it("a size cannot escape the check by lacking a figure or a measurement", () => {
-  assert.sameMembers([...compare({ gone: 1, empty: 1 }, { added: 1, empty: 0 }).problems], [
-    `"added" has no recorded figure.`,
-    `"gone" is recorded, but was not measured.`,
-    `"empty" is recorded, but was not measured.`
-  ])
+  assert.sameMembers(
+    [...compare({ gone: 1, empty: 1 }, { added: 1, empty: 0 }).problems],
+    [
+      `"added" has no recorded figure.`,
+      `"gone" is recorded, but was not measured.`,
+      `"empty" is recorded, but was not measured.`
+    ]
+  )
 })

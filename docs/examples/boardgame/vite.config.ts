@@ -3,6 +3,5 @@ import { defineConfig } from "vite"
 
 export default defineConfig({
   plugins: [hostless({ game: "./game.ts" })],
-  esbuild: { jsx: "automatic" },
   build: { chunkSizeWarningLimit: 1_000 }
 })

@@ -146,8 +146,8 @@ export const stateOf = (
     moderation: stable(before?.moderation, {
       isModerator: mayDecide &&
         seenFrom(circumstances.tab?.party, cluster)?.rooms.some(({ isOurs, room }) =>
-            isOurs === true && room === shown.view.room
-          ) === true,
+          isOurs === true && room === shown.view.room
+        ) === true,
       isLocked: shown.view.moderation?.isLocked === true
     }),
     link: circumstances.link

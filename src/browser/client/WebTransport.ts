@@ -21,7 +21,7 @@ export interface WebOptions {
    */
   readonly key?: string | undefined
   /**
-   * The WebSocket class. In Node 20, pass that of the `ws` package.
+   * The WebSocket class, such as that of the `ws` package.
    * @default globalThis.WebSocket
    */
   readonly WebSocket?: WebSocketClass | undefined

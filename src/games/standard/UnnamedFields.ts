@@ -45,9 +45,10 @@ export const unnamedFieldFinder = (root: Json): (value: unknown) => Problem | nu
       if (value instanceof Uint8Array || value === undefined) return true
       if (type !== undefined && ![type].flat().some((one) => isOfType(one, value))) return false
       if (isContainer(value)) {
-        return required.every((name) => name in value) && Object.entries(value).every(([key, part]) =>
-          partsAt(json, key, Array.isArray(value)).every((one) => mayFit(one, part))
-        )
+        return required.every((name) => name in value) &&
+          Object.entries(value).every(([key, part]) =>
+            partsAt(json, key, Array.isArray(value)).every((one) => mayFit(one, part))
+          )
       }
       if (("const" in json ? [json.const] : json.enum)?.includes(value) === false) return false
       if (typeof value === "string") return pattern === undefined || matches(pattern, value) !== false

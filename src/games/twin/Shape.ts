@@ -27,10 +27,8 @@ const prototypeSource = (): string => {
 /** Of the keys, only their quoted text enters the source. */
 const sourceOf = (keys: ReadonlyArray<string>): string => {
   const names = keys.map((key) => JSON.stringify(key))
-  const values = names.map((name, at) =>
-    `now = record[${name}]
-    if (now !== scalars[${at}] || (now === 0 && 1 / now < 0)) return false`
-  )
+  const values = names.map((name, at) => `now = record[${name}]
+    if (now !== scalars[${at}] || (now === 0 && 1 / now < 0)) return false`)
   return `return (record, scalars) => {
     let now, at = 0
     ${values.join("\n")}

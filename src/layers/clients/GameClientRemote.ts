@@ -193,30 +193,33 @@ const make = Effect.fnUntraced(function*(
   const run = yield* runner("server list updates")
   let hasWarned = false
   const clock = yield* Effect.clock
-  const driver = new SessionDriver({
-    dateMs: () => clock.unsafeCurrentTimeMillis(),
-    games,
-    behind: (detail) => {
-      if (!hasWarned) run(Effect.annotateLogs(Effect.logWarning("waiting for an updated server"), { detail }))
-      hasWarned = true
+  const driver = new SessionDriver(
+    {
+      dateMs: () => clock.unsafeCurrentTimeMillis(),
+      games,
+      behind: (detail) => {
+        if (!hasWarned) run(Effect.annotateLogs(Effect.logWarning("waiting for an updated server"), { detail }))
+        hasWarned = true
+      },
+      outdated: (detail) => Deferred.unsafeDone(playing, new ServerListError({ detail })),
+      inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),
+      diverged: (detail) => void run(Effect.annotateLogs(Effect.logWarning("rules diverged"), { detail })),
+      endpoint,
+      welcomed: ({ accounts, game }) =>
+        Deferred.unsafeDone(
+          playing,
+          accounts === true
+            ? new ServerListError({
+              detail: `The servers admit only players who have signed in. Use the app of ${game}.`
+            })
+            : Object.hasOwn(games, game)
+            ? Effect.succeed(games[game]!)
+            : new ServerListError({ detail: `The servers play ${game}, which this program does not know.` })
+        ),
+      learn: (places) => void run(servers.learn(places))
     },
-    outdated: (detail) => Deferred.unsafeDone(playing, new ServerListError({ detail })),
-    inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),
-    diverged: (detail) => void run(Effect.annotateLogs(Effect.logWarning("rules diverged"), { detail })),
-    endpoint,
-    welcomed: ({ accounts, game }) =>
-      Deferred.unsafeDone(
-        playing,
-        accounts === true
-          ? new ServerListError({
-            detail: `The servers admit only players who have signed in. Use the app of ${game}.`
-          })
-          : Object.hasOwn(games, game)
-          ? Effect.succeed(games[game]!)
-          : new ServerListError({ detail: `The servers play ${game}, which this program does not know.` })
-      ),
-    learn: (places) => void run(servers.learn(places))
-  }, { foresees, sender: randomToken() })
+    { foresees, sender: randomToken() }
+  )
   yield* Effect.addFinalizer(() => Effect.sync(() => driver.put({ _tag: "close" })))
   yield* supervised("server connection", ServerConnection.maintain(endpoint, driver))
   const game = yield* Deferred.await(playing)

@@ -151,8 +151,10 @@ export const make = Effect.fnUntraced(
       notices,
       watch: (room) =>
         Stream.unwrapScoped(
-          Effect.map(watching(room), () =>
-            Stream.filterMap(replica.shown(room), Option.liftNullable(viewing(game, ruleRunner))))
+          Effect.map(
+            watching(room),
+            () => Stream.filterMap(replica.shown(room), Option.liftNullable(viewing(game, ruleRunner)))
+          )
         ),
       follow: (room, listener, onFault) =>
         Effect.gen(function*() {

@@ -27,16 +27,19 @@ export const ask = (address: string, playerKey?: PlayerKey): Effect.Effect<Serve
     if (playerKey !== undefined) endpoint.seal(PlayerKeys.ofPlayer(playerKey, yield* SecureRandom))
     const welcome = yield* Deferred.make<typeof Welcome.Type, ServerListError>()
     const fail = (detail: string): void => Deferred.unsafeDone(welcome, new ServerListError({ detail }))
-    const driver = new SessionDriver({
-      endpoint,
-      dateMs: () => clock.unsafeCurrentTimeMillis(),
-      games: {},
-      welcomed: (message) => Deferred.unsafeDone(welcome, Effect.succeed(message)),
-      behind: fail,
-      outdated: fail,
-      inputRefused: ignore,
-      learn: ignore
-    }, { sender: randomToken() })
+    const driver = new SessionDriver(
+      {
+        endpoint,
+        dateMs: () => clock.unsafeCurrentTimeMillis(),
+        games: {},
+        welcomed: (message) => Deferred.unsafeDone(welcome, Effect.succeed(message)),
+        behind: fail,
+        outdated: fail,
+        inputRefused: ignore,
+        learn: ignore
+      },
+      { sender: randomToken() }
+    )
     yield* supervised("server connection", ServerConnection.maintain(endpoint, driver))
     const { accounts, game } = yield* welcome
     if (accounts === true) return { game, rooms: null }

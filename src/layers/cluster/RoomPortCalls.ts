@@ -67,8 +67,10 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, answe
 
   const send = (to: PeerId, call: PortCall): Effect.Effect<RoomAnswer> =>
     to === self && answerHere !== undefined
-      ? Effect.orElseSucceed(Effect.timeout(answerHere({ _tag: "port", call }, self), answerWithinMs), () =>
-        RoomCalling.later)
+      ? Effect.orElseSucceed(
+        Effect.timeout(answerHere({ _tag: "port", call }, self), answerWithinMs),
+        () => RoomCalling.later
+      )
       : callOther(to, { _tag: "port", call })
 
   const ask = <C extends PortCall>(call: C): Effect.Effect<RoomAnswerOf<C["_tag"]>, RoomsError> =>

@@ -65,9 +65,11 @@ export const layerOf = <E, R>(
 ): Layer.Layer<TrustedKeys, E, Exclude<R, Scope.Scope> | NodeIdentity> =>
   Layer.scoped(
     TrustedKeys,
-    Effect.flatMap(NodeIdentity, ({ keyPair }) =>
-      Effect.tap(keys, (trusted) =>
-        trusted?.register(Encoding.encodeHex(keyPair!.publicKey)) ?? Effect.void))
+    Effect.flatMap(
+      NodeIdentity,
+      ({ keyPair }) =>
+        Effect.tap(keys, (trusted) => trusted?.register(Encoding.encodeHex(keyPair!.publicKey)) ?? Effect.void)
+    )
   )
 
 /** Provides a runner's `TrustedKeys` from its storage. */

@@ -94,7 +94,7 @@ export class Watchdog {
 
   /** Null in a worker thread, and where the inspector or threads are missing or forbidden. */
   static start(): Watchdog | null {
-    if (!isMainThread || process.versions["bun"] !== undefined || process.versions["deno"] !== undefined) return null
+    if (!isMainThread) return null
     try {
       const session = new (process.getBuiltinModule("node:inspector").Session)()
       session.connect()

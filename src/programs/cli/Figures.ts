@@ -55,13 +55,14 @@ export const progress = (done: number, total: number, note: string): void => {
 }
 
 /** Prints a report as text or JSON, and fails unless it is sound. */
-export const printReport = <Report>(
-  { json }: { readonly json: boolean },
-  describe: (report: Report) => string,
-  isSound: (report: Report) => boolean
-) =>
-(report: Report): Effect.Effect<void> =>
-  Effect.zipRight(
-    Console.log(json ? JSON.stringify(report, null, 2) : describe(report)),
-    isSound(report) ? Effect.void : ExitCode.failed
-  )
+export const printReport =
+  <Report>(
+    { json }: { readonly json: boolean },
+    describe: (report: Report) => string,
+    isSound: (report: Report) => boolean
+  ) =>
+  (report: Report): Effect.Effect<void> =>
+    Effect.zipRight(
+      Console.log(json ? JSON.stringify(report, null, 2) : describe(report)),
+      isSound(report) ? Effect.void : ExitCode.failed
+    )

@@ -111,17 +111,20 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
     const { guest, invitation } = privacy
     const { placed, runner } = yield* running
     const links = { linkPort: Option.getOrUndefined(given.linkPort), advertise: Option.getOrUndefined(given.advertise) }
-    const run = onLinkPort(links, (port) =>
-      placed({ ...given, linkPort: Option.fromNullable(port) }, (where) =>
-        runner({
-          ...options,
-          ...where,
-          invitation,
-          guest,
-          journalSync: Option.getOrUndefined(given.journalSync),
-          newGame: Option.getOrUndefined(given.newGame),
-          undoVersion: Option.getOrUndefined(given.undoVersion)
-        }, privacy)))
+    const run = onLinkPort(
+      links,
+      (port) =>
+        placed({ ...given, linkPort: Option.fromNullable(port) }, (where) =>
+          runner({
+            ...options,
+            ...where,
+            invitation,
+            guest,
+            journalSync: Option.getOrUndefined(given.journalSync),
+            newGame: Option.getOrUndefined(given.newGame),
+            undoVersion: Option.getOrUndefined(given.undoVersion)
+          }, privacy))
+    )
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")

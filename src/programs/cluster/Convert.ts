@@ -43,10 +43,14 @@ const convert = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<t
     import("../../layers/node/conversion/Conversion.ts")
   )
   const file = dataDir && EmbeddedStorage.fileIn(dataDir, game.name, cluster)
-  const { newest, paths } = yield* convertMajority(given.sources.map(expandHome), { game: game.name, cluster }, {
-    allowsMinority: given.acceptLoss,
-    fill: url === null ? fillFile({ file: file! }) : (contents) => fill(url, `${game.name}/${cluster}`, contents)
-  })
+  const { newest, paths } = yield* convertMajority(
+    given.sources.map(expandHome),
+    { game: game.name, cluster },
+    {
+      allowsMinority: given.acceptLoss,
+      fill: url === null ? fillFile({ file: file! }) : (contents) => fill(url, `${game.name}/${cluster}`, contents)
+    }
+  )
   yield* Console.log(
     [
       `Converted the rooms in ${newest}, which has the newest log, to ${file ?? "the database"}.`,

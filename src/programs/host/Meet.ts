@@ -13,8 +13,8 @@ import * as SecretOption from "../cli/SecretOption.ts"
 import { numberIn } from "../node/Hosting.ts"
 import * as IceOptions from "../node/IceOptions.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
-import { StartError } from "../node/NodeProgram.ts"
 import * as NodeProgram from "../node/NodeProgram.ts"
+import { StartError } from "../node/NodeProgram.ts"
 import * as ProxyOptions from "../node/ProxyOptions.ts"
 
 /** Anybody can fetch credentials, and test guesses of the secret against them. */

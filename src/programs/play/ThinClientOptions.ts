@@ -40,10 +40,13 @@ export const serverList = ({ cluster, discoveryPort, peer, playerKey }: Given, a
 /** The client and the game that the servers run. The layer finishes building once a server has answered. */
 export const client = (given: Given) =>
   Layer.unwrapEffect(
-    Effect.map(NodeProgram.ownAddress(given), (address) =>
-      GameClientRemote.layer({ address, games, playerKey: given.playerKey }).pipe(
-        Layer.provide(serverList(given, address))
-      ))
+    Effect.map(
+      NodeProgram.ownAddress(given),
+      (address) =>
+        GameClientRemote.layer({ address, games, playerKey: given.playerKey }).pipe(
+          Layer.provide(serverList(given, address))
+        )
+    )
   )
 
 /** What to suggest when no server answers. */

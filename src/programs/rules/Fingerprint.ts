@@ -5,6 +5,7 @@ import { createRequire, isBuiltin } from "node:module"
 import { basename, dirname, join, sep } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import { hashesIn, hashOfSource } from "../../tools/vite/SourceHashes.ts"
+import { lexer } from "./Imports.ts"
 import { hashOf, textOf } from "./Stamp.ts"
 
 const attempt = <A>(run: () => A): A | null => Option.getOrNull(Option.liftThrowable(run)())
@@ -51,11 +52,10 @@ const hashesOfPackages = (packages: Set<string>): ReadonlyArray<string> => {
 
 const importsOf = async (file: string, bytes: string): Promise<ReadonlyArray<string>> => {
   if (!/\.[cm]?[jt]sx?$/.test(file)) return []
-  const { init, parse } = await import("es-module-lexer")
-  await init
+  const importsIn = await lexer()
   const text = Buffer.from(bytes, "latin1").toString()
   const required = Array.from(text.matchAll(/\brequire\(\s*["']([^"']+)["']\s*\)/g), ([, name]) => name!)
-  return [...attempt(() => parse(text)[0].flatMap(({ n }) => n ?? [])) ?? [], ...required]
+  return [...attempt(() => importsIn(text).map(({ specifier }) => specifier)) ?? [], ...required]
 }
 
 /** `module` is the file that Node imports, which may be a compiled one. */

@@ -4,7 +4,6 @@
  */
 import { ModuleVersion, Schema } from "effect"
 import module from "node:module"
-import { pathToFileURL } from "node:url"
 import * as games from "../../entries/games.ts"
 import * as effect from "../../games/RulesEffect.ts"
 import { ownFile } from "../cli/ChildNode.ts"
@@ -30,9 +29,7 @@ export const provide = (file: string): void => {
   Reflect.set(globalThis, Symbol.for("hostless.libraries"), libraries)
   const data = Object.fromEntries(Object.entries(libraries).map(([name, all]) => [name, Object.keys(all)]))
   const hooks = ownFile("resolve.js")
-  // `module.register` prints a warning from Node 26 on, and Node 20 has nothing else.
-  if (parseInt(process.versions.node) < 26) return module.register(pathToFileURL(hooks), { data })
   const { initialize, resolve } = module.createRequire(hooks)(hooks)
   initialize(data)
-  Reflect.get(module, "registerHooks")({ resolve })
+  module.registerHooks({ resolve })
 }

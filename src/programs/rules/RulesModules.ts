@@ -8,6 +8,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import * as RulesFiles from "../../layers/http/assets/RulesFiles.ts"
 import * as ProjectEffect from "../../tools/vite/ProjectEffect.ts"
 import { compiledMark } from "../../tools/vite/Rules.ts"
+import { lexer } from "./Imports.ts"
 
 interface Found {
   readonly text: string
@@ -19,14 +20,13 @@ interface Found {
 /** Reads one module. Throws if a browser could not load it. */
 const read = async (file: string): Promise<Found> => {
   if (!/\.m?js$/.test(file)) throw new Error(`${basename(file)} is not a JavaScript module.`)
-  const { init, parse } = await import("es-module-lexer")
-  await init
+  const importsIn = await lexer()
   const { mtimeMs: modifiedMs } = await stat(file)
   const text = (await readFile(file, "utf8")).replace(/^\/\/# sourceMappingURL=.*/m, "")
   // The compiler has replaced `import.meta.url` with a path, which players should not see.
   if (text.startsWith(compiledMark) && text.includes("\"file:///")) throw new Error("The rules use import.meta.url.")
-  const statics = parse(text, basename(file))[0].filter(({ d }) => d === -1)
-  const imports = await Promise.all(statics.map(async ({ e: end, n: name = "", s: start }) => {
+  const statics = importsIn(text, basename(file)).filter(({ type }) => type !== "dynamic")
+  const imports = await Promise.all(statics.map(async ({ end, specifier: name, start }) => {
     if (/^effect(?:\/|$)/.test(name) && ProjectEffect.isForeign(dirname(file))) {
       throw new Error(`${basename(file)} imports the project's Effect, but the page provides only Effect 3.`)
     }
@@ -51,15 +51,14 @@ const collect = async (file: string): Promise<ReadonlyMap<string, Found>> => {
 
 /** Whether Node can import the module without a bundler, as far as its source and those of its imports show. */
 export const isPlain = async (file: string): Promise<boolean> => {
-  const { init, parse } = await import("es-module-lexer")
-  await init
+  const importsIn = await lexer()
   const paths = new Set([file])
   for (const path of paths) {
     const text = /\.[cm]?js$/.test(path) ? await readFile(path, "utf8").catch(() => null) : null
     if (text === null || /import\.meta\.(?:env|glob)/.test(text)) return false
     // Node reports a syntax error better.
-    for (const { a: attributes, n: name = "" } of Option.getOrNull(Option.liftThrowable(parse)(text))?.[0] ?? []) {
-      if (/^\.\.?\//.test(name) && attributes === -1) paths.add(join(path, "..", name))
+    for (const { attributesStart, specifier: name } of Option.getOrNull(Option.liftThrowable(importsIn)(text)) ?? []) {
+      if (/^\.\.?\//.test(name) && attributesStart === -1) paths.add(join(path, "..", name))
     }
   }
   return true
@@ -120,15 +119,14 @@ export const digestOf = async (
   file: string,
   project: string
 ): Promise<{ readonly digest: string; readonly files: ReadonlyArray<string> }> => {
-  const { init, parse } = await import("es-module-lexer")
-  await init
+  const importsIn = await lexer()
   const hash = createHash("sha256")
   const paths = new Set([file, join(project, "package.json")])
   for (const path of paths) {
     const text = await readFile(path, "utf8").catch(() => "")
     // A source map names this machine's directories.
     hash.update(text.replace(/^\/\/# sourceMappingURL=.*/m, ""))
-    for (const { n: name = "" } of Option.getOrNull(Option.liftThrowable(parse)(text))?.[0] ?? []) {
+    for (const { specifier: name } of Option.getOrNull(Option.liftThrowable(importsIn)(text)) ?? []) {
       if (/^\.\.?\//.test(name)) paths.add(join(path, "..", name))
     }
   }

@@ -27,7 +27,7 @@ const dialTcp = (host: string, port: number) => (end: DialEnd): Dialled => {
     socket.setTimeout(0)
     end.opened()
   })
-  socket.on("data", (chunk) => {
+  socket.on("data", (chunk: Buffer) => {
     for (const line of splitter.push(chunk)) if (line !== tooLong) end.line(utf8.decode(line))
   })
   socket.on("drain", end.drained)
@@ -48,15 +48,18 @@ const dialTcp = (host: string, port: number) => (end: DialEnd): Dialled => {
 }
 
 const loopOf = ({ channel, host, name, perSecondMax, port }: ConnectOptions): ClientLoop =>
-  new ClientLoop({ name, channel, perSecondMax }, {
-    now: () => performance.now(),
-    random: Math.random,
-    later: (ms, run) => {
-      const timer = setTimeout(run, ms)
-      return () => clearTimeout(timer)
-    },
-    dial: dialTcp(host, port ?? usualPorts.eventRelay)
-  })
+  new ClientLoop(
+    { name, channel, perSecondMax },
+    {
+      now: () => performance.now(),
+      random: Math.random,
+      later: (ms, run) => {
+        const timer = setTimeout(run, ms)
+        return () => clearTimeout(timer)
+      },
+      dial: dialTcp(host, port ?? usualPorts.eventRelay)
+    }
+  )
 
 const connectionOf = (loop: ClientLoop): RelayConnection => ({
   id: () => loop.id,

@@ -1,6 +1,6 @@
 /** Drives the relay's pure `Hub`: feeds it connection events and the event loop lag, and carries out its outputs. */
 import { randomUUID } from "node:crypto"
-import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks"
+import { type ELDHistogram, monitorEventLoopDelay } from "node:perf_hooks"
 import type { Source } from "../../core/network/admission/Source.ts"
 import type { Client } from "../../core/network/eventrelay/Channel.ts"
 import type { Hub } from "../../core/network/eventrelay/Hub.ts"
@@ -30,7 +30,7 @@ const logsPerMinuteMax = 1
 export class Switchboard implements ConnectionOwner {
   private readonly connections = new Map<Client, Connection>()
   private readonly due: Array<Connection> = []
-  private readonly delay: IntervalHistogram
+  private readonly delay: ELDHistogram
   private readonly ticking: NodeJS.Timeout
   private readonly refused: Record<string, number> = {}
   private logged: Record<string, number> = {}

@@ -53,7 +53,7 @@ const withoutEntries = (hook: NonNullable<Vite.Plugin["buildStart"]>): Vite.Plug
   return {
     ...rest,
     handler(options) {
-      const emitFile: Vite.Rollup.EmitFile = (file) =>
+      const emitFile: typeof this.emitFile = (file) =>
         this.emitFile(file.type === "chunk" ? { type: "asset", source: "" } : file)
       return handler.call(overriding(this, { emitFile }), options)
     }

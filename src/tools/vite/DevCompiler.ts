@@ -94,8 +94,8 @@ const reading = (pipeline: Container, used: Set<string>): Vite.Plugin => {
         ?? await readFile(Rules.fileOf(id), "utf8")
       const { code: text, map: inMap, ...rest } = typeof loaded === "string" ? { code: loaded, map: null } : loaded!
       // Vite 8 chooses its transforms by this.
-      const type = { moduleType: /\.(json|tsx?|jsx)$/.exec(id)?.[1], ...rest }
-      const { code, map } = await pipeline.transform(text, id, { ...type, ...forNode, inMap })
+      const { moduleType = /\.(json|tsx?|jsx)$/.exec(id)?.[1] ?? "js" } = rest
+      const { code, map } = await pipeline.transform(text, id, { moduleType, ...forNode, inMap })
       if (map === null || !("sources" in map)) return { code, map }
       return { code, map: { ...map, sources: map.sources.map((source) => source || linkedId) } }
     }

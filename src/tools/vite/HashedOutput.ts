@@ -9,7 +9,8 @@ const isHashed = (file: Output, { assetFileNames }: Vite.Rollup.NormalizedOutput
   if (file.type === "chunk") return (file.preliminaryFileName ?? file.fileName) !== file.fileName
   // An asset without a name of its own was emitted under a fixed path.
   if ((file.names?.[0] ?? file.name) === undefined) return false
-  return /\[hash[:\]]/.test(typeof assetFileNames === "string" ? assetFileNames : assetFileNames(file))
+  const asset = file as Vite.Rollup.PreRenderedAsset
+  return /\[hash[:\]]/.test(typeof assetFileNames === "string" ? assetFileNames : assetFileNames(asset))
 }
 
 export interface Recorder {

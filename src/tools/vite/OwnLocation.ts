@@ -46,8 +46,7 @@ const editsIn = (value: unknown): ReadonlyArray<Edit> => {
 }
 
 /** The paths are derived from the URL, by which `RulesModules` recognises rules that players must not be sent. */
-const locationModule = (url: string): string =>
-  `import { dirname } from "node:path"
+const locationModule = (url: string): string => `import { dirname } from "node:path"
 import { fileURLToPath } from "node:url"
 const url = ${JSON.stringify(url)}
 const filename = /* @__PURE__ */ fileURLToPath(url)

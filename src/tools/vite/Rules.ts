@@ -25,7 +25,7 @@ type Kind = "local" | "portable"
 
 export const buildForNode = (input: string, kind: Kind): Vite.BuildOptions => ({
   ssr: true,
-  target: "node20",
+  target: "node26",
   sourcemap: kind === "local" && "hidden",
   rollupOptions: { input, preserveEntrySignatures: "strict", output: { format: "es", inlineDynamicImports: true } }
 })
@@ -61,7 +61,7 @@ export const finish = (
     map: map && JSON.stringify({
       version: map.version,
       names: map.names,
-      sources: map.sources.map((source) => sourceOf(resolve(BuildPipeline.outDirOf(config), source))),
+      sources: map.sources.map((source) => sourceOf(resolve(BuildPipeline.outDirOf(config), source ?? ""))),
       sourcesContent: map.sourcesContent,
       mappings: header.replace(/[^\n]*\n/g, ";") + map.mappings
     })
@@ -81,8 +81,8 @@ export const forNode = async (
     {
       name: "hostless:sources",
       buildEnd() {
-        // Rolldown does not list watched files.
-        used.push(...this.getModuleIds(), ...this.getWatchFiles?.() ?? [])
+        // Only Rollup, which Vite uses up to version 7, lists watched files.
+        used.push(...this.getModuleIds(), ...(this as { getWatchFiles?(): Array<string> }).getWatchFiles?.() ?? [])
       }
     },
     hashing(file, constantsOf(config, role), hashes),

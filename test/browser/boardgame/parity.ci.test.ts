@@ -63,10 +63,16 @@ const reasonOf = (send: () => string | null): string | null => {
 
 const argument = fc.oneof(
   { weight: 6, arbitrary: fc.integer({ min: 0, max: 4 }) },
-  fc.constantFrom<unknown>("bid", "trade", "mourn", "discard", null, { next: "1" }, { all: "discard" }, {
-    b: 1,
-    a: [2]
-  })
+  fc.constantFrom<unknown>(
+    "bid",
+    "trade",
+    "mourn",
+    "discard",
+    null,
+    { next: "1" },
+    { all: "discard" },
+    { b: 1, a: [2] }
+  )
 )
 
 const step = fc.record({

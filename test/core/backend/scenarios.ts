@@ -34,11 +34,10 @@ export const scenarios = {
   "a creation that fails leaves nothing, and names its field": () => {
     const room = new Backend({ ...match, join: (_: Notes, { seat }: PlayerContext) => seat === 2 && fail() })
     const seats = (...ids: Array<string>) => room.create({ seats: ids.map((account) => ({ account })) })
-    same([seats(), seats("a", "b", "c"), seats("a", "a")], [
-      "invalid seats",
-      "invalid seats",
-      "invalid seats.1.account"
-    ])
+    same(
+      [seats(), seats("a", "b", "c"), seats("a", "a")],
+      ["invalid seats", "invalid seats", "invalid seats.1.account"]
+    )
     for (const options of [{ size: "big" }, { sise: 3 }]) same(room.create({ options }), "invalid options")
     same([room.create({ start: true }), room.state], ["failed", null])
     same(new Backend({ AccountData: Schema.Int }).create(), "invalid seats.0.data")
@@ -119,12 +118,10 @@ export const scenarios = {
     for (const room of [suspended(match), created(match), created(match, { start: true })]) {
       const end = (key: string, winner: string) =>
         room.change({ _tag: "end", key, winner, scores: [{ player: 2, score: 1 }] })
-      same([end("a", "cy"), end("b", "bo"), end("c", "bo"), end("d", "ada")], [
-        "invalid winner",
-        "applied",
-        "repeat",
-        "conflict winner"
-      ])
+      same(
+        [end("a", "cy"), end("b", "bo"), end("c", "bo"), end("d", "ada")],
+        ["invalid winner", "applied", "repeat", "conflict winner"]
+      )
       room.pass()
       const results = room.pending.map((one) =>
         one._tag === "result" && [one.result.round, one.result.winner, one.result.players[1]!.score]
@@ -177,11 +174,10 @@ export const scenarios = {
       "repeat",
       "conflict id"
     ])
-    same([room.state.seed, room.notes, room.listing.deadlineAtMs], [
-      2,
-      [...old.notes, "away 1"],
-      old.listing.deadlineAtMs
-    ])
+    same(
+      [room.state.seed, room.notes, room.listing.deadlineAtMs],
+      [2, [...old.notes, "away 1"], old.listing.deadlineAtMs]
+    )
     same([room.send("pay", "a"), room.send("pay", "c"), room.enter("cy")], ["repeat", "applied", "locked"])
     same(room.pending.map(({ key, seq }) => [key.slice(-3), seq]), [["1-2", 1], ["2-3", 2]])
   },

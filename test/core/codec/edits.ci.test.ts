@@ -183,10 +183,14 @@ describe("the encoding edits", () => {
       const patch of [["a", [0]], ["a", [0, 0.5]], ["a", [0, 1], -1, 1], ["a", [0, 1], 0, []], ["b", "text"], ["c", []]]
     ) assert.isFalse(isPatch(patch))
     for (
-      const patch of [["a", [1, 2]], ["a", [-1, 1e9]], ["a", [-1, 1]], ["a", [-1, 1], 0, {}], ["a", [0, 1], 1, 1], [
-        "b",
-        Uint8Array.of(0)
-      ]]
+      const patch of [
+        ["a", [1, 2]],
+        ["a", [-1, 1e9]],
+        ["a", [-1, 1]],
+        ["a", [-1, 1], 0, {}],
+        ["a", [0, 1], 1, 1],
+        ["b", Uint8Array.of(0)]
+      ]
     ) {
       assert.throws(() => apply([1, 2], patch as never), PatchMisfit)
     }

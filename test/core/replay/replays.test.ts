@@ -136,11 +136,10 @@ describe("playback", () => {
   const gathered = Replay.of(Gather, history(Gather, 2, 600))
 
   it("has marks at joins, points and host changes", () => {
-    assert.sameMembers([...new Set([...marksOf(Gather, gathered)].flatMap((mark) => mark?.kind ?? []))], [
-      "joined",
-      "point",
-      "crash"
-    ])
+    assert.sameMembers(
+      [...new Set([...marksOf(Gather, gathered)].flatMap((mark) => mark?.kind ?? []))],
+      ["joined", "point", "crash"]
+    )
   })
 
   it("runs at the set speed, stops at the end, and lets a person continue against bots", () => {

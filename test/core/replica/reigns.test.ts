@@ -70,10 +70,13 @@ describe("a failover", () => {
     const parted = make()
     parted.failovers.parted(room)
     parted.failovers.applied(room, reignOf(2, 2), clock(9), 150)
-    assert.deepStrictEqual([back, parted].map(({ changes }) => changes), [[{ ...change, nothingLost: false }], [{
-      ...change,
-      nothingLost: false
-    }]])
+    assert.deepStrictEqual([back, parted].map(({ changes }) => changes), [
+      [{ ...change, nothingLost: false }],
+      [{
+        ...change,
+        nothingLost: false
+      }]
+    ])
   })
 
   it("is not reported for a reign that this node did not accept", () => {

@@ -20,12 +20,11 @@ const looks = (standings: ReadonlyArray<HeldSeat.Standing>, patienceMs = 0, from
 
 describe("a held seat", () => {
   const scripts: ReadonlyArray<readonly [string, ReadonlyArray<HeldSeat.Standing>, ReadonlyArray<HeldSeat.Wanted>]> = [
-    ["is asked for until it is here, and told once", [missing, missing, stands("here"), stands("here")], [
-      "ask",
-      "ask",
-      "tell",
-      null
-    ]],
+    [
+      "is asked for until it is here, and told once",
+      [missing, missing, stands("here"), stands("here")],
+      ["ask", "ask", "tell", null]
+    ],
     ["is asked for where it is played elsewhere", [stands("elsewhere"), stands("here")], ["ask", "tell"]],
     ["is left where it is played elsewhere, once it was here", [stands("here"), stands("elsewhere")], ["tell", null]],
     ["is asked for again when it is away or gone", [stands("here"), stands("away"), missing], ["tell", "ask", "ask"]],

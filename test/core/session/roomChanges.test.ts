@@ -2,15 +2,18 @@ import { FastCheck as fc } from "effect"
 import { assert, it } from "vitest"
 import { apply, between } from "../../../src/core/client/session/RoomChanges.ts"
 
-const room = fc.record({
-  room: fc.constantFrom(..."abcdefgh"),
-  players: fc.nat(1),
-  seatsMax: fc.constant(4),
-  clock: fc.constant(0),
-  stage: fc.constantFrom("lobby", "lobby", "playing"),
-  options: fc.constant(null),
-  isSuspended: fc.constant(true)
-}, { requiredKeys: ["room", "players", "seatsMax", "clock", "stage", "options"] })
+const room = fc.record(
+  {
+    room: fc.constantFrom(..."abcdefgh"),
+    players: fc.nat(1),
+    seatsMax: fc.constant(4),
+    clock: fc.constant(0),
+    stage: fc.constantFrom("lobby", "lobby", "playing"),
+    options: fc.constant(null),
+    isSuspended: fc.constant(true)
+  },
+  { requiredKeys: ["room", "players", "seatsMax", "clock", "stage", "options"] }
+)
 const list = fc.uniqueArray(room, { selector: (one) => one.room })
 
 it("turns any room list into any other, in order", () =>

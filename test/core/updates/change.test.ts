@@ -48,11 +48,10 @@ test("a migration continues the log, and its undo is a rollback", () => {
   const second = after(v2, deploy(v2, first, "updated"), tick, tick)
   const back = deploy(v1, second, "undone")
   assert.deepEqual(back.game, first.game)
-  assert.deepEqual([divergedTicks(first, second), divergedTicks(first, back), divergedTicks(second, back)], [
-    null,
-    null,
-    2
-  ])
+  assert.deepEqual(
+    [divergedTicks(first, second), divergedTicks(first, back), divergedTicks(second, back)],
+    [null, null, 2]
+  )
   assert.deepInclude(ownState(deploy(v3, after(v1, back, tick), "updated").game), { ticks: 2, upgrades: 2 })
 })
 

@@ -43,8 +43,8 @@ test.each<[string, string, string, boolean]>([
   ["and not for a later version", "3a", "1a! 1a! 1a!", false]
 ])("%s", (_, inForce, nodes, isUndone) => {
   const situation = { ...situationOf(inForce, nodes, 3), mayClose: false }
-  assert.deepEqual([mayUndo(situation, situation.inForce.version), target(situation)?.version === 1], [
-    isUndone,
-    isUndone
-  ])
+  assert.deepEqual(
+    [mayUndo(situation, situation.inForce.version), target(situation)?.version === 1],
+    [isUndone, isUndone]
+  )
 })

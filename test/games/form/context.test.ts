@@ -201,11 +201,10 @@ describe("a lobby", () => {
     assert.equal(room.moves(1).goal(5), "The match has already started.")
     room.moves(1).roll(1)
     room.sleep(turnMs)
-    assert.deepEqual([room.result, room.timeLeft("turn"), room.moves(2).peek()], [
-      { winner: 1 },
-      null,
-      "The match is over."
-    ])
+    assert.deepEqual(
+      [room.result, room.timeLeft("turn"), room.moves(2).peek()],
+      [{ winner: 1 }, null, "The match is over."]
+    )
     room.moves(2).say("Again")
     room.start()
     assert.deepEqual([room.result, room.view.points[1], room.lobby.chat], [null, 0, ["Dee: Hi", "Bo: Again"]])
@@ -236,9 +235,10 @@ it("a room without a lobby has options too", () => {
     State: z.object({ map: z.string() }),
     setup: (ctx) => ({ map: ctx.options.map })
   })
-  assert.deepEqual([testRoom(Mapped).view, testRoom(Mapped, { options: { map: "moor" } }).view], [{ map: "cave" }, {
-    map: "moor"
-  }])
+  assert.deepEqual(
+    [testRoom(Mapped).view, testRoom(Mapped, { options: { map: "moor" } }).view],
+    [{ map: "cave" }, { map: "moor" }]
+  )
 })
 
 it("reaches the backend with effects, answers, commands and summaries", () => {

@@ -210,12 +210,16 @@ it.each([
 
 it("searches the present positions with Spatial, in every rule", () => {
   const units = () => Array.from({ length: 200 }, (_, id) => ({ id, x: id * 10, y: 0 }))
-  const room = anyRoom(() => ({ units: units(), found: -1 }), {}, {
-    step: (state) => {
-      state.found = Spatial.near(state.units, { x: 0, y: 0 }, 1)[0]?.id ?? -1
-      if (++state.units[199].y > 3) state.units.forEach((unit) => unit.x -= 500)
+  const room = anyRoom(
+    () => ({ units: units(), found: -1 }),
+    {},
+    {
+      step: (state) => {
+        state.found = Spatial.near(state.units, { x: 0, y: 0 }, 1)[0]?.id ?? -1
+        if (++state.units[199].y > 3) state.units.forEach((unit) => unit.x -= 500)
+      }
     }
-  })
+  )
   room.tick(6)
   assert.equal(room.state.found, 100)
 })

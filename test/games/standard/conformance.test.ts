@@ -56,14 +56,18 @@ describe.each(Object.entries<Library>(libraries))("%s", (name, library) => {
     ["a refined object", refined(Point, ({ x }) => x > 0), point, leak],
     ["another member of a union", list(Tagged), [{ is: "up", secret: 2 }], [{ is: "down", secret: 2 }]],
     ["an object in an open one", open({ at: Point }), { at: point, more: leak }, { at: leak }],
-    ["an object beside an unknown value", object({ any: library.unknown, at: Point }), { any: leak, at: point }, {
-      any: 1,
-      at: leak
-    }],
-    ["a recursive schema", library.tree, { n: 1, kids: [{ n: 2, kids: [] }] }, {
-      n: 1,
-      kids: [{ n: 2, kids: [], secret: 2 }]
-    }]
+    [
+      "an object beside an unknown value",
+      object({ any: library.unknown, at: Point }),
+      { any: leak, at: point },
+      { any: 1, at: leak }
+    ],
+    [
+      "a recursive schema",
+      library.tree,
+      { n: 1, kids: [{ n: 2, kids: [] }] },
+      { n: 1, kids: [{ n: 2, kids: [], secret: 2 }] }
+    ]
   ])("an extra field in %s", (_, Checked, good, bad) => {
     it("is refused in a move, by the client and by the host", () => {
       assert.deepEqual(outputOf(Checked, good), good)

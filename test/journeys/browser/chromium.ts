@@ -44,8 +44,7 @@ export const findChromium = (): string | null => {
  * A script that starts the browser at a lower priority, including under Linux's per-session scheduling. At 3 it gets
  * half of a normal share on a busy machine, while at 19 it would get almost none.
  */
-const givingWay = (program: string): string =>
-  `#!/bin/sh
+const givingWay = (program: string): string => `#!/bin/sh
 (echo 3 >/proc/self/autogroup) 2>/dev/null
 exec nice -n 3 "${program}" "$@"
 `

@@ -23,11 +23,14 @@ type Order = ReadonlyArray<number>
 
 const names = ["Ada", "Bo", "Cleo"]
 export const [ada, bo, cleo] = [0, 1, 2]
-export const everyOrder: ReadonlyArray<Order> = [[ada, bo, cleo], [ada, cleo, bo], [bo, ada, cleo], [bo, cleo, ada], [
-  cleo,
-  ada,
-  bo
-], [cleo, bo, ada]]
+export const everyOrder: ReadonlyArray<Order> = [
+  [ada, bo, cleo],
+  [ada, cleo, bo],
+  [bo, ada, cleo],
+  [bo, cleo, ada],
+  [cleo, ada, bo],
+  [cleo, bo, ada]
+]
 
 const friends = async ({ build, greet, play, sit }: FrontEnd) => {
   const site = await build((await startRelay()).url)

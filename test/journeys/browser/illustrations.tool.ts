@@ -66,10 +66,12 @@ describe("templates", () => {
   const { open } = browsing()
 
   it.each(
-    [["docs/images/arena.png", "arena"], ["docs/images/cards.png", "cards"], ["docs/images/duel.png", "duel"], [
-      "docs/images/swarm.png",
-      "swarm"
-    ]] as const
+    [
+      ["docs/images/arena.png", "arena"],
+      ["docs/images/cards.png", "cards"],
+      ["docs/images/duel.png", "duel"],
+      ["docs/images/swarm.png", "swarm"]
+    ] as const
   )("%s", async (path, template) => {
     const { page } = await open(await startDevServer(template), desktop)
     await againstBots[template](page)

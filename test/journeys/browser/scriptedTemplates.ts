@@ -26,11 +26,10 @@ const fixedStart: ReadonlyArray<Edit> = [
 
 const edits = {
   arena: [...fixedStart, ["physics.ts", /gemsToWin: \d+/, "gemsToWin: 10000"]],
-  cards: [["game.ts", "ctx.random.shuffle(allCards)", "[...allCards].reverse()"], [
-    "cards.ts",
-    /turnSeconds: \d+/,
-    "turnSeconds: 600"
-  ]],
+  cards: [
+    ["game.ts", "ctx.random.shuffle(allCards)", "[...allCards].reverse()"],
+    ["cards.ts", /turnSeconds: \d+/, "turnSeconds: 600"]
+  ],
   duel: [["fighter.ts", /roundMs: .*,/, "roundMs: 600_000,"]],
   party: [
     ["turns.ts", "ctx.random.shuffle(", "("],

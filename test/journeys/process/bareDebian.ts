@@ -34,7 +34,7 @@ export const bareDebian = () => {
 
   beforeAll(async () => {
     await Promise.all([
-      complete(root, "debootstrap", "--variant=minbase", "bookworm", debian),
+      complete(root, "debootstrap", "--variant=minbase", "--include=libatomic1", "bookworm", debian),
       complete(root, "node", "scripts/package.js", "--out", directory)
     ])
     copyFileSync(join(directory, `hostless-linux-${process.arch}`), join(debian, "hostless"))

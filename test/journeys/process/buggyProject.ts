@@ -12,8 +12,7 @@ import { agreed, eventually, Lan, RealNode, temporaryDirectory, untilAll } from 
 import { listed, withoutMajority } from "./peers.ts"
 import { postgres } from "./postgres.ts"
 
-const rules = (isCommitted: boolean) =>
-  `import { game, move, Schema } from "hostless/games"
+const rules = (isCommitted: boolean) => `import { game, move, Schema } from "hostless/games"
 import { draw, late } from "./deck.mjs"
 export default game({
   name: "bugs", tickRate: 10, players: { max: 2 },

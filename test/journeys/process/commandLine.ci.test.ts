@@ -163,12 +163,12 @@ describe("errors before anything starts", () => {
   }
 
   test("a Node version that is too old gets a clear message", () => {
-    const older = "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '18.20.5' } })"
-    for (const script of ["program/hostless.js", "scripts/start.js"]) {
+    const older = "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '24.11.1' } })"
+    for (const script of ["program/hostless.js", "scripts/start.js", "scripts/build.js"]) {
       const args = ["--import", `data:text/javascript,${older}`, script]
       const { status, stderr, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" })
       assert.deepEqual([status, stdout], [1, ""])
-      assert.match(stderr, /^hostless needs Node 20\.11 or newer, and this is 18\.20\.5\. .*\n$/)
+      assert.match(stderr, /^hostless needs Node 26 or newer, and this is 24\.11\.1\. .*\n$/)
     }
   })
 

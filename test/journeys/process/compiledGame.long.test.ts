@@ -37,10 +37,11 @@ const simulate = ["simulate", "--seed", "1", "--nodes", "1", "--duration", "6s",
 test("simulate compiles again when the mode or a variable of the config changes, and reports its progress", async () => {
   const file = join(projectWith(files, "vite"), "src/game.ts")
   for (
-    const [env, name] of [[{}, "defined-production"], [{ FLAVOUR: "x" }, "x-production"], [
-      { HOSTLESS_MODE: "staging" },
-      "defined-staging"
-    ]] as const
+    const [env, name] of [
+      [{}, "defined-production"],
+      [{ FLAVOUR: "x" }, "x-production"],
+      [{ HOSTLESS_MODE: "staging" }, "defined-staging"]
+    ] as const
   ) {
     const { stderr, stdout } = await run([...simulate, file], env)
     assert.match(stdout, new RegExp(`playing json-raw-plugin-${name}`), stderr)

@@ -12,8 +12,7 @@ import { root } from "./commands.ts"
 import { eventually, temporaryDirectory } from "./nodes.ts"
 
 /** `members` begin on line 12. With `playing`, they can replace the rule of the one move. */
-export const rules = (members = "", topLevel = ""): string =>
-  `import { Schema } from "effect"
+export const rules = (members = "", topLevel = ""): string => `import { Schema } from "effect"
 import { game, move } from "hostless/games"
 type Word = string
 const words = Schema.Array(Schema.String)

@@ -32,13 +32,17 @@ const call = async ({ url }: Project, name: string, body: object): Promise<strin
 }
 
 test("several nodes log once, rerun without effects, and take a later node", async () => {
-  const members = (refused: string) =>
-    `Effect: Schema.String, view: (s) => (console.log("seen", s.words.join() + "."), s),
+  const members = (
+    refused: string
+  ) => `Effect: Schema.String, view: (s) => (console.log("seen", s.words.join() + "."), s),
     moves: playing((s, word, ctx) => (console.log("played", word), word === "${refused}" && ctx.refuse("No."), say(s, word, ctx.seat), ctx.emit(word))),`
-  const dev = await devProject({
-    "game.ts": rules(members(""), "console.log('top level')"),
-    "server.js": "export default { onEffect: () => void console.log('onEffect ran') }"
-  }, { nodes: 2, server: "server.js" })
+  const dev = await devProject(
+    {
+      "game.ts": rules(members(""), "console.log('top level')"),
+      "server.js": "export default { onEffect: () => void console.log('onEffect ran') }"
+    },
+    { nodes: 2, server: "server.js" }
+  )
   const [ada, bo] = [await dev.player(), await dev.player(1)]
   await ada.moves.play("a")
   await bo.moves.play("b")
@@ -82,10 +86,7 @@ test("stuck code keeps the position", async () => {
 
 test("seats, bots and the past survive a crash of the only node and a broken server file", async () => {
   const bot = "bot: () => null,"
-  const dev = await devProject({ "game.ts": rules(bot), "server.js": hooks }, {
-    bots: 1,
-    server: "server.js"
-  })
+  const dev = await devProject({ "game.ts": rules(bot), "server.js": hooks }, { bots: 1, server: "server.js" })
   const ada = await dev.player()
   await call(dev, "dev/bot", { id: "main" })
   await soon("the bots", () => ada.players.length === 3)

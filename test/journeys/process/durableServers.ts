@@ -15,11 +15,10 @@ import { listed } from "./peers.ts"
 export const poison = -13
 
 /** Version 2 has another state and other effects, but the same view. */
-const rules = (ordering: string, version: number) =>
-  `import { game, move, Schema } from "hostless/games"
+const rules = (ordering: string, version: number) => `import { game, move, Schema } from "hostless/games"
 const [wrap, unwrap] = ${
-    version === 1 ? "[(moves) => moves, (moves) => moves]" : "[(moves) => ({ moves }), ({ moves }) => moves]"
-  }
+  version === 1 ? "[(moves) => moves, (moves) => moves]" : "[(moves) => ({ moves }), ({ moves }) => moves]"
+}
 const migrate = (moves) => { while (moves.includes(${poison})); return wrap(moves) }
 export default game({
   name: "list", version: ${version}, tickRate: 10, players: { max: 2 }, ordering: "${ordering}",
@@ -37,8 +36,7 @@ export default game({
   }
 })`
 
-const server = (sink: string) =>
-  `import { appendFileSync } from "node:fs"
+const server = (sink: string) => `import { appendFileSync } from "node:fs"
 export default { onEffect: (move, { key }) => appendFileSync(${JSON.stringify(sink)}, move + " " + key + "\\n") }`
 
 const flags = { Raft: [], quorum: ["--quorum"], committed: [] }

@@ -56,8 +56,8 @@ describe("nodes on one network", () => {
   slow(test)("a node that joins during play gets the same state", async () => {
     const lan = new Lan()
     const first = await lan.start({ bots: 2 })
-    const before = (await untilAll("a score", [first], (status) =>
-      status.players.some((player) => player.score > 0)))[0]!
+    const before =
+      (await untilAll("a score", [first], (status) => status.players.some((player) => player.score > 0)))[0]!
     const eye = watch(first)
     const joiner = await lan.start({ bots: 0 })
     const joined = (await untilAll("the state", [joiner], (status) => status.clock > before.clock))[0]!

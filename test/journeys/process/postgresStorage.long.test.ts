@@ -321,9 +321,10 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     await sql("UPDATE hostless_journal SET written = written - interval '10 years'")
     await open(url, [], lasting)
     await eventually("the cleanup", async () => (await sql("TABLE hostless_journal")).length < 3 || null)
-    assert.deepEqual(await sql("SELECT room FROM hostless_journal ORDER BY 1"), [{ room: "copy" }, {
-      room: "suspended"
-    }])
+    assert.deepEqual(await sql("SELECT room FROM hostless_journal ORDER BY 1"), [
+      { room: "copy" },
+      { room: "suspended" }
+    ])
   })
 
   test("keeps rooms and accounts out of the server's log when a statement fails", async () => {

@@ -35,8 +35,10 @@ const setUp = async () => {
       for (const machine of prompt === "each" ? servers : [prompt]) {
         if (line.startsWith("export ")) exported.push(line.slice("export ".length))
         else if (!line.endsWith(" &")) said += await at(machine, line)
-        else {await running[running.push(new Run(commandOf(machine, line.slice(0, -2)), {}, ["nsenter"])) - 1]
-            .firstLine()}
+        else {
+          await running[running.push(new Run(commandOf(machine, line.slice(0, -2)), {}, ["nsenter"])) - 1]
+            .firstLine()
+        }
       }
     }
     return said

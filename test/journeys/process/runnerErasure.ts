@@ -15,8 +15,7 @@ import { postgres, session } from "./postgres.ts"
 export const [erased, kept] = ["erased-7f3a@example.com", "kept-91c2@example.com"]
 const token = "a-backend-token-of-sufficient-length"
 
-const gameOf = (hasLifetime: boolean): string =>
-  `import { game, move, Schema } from "hostless/games"
+const gameOf = (hasLifetime: boolean): string => `import { game, move, Schema } from "hostless/games"
 export default game({
   name: "notes", tickRate: 2, players: { max: 4 },
   State: Schema.Array(Schema.String), Command: Schema.String, Effect: Schema.String,

@@ -12,8 +12,7 @@ import { eventually, Lan, RealNode } from "./nodes.ts"
 export const emittedFrom = 100_000
 
 /** A positive number is listed as a move. A negative one sets the timer. A room with the move 666 cannot be migrated. */
-const game = (version: number, lifetime: boolean) =>
-  `import { game, move, Schema } from "hostless/games"
+const game = (version: number, lifetime: boolean) => `import { game, move, Schema } from "hostless/games"
 const field = "${version === 1 ? "moves" : "history"}"
 export default game({
   name: "letters", version: ${version}, tickRate: 10, players: { max: 4 },

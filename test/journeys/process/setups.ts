@@ -20,8 +20,7 @@ const token = "a-backend-token-of-sufficient-length"
 export const withToken = { GAME_BACKEND_TOKEN: token }
 
 /** Version 3 gives up the earlier matches. */
-const gameOf = (version: number, lifetimeMs: number): string =>
-  `import { game, move, Schema } from "hostless/games"
+const gameOf = (version: number, lifetimeMs: number): string => `import { game, move, Schema } from "hostless/games"
 export default game({
   name: "moves", version: ${version}, tickRate: 5, players: { max: 4 }, lifetime: { roomMs: ${lifetimeMs} },
   ${version === 2 ? "migrations: { 1: (old) => old }" : `startsAfreshAt: ${version}`},

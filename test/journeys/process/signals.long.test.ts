@@ -118,10 +118,12 @@ describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
       await shows("its end", heal, [r1, restored], [r2, restored])
       await settled()
 
-      await shows("runner isolated", cut(r3, r1, r2, gateway), [r1, /runner left.* runner=r3/], [
-        r3,
-        /peer unreachable/
-      ])
+      await shows(
+        "runner isolated",
+        cut(r3, r1, r2, gateway),
+        [r1, /runner left.* runner=r3/],
+        [r3, /peer unreachable/]
+      )
       await answers(r3, "/ready", /^Not ready: [^]*503$/)
       await shows("its end", heal, [r1, /runner joined.* runner=r3/])
       await settled()

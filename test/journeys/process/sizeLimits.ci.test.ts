@@ -32,8 +32,7 @@ const textOf = (bytes: number): string => "x".repeat(bytes - 4)
 const argOf = (bytes: number): string => textOf(bytes - 15)
 
 /** A number fills the state with that many characters. The view shows them all. A negative one fills only the view. */
-const rules = (actionBytesMax: number | undefined): string =>
-  `import { game, move, Schema } from "hostless/games"
+const rules = (actionBytesMax: number | undefined): string => `import { game, move, Schema } from "hostless/games"
   const Value = Schema.Union(Schema.String, Schema.Int)
   const apply = (state, value) => void (state.text = typeof value === "string" || value < 0 ? String(value) : "x".repeat(value))
   export default game({

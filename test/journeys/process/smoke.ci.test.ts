@@ -1,4 +1,4 @@
-/** A quick smoke test of the built program. `.ci/run` also runs it with other Node versions (TEST_NODE). */
+/** A quick smoke test of the built program. */
 import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

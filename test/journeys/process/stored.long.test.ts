@@ -18,10 +18,10 @@ const ledgerOf = (servers: Setup) => {
     },
     audit: async (version = 1): Promise<Room> => {
       const room = await servers.join("ada", "table", version)
-      assert.includeMembers([...room.view as Array<string>], [
-        ...acknowledged,
-        ...servers.effects().filter((one) => one.startsWith("move"))
-      ])
+      assert.includeMembers(
+        [...room.view as Array<string>],
+        [...acknowledged, ...servers.effects().filter((one) => one.startsWith("move"))]
+      )
       assert.equal(room.seat, 1)
       return room
     }

@@ -58,11 +58,11 @@ const stricter = edited((points) => points < 7)
 const throwing = edited((points) => points < 7 || assert.fail("a bug in a filter"))
 
 for (
-  const [what, bad, stop] of [["refuses", stricter, "end"], ["refuses", stricter, "kill"], [
-    "throws on",
-    throwing,
-    "end"
-  ]] as const
+  const [what, bad, stop] of [
+    ["refuses", stricter, "end"],
+    ["refuses", stricter, "kill"],
+    ["throws on", throwing, "end"]
+  ] as const
 ) {
   it(
     `a room is kept through a deploy whose State ${what} it, after ${stop === "kill" ? "a crash" : "a clean stop"}`,
@@ -146,9 +146,13 @@ it("only a room without any rows counts as absent", () => {
     3
   )
   for (
-    const rows of [[cut(snapshot)], [damagedEvents], [snapshot, damagedEvents], [second], [snapshot, third], [
-      snapshot,
-      cut(second)
-    ]]
+    const rows of [
+      [cut(snapshot)],
+      [damagedEvents],
+      [snapshot, damagedEvents],
+      [second],
+      [snapshot, third],
+      [snapshot, cut(second)]
+    ]
   ) assert.equal(restore(good, rows)._tag, "blocked")
 })

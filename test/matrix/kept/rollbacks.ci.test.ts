@@ -109,10 +109,13 @@ it.each([["Raft", false], ["Raft", true], ["runners", true], ["committed", false
       await world.sleep(5_000)
       assert.deepEqual((await play(running, "Ada", "table")).moves, ["old"])
       assert.includeMembers(calls.map(({ key }) => key), [...keys])
-      assert.sameDeepMembers([...new Map(calls.map(({ key, ...rest }) => [key, rest])).values()], [
-        { room: "table", version: 2, rounds: [], effects: 2, isDiscarded: false },
-        { room: "den", version: 2, rounds: [], effects: 1, isDiscarded: true }
-      ])
+      assert.sameDeepMembers(
+        [...new Map(calls.map(({ key, ...rest }) => [key, rest])).values()],
+        [
+          { room: "table", version: 2, rounds: [], effects: 2, isDiscarded: false },
+          { room: "den", version: 2, rounds: [], effects: 1, isDiscarded: true }
+        ]
+      )
     }, options)
   }
 )

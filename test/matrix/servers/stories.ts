@@ -137,10 +137,10 @@ export const stories: Record<string, Options & { tell: Story }> = {
       assert.ok(await recover("A"))
       await running.settle()
       await ledger.play()
-      assert.deepEqual([(await status("C")).voters!.cluster, ledger.view("Ada").moves.slice(0, 3).sort()], [
-        cluster,
-        ["Ada-1", "Bo-2", "Cy-3"]
-      ])
+      assert.deepEqual(
+        [(await status("C")).voters!.cluster, ledger.view("Ada").moves.slice(0, 3).sort()],
+        [cluster, ["Ada-1", "Bo-2", "Cy-3"]]
+      )
     }
   },
 

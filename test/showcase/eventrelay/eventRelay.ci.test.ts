@@ -126,11 +126,10 @@ describe("the package's client", () => {
     plain.socket.end()
     const gone = await eventually("its end", () => ada.events().find(({ _tag }) => _tag === "gone") ?? null)
     assert.deepInclude(gone, { reason: "closed" })
-    assert.deepStrictEqual([ada.send("x".repeat(20_000)), ada.send(undefined), ada.send(1n)], [
-      "too long",
-      "no JSON",
-      "no JSON"
-    ])
+    assert.deepStrictEqual(
+      [ada.send("x".repeat(20_000)), ada.send(undefined), ada.send(1n)],
+      ["too long", "no JSON", "no JSON"]
+    )
     ada.close()
     assert.strictEqual(ada.send(1), "closed")
   })

@@ -73,11 +73,14 @@ export const scoresOf = (state: GatherState): ReadonlyArray<number> =>
 /** Seat 1 with 49 points, one tick before its fiftieth. */
 export const beforeWin = scene({ 1: { x: 100, y: 100 }, 2: { x: 300, y: 300 } }, [{ x: 121, y: 100 }], { 1: 49, 2: 3 })
 
-export const direction = fc.record({
-  dx: fc.constantFrom<GatherInput["dx"]>(-1, 0, 1),
-  dy: fc.constantFrom<GatherInput["dy"]>(-1, 0, 1),
-  dash: fc.constant<true>(true)
-}, { requiredKeys: ["dx", "dy"], noNullPrototype: true })
+export const direction = fc.record(
+  {
+    dx: fc.constantFrom<GatherInput["dx"]>(-1, 0, 1),
+    dy: fc.constantFrom<GatherInput["dy"]>(-1, 0, 1),
+    dash: fc.constant<true>(true)
+  },
+  { requiredKeys: ["dx", "dy"], noNullPrototype: true }
+)
 
 /** An event during or between ticks. */
 export const happening = fc.oneof(

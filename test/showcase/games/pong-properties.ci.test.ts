@@ -249,13 +249,10 @@ describe("Pong", () => {
 
   it("behaves symmetrically for left and right, and for both axes on the square board", () => {
     const close = (a: PongState, b: PongState): void => {
-      deepStrictEqual([a.scores, a.phase, a.rally, a.goal?.on, a.goal?.by], [
-        b.scores,
-        b.phase,
-        b.rally,
-        b.goal?.on,
-        b.goal?.by
-      ])
+      deepStrictEqual(
+        [a.scores, a.phase, a.rally, a.goal?.on, a.goal?.by],
+        [b.scores, b.phase, b.rally, b.goal?.on, b.goal?.by]
+      )
       for (const seat of Object.keys(a.paddles)) {
         assert.approximately(a.paddles[seat]!.at, b.paddles[seat]!.at, 1e-9)
         deepStrictEqual(

@@ -138,10 +138,15 @@ describe("Raftian", () => {
     const isInput = Schema.is(Raftian.Input)
     for (const input of [{ attacks: 1 }, { again: true }]) assert.isTrue(isInput(input))
     const decode = Schema.decodeUnknownEither(Raftian.Input)
-    const wrong = [{}, null, { attacks: 0 }, { attacks: 1.5 }, { attacks: "1" }, { again: false }, {
-      attacks: 1,
-      damage: 100
-    }]
+    const wrong = [
+      {},
+      null,
+      { attacks: 0 },
+      { attacks: 1.5 },
+      { attacks: "1" },
+      { again: false },
+      { attacks: 1, damage: 100 }
+    ]
     for (const input of wrong) assert.isTrue(Either.isLeft(decode(input)), JSON.stringify(input))
     const state = fell(joined(1, 2), 1, 2)
     const isState = Schema.is(RaftianState)

@@ -77,11 +77,10 @@ test("merges overlapping records from clocks an hour apart, listing each message
     return { peerId, fromMs, toMs: fromMs + 30, notes: [], ...ring.since(fromMs, new Map()) }
   })
   const messages = merge([...records, ...records]).entries.filter(({ to }) => to !== undefined)
-  assert.deepEqual(messages.map(({ atMs, endMs, label }) => [label, atMs, endMs]), [["ELECTION", 10, 12], [
-    "OK",
-    20,
-    22
-  ]])
+  assert.deepEqual(messages.map(({ atMs, endMs, label }) => [label, atMs, endMs]), [
+    ["ELECTION", 10, 12],
+    ["OK", 20, 22]
+  ])
 })
 
 test("continuing on a rewound tape gives the same recording as a new tape", () => {

@@ -10,9 +10,8 @@ for (const chapter of Object.keys(probes).map(Number)) {
 
 test("the solutions solve their exercises", () => {
   const [stopped, alone, even] = scenariosOf("solutions").map((one) => played(one, one.openMs!))
-  assert.deepEqual([who(stopped, "first tick", 2_250, 2_350), hosts(alone, 3_000), hosts(even, 3_000)], [
-    "AB",
-    "ABC",
-    ""
-  ])
+  assert.deepEqual(
+    [who(stopped, "first tick", 2_250, 2_350), hosts(alone, 3_000), hosts(even, 3_000)],
+    ["AB", "ABC", ""]
+  )
 }, 60_000)

@@ -52,10 +52,11 @@ it("a game with one tick per second settles after two copies of a node have play
 
 it("a Raft cluster has not settled while a node is still a learner", () => {
   const all = (["host", "peer", "peer"] as const).map((role, index) =>
-    knownOf(index + 1, { standing: standingIn(role, reignOf(1)), state: stateAfter() }, {
-      listensLongerMs: 0,
-      slow: []
-    })
+    knownOf(
+      index + 1,
+      { standing: standingIn(role, reignOf(1)), state: stateAfter() },
+      { listensLongerMs: 0, slow: [] }
+    )
   )
   const options = { election: "raft", settings: { preempt: false }, game: rules }
   assert.match(demand(all, { options, playing: () => [] }), /node 1 has not made node 3 a voter$/)
@@ -66,11 +67,11 @@ it("the simulated operator stops as many nodes as a recovery needs, and restarts
   // Five of six members are up. A recovery applies only without a majority, so with three.
   const recover = () => steps.length === 2
   const all = [1, 2, 3, 4, 5].map((n) =>
-    knownOf(n, { standing: standingIn(n === 1 ? "host" : "peer", reignOf(1)) }, {
-      listensLongerMs: 0,
-      forgot: () => n >= 4,
-      recover
-    })
+    knownOf(
+      n,
+      { standing: standingIn(n === 1 ? "host" : "peer", reignOf(1)) },
+      { listensLongerMs: 0, forgot: () => n >= 4, recover }
+    )
   )
   demand(all, {
     hasWiped: true,

@@ -118,12 +118,16 @@ it("a thin client's clock may go back if its room has ended", () => {
 describe("a host that was replaced during a pause", () => {
   /** It resumed 10 ms ago from a pause of one second, and orders two events. */
   const ordersOn = ({ lossEndedAtMs = 0, peerResumedAtMs = 0 }) => {
-    const host = knownOf(1, { standing: standingIn("host", first), state: stateAfter() }, {
-      lastStop: { endedAtMs: 59_990, forMs: 1_000 }
-    })
-    const peer = knownOf(2, { standing: standingIn("host", second), followed: new Set([keyOf(first)]) }, {
-      lastStop: { endedAtMs: peerResumedAtMs, forMs: 1_000 }
-    })
+    const host = knownOf(
+      1,
+      { standing: standingIn("host", first), state: stateAfter() },
+      { lastStop: { endedAtMs: 59_990, forMs: 1_000 } }
+    )
+    const peer = knownOf(
+      2,
+      { standing: standingIn("host", second), followed: new Set([keyOf(first)]) },
+      { lastStop: { endedAtMs: peerResumedAtMs, forMs: 1_000 } }
+    )
     let nowMs = lossEndedAtMs
     const disturbances = new Disturbances(() => nowMs)
     disturbances.happen("cables")

@@ -79,10 +79,14 @@ export const drawFigure = (
   line(ink, 5, [hip[0] - 11, hip[1] + 6], [hip[0] + 12, hip[1] + 6])
   dot(skin, 16, head)
   const [x, y] = head
-  line(ink, 5, [x + 14, y + 7], [x - 15, y + 6], [x - 26, y + 3 * Math.sin(tick / 6)], [
-    x - 36,
-    y + 5 * Math.sin(tick / 6 - 1)
-  ])
+  line(
+    ink,
+    5,
+    [x + 14, y + 7],
+    [x - 15, y + 6],
+    [x - 26, y + 3 * Math.sin(tick / 6)],
+    [x - 36, y + 5 * Math.sin(tick / 6 - 1)]
+  )
   dot("#fff", 3, [x + 8, y - 1])
   limb(neck, hand, 54, -1, false)
   if (fighter.pose !== "block") return

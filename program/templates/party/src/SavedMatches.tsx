@@ -19,16 +19,14 @@ export const SavedMatches = ({ onResume }: { onResume: (match: SavedMatch) => vo
     <div key={match.id} className="saved" role="group" aria-label={titleOf(match)}>
       <button
         type="button"
-        onClick={() =>
-          onResume(match)}
+        onClick={() => onResume(match)}
       >
         {titleOf(match)}
         <small>{detailOf(match)}</small>
       </button>
       <button
         type="button"
-        onClick={() =>
-          forget(match)}
+        onClick={() => forget(match)}
       >
         Forget
       </button>

@@ -22,8 +22,8 @@ import { type Ending, NodeRun, type Owner } from "./NodeRun.ts"
 import type { Page } from "./Page.ts"
 import { Progress } from "./Progress.ts"
 import type { SiteSettings } from "./SiteSettings.ts"
-import { inAnySlot, type Slot } from "./Slots.ts"
 import * as Slots from "./Slots.ts"
+import { inAnySlot, type Slot } from "./Slots.ts"
 import { type Absence, starting, type TabStatus } from "./TabStatus.ts"
 
 /** The new invitation is encrypted with the old one, so that this entry reveals neither. */

@@ -411,10 +411,12 @@ const refused = (
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none, played: undefined })
     draft.abandon("all", "the room ended")
   } else if (reason === "token") draft.abandon("player", "another device or tab took the seat")
-  else {draft.abandon(
+  else {
+    draft.abandon(
       reason === "version" || awaitsRepair(reason) ? "all" : "player",
       `the node refused the seat (${reason})`
-    )}
+    )
+  }
   if (awaitsRepair(reason)) draft.set({ isBarred: true })
   if (isShutOut) draft.set({ isShutOut })
   draft.out({ _tag: "refused", reason, detail })

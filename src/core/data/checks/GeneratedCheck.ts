@@ -86,8 +86,8 @@ class Generator extends CheckWriter {
       for (let at = 0; at < value.length; at++) {
         const part = value[at], old = at < known.length ? known[at] : undefined
         if (!Object.is(part, old) || old === undefined) bytes += ${
-      this.growth(ast.rest[0]!.type, "part", "old", depthLeft - 1)
-    }
+          this.growth(ast.rest[0]!.type, "part", "old", depthLeft - 1)
+        }
       }
       return bytes`
   }
@@ -107,15 +107,13 @@ class Generator extends CheckWriter {
   }
 
   private struct(fields: ReadonlyArray<SchemaAST.PropertySignature>, depthLeft: number): string {
-    const checks = fields.map(({ isOptional, name, type }) =>
-      `part = value[${JSON.stringify(name)}]
+    const checks = fields.map(({ isOptional, name, type }) => `part = value[${JSON.stringify(name)}]
       if (part !== undefined) {
         unchecked--
         old = known[${JSON.stringify(name)}]
         if (old === undefined) bytes += ${keyBytes(String(name))}
         if (!Object.is(part, old)) bytes += ${this.growth(type, "part", "old", depthLeft - 1)}
-      }${isOptional ? "" : " else return NaN"}`
-    )
+      }${isOptional ? "" : " else return NaN"}`)
     return `if (!isPlainRecord(value)) return NaN
       const known = isRecord(before) ? before : noFields
       let bytes = ${headerBytes}, unchecked = 0, part, old

@@ -85,21 +85,19 @@ class Generator extends CheckWriter {
       for (const key in value) {
         const part = value[key]
         if (!(weight += ${this.constant(keyCheck(parameter))}(key)) || !(weight += ${
-      this.weight(type, "part")
-    })) return NaN
+          this.weight(type, "part")
+        })) return NaN
       }
       return weight`
   }
 
   /** It stops at the first fault, so that a union's member never runs its filters on the fields of another. */
   private struct(fields: ReadonlyArray<SchemaAST.PropertySignature>): string {
-    const checks = fields.map(({ isOptional, name, type }) =>
-      `part = value[${JSON.stringify(name)}]
+    const checks = fields.map(({ isOptional, name, type }) => `part = value[${JSON.stringify(name)}]
       if (part !== undefined) {
         unchecked--
         if (!(weight += ${weightOf(name)} + ${this.weight(type, "part")})) return NaN
-      }${isOptional ? "" : " else return NaN"}`
-    )
+      }${isOptional ? "" : " else return NaN"}`)
     return `${ifPlainRecord}
       let weight = ${weightOf({})}, unchecked = 0, part
       ${checks.join("\n")}

@@ -68,16 +68,17 @@ type GroupWriter = (out: BitWriter, value: Values, base: Values) => boolean
 /** `writeGroup` with the names of the fields built in, which takes half as long. */
 const writerOf = (group: Group): GroupWriter => {
   const { fields, isRare } = group
-  const ofField = ({ isOptional, name }: Field, index: number): string =>
-    `before = base[${JSON.stringify(name)}], after = value[${JSON.stringify(name)}]
+  const ofField = (
+    { isOptional, name }: Field,
+    index: number
+  ): string => `before = base[${JSON.stringify(name)}], after = value[${JSON.stringify(name)}]
     if (!Object.is(after, before)) {
       const at = out.at, mayGo = ${isOptional} && before !== undefined
       if (mayGo) out.bits(after === undefined ? 1 : 0, 1)
       if ((mayGo && after === undefined) || part${index}.write(out, after, before)) mask |= ${1 << index}
       else out.at = at
     }`
-  const source = (): string =>
-    `return (out, value, base) => {
+  const source = (): string => `return (out, value, base) => {
       let start = out.at, mask = 0, before, after
       out.bits(${+isRare}, ${+isRare + fields.length})
       ${fields.map(ofField).join("\n")}

@@ -282,10 +282,12 @@ export const invariants = <P extends Linked>(state: State<P>): ReadonlyArray<str
     if (suspect) {
       must(suspectAt <= lookedAt, "is suspected only during a tick")
       must(suspectAt - echoedAt >= suspectAfterMs, "is suspected only after a full timeout of silence")
-    } else {must(
+    } else {
+      must(
         !isSilent(entry, lookedAt) && !isDeaf(entry, lookedAt),
         "is suspected once its heartbeats or echoes time out"
-      )}
+      )
+    }
   }
   return broken
 }

@@ -13,8 +13,8 @@ import * as CommandKeys from "../../room/CommandKeys.ts"
 import { withOwnState } from "../../room/context/OwnState.ts"
 import { blamedIn, isTimerRule } from "../../room/context/RuleNames.ts"
 import { isOn } from "../../room/Match.ts"
-import { effectOf, pendingIn } from "../../room/Outbox.ts"
 import * as Outbox from "../../room/Outbox.ts"
+import { effectOf, pendingIn } from "../../room/Outbox.ts"
 import { phaseOf } from "../../room/Phase.ts"
 import { playerColors } from "../../room/PlayerColors.ts"
 import { withNewLifetime } from "../../room/Renewal.ts"
@@ -255,10 +255,17 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
   const found = hasScores ? attempt(() => rules.outcome(state.game)) : null
   if (found instanceof Failed && winner === undefined) return failed("scores", found.thrown)
   const outcome = found instanceof Failed ? null : found
-  const result = Outbox.resultOf(players, { options, round: match === null ? 1 : match.round + (hasBegun ? 0 : 1) }, {
-    ...winner === undefined ? outcome ?? { winner: null } : { winner: winner === null ? null : seatOf(winner)! },
-    standings: [...scores.map(({ player, score }) => ({ seat: seatOf(player)!, score })), ...outcome?.standings ?? []]
-  })
+  const result = Outbox.resultOf(
+    players,
+    { options, round: match === null ? 1 : match.round + (hasBegun ? 0 : 1) },
+    {
+      ...winner === undefined ? outcome ?? { winner: null } : { winner: winner === null ? null : seatOf(winner)! },
+      standings: [
+        ...scores.map(({ player, score }) => ({ seat: seatOf(player)!, score })),
+        ...outcome?.standings ?? []
+      ]
+    }
+  )
   if (match === null && outcome?.over && result.winner !== outcome.winner) return hasResult
   return [{ _tag: "finished", call: hash(key), result }]
 }

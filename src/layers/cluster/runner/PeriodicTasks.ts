@@ -47,46 +47,47 @@ export const ticking = Effect.fnUntraced(
 )
 
 /** Writes the pending events of rooms in one batch, and each large row apart. Must not run concurrently with itself. */
-export const journaling = (
-  { group, nowMs }: RunnerContext,
-  shards: Shards,
-  { append, mayAppend, probedAtMs }: Storing,
-  index: OutboxIndex | null
-): Write =>
-(rooms, writeApart) =>
-  Effect.suspend(() => {
-    if (!mayAppend()) return Effect.succeed(false)
-    const atMs = nowMs()
-    const probedMs = probedAtMs()
-    /** Each write carries the lists that have changed, because a room must not be stored before its list. */
-    const write = (taken: ReadonlyMap<HostedRoom, JournalRow>): Effect.Effect<boolean> => {
-      const lists = index?.rows()
-      const rows = [...taken.values(), ...lists?.rows ?? []]
-      return rows.length === 0 ? Effect.succeed(false) : Effect.map(append(group, rows), (isKept) => {
-        if (isKept === true) lists?.stored()
-        for (const [room, row] of taken) {
-          room.journal.written(row, isKept === true)
-          room.noteWrite(isKept === true, probedMs)
-          if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
-        }
-        shards.flush()
-        return isKept === true
-      })
-    }
-    const batch = new Map<HostedRoom, JournalRow>()
-    let bytes = 0
-    for (const room of rooms) {
-      if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
-      const row = room.journal.take(room.state)
-      room.writtenAtMs = atMs
-      if (isLargeRow(row)) writeApart(room, write(new Map([[room, row]])))
-      else batch.set(room, row)
-      bytes += row.bytes.length
-      if (bytes > writeBytesMax) break
-    }
-    if (bytes <= writeBytesMax) return Effect.as(write(batch), false)
-    return batch.size === 0 ? Effect.succeed(true) : write(batch)
-  })
+export const journaling =
+  (
+    { group, nowMs }: RunnerContext,
+    shards: Shards,
+    { append, mayAppend, probedAtMs }: Storing,
+    index: OutboxIndex | null
+  ): Write =>
+  (rooms, writeApart) =>
+    Effect.suspend(() => {
+      if (!mayAppend()) return Effect.succeed(false)
+      const atMs = nowMs()
+      const probedMs = probedAtMs()
+      /** Each write carries the lists that have changed, because a room must not be stored before its list. */
+      const write = (taken: ReadonlyMap<HostedRoom, JournalRow>): Effect.Effect<boolean> => {
+        const lists = index?.rows()
+        const rows = [...taken.values(), ...lists?.rows ?? []]
+        return rows.length === 0 ? Effect.succeed(false) : Effect.map(append(group, rows), (isKept) => {
+          if (isKept === true) lists?.stored()
+          for (const [room, row] of taken) {
+            room.journal.written(row, isKept === true)
+            room.noteWrite(isKept === true, probedMs)
+            if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
+          }
+          shards.flush()
+          return isKept === true
+        })
+      }
+      const batch = new Map<HostedRoom, JournalRow>()
+      let bytes = 0
+      for (const room of rooms) {
+        if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
+        const row = room.journal.take(room.state)
+        room.writtenAtMs = atMs
+        if (isLargeRow(row)) writeApart(room, write(new Map([[room, row]])))
+        else batch.set(room, row)
+        bytes += row.bytes.length
+        if (bytes > writeBytesMax) break
+      }
+      if (bytes <= writeBytesMax) return Effect.as(write(batch), false)
+      return batch.size === 0 ? Effect.succeed(true) : write(batch)
+    })
 
 /** Checks some of the rooms' states for mistakes in the rules. */
 export const auditing = ({ game }: RunnerContext, shards: Shards): Effect.Effect<void> =>

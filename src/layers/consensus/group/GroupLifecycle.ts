@@ -53,22 +53,25 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     const notes = new GroupNotes.GroupNotes()
     const entered: { membership: GroupMembership | null } = { membership: null }
     const machine = options.machine(kept.group)
-    const { log, node, runs } = yield* RaftLogLinks.run({ ...options.raft, group: kept.group, voters: [] }, {
-      storage: own,
-      machine: {
-        // A command that follows the dissolution would be acknowledged and then lost.
-        apply: (command) => notes.into === null ? machine.apply(command) : new Uint8Array(0),
-        wantsSnapshot: () => machine.wantsSnapshot(),
-        hasDeleted: () => machine.hasDeleted(),
-        snapshot: () => machine.snapshot(),
-        restore: (snapshot) => machine.restore(snapshot)
-      },
-      notes,
-      turned: () => {
-        if (entered.membership?.hasNews() ?? true) look()
-      },
-      accepts: (message) => entered.membership?.accepts(message) ?? false
-    }).pipe(Scope.extend(scope), Effect.provide(context))
+    const { log, node, runs } = yield* RaftLogLinks.run(
+      { ...options.raft, group: kept.group, voters: [] },
+      {
+        storage: own,
+        machine: {
+          // A command that follows the dissolution would be acknowledged and then lost.
+          apply: (command) => notes.into === null ? machine.apply(command) : new Uint8Array(0),
+          wantsSnapshot: () => machine.wantsSnapshot(),
+          hasDeleted: () => machine.hasDeleted(),
+          snapshot: () => machine.snapshot(),
+          restore: (snapshot) => machine.restore(snapshot)
+        },
+        notes,
+        turned: () => {
+          if (entered.membership?.hasNews() ?? true) look()
+        },
+        accepts: (message) => entered.membership?.accepts(message) ?? false
+      }
+    ).pipe(Scope.extend(scope), Effect.provide(context))
     entered.membership = state.membership = new GroupMembership(
       kept.group,
       kept.welcomedAt,

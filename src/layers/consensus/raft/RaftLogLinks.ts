@@ -259,8 +259,11 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
   const orStop = (effect: Effect.Effect<never, RaftStorageError>) =>
     supervised(
       "Raft log",
-      Effect.tapErrorCause(effect, () =>
-        Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node's Raft log has failed" }))))
+      Effect.tapErrorCause(
+        effect,
+        () =>
+          Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node's Raft log has failed" })))
+      )
     )
 
   const unlessStopped = <A, E, R>(effect: Effect.Effect<A, E, R>) =>

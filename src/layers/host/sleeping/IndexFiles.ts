@@ -41,9 +41,8 @@ export class IndexFiles {
         Effect.map(files.disk.read(nameOf(bucket)), IndexSegment.decode),
         () => null
       )
-      const entries = all?.filter((entry) =>
-        bucketOf(entry.room) === bucket && isUsable(entry) && unread.delete(entry.file!)
-      ) ?? []
+      const entries =
+        all?.filter((entry) => bucketOf(entry.room) === bucket && isUsable(entry) && unread.delete(entry.file!)) ?? []
       if (entries.length !== all?.length) files.urgent.add(bucket)
       return entries
     })

@@ -28,21 +28,22 @@ const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head:
   context.deploying.deploy.hasOtherRules(peer) ? null : sendable(stored.recent.after(head))
 
 /** Sends the events that follow a head within this log. */
-const resending = ({ links }: HostContext, counters: { eventsResent: number }) =>
-(
-  hosting: Hosting,
-  peer: PeerId,
-  room: RoomId,
-  after: Pick<Head, "reign">,
-  { events, shown }: { readonly events: ReadonlyArray<Event>; readonly shown: Seq }
-) => {
-  counters.eventsResent += events.length
-  return links.send(peer, "replication", {
-    _tag: "events",
-    reign: hosting.reign,
-    logs: [{ room, after: equals(after.reign, hosting.reign) ? null : after.reign, events, shown, digest: null }]
-  })
-}
+const resending =
+  ({ links }: HostContext, counters: { eventsResent: number }) =>
+  (
+    hosting: Hosting,
+    peer: PeerId,
+    room: RoomId,
+    after: Pick<Head, "reign">,
+    { events, shown }: { readonly events: ReadonlyArray<Event>; readonly shown: Seq }
+  ) => {
+    counters.eventsResent += events.length
+    return links.send(peer, "replication", {
+      _tag: "events",
+      reign: hosting.reign,
+      logs: [{ room, after: equals(after.reign, hosting.reign) ? null : after.reign, events, shown, digest: null }]
+    })
+  }
 
 export const make = (context: HostContext, { compared }: Ordering) => {
   const { links, nowMs, sequencer: { idle }, store } = context

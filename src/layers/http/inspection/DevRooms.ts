@@ -323,10 +323,15 @@ export class DevRooms {
       const profile = BotProfiles.choose(token, state.seats.map((record) => record.profile))
       const seated = yield* Deferred.make<void, RoomsError>()
       const record = (): void => Deferred.unsafeDone(seated, Effect.void)
-      this.runBot(Effect.catchAll(BotsPlaying.play({ room, token, profile, level, record }), ({ _tag, message }) =>
-        _tag === "BotFailedError"
-          ? Effect.logWarning(message)
-          : Deferred.fail(seated, new RoomsError({ reason: "conflict", detail: `Cannot add a bot. ${message}` }))))
+      this.runBot(
+        Effect.catchAll(
+          BotsPlaying.play({ room, token, profile, level, record }),
+          ({ _tag, message }) =>
+            _tag === "BotFailedError"
+              ? Effect.logWarning(message)
+              : Deferred.fail(seated, new RoomsError({ reason: "conflict", detail: `Cannot add a bot. ${message}` }))
+        )
+      )
       return yield* Effect.as(Effect.timeoutOption(seated, botSeatedWithinMs), state)
     })
 

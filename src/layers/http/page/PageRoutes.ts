@@ -19,8 +19,8 @@ import * as OtherBuilds from "../assets/OtherBuilds.ts"
 import * as PageFiles from "../assets/PageFiles.ts"
 import * as RulesFiles from "../assets/RulesFiles.ts"
 import * as Embedding from "../Embedding.ts"
-import { wrongKey } from "./PageAccess.ts"
 import * as PageAccess from "./PageAccess.ts"
+import { wrongKey } from "./PageAccess.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
 
 const noStore = { "cache-control": "no-store" }

@@ -60,14 +60,19 @@ export const create = (
         ...(data !== undefined && { data: yield* sendable("account's data", `seats.${at}.data`, data) })
       })
     }
-    return yield* submit(backend, room, {
-      _tag: "create",
-      seats: reserved,
-      ...(options !== undefined && { options: { ...options } }),
-      ...(open === true && { isOpen: true }),
-      ...(watchable === true && { isWatchable: true as const }),
-      ...(start !== undefined && { start })
-    }, { seats: seats.length })
+    return yield* submit(
+      backend,
+      room,
+      {
+        _tag: "create",
+        seats: reserved,
+        ...(options !== undefined && { options: { ...options } }),
+        ...(open === true && { isOpen: true }),
+        ...(watchable === true && { isWatchable: true as const }),
+        ...(start !== undefined && { start })
+      },
+      { seats: seats.length }
+    )
   })
 
 export const send = (backend: Backend, { command: given, id, key }: RequestOf<"send">): Call<RoomChanged> =>
@@ -84,13 +89,21 @@ export const eraseIn = (backend: Backend, room: RoomId, account: string): Call<R
   submit(backend, room, { _tag: "erase", account }, { account })
 
 export const end = (backend: Backend, { id, key, scores, winner }: RequestOf<"end">): Call<RoomChanged> =>
-  Effect.flatMap(roomOf(id), (room) =>
-    submit(backend, room, {
-      _tag: "end",
-      key: key ?? backend.randomUuid(),
-      ...(winner !== undefined && { winner }),
-      ...(scores !== undefined && { scores: scores.map((one) => ({ ...one })) })
-    }, { winner }))
+  Effect.flatMap(
+    roomOf(id),
+    (room) =>
+      submit(
+        backend,
+        room,
+        {
+          _tag: "end",
+          key: key ?? backend.randomUuid(),
+          ...(winner !== undefined && { winner }),
+          ...(scores !== undefined && { scores: scores.map((one) => ({ ...one })) })
+        },
+        { winner }
+      )
+  )
 
 const sendableState = (given: unknown): Call<unknown> => {
   const state = asStored(given)
@@ -104,11 +117,16 @@ const sendableState = (given: unknown): Call<unknown> => {
 
 export const resume = (backend: Backend, { id, key, state }: RequestOf<"resume">): Call<RoomChanged> =>
   Effect.gen(function*() {
-    return yield* submit(backend, yield* roomOf(id), {
-      _tag: "resume",
-      key: key ?? backend.randomUuid(),
-      ...(state !== undefined && { state: yield* sendableState(state) })
-    }, { repaired: state !== undefined })
+    return yield* submit(
+      backend,
+      yield* roomOf(id),
+      {
+        _tag: "resume",
+        key: key ?? backend.randomUuid(),
+        ...(state !== undefined && { state: yield* sendableState(state) })
+      },
+      { repaired: state !== undefined }
+    )
   })
 
 export const importRoom = (backend: Backend, { file, id }: RequestOf<"import">): Call<RoomChanged> =>

@@ -20,7 +20,13 @@ export const responseOf = (
   { detail, field, reason }: Pick<RoomsError, "detail" | "field" | "reason">,
   status: number = httpStatuses[reason]
 ): HttpServerResponse.HttpServerResponse =>
-  HttpServerResponse.unsafeJson({ _tag: "RoomsError", reason, field, detail }, {
-    status,
-    headers: { ...(status === 401 && { "www-authenticate": "Bearer" }), ...(status === 503 && { "retry-after": "1" }) }
-  })
+  HttpServerResponse.unsafeJson(
+    { _tag: "RoomsError", reason, field, detail },
+    {
+      status,
+      headers: {
+        ...(status === 401 && { "www-authenticate": "Bearer" }),
+        ...(status === 503 && { "retry-after": "1" })
+      }
+    }
+  )

@@ -162,15 +162,18 @@ export const driver = (url: BrokerUrl): BrokerDriver => ({
       const model = yield* Effect.acquireRelease(
         Effect.tryPromise({
           try: () =>
-            connect({
-              protocol: url.tls === true ? "amqps" : "amqp",
-              hostname: url.host,
-              port: url.port,
-              username: url.user ?? "guest",
-              password: url.password === null ? "guest" : Redacted.value(url.password),
-              vhost: url.vhost,
-              heartbeat: heartbeatSeconds
-            }, { noDelay: true, timeout: patienceMs, clientProperties: { product: "hostless" } }),
+            connect(
+              {
+                protocol: url.tls === true ? "amqps" : "amqp",
+                hostname: url.host,
+                port: url.port,
+                username: url.user ?? "guest",
+                password: url.password === null ? "guest" : Redacted.value(url.password),
+                vhost: url.vhost,
+                heartbeat: heartbeatSeconds
+              },
+              { noDelay: true, timeout: patienceMs, clientProperties: { product: "hostless" } }
+            ),
           catch: failed
         }),
         (model) =>

@@ -78,8 +78,10 @@ class NatsDriverConnection implements DriverConnection {
       })
       this.subscriptions.set(subject, subscription)
       // If the server refuses the subscription, it does so before it answers the flush.
-      return Effect.flatMap(this.ask(() => this.nats.flush()), () =>
-        refusal === null ? Effect.void : Effect.fail(errorOf(this.name, refusal)))
+      return Effect.flatMap(
+        this.ask(() => this.nats.flush()),
+        () => refusal === null ? Effect.void : Effect.fail(errorOf(this.name, refusal))
+      )
     })
 
   readonly unsubscribe = (subject: string): void => {

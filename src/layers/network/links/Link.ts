@@ -247,11 +247,13 @@ export class Link implements LinkEnd {
     else if (incoming.conversation === "handshake") this.shake(incoming.message)
     else if (this.phase === "up") {
       if (isOfCluster(incoming.message)) this.owner.message(this, incoming, body.length)
-    } else {this.owner.refused(
+    } else {
+      this.owner.refused(
         this,
         { reason: "invalid", detail: `${incoming.conversation} before the handshake` },
         true
-      )}
+      )
+    }
     return (this.phase as string) !== "over"
   }
 

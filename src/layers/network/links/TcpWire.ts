@@ -51,7 +51,7 @@ export const make = (
     reads?.flush()
     end.ended(reason, detail)
   }
-  socket.on("data", (chunk) => reads && end.batching ? reads.add(end.batching, chunk) : end.receive(chunk))
+  socket.on("data", (chunk: Buffer) => reads && end.batching ? reads.add(end.batching, chunk) : end.receive(chunk))
   socket.on("end", () => ended("closed", "closed by the other side"))
   socket.on(
     "error",

@@ -30,20 +30,21 @@ export class UdpDial {
     private readonly connected: (connection: UdpConnection) => void,
     private readonly failed: (detail: string) => void
   ) {
-    owner.datagrams.bind({ address: from, port: 0 }, {
-      receive: (datagram) => this.receive(datagram),
-      refused: () => this.refused()
-    }, (result) => {
-      if (result instanceof Error) return this.fail(result.message)
-      if (this.isOver) return result.close()
-      this.socket = result
-      result.connect(to, (error) => {
-        if (error !== null) return this.fail(error.message)
-        const { nowMs, uint32 } = owner.datagrams
-        this.core = new Dial(uint32(), nowMs())
-        this.tick()
-      })
-    })
+    owner.datagrams.bind(
+      { address: from, port: 0 },
+      { receive: (datagram) => this.receive(datagram), refused: () => this.refused() },
+      (result) => {
+        if (result instanceof Error) return this.fail(result.message)
+        if (this.isOver) return result.close()
+        this.socket = result
+        result.connect(to, (error) => {
+          if (error !== null) return this.fail(error.message)
+          const { nowMs, uint32 } = owner.datagrams
+          this.core = new Dial(uint32(), nowMs())
+          this.tick()
+        })
+      }
+    )
   }
 
   get timeoutAtMs(): number {

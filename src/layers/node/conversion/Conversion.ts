@@ -15,8 +15,8 @@ import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
 import { syncDirectory } from "../../network/identity/WholeFile.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import { fill as fillSqlite, type Options as FileOptions } from "../../storage/sqlite/ClusterStorageSqlite.ts"
-import { type ClusterName, logIn, type VoterDirectory } from "./VoterDirectories.ts"
 import * as VoterDirectories from "./VoterDirectories.ts"
+import { type ClusterName, logIn, type VoterDirectory } from "./VoterDirectories.ts"
 import * as VoterFiles from "./VoterFiles.ts"
 
 type Converting<A, R = never> = Effect.Effect<A, ClusterStorageError, R>

@@ -210,10 +210,7 @@ const udpLinks = (network: VirtualNetwork, format: Format, datagrams: VirtualLan
       const machine = yield* member(network)
       const { address } = machine.place
       const { mesh, service } = yield* Effect.orDie(
-        PeerLinksUdp.makeOn({ datagrams: datagrams(machine), nonce: noncesOf(machine) }, {
-          address,
-          format
-        })
+        PeerLinksUdp.makeOn({ datagrams: datagrams(machine), nonce: noncesOf(machine) }, { address, format })
       )
       yield* watchMoves(machine, () => mesh.moved((address) => machine.has(address)))
       return service

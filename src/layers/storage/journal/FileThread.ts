@@ -51,7 +51,7 @@ export class FileThread {
         if (typeof answer === "number") done(null, answer)
         else done(Object.assign(new Error(answer.message), { code: answer.code }), 0)
       })
-      worker.on("error", (error) => this.fail(error))
+      worker.on("error", (error: Error) => this.fail(error))
       worker.on("exit", () => this.fail(new Error("its thread has stopped")))
       return worker
     } catch {

@@ -35,12 +35,15 @@ const standIn = (open: () => Promise<Connection>): object => {
       callbackify(adopt)(done)
     }
   }
-  return new Proxy({}, {
-    get: (_, name) => Reflect.get(target, name),
-    set: (_, name, value) => Reflect.set(target, name, value),
-    has: (_, name) => Reflect.has(target, name),
-    getPrototypeOf: () => pg.Client.prototype
-  })
+  return new Proxy(
+    {},
+    {
+      get: (_, name) => Reflect.get(target, name),
+      set: (_, name, value) => Reflect.set(target, name, value),
+      has: (_, name) => Reflect.has(target, name),
+      getPrototypeOf: () => pg.Client.prototype
+    }
+  )
 }
 
 /**

@@ -159,10 +159,11 @@ export const layer = (
               (rows) => read.listed(rows as unknown as ReadonlyArray<ListedRow>)
             ),
           search: (search) =>
-            Effect.flatMap(run.listings(sql.search(search)), (rows) =>
-              read.page(rows as unknown as ReadonlyArray<FoundRow>, search.limit)),
-          purge: (purge) =>
-            Effect.map(laneFor(purge.rows)(sql.purge(purge)), ([row]) => row!["isDone"] === true),
+            Effect.flatMap(
+              run.listings(sql.search(search)),
+              (rows) => read.page(rows as unknown as ReadonlyArray<FoundRow>, search.limit)
+            ),
+          purge: (purge) => Effect.map(laneFor(purge.rows)(sql.purge(purge)), ([row]) => row!["isDone"] === true),
           restoredAtMs: () => restoredAtMs ?? 0
         }
       } satisfies ClusterStorageService

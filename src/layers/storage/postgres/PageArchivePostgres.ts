@@ -80,13 +80,11 @@ export const layer = (url: string, clusterName: string): Layer.Layer<PageArchive
           }).pipe(Effect.mapError(errorOf)),
         store: ({ digest, name }, bytes) =>
           run(
-            withValues((bind) =>
-              `${beforeWrite}
+            withValues((bind) => `${beforeWrite}
             INSERT INTO hostless_files VALUES (${cluster}, '${name}', '${digest}', decode(${
-                bind(base64(bytes))
-              }, 'base64'), now())
-            ON CONFLICT (cluster, name) DO UPDATE SET (digest, bytes, renewed) = (excluded.digest, excluded.bytes, now())`
-            ),
+              bind(base64(bytes))
+            }, 'base64'), now())
+            ON CONFLICT (cluster, name) DO UPDATE SET (digest, bytes, renewed) = (excluded.digest, excluded.bytes, now())`),
             transferWithinMs
           ).pipe(Effect.mapError(errorOf)),
         find: (names) =>

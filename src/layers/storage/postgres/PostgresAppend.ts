@@ -42,11 +42,11 @@ export const appendStatementsOf = (
     SELECT room, epoch, seq, is_snapshot, shard, decode(bytes, 'base64') AS bytes,
       CASE WHEN wake_at IS NULL THEN now() ELSE greatest(${endOfLifetime}, to_timestamp(wake_at)) END AS written
     FROM ${
-    tableOf(bind, rows, {
-      is_snapshot: `'{${rows.map(({ isSnapshot }) => isSnapshot)}}'::boolean[]`,
-      wake_at: `'{${rows.map((row) => wakeAtOf(row) ?? "NULL")}}'::float8[]`
-    })
-  }`
+      tableOf(bind, rows, {
+        is_snapshot: `'{${rows.map(({ isSnapshot }) => isSnapshot)}}'::boolean[]`,
+        wake_at: `'{${rows.map((row) => wakeAtOf(row) ?? "NULL")}}'::float8[]`
+      })
+    }`
 
   const locksOf = (group: string): string =>
     `(SELECT registry -> 'locks' -> ${quote(group)}::text FROM hostless_registry WHERE cluster = ${cluster})`

@@ -12,8 +12,7 @@ const pageWithinMs = 30_000
 const decodePage = decoder(Schema.Array(Schema.Struct({ ...JournalRow.fields, group: ShardGroup })))
 
 /** All arguments are string literals. */
-const pageAfter = (cluster: string, group: string, room: string): string =>
-  `${withoutTimeLimit}
+const pageAfter = (cluster: string, group: string, room: string): string => `${withoutTimeLimit}
   SELECT shard_group AS "group", room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", bytes
   FROM hostless_journal WHERE cluster = ${cluster} AND (shard_group, room) IN (
     SELECT DISTINCT shard_group, room FROM hostless_journal

@@ -170,10 +170,10 @@ const cleaningUp = (cluster: string, version: number, isSpared: string | null): 
   ),
   deleted AS (DELETE FROM hostless_journal WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))
   ${
-  isSpared !== null
-    ? `, unlisted AS (DELETE FROM hostless_rooms WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))`
-    : ""
-}
+    isSpared !== null
+      ? `, unlisted AS (DELETE FROM hostless_rooms WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))`
+      : ""
+  }
   SELECT count(*)::integer FROM expired`
 
 /**
@@ -254,8 +254,8 @@ export const statementsOf = (
         return `${durably}
           WITH added AS (
             INSERT INTO hostless_registry VALUES (${cluster}, ${registry.version}, ${
-          quote(registryJson(registry))
-        }::jsonb)
+              quote(registryJson(registry))
+            }::jsonb)
             ON CONFLICT DO NOTHING RETURNING true
           )
           SELECT set_config('hostless.allowed', EXISTS (TABLE added)::text, true);
@@ -270,14 +270,13 @@ export const statementsOf = (
     transfer: ({ from, isSealed, last, row, to }: Transfer) => {
       const own = (group: string): string =>
         `(cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(row.room)})`
-      return withValues((bind) =>
-        `${lockRoom(row.room)}${beforeWrite}
+      return withValues((bind) => `${lockRoom(row.room)}${beforeWrite}
         SELECT set_config('hostless.allowed', coalesce((
           SELECT (registry #>> ARRAY['locks', ${quote(to)}, '${row.shard}', 'epoch'])::bigint = ${row.epoch}
             AND (${isSealed} OR registry #>> ARRAY['locks', ${quote(from)}, '${last.shard}', 'epoch'] IS NULL)
             AND (SELECT ARRAY[epoch, seq] FROM hostless_journal WHERE ${
-          own(from)
-        } ORDER BY epoch DESC, seq DESC LIMIT 1)
+              own(from)
+            } ORDER BY epoch DESC, seq DESC LIMIT 1)
               = ARRAY[${last.epoch}, ${last.seq}]::bigint[]
           FROM hostless_registry WHERE cluster = ${cluster}
         ), false)::text, true);
@@ -288,8 +287,7 @@ export const statementsOf = (
         ON CONFLICT DO NOTHING;
         DELETE FROM hostless_journal WHERE ${own(to)} AND ${isAllowed};
         ${hasListings ? `DELETE FROM hostless_rooms WHERE (${own(from)} OR ${own(to)}) AND ${isAllowed};` : ""}
-        ${appending.any(bind, to, [row], isAllowed)}`
-      )
+        ${appending.any(bind, to, [row], isAllowed)}`)
     },
 
     /** Returns whether it `isDone`. It takes the same locks as a transfer, so only one of them gets the room. */
@@ -307,8 +305,7 @@ export const statementsOf = (
     listed: listings.listed,
 
     /** The bytes are in Base64, which is a third shorter than the hexadecimal form of `bytea`. */
-    journal: (group: string, room: string): string =>
-      `${withoutTimeLimit}
+    journal: (group: string, room: string): string => `${withoutTimeLimit}
       SELECT room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", encode(bytes, 'base64') AS bytes
       FROM hostless_journal WHERE (cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(room)})
       ORDER BY epoch, seq, is_snapshot`,

@@ -7,6 +7,7 @@ import * as RulesFiles from "../../../layers/http/assets/RulesFiles.ts"
 import * as ProjectEffect from "../../../tools/vite/ProjectEffect.ts"
 import * as ProjectVite from "../../../tools/vite/ProjectVite.ts"
 import { forBrowser } from "../../../tools/vite/Rules.ts"
+import { lexer } from "../../rules/Imports.ts"
 import * as RulesModules from "../../rules/RulesModules.ts"
 import { hashOf } from "../../rules/Stamp.ts"
 import type { Entries } from "./AppBuild.ts"
@@ -43,16 +44,16 @@ const withChunks = (prebuilt: string, entries: ReadonlyArray<string>): Files => 
 
 /** Fails now on an import that would fail in the players' browsers. */
 const checkImports = async ({ sources }: RulesFiles.Modules, prebuilt: string): Promise<void> => {
-  const { init, parse } = await import("es-module-lexer")
-  await init
+  const importsIn = await lexer()
   const provided: Record<string, Array<string>> = JSON.parse(readFileSync(join(prebuilt, "exports.json"), "utf8"))
   for (const text of sources.values()) {
-    for (const { d, n: path, se, ss } of parse(text)[0]) {
-      if (d >= 0 && path !== undefined) throw new Error(`They import "${path}" dynamically, which needs a bundler.`)
+    for (const { importEnd, importStart, specifier: path, type } of importsIn(text)) {
+      if (type === "dynamic") throw new Error(`They import "${path}" dynamically, which needs a bundler.`)
       const [library] = [...RulesFiles.libraries].find(([, bundle]) => path === `./${bundle}.js`) ?? []
-      const list = /\{([^}]*)\}/.exec(text.slice(ss, se).replace(/\/\/.*|\/\*[^]*?\*\//g, ""))?.[1] ?? ""
+      const list = /\{([^}]*)\}/.exec(text.slice(importStart, importEnd).replace(/\/\/.*|\/\*[^]*?\*\//g, ""))?.[1] ??
+        ""
       const missing = list.split(",").flatMap((part) => /[\w$]+/.exec(part) ?? [])
-        .find((name) => library !== undefined && !provided[basename(path!)]!.includes(name))
+        .find((name) => library !== undefined && !provided[basename(path)]!.includes(name))
       if (missing === undefined) continue
       throw new Error(
         `They import ${missing} from "${library}", which the Worker does not provide. `
@@ -85,8 +86,12 @@ const rulesOf = async (file: string, prebuilt: string): Promise<RulesFiles.Modul
 const importing = (engine: string | null): string => engine === null ? "" : `, (query) => import("${engine}" + query)`
 
 /** The import is dynamic because rules with a top-level `await` would delay `runNode` past the page's first message. */
-const ownEntry = ({ name }: AnyGame, worker: string, rules: string, engine: string | null): string =>
-  `import { runNode } from "${worker}"
+const ownEntry = (
+  { name }: AnyGame,
+  worker: string,
+  rules: string,
+  engine: string | null
+): string => `import { runNode } from "${worker}"
 
 const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof value.run === "function"
 runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].find(isGame))${importing(engine)})

@@ -12,6 +12,7 @@ import * as Html from "../../../layers/http/assets/Html.ts"
 import * as PageFiles from "../../../layers/http/assets/PageFiles.ts"
 import * as PublicFiles from "../../../layers/http/assets/PublicFiles.ts"
 import * as ProjectVite from "../../../tools/vite/ProjectVite.ts"
+import { lexer } from "../../rules/Imports.ts"
 import * as AppBuild from "./AppBuild.ts"
 import * as NodeFolder from "./NodeFolder.ts"
 import * as Preview from "./Preview.ts"
@@ -53,12 +54,13 @@ const isBusy = (out: string): boolean => Fs.existsSync(join(out, lockName))
 
 /** These modules and all that they import statically. The Worker's entry also needs its dynamic import, the rules. */
 const closureOf = async (site: string, entries: ReadonlyArray<string>): Promise<ReadonlySet<string>> => {
-  const { init, parse } = await import("es-module-lexer")
-  await init
+  const importsIn = await lexer()
   const paths = new Set(entries)
   for (const path of paths) {
-    for (const { d, n: name } of parse(Fs.readFileSync(join(site, path), "utf8"))[0]) {
-      if (name?.startsWith(".") && (d === -1 || path.endsWith("/node.js"))) paths.add(posix.join(path, "..", name))
+    for (const { specifier: name, type } of importsIn(Fs.readFileSync(join(site, path), "utf8"))) {
+      if (name.startsWith(".") && (type !== "dynamic" || path.endsWith("/node.js"))) {
+        paths.add(posix.join(path, "..", name))
+      }
     }
   }
   return paths

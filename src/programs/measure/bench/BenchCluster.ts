@@ -130,20 +130,21 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
 })
 
 /** The statuses if the cluster has settled, or null: all nodes follow the expected host, and none has just started. */
-const settledAs = ({ anyHost = false, isSettled = everyBotPlays, startedMs = 5_000 }: ClusterOptions) =>
-(
-  all: ReadonlyArray<Status | null>
-) => {
-  const known = all.filter((status) => status !== null)
-  if (known.length < all.length) return null
-  const host = anyHost ? known[0]!.host : known.map((status) => status.peerId).sort().at(-1)
-  const rests = known.some((status) => status.role === "host") &&
-    known.every((status) =>
-      status.host === host && status.epoch === known[0]!.epoch && status.uptimeMs >= startedMs
-      && status.peers.filter((peer) => peer.state === "up").length === all.length - 1
-    )
-  return rests && isSettled(known) ? known : null
-}
+const settledAs =
+  ({ anyHost = false, isSettled = everyBotPlays, startedMs = 5_000 }: ClusterOptions) =>
+  (
+    all: ReadonlyArray<Status | null>
+  ) => {
+    const known = all.filter((status) => status !== null)
+    if (known.length < all.length) return null
+    const host = anyHost ? known[0]!.host : known.map((status) => status.peerId).sort().at(-1)
+    const rests = known.some((status) => status.role === "host") &&
+      known.every((status) =>
+        status.host === host && status.epoch === known[0]!.epoch && status.uptimeMs >= startedMs
+        && status.peers.filter((peer) => peer.state === "up").length === all.length - 1
+      )
+    return rests && isSettled(known) ? known : null
+  }
 
 export const everyBotPlays = (all: ReadonlyArray<Status>): boolean =>
   all.every((status) => status.players.filter((player) => !player.away).length === all.length)

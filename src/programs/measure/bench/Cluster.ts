@@ -55,9 +55,10 @@ const measure = Effect.fnUntraced(
     const received = Rounds.metric(machines.gateways, "hostless_gateway_received_bytes_total")
     const cores = (nodes: ReadonlyArray<NodeProcess>) => Rounds.cores(nodes.map(({ child }) => child.pid!), seconds)
     const before = yield* Effect.delay(received, seconds * 1_000)
-    const cpuCores = yield* Effect.all({ runners: cores(machines.runners), gateways: cores(machines.gateways) }, {
-      concurrency: 2
-    })
+    const cpuCores = yield* Effect.all(
+      { runners: cores(machines.runners), gateways: cores(machines.gateways) },
+      { concurrency: 2 }
+    )
     const bytes = (yield* received) - before
     const rounds = yield* Effect.forEach(Array(kill).keys(), (turn) => {
       Figures.progress(turn + 1, kill + 1, mode)

@@ -38,9 +38,10 @@ const run = Effect.fnUntraced(function*({ against, players, rooms, seconds, stor
   const cpuCores = yield* Effect.forEach(
     clusters,
     ({ gateways, name, runners }) =>
-      Effect.all({ name: Effect.succeed(name), runners: cores(runners), gateways: cores(gateways) }, {
-        concurrency: "unbounded"
-      }),
+      Effect.all(
+        { name: Effect.succeed(name), runners: cores(runners), gateways: cores(gateways) },
+        { concurrency: "unbounded" }
+      ),
     { concurrency: "unbounded" }
   )
   Figures.progress(1, 1, "measured")

@@ -83,13 +83,10 @@ const attack = (state: RaftianState, by: SeatId, on: SeatId): RaftianState => {
   if (!isInGame(target)) return record(state, { kind: "missed", by, on })
   const damage = Math.min(raftianRules.damage, target.hp)
   const hp = target.hp - damage
-  const hit = record({ ...withCity(state, on, { ...target, hp }), phase: fighting }, {
-    kind: "hit",
-    by,
-    on,
-    damage,
-    hp
-  })
+  const hit = record(
+    { ...withCity(state, on, { ...target, hp }), phase: fighting },
+    { kind: "hit", by, on, damage, hp }
+  )
   return hp > 0 ? hit : decide(record(hit, { kind: "fell", by, on }))
 }
 

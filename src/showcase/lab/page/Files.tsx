@@ -80,8 +80,9 @@ export const Files = ({ guide }: { readonly guide: Guide }): JSX.Element => {
       </Button>
       <select aria-label="Save" value="" onChange={({ target }) => exports[target.value]!(player)}>
         <option value="" hidden>Save…</option>
-        {Object.keys(exports).slice(0, player.isFile ? -2 : undefined).map((name) => <option key={name}>{name}
-        </option>)}
+        {Object.keys(exports).slice(0, player.isFile ? -2 : undefined).map((name) => (
+          <option key={name}>{name}</option>
+        ))}
       </select>
       <Button className="strong" isDisabled={player.isFile} onPress={() => share(guide)}>Share this moment</Button>
     </div>

@@ -18,12 +18,15 @@ const dial = (address: string) => (end: DialEnd): Dialled => {
 }
 
 export const connect = (address: string, name: string, channel: string): ClientLoop =>
-  new ClientLoop({ name, channel }, {
-    now: () => performance.now(),
-    random: Math.random,
-    later: (ms, run) => {
-      const timer = setTimeout(run, ms)
-      return () => clearTimeout(timer)
-    },
-    dial: dial(address)
-  })
+  new ClientLoop(
+    { name, channel },
+    {
+      now: () => performance.now(),
+      random: Math.random,
+      later: (ms, run) => {
+        const timer = setTimeout(run, ms)
+        return () => clearTimeout(timer)
+      },
+      dial: dial(address)
+    }
+  )

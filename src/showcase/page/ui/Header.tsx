@@ -34,8 +34,9 @@ export const Header = (): JSX.Element => {
     <header className="head">
       <p className="wordmark">
         <span className="wordmark-game">{node?.game ?? "hostless"}</span>
-        {room !== null && <span className="wordmark-room">{showing === null ? room : words.replay.of(showing.of)}
-        </span>}
+        {room !== null && (
+          <span className="wordmark-room">{showing === null ? room : words.replay.of(showing.of)}</span>
+        )}
       </p>
       {stance === "watching" && showing === null && (
         <button

@@ -65,8 +65,9 @@ export const HostLine = (): JSX.Element => {
       </p>
       {stance !== "watching" && <Keys />}
       {cluster?.trouble !== undefined && <p role="status">{words.trouble[cluster.trouble]}</p>}
-      {cluster?.unanswered?.map((one) => <p key={one.name + one.address} role="status">{words.host.unanswered(one)}
-      </p>)}
+      {cluster?.unanswered?.map((one) => (
+        <p key={one.name + one.address} role="status">{words.host.unanswered(one)}</p>
+      ))}
       {diagnoses.slice(0, diagnosesMax).map((one, at) => (
         <p key={at} className="diagnosis" role="status" data-diagnosis={one.code} data-causes={one.causes.join(" ")}>
           {paragraphOf(one, wording)}

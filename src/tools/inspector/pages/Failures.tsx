@@ -41,10 +41,7 @@ export const Failures = ({ id, onLoad }: { id?: string; onLoad: Load | null }): 
             <p className="row">
               <a className="button" href={linkTo({ room, recording: key })}>Inspect</a>
               <button
-                onClick={() =>
-                  attempt(async () =>
-                    saveRecording(`${room}-${rule}`, await fetchRecording(room, key))
-                  )}
+                onClick={() => attempt(async () => saveRecording(`${room}-${rule}`, await fetchRecording(room, key)))}
               >
                 Download the file
               </button>

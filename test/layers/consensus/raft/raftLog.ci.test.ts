@@ -133,8 +133,10 @@ describe("a Raft log", () => {
           const before = yield* Cluster.nowMs
           yield* cluster.split([leader.n], others.map(({ n }) => n))
           yield* cluster.until(() =>
-            Effect.map(Effect.forEach(others, ({ log }) => log.leader), (all) =>
-              all.every((one) => one !== null && one !== leader.id))
+            Effect.map(
+              Effect.forEach(others, ({ log }) => log.leader),
+              (all) => all.every((one) => one !== null && one !== leader.id)
+            )
           )
           return (yield* Cluster.nowMs) - before
         }),

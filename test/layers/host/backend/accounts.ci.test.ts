@@ -111,11 +111,10 @@ it("renews a token, rides out a failing hook, and ends a session whose token has
     ada.subscribe(() => statuses.add(`${ada.connection.status} ${ada.seat}`))
     bo.onError(({ message }) => errors.push(message))
     await world.sleep(12_000)
-    assert.deepEqual([[...statuses], errors, bo.connection.status], [
-      ["connected 1"],
-      ["Your sign-in has expired."],
-      "closed"
-    ])
+    assert.deepEqual(
+      [[...statuses], errors, bo.connection.status],
+      [["connected 1"], ["Your sign-in has expired."], "closed"]
+    )
     isDown = true
     assert.match(await failureOf(guests.join({ token: fresh("cy") })), /^busy/)
     await world.sleep(5_000)

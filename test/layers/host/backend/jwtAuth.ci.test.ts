@@ -75,9 +75,13 @@ it("accepts a token without aud only by its issuer and another claim", async () 
   }
 })
 
-it.each([{}, { claims: { client_id: undefined } }, { audience: "" }, { audience: "a", issuer: undefined }, {
-  aud: "a"
-}])(
+it.each([
+  {},
+  { claims: { client_id: undefined } },
+  { audience: "" },
+  { audience: "a", issuer: undefined },
+  { aud: "a" }
+])(
   "rejects the options %j",
   (options) => {
     assert.throws(() => jwtAuth({ jwksUrl: "http://127.0.0.1/", issuer: "login", ...options } as never), TypeError)

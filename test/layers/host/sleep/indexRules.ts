@@ -66,11 +66,11 @@ const copyOf = (from: MemoryDisk, isCopied: (name: string) => boolean, to = new 
 /** A start must find the same rooms as one without the index. */
 const agrees = (disk: MemoryDisk): void => {
   const [expected, actual] = [copyOf(disk, (name) => !isSegment(name)), disk].map((one) => start(one).index)
-  check("index", [actual!.live, actual!.hashes, ...actual!.all()], [
-    expected!.live,
-    expected!.hashes,
-    ...expected!.all()
-  ])
+  check(
+    "index",
+    [actual!.live, actual!.hashes, ...actual!.all()],
+    [expected!.live, expected!.hashes, ...expected!.all()]
+  )
 }
 
 const mentions = (disk: MemoryDisk, text: string): ReadonlyArray<string> =>
@@ -177,9 +177,14 @@ export const indexRules = {
       const sleeper = index.get(RoomId.make(`room-${at}`))!
       index.set({ ...sleeper, listing: { ...sleeper.listing!, status: "over" } })
     }
-    const filters = [{}, { account: "ann" }, { pastAccount: "ann" }, { status: "over" }, { status: "asleep" }, {
-      account: "over"
-    }] as const
+    const filters = [
+      {},
+      { account: "ann" },
+      { pastAccount: "ann" },
+      { status: "over" },
+      { status: "asleep" },
+      { account: "over" }
+    ] as const
     const lengths = filters.map((filter) => {
       const found: Array<RoomId> = []
       for (let after: RoomId | null | undefined; after !== null;) {

@@ -10,8 +10,7 @@ import { eventually, Lan, now, RealNode, sleep, temporaryDirectory } from "../..
 import { withoutMajority } from "../../../journeys/process/peers.ts"
 import { statusOf } from "../backend/project.ts"
 
-const game = (version: number) =>
-  `import { game, move, Schema } from "hostless/games"
+const game = (version: number) => `import { game, move, Schema } from "hostless/games"
 export default game({
   name: "post", version: ${version}, tickRate: 10, players: { max: 2 },
   lifetime: { roomMs: 30 * 86400000 },

@@ -45,11 +45,10 @@ test.each<[string, Mark, Mark, boolean?]>([
   ["a room over the end of an unrelated one", mark(1, 10), mark(2, 50, { ...other, ended: true })]
 ])("%s wins", (_, winner, loser, quorum = false) => {
   const outranks = outranksIn(10, quorum)
-  assert.deepEqual([outranks(winner, loser), outranks(loser, winner), outranks(winner, { ...winner })], [
-    true,
-    false,
-    false
-  ])
+  assert.deepEqual(
+    [outranks(winner, loser), outranks(loser, winner), outranks(winner, { ...winner })],
+    [true, false, false]
+  )
 })
 
 test("the index finds each due room, and pages through a bucket", () => {

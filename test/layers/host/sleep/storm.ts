@@ -90,9 +90,11 @@ export const storm = async (
     const fired = servers.fired
     for (const [at, room] of rooms.entries()) {
       const { fired, moves } = await servers.visit(room, room)
-      check(`moves in ${room}`, [acknowledged[at]!.filter((one) => !moves.includes(one)), fired], [[], [
-        ...new Set(moves)
-      ]])
+      check(
+        `moves in ${room}`,
+        [acknowledged[at]!.filter((one) => !moves.includes(one)), fired],
+        [[], [...new Set(moves)]]
+      )
       all.push(...moves)
     }
     check("deadlines", fired, all)

@@ -34,10 +34,10 @@ const standingIn = (epoch: number): Standing => ({
 
 describe("a replica", () => {
   for (
-    const [isOver, what] of [[false, "lets screens see what its host does"], [
-      true,
-      "lets them see nothing more"
-    ]] as const
+    const [isOver, what] of [
+      [false, "lets screens see what its host does"],
+      [true, "lets them see nothing more"]
+    ] as const
   ) {
     it.scoped(`${what}${isOver ? " under a reign that ends while it applies the events" : ""}`, () =>
       Effect.gen(function*() {
@@ -75,11 +75,10 @@ describe("a replica", () => {
                 logs: [{
                   room: main,
                   after: null,
-                  events: [{ _tag: "opened", seq: 1 as Seq, room: main, seed: 1 }, {
-                    _tag: "tick",
-                    seq: 2 as Seq,
-                    inputs: []
-                  }],
+                  events: [
+                    { _tag: "opened", seq: 1 as Seq, room: main, seed: 1 },
+                    { _tag: "tick", seq: 2 as Seq, inputs: [] }
+                  ],
                   shown: 2 as Seq,
                   digest: null
                 }]

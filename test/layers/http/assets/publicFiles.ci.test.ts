@@ -219,11 +219,13 @@ describe.each(Object.entries(servers))("%s", (name, serve) => {
       for (const path of ["music.ogg", "code.wasm"]) {
         Fs.writeFileSync(join(directory, path), bytes)
         const ask = (range: string, more = {}) => request(new URL(path, url), { range, ...more })
-        const parts = [["0-1", 0, 1], ["30000-", 30_000, 99_999], ["-5", 99_995, 99_999], ["-200000", 0, 99_999], [
-          "7-200000",
-          7,
-          99_999
-        ]] as const
+        const parts = [
+          ["0-1", 0, 1],
+          ["30000-", 30_000, 99_999],
+          ["-5", 99_995, 99_999],
+          ["-200000", 0, 99_999],
+          ["7-200000", 7, 99_999]
+        ] as const
         for (const [range, start, end] of parts) {
           const { body, headers, status } = await ask(`bytes=${range}`, { "accept-encoding": "br" })
           assert.deepEqual([status, headers["content-range"]], [206, `bytes ${start}-${end}/100000`])
@@ -247,8 +249,10 @@ describe.each(Object.entries(servers))("%s", (name, serve) => {
     Effect.gen(function*() {
       const ports = [yield* serve(site()), yield* serve(site())]
       for (const path of ["index.html", "deep/a.js"]) {
-        const [first, second] = yield* Effect.forEach(ports, (port) =>
-          Effect.promise(() => request(new URL(`http://${address}:${port}/${path}`))))
+        const [first, second] = yield* Effect.forEach(
+          ports,
+          (port) => Effect.promise(() => request(new URL(`http://${address}:${port}/${path}`)))
+        )
         assert.isString(first!.headers.etag)
         assert.strictEqual(first!.headers.etag, second!.headers.etag)
       }

@@ -24,10 +24,10 @@ const serve = (files: Record<string, string>, { isApp = false, isReloaded = true
       writeFileSync(join(directory, name), text)
     }
     const attached = yield* Effect.promise(() => RulesModules.attach(Gather, join(directory, "game.js"), isReloaded))
-    const { owner, port } = yield* house({ game: attached }, {
-      webRoot: join(directory, "web"),
-      app: isApp ? directory : undefined
-    })
+    const { owner, port } = yield* house(
+      { game: attached },
+      { webRoot: join(directory, "web"), app: isApp ? directory : undefined }
+    )
     const ask = (path: string, headers = {}) => get(port, `/${path}`, { ...owner, ...headers })
     const offer = Effect.map(ask("game"), ({ body }) => JSON.parse(body).rules)
     return { ask, directory, offer }

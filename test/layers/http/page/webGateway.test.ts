@@ -73,8 +73,10 @@ describe("WebGateway: access", () => {
       const host = `127.0.0.1:${port}`
       const invite = (headers: Readonly<Record<string, string>>) =>
         Effect.promise(async () => (await fetch(`http://${host}/api/share`, { method: "POST", headers })).status)
-      const pages = Effect.map(get(port, "/api/page", { host, "hostless-key": key }), ({ body }) =>
-        JSON.parse(body).pages)
+      const pages = Effect.map(
+        get(port, "/api/page", { host, "hostless-key": key }),
+        ({ body }) => JSON.parse(body).pages
+      )
       assert.strictEqual(yield* invite({ origin: `http://${host}` }), 403)
       assert.deepStrictEqual(yield* pages, [])
       assert.strictEqual(yield* invite({ "hostless-key": key }), 204)

@@ -39,10 +39,10 @@ const foreignPeer = (place: { readonly address: string; readonly port: number })
   const me = { version: ${protocolVersion}, cluster: "test", game: "none", gameVersion: 1, gameShape: 0, election: "bully",
     quorum: false, peerId: "${idOf(1)}", incarnation: 0,
     process: "${
-  "cd".repeat(16)
-}", name: "foreign", address: "127.0.0.1", beatPort: null, clientPort: null, page: null, preempts: true, nonce: "${
-  "ab".repeat(16)
-}" }
+      "cd".repeat(16)
+    }", name: "foreign", address: "127.0.0.1", beatPort: null, clientPort: null, page: null, preempts: true, nonce: "${
+      "ab".repeat(16)
+    }" }
   const socket = net.connect(${place.port}, "${place.address}", () => socket.write(frame({ _tag: "hello", me })))
   socket.once("data", (data) => {
     const [, welcome] = JSON.parse(data.subarray(5))

@@ -52,10 +52,12 @@ describe("inbound queues", () => {
       assert.deepStrictEqual(nonces(yield* queues.take("bully")), [1])
     }).pipe(Effect.provide(layer)))
 
-  const classes = [["bully", "overflow"], ["replication", "overflow"], ["input", "dropped"], [
-    "beat",
-    "dropped"
-  ]] as const
+  const classes = [
+    ["bully", "overflow"],
+    ["replication", "overflow"],
+    ["input", "dropped"],
+    ["beat", "dropped"]
+  ] as const
   for (const [conversation, full] of classes) {
     it.effect(`${conversation}: one peer can fill only its quota, and all together the queue`, () =>
       Effect.gen(function*() {

@@ -11,10 +11,11 @@ const address = "127.0.0.1"
 const bound = (datagrams: Datagrams, heard: Array<string> = []) =>
   Effect.acquireRelease(
     Effect.async<DatagramSocket, Error>((resume) =>
-      datagrams.bind({ address, port: 0 }, {
-        receive: (datagram) => heard.push(Buffer.from(datagram).toString()),
-        refused: () => {}
-      }, (result) => resume(result instanceof Error ? Effect.fail(result) : Effect.succeed(result)))
+      datagrams.bind(
+        { address, port: 0 },
+        { receive: (datagram) => heard.push(Buffer.from(datagram).toString()), refused: () => {} },
+        (result) => resume(result instanceof Error ? Effect.fail(result) : Effect.succeed(result))
+      )
     ),
     (socket) => Effect.sync(() => socket.close())
   )

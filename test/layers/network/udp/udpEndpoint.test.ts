@@ -61,12 +61,10 @@ const network = (conditions: Parameters<VirtualLan.VirtualLan["setConditions"]>[
               }
             }))
           })
-        const endpoint = yield* UdpEndpoint.make({ ...datagrams, bind }, {
-          address,
-          defaultPort: 50_020,
-          connected: false,
-          ...options
-        })
+        const endpoint = yield* UdpEndpoint.make(
+          { ...datagrams, bind },
+          { address, defaultPort: 50_020, connected: false, ...options }
+        )
         const taken: Array<Peer> = []
         endpoint.listen((connection) => void taken.push(new Peer(connection)))
         return { endpoint, machine, ports, taken, place: endpoint.place }

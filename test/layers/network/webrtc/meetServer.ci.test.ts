@@ -84,18 +84,17 @@ it.scopedLive("carries frames, and replaces a connection that has gone silent", 
 it.scopedLive("sends no frame to another project's relay", () =>
   Effect.gen(function*() {
     const kinds = yield* Queue.unbounded<string>()
-    const relay = new WebSocketServer({ host: address, port: 0 }).on("connection", (socket) =>
-      socket.on("message", (data, isBinary) => {
-        const [kind, id] = isBinary ? ["binary"] : JSON.parse(String(data))
-        if (kind === "REQ") {
-          socket.send(JSON.stringify(["EOSE", id]))
-        } else kinds.unsafeOffer(kind)
-      }))
-    yield* Effect.addFinalizer(() =>
-      Effect.sync(() =>
-        relay.close()
-      )
+    const relay = new WebSocketServer({ host: address, port: 0 }).on(
+      "connection",
+      (socket) =>
+        socket.on("message", (data, isBinary) => {
+          const [kind, id] = isBinary ? ["binary"] : JSON.parse(String(data))
+          if (kind === "REQ") {
+            socket.send(JSON.stringify(["EOSE", id]))
+          } else kinds.unsafeOffer(kind)
+        })
     )
+    yield* Effect.addFinalizer(() => Effect.sync(() => relay.close()))
     yield* Effect.promise(() => once(relay, "listening"))
     const url = `ws://${address}:${(relay.address() as AddressInfo).port}`
     const { control, publish, state } = yield* member([url])
@@ -120,13 +119,16 @@ it.scopedLive("closes a connection that sends too much, and tells a player that 
 it.scopedLive("counts an IPv6 /48 as one address", () =>
   Effect.gen(function*() {
     const port = yield* MeetServer.serve({ address, port: 0, perAddressMax: 1, proxies: [] })
-    const answers = yield* Effect.forEach(["2001:db8:0:1::1", "2001:db8:0:ff00::1", "2001:db8:1::1"], (visitor) =>
-      Effect.promise(async () => {
-        const socket = new WebSocket(`ws://${address}:${port}`, { headers: { "x-forwarded-for": visitor } })
-        await once(socket, "open")
-        socket.send(JSON.stringify(["REQ", "s", { "#x": ["a"] }]))
-        return JSON.parse((await once(socket, "message"))[0])
-      }))
+    const answers = yield* Effect.forEach(
+      ["2001:db8:0:1::1", "2001:db8:0:ff00::1", "2001:db8:1::1"],
+      (visitor) =>
+        Effect.promise(async () => {
+          const socket = new WebSocket(`ws://${address}:${port}`, { headers: { "x-forwarded-for": visitor } })
+          await once(socket, "open")
+          socket.send(JSON.stringify(["REQ", "s", { "#x": ["a"] }]))
+          return JSON.parse((await once(socket, "message"))[0])
+        })
+    )
     assert.deepStrictEqual(answers, [["EOSE", "s"], ["CLOSED", "s", refusals.addressFull], ["EOSE", "s"]])
   }).pipe(Logger.withMinimumLogLevel(LogLevel.Error)))
 

@@ -28,10 +28,10 @@ it.scoped("hands pages of any origin a login that lasts twelve hours", () =>
     assert.deepStrictEqual([server!.urls, problems, ttlMs], [turn.urls, [], 12 * 3_600_000])
     assert.match(server!.username!, /^1800043200:./)
     assert.strictEqual(server!.credential, createHmac("sha1", secret).update(server!.username!).digest("base64"))
-    assert.deepStrictEqual([headers.get("access-control-allow-origin"), headers.get("cache-control")], [
-      "*",
-      "no-store"
-    ])
+    assert.deepStrictEqual(
+      [headers.get("access-control-allow-origin"), headers.get("cache-control")],
+      ["*", "no-store"]
+    )
     assert.notInclude(text, secret)
     assert.notStrictEqual((yield* get(port, "turn")).text, text, "coturn's quotas apply per user name")
   }))

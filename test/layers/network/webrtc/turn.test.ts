@@ -93,10 +93,10 @@ it("in relay-only mode, shows the peer only the TURN server, and probes nothing 
     { _tag: "description", sdp: "c=IN IP4 0.0.0.0\r\n" },
     { _tag: "candidate", candidate: `candidate:1 1 udp 5 ${turn} 9 typ relay raddr 0.0.0.0 rport 0` }
   ])
-  assert.deepEqual(commands, [{ _tag: "description", sdp: "v=0\r\n" }, {
-    _tag: "candidate",
-    candidate: lineOf(turn, "relay")
-  }])
+  assert.deepEqual(commands, [
+    { _tag: "description", sdp: "v=0\r\n" },
+    { _tag: "candidate", candidate: lineOf(turn, "relay") }
+  ])
 })
 
 const channelData = Buffer.of(0x40, 0, 0, 1, 7)
@@ -123,11 +123,10 @@ it.scopedLive("gives the library one TURN server over UDP, and one through a tun
         { urls: "stun:127.0.0.1" },
         { ...server, urls: ["turn:[::1]", "turn:127.0.0.1:53", tcp] }
       ])
-      assert.deepEqual([stun, udp, more], [
-        "stun:127.0.0.1",
-        { hostname: "::1", port: 3_478, username: "u", password: "p", relayType: "TurnUdp" },
-        []
-      ])
+      assert.deepEqual(
+        [stun, udp, more],
+        ["stun:127.0.0.1", { hostname: "::1", port: 3_478, username: "u", password: "p", relayType: "TurnUdp" }, []]
+      )
       const socket = createSocket("udp4")
       socket.send(channelData, (tunnel as { port: number }).port, "127.0.0.1")
       assert.deepEqual([(await once(socket, "message"))[0], ...received], [channelData, padded])

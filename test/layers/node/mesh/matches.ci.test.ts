@@ -86,8 +86,10 @@ describe("a match", () => {
       const { match } = yield* stateOf(cluster.node(3))
       assert.lengthOf(match!.substituted, 1)
       const pushes = () =>
-        Effect.map(stateOf(cluster.node(3)), (state) =>
-          (ownState(state.game) as { pushes: Record<string, number> }).pushes[match!.substituted[0]!]!)
+        Effect.map(
+          stateOf(cluster.node(3)),
+          (state) => (ownState(state.game) as { pushes: Record<string, number> }).pushes[match!.substituted[0]!]!
+        )
       const before = yield* pushes()
       yield* advance(1_000)
       assert.isAbove(yield* pushes(), before + 10)
@@ -114,8 +116,10 @@ describe("a match", () => {
       yield* cluster.inside(cluster.node(2), Effect.scoped(Effect.zipRight(taking, Effect.never)))
       yield* advance(100)
       const pushes = () =>
-        Effect.map(stateOf(cluster.node(3)), ({ game }) =>
-          (ownState(game) as { pushes: Record<string, number> }).pushes[seat!]!)
+        Effect.map(
+          stateOf(cluster.node(3)),
+          ({ game }) => (ownState(game) as { pushes: Record<string, number> }).pushes[seat!]!
+        )
       assert.isEmpty((yield* stateOf(cluster.node(3))).match!.substituted)
       const before = yield* pushes()
       yield* advance(1_000)
@@ -129,8 +133,10 @@ describe("a match", () => {
       yield* until(cluster.live(), "playing", 3_000)
       const late = { token: "7".repeat(32) as SeatToken, profile: { name: "late", color: "#abcdef" } }
       let watched = 0
-      const taking = Effect.flatMap(GameClient, (client) =>
-        afterMatch(mainRoom, client.take(mainRoom, late), Effect.sync(() => void watched++)))
+      const taking = Effect.flatMap(
+        GameClient,
+        (client) => afterMatch(mainRoom, client.take(mainRoom, late), Effect.sync(() => void watched++))
+      )
       yield* cluster.inside(cluster.node(3), Effect.scoped(Effect.zipRight(taking, Effect.never)))
       yield* advance(500)
       assert.strictEqual(watched, 1)
@@ -142,9 +148,7 @@ describe("a match", () => {
       yield* advance(100)
       const { seats } = yield* stateOf(cluster.node(3))
       assert.include(
-        seats.map((one) =>
-          one.profile.name
-        ),
+        seats.map((one) => one.profile.name),
         "late"
       )
     }))

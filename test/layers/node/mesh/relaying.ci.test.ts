@@ -95,12 +95,12 @@ describe("a node that can reach the host only through another", () => {
       yield* Context.get(cluster.node(1).context, PeerLinks).reach(idOf(3), [idOf(2)])
       for (let elapsedMs = 0; elapsedMs < 1_500; elapsedMs += 50) {
         yield* advance(50)
-        const peers = yield* Effect.forEach(cluster.live(), (node) =>
-          Effect.map(statusOf(node), (status) => status.peers))
+        const peers = yield* Effect.forEach(
+          cluster.live(),
+          (node) => Effect.map(statusOf(node), (status) => status.peers)
+        )
         assert.isEmpty(
-          peers.flat().filter(({ state }) =>
-            state !== "up"
-          ),
+          peers.flat().filter(({ state }) => state !== "up"),
           `after ${elapsedMs} ms`
         )
       }

@@ -218,9 +218,10 @@ describe("a virtual LAN", () => {
       yield* b.links.disconnect(a.id, "abandoned")
       const c = yield* join(lan, 3)
       yield* TestClock.adjust("30 seconds")
-      assert.deepStrictEqual([a.told, b.told, c.told], [["up 2", "abandoned 2"], ["up 1", "abandoned 1", "up 3"], [
-        "up 2"
-      ]])
+      assert.deepStrictEqual(
+        [a.told, b.told, c.told],
+        [["up 2", "abandoned 2"], ["up 1", "abandoned 1", "up 3"], ["up 2"]]
+      )
       yield* lan.attach(a.id)
       yield* TestClock.adjust("5 seconds")
       assert.sameMembers(a.told, ["up 2", "abandoned 2", "up 2", "up 3"])

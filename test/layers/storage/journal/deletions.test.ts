@@ -55,10 +55,11 @@ it("continues its file after a torn write", () =>
 
 it("keeps the next match of a deleted room's name in a log", () => {
   const [deleted, next] = [played(1, "account-ada"), played(2, "account-bo")]
-  const { start } = new LogWriter(game, [headerOf(game), { _tag: "snapshot", state: deleted }, {
-    _tag: "snapshot",
-    state: next
-  }])
+  const { start } = new LogWriter(game, [
+    headerOf(game),
+    { _tag: "snapshot", state: deleted },
+    { _tag: "snapshot", state: next }
+  ])
   assert.deepEqual(
     LogReader.matchesIn(LogReader.open(without(game, LogReader.open(start), ({ seed }) => seed === 1, false)!)),
     [next]

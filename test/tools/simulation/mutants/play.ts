@@ -34,16 +34,19 @@ export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace
   const { durationMs, faults, game = "gather" } = scenario
   const shift = variation * shiftMs
   const shifted = faults.map((one) => one.atMs === 0 ? one : { ...one, atMs: one.atMs + shift })
-  const { violation } = Simulation.run({
-    ...Simulation.defaults,
-    nodes: 3,
-    mode: "safety",
-    ...scenario,
-    seed: BigInt(variation + 1),
-    game: testGames[game]?.("tick") ?? games[game]!,
-    ...(scenario.upgraded && tallies(scenario.upgraded)),
-    durationMs: durationMs + shift,
-    script: { ...scenario, faults: shifted }
-  }, { kept: 0, write: trace ?? null })
+  const { violation } = Simulation.run(
+    {
+      ...Simulation.defaults,
+      nodes: 3,
+      mode: "safety",
+      ...scenario,
+      seed: BigInt(variation + 1),
+      game: testGames[game]?.("tick") ?? games[game]!,
+      ...(scenario.upgraded && tallies(scenario.upgraded)),
+      durationMs: durationMs + shift,
+      script: { ...scenario, faults: shifted }
+    },
+    { kept: 0, write: trace ?? null }
+  )
   return violation && `${violation.promise}: ${violation.detail} (at ${Math.round(violation.atMs)} ms)`
 }

@@ -121,8 +121,10 @@ export const seat = (join: () => Promise<Player>) =>
       new BenchError({ detail: `A player could not get a seat: ${String(error.cause ?? error)}` })
     ),
     Effect.flatMap((player) =>
-      Effect.acquireRelease(Effect.sync(() => keepTurning(player, turning)), (end) =>
-        Effect.sync(() => [end(), player.close()]))
+      Effect.acquireRelease(
+        Effect.sync(() => keepTurning(player, turning)),
+        (end) => Effect.sync(() => [end(), player.close()])
+      )
     )
   )
 

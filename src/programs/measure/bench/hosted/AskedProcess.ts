@@ -15,7 +15,7 @@ export const start = <Answer>(name: string, args: ReadonlyArray<string>) =>
       const ask = Effect.tryPromise({
         try: async () => {
           child.stdin!.write("?")
-          return JSON.parse((await lines.next()).value) as Answer
+          return JSON.parse((await lines.next()).value!) as Answer
         },
         catch: () => new BenchError({ detail: `No answer from ${name}.` })
       })

@@ -5,8 +5,8 @@ import type { Load } from "../hosted/Contender.ts"
 import { keepTurning, processorSeconds, rounded } from "../hosted/Measuring.ts"
 import { BenchError } from "../NodeProcess.ts"
 import type { Row } from "./Rows.ts"
-import { type Role, rules, type Server, type Sight, type WorldPlayer } from "./Servers.ts"
 import * as Servers from "./Servers.ts"
+import { type Role, rules, type Server, type Sight, type WorldPlayer } from "./Servers.ts"
 
 type Pace = Pick<Load, "inputsPerSecond" | "seconds" | "warmUpSeconds">
 

@@ -13,9 +13,9 @@ const heights = (svg: string, color: string): ReadonlyArray<number> =>
   [...svg.matchAll(new RegExp(`cy="([\\d.]+)" r="3" fill="${color}"`, "g"))].map(([, y]) => Number(y))
 
 describe("a chart", () => {
-  it("ends its axis at a round value just above the maximum", () => {
+  it("ends its axis at a round value just above the maximum", async () => {
     assert.deepStrictEqual([0.03, 1, 1.2, 2.4, 3, 7, 10, 260].map(roundUp), [0.05, 1, 2, 2.5, 5, 10, 10, 500])
-    fc.assert(fc.property(fc.double({ min: 1e-6, max: 1e9, noNaN: true }), (value) => {
+    await fc.assert(fc.property(fc.double({ min: 1e-6, max: 1e9, noNaN: true }), (value) => {
       assert.isTrue(roundUp(value) >= value * (1 - 1e-6) && roundUp(value) <= value * 2.5)
     }))
   })

@@ -27,10 +27,10 @@ describe("the load", () => {
 })
 
 describe("commands on the wire", () => {
-  it("arrive intact, however the stream is split", () => {
-    fc.assert(fc.property(
+  it("arrive intact, however the stream is split", async () => {
+    await fc.assert(fc.property(
       fc.array(fc.nat(0xffff_ffff), { maxLength: 20 }),
-      fc.infiniteStream(fc.integer({ min: 1, max: 150 })),
+      fc.iterator(fc.integer({ min: 1, max: 150 }), { minLength: Infinity }),
       (numbers, cuts) => {
         const stream = Buffer.concat(numbers.map((number, i) => Protocol.requestOf(number, commandOf(i, number))))
         const records = new Protocol.Records(Protocol.requestBytes)

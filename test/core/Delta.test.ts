@@ -25,8 +25,8 @@ const nested = (depth: number, inner: unknown): unknown => {
 }
 
 describe("Delta", () => {
-  it("turns any value into any other without mutating either", () => {
-    fc.assert(
+  it("turns any value into any other without mutating either", async () => {
+    await fc.assert(
       fc.property(json, json, (base, next) => {
         const before = JSON.stringify([base, next])
         deepStrictEqual(Delta.apply(base, Delta.diff(base, next)), next)
@@ -36,16 +36,16 @@ describe("Delta", () => {
     )
   })
 
-  it("gives the empty patch for equal values, and returns the base itself for the empty patch", () => {
-    fc.assert(fc.property(json, (value) => {
+  it("gives the empty patch for equal values, and returns the base itself for the empty patch", async () => {
+    await fc.assert(fc.property(json, (value) => {
       deepStrictEqual(Delta.diff(value, value), Delta.empty)
       deepStrictEqual(Delta.diff(value, structuredClone(value)), Delta.empty)
       assert.strictEqual(Delta.apply(value, Delta.empty), value)
     }))
   })
 
-  it("survives JSON and MessagePack as a valid patch", () => {
-    fc.assert(
+  it("survives JSON and MessagePack as a valid patch", async () => {
+    await fc.assert(
       fc.property(json, json, (base, next) => {
         const patch = Delta.diff(base, next)
         for (
@@ -62,8 +62,8 @@ describe("Delta", () => {
     )
   })
 
-  it("rejects or applies a patch made for another base, without throwing", () => {
-    fc.assert(
+  it("rejects or applies a patch made for another base, without throwing", async () => {
+    await fc.assert(
       fc.property(json, json, json, (base, next, other) => {
         const patch = Delta.diff(base, next)
         try {

@@ -75,7 +75,7 @@ class Seat {
 const direction = fc.record({ dx: fc.constantFrom(-1, 0, 1), dy: fc.constantFrom(-1, 0, 1) })
 
 describe("InputLedger", () => {
-  it("gets every input applied once and in order despite loss, duplication and delay", () => {
+  it("gets every input applied once and in order despite loss, duplication and delay", async () => {
     const step = fc.record({
       input: fc.option(direction, { nil: undefined }),
       sent: fc.boolean(),
@@ -83,7 +83,7 @@ describe("InputLedger", () => {
       answered: fc.boolean(),
       late: fc.integer({ min: 0, max: 3 })
     })
-    fc.assert(fc.property(fc.array(step, { maxLength: 120 }), (script) => {
+    await fc.assert(fc.property(fc.array(step, { maxLength: 120 }), (script) => {
       const ledger = new Ledger(64)
       const seat = new Seat()
       const acks: Array<Acknowledged> = []
@@ -108,8 +108,8 @@ describe("InputLedger", () => {
     }))
   })
 
-  it("detects every omitted, duplicated, altered or invented input", () => {
-    fc.assert(
+  it("detects every omitted, duplicated, altered or invented input", async () => {
+    await fc.assert(
       fc.property(
         fc.array(direction, { minLength: 1, maxLength: 20 }),
         fc.nat(),

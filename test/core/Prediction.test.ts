@@ -104,8 +104,8 @@ describe("Prediction", () => {
     }
   })
 
-  it("moves without jumps, and ends at the host's position", () => {
-    fc.assert(
+  it("moves without jumps, and ends at the host's position", async () => {
+    await fc.assert(
       fc.property(
         wishes,
         fc.record({ upMs: fc.integer({ min: 0, max: 60 }), downMs: fc.integer({ min: 0, max: 60 }) }),

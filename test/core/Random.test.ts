@@ -29,8 +29,8 @@ describe("Random", () => {
     ])
   })
 
-  it("continues the same sequence after its state is serialised", () => {
-    fc.assert(fc.property(fc.integer(), fc.nat({ max: 50 }), (seed, before) => {
+  it("continues the same sequence after its state is serialised", async () => {
+    await fc.assert(fc.property(fc.integer(), fc.nat({ max: 50 }), (seed, before) => {
       let random = Random.make(seed)
       for (let index = 0; index < before; index++) random = Random.nextUint32(random)[1]
       for (const word of random) assert.isTrue(Number.isInteger(word) && word >= 0 && word <= 0xffffffff)
@@ -45,8 +45,8 @@ describe("Random", () => {
     assert.deepEqual(Random.nextInt(random, 10), Random.nextInt(random, 10))
   })
 
-  it("returns integers in 0 ≤ n < below", () => {
-    fc.assert(fc.property(fc.integer(), fc.integer({ min: 1, max: 0x100000000 }), (seed, below) => {
+  it("returns integers in 0 ≤ n < below", async () => {
+    await fc.assert(fc.property(fc.integer(), fc.integer({ min: 1, max: 0x100000000 }), (seed, below) => {
       for (const value of draw(Random.make(seed), 20, (random) => Random.nextInt(random, below))) {
         assert.isTrue(Number.isInteger(value) && value >= 0 && value < below)
       }

@@ -30,7 +30,7 @@ const withoutMinusZero = (value: unknown): unknown => JSON.parse(JSON.stringify(
 const isEqual = (a: unknown, b: unknown): boolean => isDeepStrictEqual(withoutMinusZero(a), withoutMinusZero(b))
 
 describe("StateHash", () => {
-  it("is an unsigned 32-bit integer, and the same in every release", () => {
+  it("is an unsigned 32-bit integer, and the same in every release", async () => {
     const values = [null, true, 0, 1.5, "", "hostless", [], {}, { b: [1, 2, { c: null }], a: "x" }]
     deepStrictEqual(values.map((value) => StateHash.hash(value)), [
       2277397642,
@@ -43,14 +43,14 @@ describe("StateHash", () => {
       1670003105,
       1802741164
     ])
-    fc.assert(fc.property(json, (value) => {
+    await fc.assert(fc.property(json, (value) => {
       const hash = StateHash.hash(value)
       assert.isTrue(Number.isInteger(hash) && hash >= 0 && hash <= 0xffffffff)
     }))
   })
 
-  it("does not depend on key order or serialisation", () => {
-    fc.assert(fc.property(json, (value) => {
+  it("does not depend on key order or serialisation", async () => {
+    await fc.assert(fc.property(json, (value) => {
       const hash = StateHash.hash(value)
       assert.strictEqual(StateHash.hash(reversed(value)), hash)
       assert.strictEqual(StateHash.hash(JSON.parse(JSON.stringify(value))), hash)
@@ -63,8 +63,8 @@ describe("StateHash", () => {
     }
   })
 
-  it("is equal only for equal values", () => {
-    fc.assert(
+  it("is equal only for equal values", async () => {
+    await fc.assert(
       fc.property(json, json, (a, b) => {
         const equal = isEqual(a, b)
         assert.strictEqual(StateHash.hash(a) === StateHash.hash(b), equal)
@@ -177,9 +177,9 @@ describe("StateHash", () => {
     assert.throws(() => StateHash.firstDifferences(nested(100_000), nested(100_000), 1), RangeError)
   })
 
-  it("chains equally only for the same values in the same order", () => {
+  it("chains equally only for the same values in the same order", async () => {
     const chained = (values: ReadonlyArray<unknown>): number => values.reduce<number>(StateHash.chain, 0)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(json, { maxLength: 5 }), fc.array(json, { maxLength: 5 }), (a, b) => {
         assert.strictEqual(chained(a) === chained(b), isEqual(a, b))
       })

@@ -68,8 +68,8 @@ describe("an epoch reported by a peer", () => {
   })
 })
 
-it("is only outbid within the range that peers accept, whatever the previous reign", () => {
-  fc.assert(fc.property(fc.nat(countMax - 2 * stepMax), (own) => {
+it("is only outbid within the range that peers accept, whatever the previous reign", async () => {
+  await fc.assert(fc.property(fc.nat(countMax - 2 * stepMax), (own) => {
     assert.isBelow(wordMax(own), claimMax(own))
     assert.isAtLeast(claimMax(own) - wordMax(own), stepMax / 2)
   }))
@@ -79,8 +79,8 @@ describe("a lying node", () => {
   const chance = chanceOf("lies")
   const isElection = (message: Message) => message._tag !== "replicate"
 
-  it("cannot block the others", () => {
-    fc.assert(
+  it("cannot block the others", async () => {
+    await fc.assert(
       fc.property(scenario({ preempt: true, startMsMax: 300, fresh: false }), (scenario) => {
         const simulation = new Simulation({ ...scenario, faults: scenario.faults.slice(0, 6) })
         simulation.run(1_000)

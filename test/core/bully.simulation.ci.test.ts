@@ -26,8 +26,8 @@ const runs = Number(process.env["BULLY_RUNS"] ?? soaked(200, 1_000))
 
 describe("bully", () => {
   for (const preempt of [true, false]) {
-    it(`settles on one host after any faults, ${preempt ? "with" : "without"} preemption`, () => {
-      fc.assert(
+    it(`settles on one host after any faults, ${preempt ? "with" : "without"} preemption`, async () => {
+      await fc.assert(
         fc.property(scenario({ preempt, startMsMax: 600, fresh: true }), (scenario) => {
           const simulation = play(scenario)
           const reign = simulation.living.find((process) => process.hosts)!.state.accepted!

@@ -100,8 +100,8 @@ const room = (seq, game) => {
 }
 
 describe("a difference", () => {
-  it("restores exactly what a snapshot would, in a copy or in place", () => {
-    fc.assert(
+  it("restores exactly what a snapshot would, in a copy or in place", async () => {
+    await fc.assert(
       fc.property(value, steps, (first, all) => {
         let [state, shared, owned] = [first, sent(first), sent(first)]
         for (const edits of all) {
@@ -122,8 +122,8 @@ describe("a difference", () => {
     )
   })
 
-  it("leads from any value to any other", () => {
-    fc.assert(
+  it("leads from any value to any other", async () => {
+    await fc.assert(
       fc.property(value, value, (base, next) => {
         const difference = between(base, next)
         assertSame(difference === undefined ? base : applied(sent(base), sent(difference)), next)
@@ -132,7 +132,7 @@ describe("a difference", () => {
     )
   })
 
-  it("gives plain data or a Misfit for any input", () => {
+  it("gives plain data or a Misfit for any input", async () => {
     const forged = fc.letrec((tie) => ({
       one: fc.oneof(
         { maxDepth: 3 },
@@ -141,7 +141,7 @@ describe("a difference", () => {
         fc.array(tie("one"))
       )
     })).one
-    fc.assert(
+    await fc.assert(
       fc.property(value, fc.nat(3), fc.array(forged), (base, kind, rest) => {
         let result
         try {
@@ -189,7 +189,7 @@ describe("a copier", () => {
 describe("a room's records", () => {
   const play = (mayChangeInPlace, change) =>
     fc.assert(
-      fc.property(value, steps, fc.infiniteStream(fc.boolean()), (first, all, coins) => {
+      fc.property(value, steps, fc.iterator(fc.boolean(), { minLength: Infinity }), (first, all, coins) => {
         const [writer, reader] = [new RecordWriter(mayChangeInPlace), new RecordReader()]
         let game = { first: structuredClone(first) }
         const rows = []

@@ -14,10 +14,10 @@ const numbersOf = (taken: ReturnType<InputBuffer["take"]>, of = 1) =>
   taken.filter(([who]) => who === of).map(([, number]) => number as number)
 
 describe("buffered inputs", () => {
-  it("come out once each, in order and without gaps, however they are sent", () => {
+  it("come out once each, in order and without gaps, however they are sent", async () => {
     // A client keeps resending all unacknowledged inputs, and messages may be delayed or lost.
     const message = fc.tuple(fc.nat(40), fc.nat(20), fc.boolean())
-    fc.assert(fc.property(fc.array(message), fc.integer({ min: 1, max: 4 }), (messages, perSeat) => {
+    await fc.assert(fc.property(fc.array(message), fc.integer({ min: 1, max: 4 }), (messages, perSeat) => {
       const buffer = new InputBuffer()
       let applied = 0
       for (const [first, count, tick] of messages) {

@@ -154,7 +154,7 @@ describe("a write-ahead log is reported unless", () => {
   })
 })
 
-it("a write-ahead log keeps its invariants, whatever happens between the events of a room", () => {
+it("a write-ahead log keeps its invariants, whatever happens between the events of a room", async () => {
   const steps = {
     nothing: () => {},
     take: (log: WriteAhead, _: RoomState, nowMs: number) => log.take(nowMs),
@@ -166,7 +166,7 @@ it("a write-ahead log keeps its invariants, whatever happens between the events 
     release: (log: WriteAhead) => log.release(room)
   }
   const names = fc.constantFrom(...Object.keys(steps) as Array<keyof typeof steps>)
-  fc.assert(
+  await fc.assert(
     fc.property(logs, fc.array(fc.array(names, { maxLength: 3 }), { minLength: 61, maxLength: 61 }), (all, between) => {
       const log = new WriteAhead()
       let state: RoomState | null = null

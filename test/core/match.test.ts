@@ -319,8 +319,8 @@ describe("for any sequence of events", () => {
     { weight: 1, arbitrary: seat.map((n) => ({ _tag: "left" as const, seat: n })) }
   )
 
-  it("the game advances only while every player is present or replaced by a bot, and no stage is a dead end", () => {
-    fc.assert(
+  it("the game advances only while every player is present or replaced by a bot, and no stage is a dead end", async () => {
+    await fc.assert(
       fc.property(fc.array(draft, { maxLength: 120, size: "max" }), (drafts) => {
         const log = new Log(3)
         for (const one of drafts) {

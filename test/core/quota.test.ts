@@ -29,8 +29,8 @@ describe("a source", () => {
 const sources = ["10.0.0.1", "10.0.0.2", "fd00::1", "127.0.0.1"].map(sourceOf)
 
 describe("a quota", () => {
-  it("applies per source and in total, and reserves slots for this machine", () => {
-    fc.assert(fc.property(fc.array(fc.tuple(fc.nat({ max: 3 }), fc.boolean()), { maxLength: 60 }), (steps) => {
+  it("applies per source and in total, and reserves slots for this machine", async () => {
+    await fc.assert(fc.property(fc.array(fc.tuple(fc.nat({ max: 3 }), fc.boolean()), { maxLength: 60 }), (steps) => {
       const quota = new Quota({ each: 2, strangers: 5, here: 3 })
       const held = [0, 0, 0, 0]
       for (const [who, comes] of steps) {

@@ -27,24 +27,24 @@ const tick = (seq: number, ...inputs: ReadonlyArray<readonly [number, number, nu
 })
 
 describe("a log", () => {
-  it("gives the same state everywhere, even after serialisation", () => {
-    fc.assert(fc.property(logs, (events) => {
+  it("gives the same state everywhere, even after serialisation", async () => {
+    await fc.assert(fc.property(logs, (events) => {
       const state = foldAll(events)
       deepStrictEqual(foldAll(JSON.parse(JSON.stringify(events))), state)
       assert.strictEqual(Room.hash(foldAll(events)), Room.hash(state))
     }))
   })
 
-  it("gives the same state from any snapshot plus the remaining events", () => {
-    fc.assert(fc.property(logs, fc.nat(), (events, at) => {
+  it("gives the same state from any snapshot plus the remaining events", async () => {
+    await fc.assert(fc.property(logs, fc.nat(), (events, at) => {
       const cut = 1 + at % events.length
       const snapshot = Schema.decodeUnknownSync(RoomSnapshot)(JSON.parse(JSON.stringify(foldAll(events.slice(0, cut)))))
       deepStrictEqual(foldAll(events.slice(cut), snapshot as RoomState), foldAll(events))
     }))
   })
 
-  it("numbers events consecutively, and its clock counts only ticks", () => {
-    fc.assert(fc.property(logs, (events) => {
+  it("numbers events consecutively, and its clock counts only ticks", async () => {
+    await fc.assert(fc.property(logs, (events) => {
       let before: RoomState | null = null
       for (const event of events) {
         const state = foldAll([event], before)
@@ -55,8 +55,8 @@ describe("a log", () => {
     }))
   })
 
-  it("accepts only the next event, and is unchanged by an old one or a gap", () => {
-    fc.assert(fc.property(logs, fc.integer({ min: -5, max: 5 }), (events, by) => {
+  it("accepts only the next event, and is unchanged by an old one or a gap", async () => {
+    await fc.assert(fc.property(logs, fc.integer({ min: -5, max: 5 }), (events, by) => {
       fc.pre(by !== 1)
       const state = foldAll(events)
       const hash = Room.hash(state)
@@ -81,15 +81,15 @@ describe("a log", () => {
     assert.isFalse(Schema.is(RoomSnapshot)({ ...state, lineage: [] }))
   })
 
-  it("always gives a state that can be serialised", () => {
+  it("always gives a state that can be serialised", async () => {
     const decode = Schema.decodeUnknownEither(RoomSnapshot)
-    fc.assert(fc.property(logs, (events) => assert.isTrue(Either.isRight(decode(foldAll(events))))))
+    await fc.assert(fc.property(logs, (events) => assert.isTrue(Either.isRight(decode(foldAll(events))))))
   })
 })
 
 describe("inputs", () => {
-  it("are applied once and in numeric order, whatever a tick contains", () => {
-    fc.assert(
+  it("are applied once and in numeric order, whatever a tick contains", async () => {
+    await fc.assert(
       fc.property(logs, (events) => {
         // The expected result of a seat's inputs, computed from the rule alone.
         const expected = new Map<number, { number: number; hash: number; count: number; sum: number }>()
@@ -141,8 +141,8 @@ describe("inputs", () => {
 })
 
 describe("seats", () => {
-  it("are never assigned twice", () => {
-    fc.assert(fc.property(logs, (events) => {
+  it("are never assigned twice", async () => {
+    await fc.assert(fc.property(logs, (events) => {
       const state = foldAll(events)
       const given = events.filter((event) => event._tag === "seated").length
       assert.strictEqual(state.nextSeat, given + 1)
@@ -158,8 +158,8 @@ describe("seats", () => {
     assert.deepInclude(back.seats[0]!, { awaySince: null, node: there, seat: 1 as never })
   })
 
-  it("do not reveal their tokens", () => {
-    fc.assert(fc.property(logs, (events) => {
+  it("do not reveal their tokens", async () => {
+    await fc.assert(fc.property(logs, (events) => {
       const state = foldAll(events)
       const text = JSON.stringify(Room.view(rules, state))
       for (const { tokenHash } of state.seats) assert.notInclude(text, tokenHash)
@@ -168,8 +168,8 @@ describe("seats", () => {
 })
 
 describe("a view", () => {
-  it("is the same whether built from scratch or incrementally, and reuses unchanged parts", () => {
-    fc.assert(fc.property(logs, (events) => {
+  it("is the same whether built from scratch or incrementally, and reuses unchanged parts", async () => {
+    await fc.assert(fc.property(logs, (events) => {
       let before: { state: RoomState; view: ReturnType<typeof Room.view> } | undefined
       let state: RoomState | null = null
       for (const event of events) {
@@ -243,8 +243,8 @@ describe("a log's reigns", () => {
     assert.strictEqual(Room.lastCommonTick(other, one), 2)
   })
 
-  it("make a log a prefix of every log that continues it", () => {
-    fc.assert(fc.property(logs, fc.nat(), (events, at) => {
+  it("make a log a prefix of every log that continues it", async () => {
+    await fc.assert(fc.property(logs, fc.nat(), (events, at) => {
       const part = foldAll(events.slice(0, 1 + at % events.length))
       const whole = foldAll(events)
       assert.isTrue(Room.contains(whole, part))

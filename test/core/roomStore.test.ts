@@ -23,8 +23,8 @@ const storeOf = (events: ReadonlyArray<Event>, remembered?: number): RoomStore =
 }
 
 describe("recent events", () => {
-  it("are returned from a given number on, if still retained", () => {
-    fc.assert(fc.property(logs, fc.integer({ min: 1, max: 30 }), fc.nat(70), (events, max, after) => {
+  it("are returned from a given number on, if still retained", async () => {
+    await fc.assert(fc.property(logs, fc.integer({ min: 1, max: 30 }), fc.nat(70), (events, max, after) => {
       const recent = new RecentEvents(max)
       for (const event of events) recent.push(event, reignOf(1))
       const newest = events.at(-1)!.seq
@@ -35,8 +35,8 @@ describe("recent events", () => {
     }))
   })
 
-  it("after a head are returned only if that head is part of this log", () => {
-    fc.assert(fc.property(logs, fc.integer({ min: 1, max: 30 }), fc.nat(), (events, max, at) => {
+  it("after a head are returned only if that head is part of this log", async () => {
+    await fc.assert(fc.property(logs, fc.integer({ min: 1, max: 30 }), fc.nat(), (events, max, at) => {
       const store = storeOf(events, max)
       const { recent } = store.get(room)!
       const head = foldAll(events.slice(0, 1 + at % events.length))
@@ -69,8 +69,8 @@ describe("recent events", () => {
 })
 
 describe("a store", () => {
-  it("applies valid events, and rejects others without side effects", () => {
-    fc.assert(fc.property(logs, (events) => {
+  it("applies valid events, and rejects others without side effects", async () => {
+    await fc.assert(fc.property(logs, (events) => {
       const store = storeOf(events)
       const state = foldAll(events)
       assert.strictEqual(Room.hash(store.get(room)!.state), Room.hash(state))
@@ -102,8 +102,8 @@ describe("a store", () => {
     assert.strictEqual(store.ids().length, roomsMax)
   })
 
-  it("shows the newest state up to an event, once, and never an older one", () => {
-    fc.assert(fc.property(logs, fc.array(fc.nat(70)), (events, seqs) => {
+  it("shows the newest state up to an event, once, and never an older one", async () => {
+    await fc.assert(fc.property(logs, fc.array(fc.nat(70)), (events, seqs) => {
       const store = storeOf(events)
       let shown = 0
       for (const seq of seqs) {
@@ -155,8 +155,8 @@ describe("what clients may see", () => {
     assert.strictEqual(shown(9, strangers, members(3)), 0)
   })
 
-  it("never exceeds the log, and never shrinks when a follower holds more", () => {
-    fc.assert(
+  it("never exceeds the log, and never shrinks when a follower holds more", async () => {
+    await fc.assert(
       fc.property(
         fc.nat(50),
         fc.array(fc.nat(60), { maxLength: 6 }),

@@ -23,8 +23,8 @@ const segment = (seq: number, bytes: Uint8Array = Uint8Array.of(seq), last = fal
 })
 
 describe("the stream's sender", () => {
-  it("splits writes of any size into segments with the same bytes", () => {
-    fc.assert(
+  it("splits writes of any size into segments with the same bytes", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 3_000 }), { maxLength: 30 }), fc.nat(), (writes, seed) => {
         const sender = new StreamSender()
         const got: Array<Uint8Array> = []
@@ -80,10 +80,10 @@ describe("the stream's sender", () => {
 })
 
 describe("the stream's receiver", () => {
-  it("delivers every byte once and in order, despite reordering and duplication", () => {
+  it("delivers every byte once and in order, despite reordering and duplication", async () => {
     const count = 40
     const orders = fc.array(fc.nat({ max: count - 1 }), { maxLength: 200 })
-    fc.assert(fc.property(orders, (order) => {
+    await fc.assert(fc.property(orders, (order) => {
       const receiver = new StreamReceiver()
       const got: Array<number> = []
       for (const seq of [...order, ...Array.from({ length: count }, (_, seq) => seq)]) {

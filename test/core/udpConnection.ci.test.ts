@@ -37,9 +37,9 @@ const anyConditions: fc.Arbitrary<Conditions> = fc.record({
 })
 
 describe("the stream", () => {
-  it("delivers everything once and in order, both ways, whatever the channel does", () => {
+  it("delivers everything once and in order, both ways, whatever the channel does", async () => {
     const sizes = fc.array(fc.nat({ max: 6_000 }), { maxLength: 40 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), anyConditions, sizes, sizes, (seed, conditions, there, back) => {
         const pair = new Pair(seed, conditions)
         const ends: ReadonlyArray<readonly [End, ReadonlyArray<number>]> = [[pair.dialer, there], [pair.acceptor, back]]
@@ -190,12 +190,12 @@ describe("newest wins", () => {
     })
   }
 
-  it("delivers the last message of each key, intact and never after a newer one, whatever the channel does", () => {
+  it("delivers the last message of each key, intact and never after a newer one, whatever the channel does", async () => {
     const posts = fc.array(fc.tuple(fc.nat({ max: newestKeys - 1 }), fc.nat({ max: newestBytesMax })), {
       minLength: 1,
       maxLength: 40
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), anyConditions, posts, (seed, conditions, posts) => {
         const pair = new Pair(seed, conditions)
         const last = new Map<number, Uint8Array>()

@@ -100,19 +100,19 @@ describe("the checksum", () => {
 })
 
 describe("packets", () => {
-  it("round-trip", () => {
-    fc.assert(fc.property(plain, (packet) => {
+  it("round-trip", async () => {
+    await fc.assert(fc.property(plain, (packet) => {
       assert.deepStrictEqual(parse(encode(packet)), packet)
     }))
-    fc.assert(fc.property(id, uint48, uint(16), bytes(chunksBytesMax), (id, number, awaited, body) => {
+    await fc.assert(fc.property(id, uint48, uint(16), bytes(chunksBytesMax), (id, number, awaited, body) => {
       const datagram = encodeData(id, number, awaited, body)
       assert.isAtMost(datagram.length, datagramBytesMax)
       assert.deepStrictEqual(parse(datagram), { _tag: "data", id, number, awaited, body })
     }))
   })
 
-  it("are rejected if altered, truncated or extended", () => {
-    fc.assert(
+  it("are rejected if altered, truncated or extended", async () => {
+    await fc.assert(
       fc.property(datagram, fc.nat(), fc.integer({ min: 1, max: 255 }), bytes(40), (datagram, at, turned, tail) => {
         const changed = Uint8Array.from(datagram)
         changed[at % changed.length]! ^= turned
@@ -123,8 +123,8 @@ describe("packets", () => {
     )
   })
 
-  it("are never decoded from random bytes", () => {
-    fc.assert(fc.property(bytes(datagramBytesMax + 100), (bytes) => assert.isNull(parse(bytes))))
+  it("are never decoded from random bytes", async () => {
+    await fc.assert(fc.property(bytes(datagramBytesMax + 100), (bytes) => assert.isNull(parse(bytes))))
   })
 
   it("never redirect to port 0", () => {
@@ -145,14 +145,14 @@ describe("packets", () => {
 })
 
 describe("chunks", () => {
-  it("round-trip", () => {
-    fc.assert(fc.property(fc.option(ack), fc.array(content(200), { maxLength: 4 }), (ack, contents) => {
+  it("round-trip", async () => {
+    await fc.assert(fc.property(fc.option(ack), fc.array(content(200), { maxLength: 4 }), (ack, contents) => {
       const chunks = ack === null ? contents : [...contents, ack]
       assert.deepStrictEqual(parseChunks(write(chunks)), chunks)
     }))
   })
 
-  it("decoded from arbitrary bytes are either valid or reported as malformed", () => {
+  it("decoded from arbitrary bytes are either valid or reported as malformed", async () => {
     const id = { dialer: 1, acceptor: 2 }
     const connection = new Connection({ id, role: "acceptor" }, 0)
     let number = 0
@@ -171,14 +171,14 @@ describe("chunks", () => {
     }
     const types = fc.integer({ min: 0, max: 6 })
     const almost = fc.tuple(types, bytes(100)).map(([type, rest]) => Uint8Array.of(type, ...rest))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(bytes(300), almost), (body) => {
         assert.strictEqual(take(body) === null, parseChunks(body) === null)
       }),
       { numRuns: 2_000 }
     )
     const cut = fc.tuple(fc.array(content(60), { minLength: 1, maxLength: 4 }), fc.nat())
-    fc.assert(fc.property(cut, ([chunks, at]) => {
+    await fc.assert(fc.property(cut, ([chunks, at]) => {
       const body = write(chunks)
       const read = parseChunks(body.subarray(0, at % body.length))
       assert.isTrue(read === null || read.length < chunks.length)
@@ -187,9 +187,9 @@ describe("chunks", () => {
 })
 
 describe("receipts", () => {
-  it("list exactly the packets received, within their range", () => {
+  it("list exactly the packets received, within their range", async () => {
     const numbers = fc.array(fc.integer({ min: 0, max: 900 }), { minLength: 1, maxLength: 400 })
-    fc.assert(fc.property(numbers, fc.integer({ min: 0, max: 64 }), (numbers, rangesMax) => {
+    await fc.assert(fc.property(numbers, fc.integer({ min: 0, max: 64 }), (numbers, rangesMax) => {
       const receipts = new Receipts()
       const came = new Set<number>()
       let largest = -1
@@ -229,7 +229,7 @@ describe("address validation", () => {
       return hash >>> 24
     })
 
-  it("accepts a cookie only from the address it was issued to, for a limited time", () => {
+  it("accepts a cookie only from the address it was issued to, for a limited time", async () => {
     const gate = new AddressValidation(macOf(1))
     const issued = gate.issue("10.0.0.1:4000", 7, 123_456.7)
     assert.lengthOf(issued, cookieBytes)
@@ -240,7 +240,7 @@ describe("address validation", () => {
     assert.isFalse(gate.check("10.0.0.1:4001", 7, issued, 123_457))
     assert.isFalse(gate.check("10.0.0.1:4000", 8, issued, 123_457))
     assert.isFalse(new AddressValidation(macOf(2)).check("10.0.0.1:4000", 7, issued, 123_457))
-    fc.assert(fc.property(bytes(40), (cookie) => {
+    await fc.assert(fc.property(bytes(40), (cookie) => {
       assert.isFalse(gate.check("10.0.0.1:4000", 7, cookie, 123_457))
     }))
   })

@@ -29,10 +29,10 @@ describe("Spatial", () => {
       ["numbers of any size", fc.double({ min: -1e15, max: 1e15, noNaN: true })],
       ["a few extremes", fc.constantFrom(0, -0, 5e-324, 1, 1e15, -1e15)]
     ] as const
-  )("returns what filter does, for %s", (_, number) => {
+  )("returns what filter does, for %s", async (_, number) => {
     const position = fc.record({ x: number, y: number })
     const lists = fc.array(position, { maxLength: 200, size: "max" })
-    fc.assert(fc.property(lists, fc.array(fc.tuple(position, position)), (list, searches) => {
+    await fc.assert(fc.property(lists, fc.array(fc.tuple(position, position)), (list, searches) => {
       const record = Object.fromEntries(
         list.map((thing, at) => [at === 1 ? "__proto__" : at % 2 ? `k${at}` : 999 - at, thing])
       )

@@ -11,8 +11,8 @@ const verdictOf = (values: ReadonlyArray<number>, fromMinutes = 0): Trend.Verdic
 }
 
 describe("a trend", () => {
-  test("is the slope of a fitted line, and tolerates noise", () => {
-    fc.assert(
+  test("is the slope of a fitted line, and tolerates noise", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -5, max: 5, noNaN: true }), fc.integer({ min: 3, max: 200 }), (perMinute, count) => {
         const noise = [0.1, -0.1]
         const found = verdictOf(Array.from({ length: count }, (_, i) => 100 + perMinute * i / 6 + noise[i % 2]!))

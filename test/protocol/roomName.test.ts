@@ -36,12 +36,12 @@ describe("a room's name", () => {
     (name) => assert.isNull(roomIdOf(name))
   )
 
-  it("is unchanged if earlier versions accepted it", () => {
-    fc.assert(fc.property(fc.stringMatching(/^[a-z0-9-]{1,32}$/), (id) => roomIdOf(id) === id))
+  it("is unchanged if earlier versions accepted it", async () => {
+    await fc.assert(fc.property(fc.stringMatching(/^[a-z0-9-]{1,32}$/), (id) => roomIdOf(id) === id))
   })
 
-  it("leads to the same room when its id is typed", () => {
-    fc.assert(fc.property(fc.string({ unit: "grapheme", maxLength: 8 }), (name) => {
+  it("leads to the same room when its id is typed", async () => {
+    await fc.assert(fc.property(fc.string({ unit: "grapheme", maxLength: 8 }), (name) => {
       const id = roomIdOf(name)
       return id === null || roomIdOf(id) === id
     }))

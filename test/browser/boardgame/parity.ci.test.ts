@@ -104,7 +104,7 @@ test.each(Object.entries(games))(
     const reached = new Set<string>()
     const steps = fc.array(step, { maxLength: 120, size: "max" })
 
-    const property = fc.asyncProperty(fc.integer({ min: 2, max: 3 }), steps, async (numPlayers, all) => {
+    const property = fc.property(fc.integer({ min: 2, max: 3 }), steps, async (numPlayers, all) => {
       const ids = Array.from({ length: numPlayers }, (_, id) => String(id))
       const { kept, storage } = storageOf(game, numPlayers, setupData)
       let sent: any

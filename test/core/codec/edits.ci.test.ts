@@ -28,9 +28,9 @@ describe.each(["shared", "private", "exact", "patch"] as const)("edits (%s)", (n
   const carrierOf = carriers[name]
   const editBytesMax = name === "patch" ? 70 : 24
 
-  it("decode to the same value in any sequence, also after lost messages", () => {
+  it("decode to the same value in any sequence, also after lost messages", async () => {
     const { read, write } = carrierOf(world.Entry)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), fc.array(fc.boolean(), { minLength: 6 }), (seed, losses) => {
         const roll = rollOf(seed)
         let value = world.make(roll)
@@ -122,10 +122,10 @@ describe.each(["shared", "private", "exact", "patch"] as const)("edits (%s)", (n
 })
 
 describe("the encoding edits", () => {
-  it("uses each entry of a base at most once", () => {
+  it("uses each entry of a base at most once", async () => {
     const lists = fc.array(fc.nat(5), { maxLength: 80, size: "max" })
     const forms = fc.constantFrom<(id: number) => unknown>((id) => id, (id) => ({ id }), (x) => x ? { x } : null)
-    fc.assert(
+    await fc.assert(
       fc.property(lists, lists, forms, (base, next, form) => {
         const sources = sourcesOf(base.map(form), next.map(form))
         const used = sources.filter((from) => from !== -1)

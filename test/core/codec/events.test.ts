@@ -28,8 +28,8 @@ const written = ({ write }: typeof codec, events: ReadonlyArray<Event>): Uint8Ar
 const read = (bytes: Uint8Array, by = codec, seq = first) => readAll(bytes, (from) => by.read(from, seq))
 const tickWith = (input: unknown) => ({ _tag: "tick", seq: 1, inputs: [[3, 1, input]] }) as unknown as Event
 
-it("counters round-trip up to their maximum", () => {
-  fc.assert(fc.property(fc.nat(48), fc.integer({ min: -2, max: 1_000 }), (power, off) => {
+it("counters round-trip up to their maximum", async () => {
+  await fc.assert(fc.property(fc.nat(48), fc.integer({ min: -2, max: 1_000 }), (power, off) => {
     const count = Math.min(Math.max(0, 2 ** power + off), countMax)
     out.clear()
     writeCount(out, count)
@@ -38,15 +38,15 @@ it("counters round-trip up to their maximum", () => {
 })
 
 describe("events", () => {
-  it("round-trip from any starting event", () => {
-    fc.assert(fc.property(logs, fc.nat(), (log, at) => {
+  it("round-trip from any starting event", async () => {
+    await fc.assert(fc.property(logs, fc.nat(), (log, at) => {
       const events = log.slice(at % log.length)
       assert.deepStrictEqual(read(written(codec, events), codec, events[0]!.seq), events)
     }))
   })
 
-  it("decode without context only if they are self-contained", () => {
-    fc.assert(fc.property(logs, fc.uint8Array({ maxLength: 80 }), (log, noise) => {
+  it("decode without context only if they are self-contained", async () => {
+    await fc.assert(fc.property(logs, fc.uint8Array({ maxLength: 80 }), (log, noise) => {
       assert.instanceOf(read(written(codec, log).subarray(0, -1)), Unreadable)
       const made = read(noise)
       assert.isTrue(made instanceof Unreadable || made.every(({ seq }, at) => seq === at + 1))
@@ -74,9 +74,9 @@ describe("events", () => {
 })
 
 describe("a replication message", () => {
-  it("round-trips for many rooms at once", () => {
+  it("round-trips for many rooms at once", async () => {
     const { pack, unpack } = logsCodec(rules.Input)
-    fc.assert(fc.property(fc.array(logs, { minLength: 1, maxLength: 3 }), fc.nat(), (all, number) => {
+    await fc.assert(fc.property(fc.array(logs, { minLength: 1, maxLength: 3 }), fc.nat(), (all, number) => {
       const said = {
         epoch: number as Epoch,
         logs: all.map((events, at) => ({

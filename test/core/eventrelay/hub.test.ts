@@ -75,8 +75,8 @@ class Scene {
 }
 
 describe("plain clients", () => {
-  it("receive each other's lines unchanged, whatever the content", () => {
-    fc.assert(fc.property(
+  it("receive each other's lines unchanged, whatever the content", async () => {
+    await fc.assert(fc.property(
       fc.array(fc.string({ unit: "grapheme" }).filter((line) => !line.includes("\n")), { minLength: 1, maxLength: 20 }),
       (lines) => {
         const scene = new Scene()
@@ -167,23 +167,25 @@ describe("members", () => {
     assert.deepStrictEqual([scene.told(ada), scene.told(plain)], [[], []])
   })
 
-  it("receive each kind at no more than its rate, and always get the newest eventually", () => {
-    fc.assert(fc.property(fc.array(fc.integer({ min: 0, max: 60 }), { minLength: 1, maxLength: 60 }), (pauses) => {
-      const scene = new Scene({ perSecondMax: 20 })
-      const [ada, bo] = [scene.member("Ada", "c"), scene.member("Bo", "c")]
-      scene.told(bo)
-      const began = scene.nowMs
-      pauses.forEach((pause, i) => {
-        for (let ms = 0; ms < pause; ms += 5) scene.wait(5)
-        scene.says(ada, { send: i, kind: "place" })
+  it("receive each kind at no more than its rate, and always get the newest eventually", async () => {
+    await fc.assert(
+      fc.property(fc.array(fc.integer({ min: 0, max: 60 }), { minLength: 1, maxLength: 60 }), (pauses) => {
+        const scene = new Scene({ perSecondMax: 20 })
+        const [ada, bo] = [scene.member("Ada", "c"), scene.member("Bo", "c")]
+        scene.told(bo)
+        const began = scene.nowMs
+        pauses.forEach((pause, i) => {
+          for (let ms = 0; ms < pause; ms += 5) scene.wait(5)
+          scene.says(ada, { send: i, kind: "place" })
+        })
+        for (let i = 0; i < 40; i++) scene.wait(5)
+        const events = scene.told(bo) as ReadonlyArray<{ readonly event: number }>
+        const values = events.map(({ event }) => event)
+        assert.deepStrictEqual(values, [...values].sort((a, b) => a - b), "in order")
+        assert.strictEqual(values.at(-1), pauses.length - 1)
+        assert.isAtMost(values.length, 2 + ((scene.nowMs - began) / 1000) * 20)
       })
-      for (let i = 0; i < 40; i++) scene.wait(5)
-      const events = scene.told(bo) as ReadonlyArray<{ readonly event: number }>
-      const values = events.map(({ event }) => event)
-      assert.deepStrictEqual(values, [...values].sort((a, b) => a - b), "in order")
-      assert.strictEqual(values.at(-1), pauses.length - 1)
-      assert.isAtMost(values.length, 2 + ((scene.nowMs - began) / 1000) * 20)
-    }))
+    )
   })
 
   it("receive every event that has no kind", () => {
@@ -270,7 +272,7 @@ describe("limits", () => {
     assert.strictEqual(scene.ended.get(ada), "too many refused lines")
   })
 
-  it("in any order of events, closed clients leave their channels and empty channels are removed", () => {
+  it("in any order of events, closed clients leave their channels and empty channels are removed", async () => {
     const lines = fc.constantFrom(
       "{}",
       "",
@@ -289,7 +291,7 @@ describe("limits", () => {
       fc.nat().map((at) => ({ ends: at })),
       fc.nat({ max: 300 })
     )
-    fc.assert(fc.property(fc.array(step, { maxLength: 100 }), (steps) => {
+    await fc.assert(fc.property(fc.array(step, { maxLength: 100 }), (steps) => {
       const scene = new Scene({ silentMax: 2, channelClientsMax: 2, refusedLinesMax: 2 })
       const clients: Array<Client> = []
       for (const one of steps) {

@@ -6,9 +6,9 @@ import { fc } from "../../setup/chance.ts"
 
 const body = (text: string): Uint8Array => new TextEncoder().encode(text)
 
-it("keeps all unkeyed lines and the newest for each key, in arrival order", () => {
+it("keeps all unkeyed lines and the newest for each key, in arrival order", async () => {
   const put = fc.record({ key: fc.option(fc.constantFrom("a", "b", "c")), take: fc.boolean() })
-  fc.assert(fc.property(fc.array(put, { maxLength: 60 }), (puts) => {
+  await fc.assert(fc.property(fc.array(put, { maxLength: 60 }), (puts) => {
     const outbox = new Outbox()
     let waiting: Array<{ readonly key: string | null; readonly text: string }> = []
     puts.forEach(({ key, take }, i) => {
@@ -29,8 +29,8 @@ it("keeps all unkeyed lines and the newest for each key, in arrival order", () =
   }))
 })
 
-it("a history is limited in count and size, and keeps the latest events", () => {
-  fc.assert(fc.property(fc.array(fc.nat({ max: 30 })), (lengths) => {
+it("a history is limited in count and size, and keeps the latest events", async () => {
+  await fc.assert(fc.property(fc.array(fc.nat({ max: 30 })), (lengths) => {
     const recent = new Recent(5, 40)
     const all = lengths.map((length, i) => `${i}:`.padEnd(length, "x"))
     for (const text of all) recent.add(text)

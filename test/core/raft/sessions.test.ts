@@ -62,9 +62,9 @@ describe("sessions (dissertation, 6.3)", () => {
     }
   })
 
-  it("retried commands are applied once, however late or reordered, even across snapshots", () => {
+  it("retried commands are applied once, however late or reordered, even across snapshots", async () => {
     const command = fc.record({ session: fc.constantFrom("s", "t"), number: fc.integer({ min: 1, max: 12 }) })
-    fc.assert(fc.property(fc.array(fc.tuple(command, fc.boolean()), { maxLength: 200 }), (log) => {
+    await fc.assert(fc.property(fc.array(fc.tuple(command, fc.boolean()), { maxLength: 200 }), (log) => {
       let sessions = new Sessions<string>()
       const applied = new Map<string, number>()
       const heard = new Map([["s", new Set<number>()], ["t", new Set<number>()]])

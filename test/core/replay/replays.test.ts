@@ -53,8 +53,8 @@ describe("verify", () => {
     )
   })
 
-  it("reports the first tick that a flipped bit has corrupted", () => {
-    fc.assert(
+  it("reports the first tick that a flipped bit has corrupted", async () => {
+    await fc.assert(
       fc.property(fc.nat(file.length - 1), fc.nat(7), (at, bit) => {
         const sound = Replay.decode(tally, file.subarray(0, at))
         const expected = sound instanceof Replay.NoReplay
@@ -99,9 +99,9 @@ describe("verify", () => {
     assert.include(verify(game, file, { twice: true }), { kind: "saving", tick: 1_200 })
   })
 
-  it("never throws, whatever the frames contain", () => {
+  it("never throws, whatever the frames contain", async () => {
     const { frames } = readFrames(Replay.encode(tally, Replay.of(tally, played.slice(0, 70))))
-    fc.assert(fc.property(fc.nat(frames.length - 1), fc.nat(), fc.nat(255), (which, at, byte) => {
+    await fc.assert(fc.property(fc.nat(frames.length - 1), fc.nat(), fc.nat(255), (which, at, byte) => {
       const { body, kind } = frames[which]!
       verify(tally, new FrameWriter().write(frames.with(which, { kind, body: body.with(at % body.length, byte) })))
     }))
@@ -120,9 +120,9 @@ describe("diff", () => {
 })
 
 describe("playback", () => {
-  it("reaches the same state at a tick by any sequence of jumps, with or without snapshots", () => {
+  it("reaches the same state at a tick by any sequence of jumps, with or without snapshots", async () => {
     const bare = replay.segments.map((segment, at) => at === 0 ? segment : { ...segment, from: null })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(2_600), { maxLength: 4 }), fc.boolean(), (ticks, isBare) => {
         const cursor = new ReplayCursor(tally, isBare ? { segments: bare } : replay)
         for (const tick of ticks) {

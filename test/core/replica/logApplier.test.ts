@@ -85,8 +85,8 @@ describe("a host", () => {
 })
 
 describe("a peer", () => {
-  it("holds what its host ordered, however it is batched or duplicated", () => {
-    fc.assert(
+  it("holds what its host ordered, however it is batched or duplicated", async () => {
+    await fc.assert(
       fc.property(logs, fc.array(fc.tuple(fc.nat(60), fc.nat(60)), { maxLength: 20 }), (events, cuts) => {
         const { logApplier, state, told } = make()
         const host = new Map([[0, reignOf(1)]])

@@ -108,9 +108,9 @@ describe("a committed game's failover", () => {
 })
 
 describe("the weight of a node's rooms", () => {
-  it("is whether anyone is playing, and the longest log", () => {
+  it("is whether anyone is playing, and the longest log", async () => {
     assert.deepStrictEqual(weigh([]), { seated: false, seq: 0 as never })
-    fc.assert(
+    await fc.assert(
       fc.property(logs, logs, (one, two) => {
         const states = [foldAll(one), foldAll(two)]
         assert.deepStrictEqual(weigh(states), {

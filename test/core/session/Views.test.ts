@@ -60,8 +60,8 @@ describe("whether a view continues another view's log", () => {
 })
 
 describe("a room's view receiver", () => {
-  it("converges on the newest view despite loss, if its snapshot requests are answered", () => {
-    fc.assert(
+  it("converges on the newest view despite loss, if its snapshot requests are answered", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 0, max: 3 })), { maxLength: 60 }), (script) => {
         const receiver = new ViewReceiver()
         let current = view(1, 0)
@@ -86,7 +86,7 @@ describe("a room's view receiver", () => {
     )
   })
 
-  it("never goes back to an older event or epoch, whatever the arrival order", () => {
+  it("never goes back to an older event or epoch, whatever the arrival order", async () => {
     const message = fc.record({
       epoch: fc.integer({ min: 1, max: 4 }),
       number: fc.integer({ min: 1, max: 40 }),
@@ -94,7 +94,7 @@ describe("a room's view receiver", () => {
       clock: fc.integer({ min: 0, max: 30 }),
       whole: fc.boolean()
     })
-    fc.assert(fc.property(fc.array(message, { maxLength: 80 }), (script) => {
+    await fc.assert(fc.property(fc.array(message, { maxLength: 80 }), (script) => {
       const receiver = new ViewReceiver()
       let before = receiver.shown
       for (const { clock, epoch, number, seq, whole } of script) {
@@ -111,8 +111,8 @@ describe("a room's view receiver", () => {
     }))
   })
 
-  it("rejects a patch that does not produce a valid view", () => {
-    fc.assert(fc.property(fc.anything(), (patch) => {
+  it("rejects a patch that does not produce a valid view", async () => {
+    await fc.assert(fc.property(fc.anything(), (patch) => {
       const receiver = new ViewReceiver()
       const first = view(1, 0)
       receiver.receive(snapshot(1, 1, first), 0)

@@ -199,8 +199,8 @@ const apply = (world: World, command: typeof commands extends fc.Arbitrary<infer
 }
 
 describe("a client's session", () => {
-  it("ends up in the last chosen room, at its newest view, with the requested seat", () => {
-    fc.assert(
+  it("ends up in the last chosen room, at its newest view, with the requested seat", async () => {
+    await fc.assert(
       fc.property(
         fc.array(commands, { maxLength: 40 }),
         fc.constantFrom(...rooms),

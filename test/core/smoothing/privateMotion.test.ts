@@ -26,10 +26,10 @@ const client = (settings: Partial<PrivateMotionSettings> = {}) => {
 }
 
 describe("PrivateMotion", () => {
-  it("never draws an object on its way from an earlier visit", () => {
+  it("never draws an object on its way from an earlier visit", async () => {
     const view = fc.record({ ticks: fc.nat(3), afterMs: fc.nat(200), isSeen: fc.boolean() })
     const names = fc.constantFrom("1", "rock", "constructor")
-    fc.assert(fc.property(fc.array(view, { minLength: 30 }), names, fc.nat(2), (views, name, unsentTicks) => {
+    await fc.assert(fc.property(fc.array(view, { minLength: 30 }), names, fc.nat(2), (views, name, unsentTicks) => {
       const { draw, show } = client({ unsentTicks })
       let [clock, atMs, visit] = [0, 0, 0]
       for (const { afterMs, isSeen, ticks } of views) {

@@ -50,8 +50,8 @@ const distance = (a: Point, b: Point): number => Math.sqrt((a[0]! - b[0]!) ** 2 
 const usual = { seconds: 120, updatesPerSecond: 10, lagMs: 100, jitterMs: 50, loss: 0.05, warmUpSeconds: 10 }
 
 describe("interpolation", () => {
-  it("shows only past positions, in order, and never speeds up by more than a third", () => {
-    fc.assert(fc.property(arrivals, (lates) => {
+  it("shows only past positions, in order, and never speeds up by more than a third", async () => {
+    await fc.assert(fc.property(arrivals, (lates) => {
       let before: { readonly x: number; readonly nowMs: number } | null = null
       watch("interpolation", lates, straight, ([x, y], nowMs) => {
         assert.closeTo(y!, 100 - x! / 3, 1e-6)
@@ -65,32 +65,36 @@ describe("interpolation", () => {
     }))
   })
 
-  it("increases its delay with jitter, within limits, and reduces it afterwards", () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 0, max: 300 }), fc.infiniteStream(fc.nat({ max: 1000 })), (jitter, chance) => {
-        const clock = new SharedClock()
-        let now = 0
-        const hear = (count: number, most: number): void => {
-          for (let i = 0; i < count; i++) {
-            now += 100
-            clock.heard(now, now + 40 + (most * Number(chance.next().value)) / 1000)
+  it("increases its delay with jitter, within limits, and reduces it afterwards", async () => {
+    await fc.assert(
+      fc.property(
+        fc.integer({ min: 0, max: 300 }),
+        fc.iterator(fc.nat({ max: 1000 }), { minLength: Infinity }),
+        (jitter, chance) => {
+          const clock = new SharedClock()
+          let now = 0
+          const hear = (count: number, most: number): void => {
+            for (let i = 0; i < count; i++) {
+              now += 100
+              clock.heard(now, now + 40 + (most * Number(chance.next().value)) / 1000)
+            }
           }
+          hear(100, jitter)
+          const delay = clock.delayMs
+          assert.isAtLeast(delay, 100 + jitter * 0.3)
+          assert.isAtMost(delay, Math.min(500, 101 + jitter * 1.6))
+          hear(600, 0)
+          assert.closeTo(clock.delayMs, 100, 2)
         }
-        hear(100, jitter)
-        const delay = clock.delayMs
-        assert.isAtLeast(delay, 100 + jitter * 0.3)
-        assert.isAtMost(delay, Math.min(500, 101 + jitter * 1.6))
-        hear(600, 0)
-        assert.closeTo(clock.delayMs, 100, 2)
-      }),
+      ),
       { numRuns: 40 }
     )
   })
 })
 
 describe("extrapolation", () => {
-  it("is exact for straight motion up to its horizon, however late or rare the updates", () => {
-    fc.assert(fc.property(arrivals, (some) => {
+  it("is exact for straight motion up to its horizon, however late or rare the updates", async () => {
+    await fc.assert(fc.property(arrivals, (some) => {
       // The first update is on time, and gives the clock offset.
       const lates = [0, ...some]
       watch("extrapolation", lates, straight, (shown, nowMs) => {
@@ -103,8 +107,8 @@ describe("extrapolation", () => {
 })
 
 describe("history-based prediction", () => {
-  it("learns walls after two bounces, and is exact until the next lost update", () => {
-    fc.assert(
+  it("learns walls after two bounces, and is exact until the next lost update", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 250, max: 500 }), fc.integer({ min: 150, max: 400 }), (vx, vy) => {
         const at = bouncing(vx, vy)
         const lates = Array.from({ length: 300 }, () => 0)
@@ -145,21 +149,23 @@ describe("both combined", () => {
     return most
   }
 
-  it("never moves more than 3 per frame beyond the object's own speed, for any arrivals", () => {
-    fc.assert(fc.property(arrivals, (lates) => {
+  it("never moves more than 3 per frame beyond the object's own speed, for any arrivals", async () => {
+    await fc.assert(fc.property(arrivals, (lates) => {
       assert.isAtMost(jumps(lates), 3)
     }))
   })
 
-  it("stays smooth when the sender's clock jumps, and soon recovers", () => {
-    fc.assert(fc.property(fc.integer({ min: -1e9, max: 1e9 }), fc.integer({ min: 20, max: 40 }), (shift, from) => {
-      const lates = Array.from({ length: 80 }, () => 0)
-      const stampOf = (ms: number): number => ms < from * 100 ? ms : ms + shift
-      assert.isAtMost(jumps(lates, stampOf), 3)
-      watch("combined", lates, straight, (shown, nowMs) => {
-        if (nowMs > from * 100 + 2_000) assert.isAtMost(distance(shown, straight(nowMs).point), 10)
-      }, stampOf)
-    }))
+  it("stays smooth when the sender's clock jumps, and soon recovers", async () => {
+    await fc.assert(
+      fc.property(fc.integer({ min: -1e9, max: 1e9 }), fc.integer({ min: 20, max: 40 }), (shift, from) => {
+        const lates = Array.from({ length: 80 }, () => 0)
+        const stampOf = (ms: number): number => ms < from * 100 ? ms : ms + shift
+        assert.isAtMost(jumps(lates, stampOf), 3)
+        watch("combined", lates, straight, (shown, nowMs) => {
+          if (nowMs > from * 100 + 2_000) assert.isAtMost(distance(shown, straight(nowMs).point), 10)
+        }, stampOf)
+      })
+    )
   })
 
   it("at 10 updates a second, 100 ms lag, 50 ms jitter and 5 % loss has at most half of plain extrapolation's error", () => {

@@ -47,8 +47,8 @@ const jittered = fc.array(fc.record({ late: fc.integer({ min: 0, max: 40 }), los
 })
 
 describe("Smoothing", () => {
-  it("moves without jumps and never runs ahead, despite jitter and loss", () => {
-    fc.assert(
+  it("moves without jumps and never runs ahead, despite jitter and loss", async () => {
+    await fc.assert(
       fc.property(jittered, (script) => {
         const arrivals = script.flatMap(({ late, lost }, clock) =>
           lost === 0 ? [] : [{ clock, atMs: clock * tickMs + late }]
@@ -147,8 +147,8 @@ describe("Smoothing", () => {
 })
 
 describe("FadingErrors", () => {
-  it("preserve the displayed position, and fade to zero", () => {
-    fc.assert(
+  it("preserve the displayed position, and fade to zero", async () => {
+    await fc.assert(
       fc.property(fc.tuple(fc.integer({ min: -90, max: 90 }), fc.integer({ min: -90, max: 90 })), ([from, to]) => {
         const errors = new FadingErrors(200)
         errors.moved("a", [from], [to], 0)

@@ -384,8 +384,8 @@ describe("for any order of events", () => {
     return { host, held, began: began(), early }
   }
 
-  it("the sync eventually completes, once, and no peer that answered is ahead", () => {
-    fc.assert(
+  it("the sync eventually completes, once, and no peer that answered is ahead", async () => {
+    await fc.assert(
       fc.property(world, (given) => {
         const { began, held, host } = play(given)
         assert.strictEqual(began, 1)
@@ -399,9 +399,9 @@ describe("for any order of events", () => {
     )
   })
 
-  it("with a quorum, nothing that a majority held is lost unless all were asked and had lost it", () => {
+  it("with a quorum, nothing that a majority held is lost unless all were asked and had lost it", async () => {
     let early = 0
-    fc.assert(
+    await fc.assert(
       fc.property(world, (given) => {
         const { early: isEarly, host } = play({ ...given, quorum: true })
         const heard = everyone.filter((peer) => peer === a || host.state.answers.has(peer))

@@ -9,9 +9,9 @@ const noise = (length: number) => {
   return Uint8Array.from({ length }, () => (word = Math.imul(word, 1664525) + 1013904223) >>> 24)
 }
 
-test("a record restores its bytes after any edits", () => {
+test("a record restores its bytes after any edits", async () => {
   const edits = fc.array(fc.tuple(fc.nat(600), fc.nat(40), fc.uint8Array()))
-  fc.assert(fc.property(fc.oneof(bytes(1), bytes(255)), edits, (base, all) => {
+  await fc.assert(fc.property(fc.oneof(bytes(1), bytes(255)), edits, (base, all) => {
     const list = [...base]
     for (const [at, removed, added] of all) list.splice(at, removed, ...added)
     const next = Uint8Array.from(list)
@@ -33,6 +33,8 @@ test("a difference is refused on another base", () => {
   for (const other of [undefined, base.with(150, 0), base.slice(1)]) assert.isNull(applyRecord(other, record))
 })
 
-test("arbitrary bytes never throw or exceed the limit", () => {
-  fc.assert(fc.property(bytes(255), fc.uint8Array(), (base, garbage) => (patch(base, garbage, 50)?.length ?? 0) <= 50))
+test("arbitrary bytes never throw or exceed the limit", async () => {
+  await fc.assert(
+    fc.property(bytes(255), fc.uint8Array(), (base, garbage) => (patch(base, garbage, 50)?.length ?? 0) <= 50)
+  )
 })

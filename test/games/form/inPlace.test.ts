@@ -47,7 +47,7 @@ it("changes nothing if a rule throws or refuses, not even bytes", () => {
   }
 })
 
-it("gives the same result as changing a copy, whatever happens to lists of byte arrays", () => {
+it("gives the same result as changing a copy, whatever happens to lists of byte arrays", async () => {
   const edits = [
     (s) => s.rows.reverse(),
     (s) => s.rows.unshift(new Uint8Array(s.map)),
@@ -64,7 +64,7 @@ it("gives the same result as changing a copy, whatever happens to lists of byte 
     (s) => Object.values(s.box.inner)[0][0]++
   ]
   const first = () => ({ ...setup(), box: { inner: { bytes: Uint8Array.of(7) } } })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...edits), { maxLength: 8 }), (chosen) => {
       const [base, expected] = [first(), first()]
       for (const edit of chosen) edit(expected)

@@ -104,8 +104,8 @@ const Step = fc.record({
   )
 })
 
-it("gives the same states as plain copies do, whatever happens between the rules", () => {
-  fc.assert(
+it("gives the same states as plain copies do, whatever happens between the rules", async () => {
+  await fc.assert(
     fc.property(fc.array(Step, { minLength: 30, maxLength: 60 }), (steps) => {
       let state = { a: [{ x: 0, y: 0 }, { x: 1, y: 0 }], b: { 2: Uint8Array.of(1) }, c: 0 }
       const history = [{ state, shown: text(state) }]

@@ -13,8 +13,8 @@ import { beforeWin, input, joined, line, overlap, play, scene, scoresOf, scripts
 
 describe("Gather", () => {
   describe("is deterministic", () => {
-    it("the same seed and inputs give the same states, even when serialised mid-game", () => {
-      fc.assert(fc.property(fc.integer(), scripts, scripts, (seed, first, second) => {
+    it("the same seed and inputs give the same states, even when serialised mid-game", async () => {
+      await fc.assert(fc.property(fc.integer(), scripts, scripts, (seed, first, second) => {
         const hashes: Array<number> = []
         const note = (state: GatherState) => void hashes.push(StateHash.hash(state))
         const middle = play(joined(seed, 1, 2), first, note)
@@ -53,7 +53,7 @@ describe("Gather", () => {
     })
   })
 
-  it("never mutates a state, and reuses unchanged parts", () => {
+  it("never mutates a state, and reuses unchanged parts", async () => {
     const freeze = <A>(value: A): A => {
       if (typeof value === "object" && value !== null && !Object.isFrozen(value)) {
         Object.freeze(value)
@@ -61,7 +61,7 @@ describe("Gather", () => {
       }
       return value
     }
-    fc.assert(fc.property(fc.integer(), scripts, (seed, script) => {
+    await fc.assert(fc.property(fc.integer(), scripts, (seed, script) => {
       play(freeze(joined(seed, 1, 2)), script, (state, before) => {
         freeze(state)
         // A new round resets all points.
@@ -74,9 +74,9 @@ describe("Gather", () => {
     }))
   })
 
-  it("keeps its rules under random play", () => {
+  it("keeps its rules under random play", async () => {
     const decode = Schema.decodeUnknownEither(GatherState)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), scripts, (seed, script) => {
         play(joined(seed, 1, 2, 3), script, (state, before) => {
           const players = Object.values(state.players)
@@ -134,8 +134,8 @@ describe("Gather", () => {
       ])
     })
 
-    it("is predicted exactly, even after serialisation", () => {
-      fc.assert(fc.property(fc.integer(), scripts, (seed, script) => {
+    it("is predicted exactly, even after serialisation", async () => {
+      await fc.assert(fc.property(fc.integer(), scripts, (seed, script) => {
         play(joined(seed, 1, 2), script, (state, before, inputs) => {
           if (state === before || Object.keys(state.players).length !== Object.keys(before.players).length) return
           // `away` and `back` are not ticks.

@@ -72,12 +72,12 @@ describe("Gather", () => {
       assert.isTrue(Either.isRight(Schema.decodeUnknownEither(GatherState)(joined(1, ...seats))))
     })
 
-    it("keeps 50 px from every other player, wherever they are", () => {
+    it("keeps 50 px from every other player, wherever they are", async () => {
       const place = fc.record({
         x: fc.oneof(fc.integer({ min: 0, max: 580 }), fc.constantFrom(65, 215, 365, 515)),
         y: fc.oneof(fc.integer({ min: 0, max: 380 }), fc.constantFrom(40, 90, 140, 190, 240, 290, 340))
       })
-      fc.assert(fc.property(fc.array(place, { maxLength: 15 }), (places) => {
+      await fc.assert(fc.property(fc.array(place, { maxLength: 15 }), (places) => {
         const others = Object.fromEntries(places.map((at, index) => [index + 1, at]))
         const { players } = gatherPlay.join(scene(others, []), seatOf(16), profile)
         for (const seat of Object.keys(others)) {

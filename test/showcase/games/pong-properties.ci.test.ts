@@ -39,8 +39,8 @@ const fits = (state: PongState): boolean => Either.isRight(decode(state))
 
 describe("Pong", () => {
   describe("is deterministic", () => {
-    it("the same seed and inputs give the same states, even when serialised mid-game", () => {
-      fc.assert(fc.property(fc.integer(), seatCount, scripts, scripts, (seed, seats, first, second) => {
+    it("the same seed and inputs give the same states, even when serialised mid-game", async () => {
+      await fc.assert(fc.property(fc.integer(), seatCount, scripts, scripts, (seed, seats, first, second) => {
         const hashes: Array<number> = []
         const note = (state: PongState) => void hashes.push(StateHash.hash(state))
         play(play(begun(seed, seats), first, note), second, note)
@@ -67,7 +67,7 @@ describe("Pong", () => {
     })
   })
 
-  it("never mutates a state", () => {
+  it("never mutates a state", async () => {
     const freeze = <A>(value: A): A => {
       if (typeof value === "object" && value !== null && !Object.isFrozen(value)) {
         Object.freeze(value)
@@ -75,7 +75,7 @@ describe("Pong", () => {
       }
       return value
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), seatCount, scripts, (seed, seats, script) => {
         play(freeze(begun(seed, seats)), script, (state) => void freeze(state))
       }),
@@ -83,8 +83,8 @@ describe("Pong", () => {
     )
   })
 
-  it("keeps its rules under random play", () => {
-    fc.assert(
+  it("keeps its rules under random play", async () => {
+    await fc.assert(
       fc.property(fc.integer(), seatCount, scripts, (seed, seats, script) => {
         play(begun(seed, seats, 3), script, (state, before, ticked) => {
           assert.isTrue(fits(state), JSON.stringify(state))
@@ -119,9 +119,9 @@ describe("Pong", () => {
   describe("the ball", () => {
     slow(it)(
       "keeps its rally speed, stays on the board, moves every tick and leaves paddles at 55 % of that speed or more",
-      () => {
+      async () => {
         let hits = 0
-        fc.assert(
+        await fc.assert(
           fc.property(moments, (moment) => {
             let state = moment
             for (let tick = 0; tick < 300; tick++) {
@@ -146,32 +146,34 @@ describe("Pong", () => {
       }
     )
 
-    it("reaches a guarded side in bounded time, whichever players have left", () => {
+    it("reaches a guarded side in bounded time, whichever players have left", async () => {
       let left = 0
-      fc.assert(fc.property(moments, fc.nat(), fc.double({ min: -1, max: 1, noNaN: true }), (moment, which, slope) => {
-        // It is hit by a player who then leaves.
-        const sides = guardedSides(moment)
-        const side = sides[which % sides.length]!
-        const away = speedOf(moment.ball) / Math.sqrt(1 + slope * slope)
-        const ball = { ...moment.ball, ...velocityFrom(side, away, away * slope * slope * slope) }
-        let state = pongPlay.leave({ ...moment, ball }, guardsOf(moment.paddles)[side]!.seat)
-        if (state.phase !== "playing") return
-        left++
-        assert.approximately(speedOf(state.ball), speedOf(ball), 1e-9)
-        // Enough to cross the square board twice at 55 % of the serve speed, or at the speed left by the change above.
-        for (let tick = 0; tick < (2 * 600) / (speedOf(ball) * awayShareMin); tick++) {
-          const before = state
-          state = pongPlay.step(state, [])
-          if (state.rally !== before.rally || state.serves !== before.serves || state.phase !== "playing") return
-        }
-        assert.fail(`neither hit nor let in: ${JSON.stringify(state)}`)
-      }))
+      await fc.assert(
+        fc.property(moments, fc.nat(), fc.double({ min: -1, max: 1, noNaN: true }), (moment, which, slope) => {
+          // It is hit by a player who then leaves.
+          const sides = guardedSides(moment)
+          const side = sides[which % sides.length]!
+          const away = speedOf(moment.ball) / Math.sqrt(1 + slope * slope)
+          const ball = { ...moment.ball, ...velocityFrom(side, away, away * slope * slope * slope) }
+          let state = pongPlay.leave({ ...moment, ball }, guardsOf(moment.paddles)[side]!.seat)
+          if (state.phase !== "playing") return
+          left++
+          assert.approximately(speedOf(state.ball), speedOf(ball), 1e-9)
+          // Enough to cross the square board twice at 55 % of the serve speed, or at the speed left by the change above.
+          for (let tick = 0; tick < (2 * 600) / (speedOf(ball) * awayShareMin); tick++) {
+            const before = state
+            state = pongPlay.step(state, [])
+            if (state.rally !== before.rally || state.serves !== before.serves || state.phase !== "playing") return
+          }
+          assert.fail(`neither hit nor let in: ${JSON.stringify(state)}`)
+        })
+      )
       assert.isAbove(left, 10)
     })
 
-    it("never passes through a paddle, at any speed or angle", () => {
+    it("never passes through a paddle, at any speed or angle", async () => {
       const counted = { met: 0, passed: 0 }
-      fc.assert(
+      await fc.assert(
         fc.property(
           seatCount,
           fc.nat(),
@@ -213,9 +215,9 @@ describe("Pong", () => {
       assert.isTrue(counted.met > 500 && counted.passed > 100, JSON.stringify(counted))
     })
 
-    it("is never hit from behind, or by the end of a paddle", () => {
+    it("is never hit from behind, or by the end of a paddle", async () => {
       const share = fc.double({ min: 0, max: 1, noNaN: true })
-      fc.assert(
+      await fc.assert(
         fc.property(moments, fc.nat(), share, share, (moment, which, back, place) => {
           const board = boardOf(moment.seats)
           const all = guardedSides(moment)
@@ -247,7 +249,7 @@ describe("Pong", () => {
     })
   })
 
-  it("behaves symmetrically for left and right, and for both axes on the square board", () => {
+  it("behaves symmetrically for left and right, and for both axes on the square board", async () => {
     const close = (a: PongState, b: PongState): void => {
       deepStrictEqual(
         [a.scores, a.phase, a.rally, a.goal?.on, a.goal?.by],
@@ -263,7 +265,7 @@ describe("Pong", () => {
       if (a.phase !== "playing") return
       for (const key of ["x", "y", "vx", "vy"] as const) assert.approximately(a.ball[key], b.ball[key], 1e-6)
     }
-    fc.assert(
+    await fc.assert(
       fc.property(moments, (moment) => {
         close(mirror(pongPlay.step(mirror(moment), [])), pongPlay.step(moment, []))
         if (moment.seats !== 2) close(transpose(pongPlay.step(transpose(moment), [])), pongPlay.step(moment, []))
@@ -272,9 +274,9 @@ describe("Pong", () => {
     )
   })
 
-  it("is predicted exactly while others keep their inputs, except for goals", () => {
+  it("is predicted exactly while others keep their inputs, except for goals", async () => {
     const predicted = { whole: 0, goals: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(moments, fc.nat(), fc.array(fc.constantFrom(-1, 0, 1), { maxLength: 3 }), (moment, which, moves) => {
         const seats = Object.keys(moment.paddles)
         const seat = Number(seats[which % seats.length])

@@ -23,9 +23,9 @@ const told = (before: RaftianState, after: RaftianState) =>
   after.happenings.filter(({ number }) => number > before.happened)
 
 describe("Raftian, for any committed log", () => {
-  it("produces plain states that match its schema, and never mutates its input", () => {
+  it("produces plain states that match its schema, and never mutates its input", async () => {
     const isState = Schema.is(RaftianState)
-    fc.assert(fc.property(logs, (log) => {
+    await fc.assert(fc.property(logs, (log) => {
       states(log, (state) => {
         assert.isTrue(isState(state), JSON.stringify(state))
         deepStrictEqual(JSON.parse(JSON.stringify(state)), state)
@@ -33,8 +33,8 @@ describe("Raftian, for any committed log", () => {
     }))
   })
 
-  it("is deterministic, even when serialised mid-game", () => {
-    fc.assert(fc.property(logs, logs, (first, second) => {
+  it("is deterministic, even when serialised mid-game", async () => {
+    await fc.assert(fc.property(logs, logs, (first, second) => {
       const hashes: Array<number> = []
       const note = (state: RaftianState) => void hashes.push(StateHash.hash(state))
       const middle = states(first, () => {})
@@ -46,8 +46,8 @@ describe("Raftian, for any committed log", () => {
     }))
   })
 
-  it("keeps HP between 0 and 100, and never raises it within a round", () => {
-    fc.assert(fc.property(logs, (log) => {
+  it("keeps HP between 0 and 100, and never raises it within a round", async () => {
+    await fc.assert(fc.property(logs, (log) => {
       states(log, (state, before) => {
         for (const [seat, { hp }] of Object.entries(state.cities)) {
           const was = before.cities[seat]
@@ -58,8 +58,8 @@ describe("Raftian, for any committed log", () => {
     }))
   })
 
-  it("lets only active cities attack or be attacked", () => {
-    fc.assert(fc.property(logs, (log) => {
+  it("lets only active cities attack or be attacked", async () => {
+    await fc.assert(fc.property(logs, (log) => {
       states(log, (_, before, entry) => {
         if (entry.kind !== "commands") return
         let state = before
@@ -79,9 +79,9 @@ describe("Raftian, for any committed log", () => {
     }))
   })
 
-  it("has at most one winner per round, out of two or more, declared as soon as one city remains", () => {
+  it("has at most one winner per round, out of two or more, declared as soon as one city remains", async () => {
     let wins = 0
-    fc.assert(
+    await fc.assert(
       fc.property(logs, (log) => {
         let winners = 0
         let hits = 0
@@ -112,8 +112,8 @@ describe("Raftian, for any committed log", () => {
     assert.isAbove(wins, 20)
   })
 
-  it("numbers its events without gaps", () => {
-    fc.assert(fc.property(logs, (log) => {
+  it("numbers its events without gaps", async () => {
+    await fc.assert(fc.property(logs, (log) => {
       states(log, (state, before) => {
         assert.isAtLeast(state.happened, before.happened)
         if (state.happened === before.happened) assert.strictEqual(state, before)
@@ -122,8 +122,8 @@ describe("Raftian, for any committed log", () => {
     }))
   })
 
-  it("does not depend on how commands are batched", () => {
-    fc.assert(
+  it("does not depend on how commands are batched", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 4 }))), (pairs) => {
         const commands = pairs.map(([by, on]) => attack(by, on))
         const start = joined(1, 2, 3, 4)

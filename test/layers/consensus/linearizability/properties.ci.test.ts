@@ -50,10 +50,10 @@ const firstWrongEnd = <Input, Output, State>(
 
 const suite = <Input, Output, State>(name: string, subject: Subject<Input, Output, State>) =>
   describe(name, () => {
-    it("accepts an atomic object's history, with a valid order", () => {
+    it("accepts an atomic object's history, with a valid order", async () => {
       let operationsMost = 0
       let undecided = 0
-      fc.assert(
+      await fc.assert(
         fc.property(atomic(subject, large), (operations) => {
           operationsMost = Math.max(operationsMost, operations.length)
           const verdict = check(subject.model, operations, { stepsMax })
@@ -67,9 +67,9 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.isAbove(operationsMost, 60)
     })
 
-    it("rejects an impossible output, and names it", () => {
+    it("rejects an impossible output, and names it", async () => {
       let undecided = 0
-      fc.assert(
+      await fc.assert(
         fc.property(atomic(subject, middling), fc.nat(), (operations, at) => {
           const known = operations.flatMap(({ input, outcome }, index) =>
             outcome._tag === "ok" && subject.impossible(input) !== null ? [index] : []
@@ -89,7 +89,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.isAtMost(undecided, runs / 20)
     })
 
-    it("agrees with brute force when one output of an atomic object is changed", () => {
+    it("agrees with brute force when one output of an atomic object is changed", async () => {
       const found = { linearizable: 0, "not-linearizable": 0, unknown: 0 }
       const changed = atomic(subject, small)
         .filter((operations) => operations.length <= 7 && operations.some(({ outcome }) => outcome._tag === "ok"))
@@ -99,7 +99,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
             subject.output(operations[index]!.input).map((output) => withOutput(operations, index, output))
           )
         })
-      fc.assert(
+      await fc.assert(
         fc.property(changed, (operations) => {
           const verdict = check(subject.model, operations)
           found[verdict._tag]++
@@ -112,9 +112,9 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.strictEqual(found.unknown, 0)
     })
 
-    it("agrees with brute force on arbitrary outputs, including where the history fails", () => {
+    it("agrees with brute force on arbitrary outputs, including where the history fails", async () => {
       const found = { linearizable: 0, "not-linearizable": 0, unknown: 0 }
-      fc.assert(
+      await fc.assert(
         fc.property(any(subject), (operations) => {
           const verdict = check(subject.model, operations)
           found[verdict._tag]++
@@ -134,8 +134,8 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.strictEqual(found.unknown, 0)
     })
 
-    it("has a model that correctly identifies read-only operations and equal states", () => {
-      fc.assert(fc.property(fc.array(subject.input), subject.input, (before, input) => {
+    it("has a model that correctly identifies read-only operations and equal states", async () => {
+      await fc.assert(fc.property(fc.array(subject.input), subject.input, async (before, input) => {
         const { model } = subject
         const unknown = { _tag: "unknown" } as const
         let state = model.initial
@@ -143,7 +143,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
           const next = model.step(state, each, unknown)
           if (typeof next !== "symbol") state = next
         }
-        const output = fc.sample(subject.output(input), 1)[0]!
+        const output = (await fc.sample(subject.output(input), 1))[0]!
         for (const outcome of [unknown, { _tag: "ok", output } as const]) {
           const next = model.step(state, input, outcome)
           if (typeof next === "symbol" || !model.reads(input, outcome)) continue

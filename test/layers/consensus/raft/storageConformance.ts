@@ -123,7 +123,7 @@ export const conformance = (name: string, disk: Disk): void => {
     it.effect("holds the result of all writes, however they are split across restarts", () =>
       Effect.promise(() =>
         fc.assert(
-          fc.asyncProperty(
+          fc.property(
             fc.array(fc.array(fc.nat({ max: 100_000 }), { minLength: 1, maxLength: 4 }), {
               minLength: 1,
               maxLength: 8

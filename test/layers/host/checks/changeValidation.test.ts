@@ -39,10 +39,10 @@ const changed = (value: unknown, [step, ...path]: ReadonlyArray<number>, part: u
   return next === undefined ? rest : { ...rest, ["xyZ"[step]!]: next }
 }
 
-it.each(Object.entries(schemas))("%s", (_, schema) => {
+it.each(Object.entries(schemas))("%s", async (_, schema) => {
   const [check, is, isExactly] = [changeGuard(schema), Schema.is(schema), exactGuard(schema)]
   const parts = fc.constantFrom<unknown>(0, 1, 9, 0.5, "a", "b", null, undefined, [], [1], {}, { x: 1, y: null })
-  fc.assert(
+  await fc.assert(
     fc.property(Arbitrary.make(schema), fc.array(fc.nat(2), { maxLength: 3 }), parts, (before, path, part) => {
       const value = changed(before, path, part) ?? null
       assert.equal(check(value, before), is(value))

@@ -65,12 +65,12 @@ const changed = (value: unknown, [step, ...path]: ReadonlyArray<number>, part: u
 
 const sizeOf = (value: unknown): number => encodeBody(value, "msgpack").length
 
-it.each(Object.entries(schemas))("%s", (_, schema) => {
+it.each(Object.entries(schemas))("%s", async (_, schema) => {
   const is = stateGuard(schema)
   const isGood = (value: unknown): boolean => findNotPlain(value, depthMax) === null && is(value)
   const paths = fc.array(fc.nat(2), { maxLength: 4 })
   let confirmed = 0
-  fc.assert(
+  await fc.assert(
     fc.property(
       Arbitrary.make(schema).map((value) => JSON.parse(JSON.stringify(value))).filter(isGood),
       paths,
@@ -91,10 +91,10 @@ it.each(Object.entries(schemas))("%s", (_, schema) => {
   assert.isAbove(confirmed, 0)
 })
 
-it.each(Object.entries(schemas))("a view with %s", (_, schema) => {
+it.each(Object.entries(schemas))("a view with %s", async (_, schema) => {
   const views = Arbitrary.make(schema).map((value) => JSON.parse(JSON.stringify(value)))
   let confirmed = 0
-  fc.assert(
+  await fc.assert(
     fc.property(views, fc.array(fc.nat(2), { maxLength: 4 }), parts, (before, path, part) => {
       for (const view of [before, changed(before, path, part)]) {
         const weight = generatedViewCheck(schema)(view)

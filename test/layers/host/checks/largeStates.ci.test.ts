@@ -96,7 +96,7 @@ it("no number grows by more than its bound", () => {
   }
 })
 
-it("after any edits, checks of the changes agree with checks of the whole", () => {
+it("after any edits, checks of the changes agree with checks of the whole", async () => {
   const Thing = Schema.Struct({ id: Schema.Int, x: Schema.NonNegativeInt })
   const World = Schema.Struct({
     list: Schema.Array(Thing),
@@ -114,7 +114,7 @@ it("after any edits, checks of the changes agree with checks of the whole", () =
     (list, at) => list.with(at, { ...list[at], card: "the ace" })
   ]
   const around = (list: Array<any>) => ({ list, record: Object.fromEntries(list.map((one) => [`t${one.id}`, one])) })
-  fc.assert(fc.property(fc.array(fc.tuple(fc.constantFrom(...edits), fc.nat(), fc.nat(99))), (steps) => {
+  await fc.assert(fc.property(fc.array(fc.tuple(fc.constantFrom(...edits), fc.nat(), fc.nat(99))), (steps) => {
     const [checksum, copies] = [new Checksum(), new FrozenCopies()]
     let before = around(Array.from({ length: 80 }, (_, id) => thing(id)))
     for (const [edit, at, n] of steps) {

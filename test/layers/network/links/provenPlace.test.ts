@@ -49,7 +49,7 @@ describe("a peer's advertised page", () => {
     assert.isNull(pageAt(beside, seen, null))
   })
 
-  it("leads either to the peer's observed address or nowhere", () => {
+  it("leads either to the peer's observed address or nowhere", async () => {
     const piece = fc.constantFrom(
       "http:",
       "//",
@@ -66,7 +66,7 @@ describe("a peer's advertised page", () => {
       ".",
       "80"
     )
-    fc.assert(fc.property(fc.array(fc.oneof(piece, fc.string({ maxLength: 3 })), { maxLength: 10 }), (pieces) => {
+    await fc.assert(fc.property(fc.array(fc.oneof(piece, fc.string({ maxLength: 3 })), { maxLength: 10 }), (pieces) => {
       const page = pageAt(`http:${pieces.join("")}${key}`, seen, null)
       if (page !== null) assert.strictEqual(new URL(page).hostname, seen)
     }))

@@ -43,10 +43,10 @@ describe.each(Object.entries(envelopes))("a check in a TURN %s", (_name, wrap) =
     }
   })
 
-  it("may be cut off or damaged anywhere", () => {
+  it("may be cut off or damaged anywhere", async () => {
     const whole = wrap(check(0x8029, 0, "guess"))
     const place = fc.nat(whole.length - 1)
-    fc.assert(fc.property(place, place, fc.nat(255), (end, at, byte) => {
+    await fc.assert(fc.property(place, place, fc.nat(255), (end, at, byte) => {
       const damaged = Buffer.from(whole).fill(byte, at, at + 1).subarray(0, end)
       assert.deepEqual(repaired(Buffer.from(damaged)), damaged)
     }))

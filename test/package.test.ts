@@ -93,8 +93,10 @@ describe("the packages", () => {
     }
   )
 
-  it("ask for the Node versions that the bundler supports", () => {
-    assert.strictEqual(library.engines.node, JSON.parse(read("node_modules/vite/package.json")).engines.node)
+  it("ask for the same Node as the command does", () => {
+    for (const path of ["package.json", "program/package.json", "create-hostless/package.json"]) {
+      assert.include(read("program/oldNode.js"), `< ${JSON.parse(read(path)).engines.node.replace(">=", "")})`)
+    }
   })
 
   it("are locked by checksum on every system", () => {

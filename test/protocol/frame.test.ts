@@ -1,7 +1,7 @@
 /** Garbage causes nothing but a `FrameError`, and a claimed length allocates no memory. */
 import { assert, describe, it } from "@effect/vitest"
-import { Decoder } from "@msgpack/msgpack"
 import { Packr } from "msgpackr/pack"
+import { Decoder } from "released-msgpack"
 import {
   decodeBody,
   depthMax,

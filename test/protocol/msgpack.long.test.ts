@@ -1,7 +1,7 @@
 /** Our MessagePack decoder against the library's: the same values for the same bytes, and refusals only where intended. */
-import { Decoder, encode } from "@msgpack/msgpack"
 import { isUtf8 } from "node:buffer"
 import { isDeepStrictEqual } from "node:util"
+import { Decoder, encode } from "released-msgpack"
 import { assert, it } from "vitest"
 import { unpack } from "../../src/protocol/Msgpack.ts"
 import { depthMax, FrameError } from "../../src/protocol/PlainData.ts"

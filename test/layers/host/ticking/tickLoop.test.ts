@@ -9,7 +9,7 @@ import * as TickLoop from "../../../../src/layers/host/ticking/TickLoop.ts"
 const followers = { size: 0, isCutOff: () => false }
 
 const loopOf = (context: object, tick: () => void, lock = new HostLock(() => {})) =>
-  TickLoop.make({ ...context, detector: { health: Effect.succeed(new Map()) } } as unknown as HostContext, {
+  TickLoop.make({ ...context, config: {}, detector: { health: Effect.succeed(new Map()) } } as unknown as HostContext, {
     doze: { begin: () => null } as never,
     election: {} as never,
     takeHeld: () => null,

@@ -17,6 +17,8 @@ export default defineConfig({
     outDir: "../../../../dist/web",
     emptyOutDir: true,
     target,
+    // The page includes Effect, React and the built-in games. `npm run sizes` guards its growth.
+    chunkSizeWarningLimit: 800,
     license: { fileName: "licences.md" },
     rolldownOptions: {
       // "use client" only matters for server-side rendering, which is not used.

@@ -20,13 +20,13 @@ export const bundleClient = async () => {
   const result = await build({
     configFile: false,
     logLevel: "warn",
-    resolve: { alias: [{ find: /^hostless\/\w+$/, replacement: "$&", customResolver: builtFileOf }] },
     plugins: [{
       name: "entry",
-      resolveId: (id) => id === "entry" ? id : null,
+      enforce: "pre",
+      resolveId: (id) => id === "entry" ? id : /^hostless\/\w+$/.test(id) ? builtFileOf(id) : null,
       load: (id) => id === "entry" ? entry : null
     }],
-    build: { write: false, rollupOptions: { input: "entry", preserveEntrySignatures: "strict" } }
+    build: { write: false, rolldownOptions: { input: "entry", preserveEntrySignatures: "strict" } }
   })
   return /** @type {import("vite").Rollup.RollupOutput} */ (result).output.filter((file) => file.type === "chunk")
 }

@@ -64,7 +64,7 @@ export default class Counts {
   onTestRunEnd(modules) {
     // Vitest reports the tests that a name pattern leaves out as skipped.
     const tests = modules.flatMap((module) => [...module.children.allTests()])
-      .filter((test) => this.pattern?.test(test.fullName.replaceAll(" > ", " ")) !== false)
+      .filter((test) => this.pattern?.test(test.fullName) !== false)
     /** @param {string} state */
     const inState = (state) => tests.filter((test) => test.result().state === state)
     const again = tests.filter((test) => test.result().state === "passed" && (test.diagnostic()?.retryCount ?? 0) > 0)

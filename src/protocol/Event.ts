@@ -10,7 +10,19 @@ import { Actions, actionsPerBatchMax, Actor, digest, Receipts, Seen, vouched } f
 import { announcedFields } from "./Announced.ts"
 import { BackendRecord, FormerAccounts, keyBytes } from "./BackendRecord.ts"
 import { bodyBytesMax } from "./Frame.ts"
-import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
+import {
+  Clock,
+  Count,
+  InputNumber,
+  PeerId,
+  Profile,
+  RoomId,
+  RoomSecret,
+  SeatId,
+  seatsMax,
+  Seq,
+  TokenHash
+} from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { bannedMax, Measure, Moderation } from "./Moderation.ts"
@@ -25,11 +37,10 @@ import { RulesId, Stranded, Undo } from "./RulesId.ts"
 import { CurrentToken } from "./SeatTokens.ts"
 import { Cause, Suspension } from "./Suspension.ts"
 
+export { seatsMax }
+
 /** The maximum number of inputs in one tick, across all seats. */
 export const inputsPerTickMax = 512
-
-/** The maximum number of seats in a room, including those whose players are away. */
-export const seatsMax = 256
 
 const numbered = { seq: Seq }
 const current = optional(CurrentToken)

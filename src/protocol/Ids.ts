@@ -155,3 +155,6 @@ export const Profile = Schema.Struct({
   bot: optional(Schema.Literal(true))
 })
 export type Profile = typeof Profile.Type
+
+/** The maximum number of seats in a room, including those whose players are away. */
+export const seatsMax = 256

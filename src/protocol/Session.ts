@@ -18,6 +18,7 @@ import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./Ids.ts"
 import { listChangesOf } from "./ListChanges.ts"
 import { RoomOptions, Stage } from "./Match.ts"
+import { OwnRoom } from "./OwnRoom.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { ReignMarks } from "./ReignMarks.ts"
 import { Grant } from "./SeatTokens.ts"
@@ -216,23 +217,12 @@ const SignedOut = Schema.TaggedStruct("signed-out", {
   detail: Schema.String
 })
 
-/** An `OwnRoom`. Importing that schema would add those of a room's events to every page. */
-const Listed = Schema.Struct({
-  room: RoomId,
-  seat: SeatId,
-  deadlineAtMs: Schema.NullOr(Count),
-  stage: Schema.NullOr(Stage),
-  players: Schema.Array(Schema.Struct({ seat: SeatId, name: Profile.fields.name })),
-  summary: optional(Schema.Unknown),
-  isOver: optional(Schema.Literal(true))
-})
-
 /** The answer to `find`. */
 const Found = Schema.TaggedStruct("found", {
   id: Count,
   result: Schema.Union(
     RoomId,
-    Schema.Array(Listed),
+    Schema.Array(OwnRoom),
     Schema.Struct({
       reason: Schema.Union(Refusal, Schema.Literal("busy", "invalid", "unreachable")),
       detail: Schema.String

@@ -1,6 +1,7 @@
 /** A registry and its journals in memory, with the behaviour of every `ClusterStorage`. */
 import type { RoomId } from "../../protocol/Ids.ts"
-import { type Listing, ownRoomsMax } from "../../protocol/Listing.ts"
+import type { Listing } from "../../protocol/Listing.ts"
+import { ownRoomsMax } from "../../protocol/OwnRoomOrder.ts"
 import {
   type Command,
   duePerPage,

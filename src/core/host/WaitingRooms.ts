@@ -4,7 +4,7 @@
  */
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
-import type { OwnRoom } from "../../protocol/Listing.ts"
+import type { OwnRoom } from "../../protocol/OwnRoom.ts"
 import type { OpenRoom } from "../../protocol/QuickMatch.ts"
 import { isQuickRoom } from "../../protocol/Unlisted.ts"
 import * as Match from "../room/Match.ts"

@@ -1,6 +1,6 @@
 /** Lists the rooms in which an account has a seat, asleep or not. */
 import { Context, type Effect } from "effect"
-import type { OwnRoom } from "../../protocol/Listing.ts"
+import type { OwnRoom } from "../../protocol/OwnRoom.ts"
 import type { OwnRoomCursor } from "../../protocol/OwnRoomOrder.ts"
 import type { PlacementError } from "../cluster/RoomPlacement.ts"
 

@@ -1,6 +1,7 @@
 /** Decides when a room with a record of time (`core/room/RoomTime`) catches up, may sleep and has to wake. */
 import type { RoomId } from "../../../protocol/Ids.ts"
-import type { Listing, OwnRoom } from "../../../protocol/Listing.ts"
+import type { Listing } from "../../../protocol/Listing.ts"
+import type { OwnRoom } from "../../../protocol/OwnRoom.ts"
 import type { RoomTime } from "../../../protocol/RoomTime.ts"
 import { isFinished } from "../../room/BackendRecord.ts"
 import { pendingIn } from "../../room/Outbox.ts"

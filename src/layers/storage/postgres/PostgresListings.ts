@@ -2,7 +2,7 @@
  * The SQL for `hostless_rooms`, which holds the listings of rooms. Only games that keep time use the table, so the
  * runners of other games need neither it nor privileges for it.
  */
-import { ownRoomsMax } from "../../../protocol/Listing.ts"
+import { ownRoomsMax } from "../../../protocol/OwnRoomOrder.ts"
 import { duePerPage, type DueQuery, type JournalRow } from "../../../protocol/Registry.ts"
 import { storedListing } from "../StoredForms.ts"
 import { base64, type Bind, withValues } from "./PostgresValues.ts"

@@ -18,7 +18,7 @@ Run "npm ci --prefix site" and "npm run build" first. The build needs no network
 
 const needs = {
   "site/node_modules/vitepress": "npm ci --prefix site",
-  "dist/index.d.ts": "npm run build",
+  "dist/entries/games.d.ts": "npm run build",
   "dist/lab/index.html": "npm run build"
 }
 

@@ -57,7 +57,7 @@ describe.skipIf(findChromium() === null)("an app of the developer's own", () => 
     const server = await createServer({
       root,
       plugins: [plugin],
-      esbuild: { jsx: "automatic" },
+      oxc: { jsx: { runtime: "automatic" } },
       server: { host: "127.0.0.1", port: 0, fs: { strict: false } }
     })
     onTestFinished(() => server.close())
@@ -96,7 +96,7 @@ describe.skipIf(findChromium() === null)("an app of the developer's own", () => 
     const root = project()
     const { hostless } = await built<typeof Vite>("tools/vite/index.js")
     const plugins = [hostless({ game: "./game.ts", rulesOutput: "rules/game.js" })]
-    await build({ root, plugins, logLevel: "warn", esbuild: { jsx: "automatic" } })
+    await build({ root, plugins, logLevel: "warn", oxc: { jsx: { runtime: "automatic" } } })
     const start = async (name: string, ...args: ReadonlyArray<string>): Promise<[ChildProcess, string]> => {
       const all = [
         "play",

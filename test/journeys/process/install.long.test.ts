@@ -76,7 +76,7 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
   const runsTheReadmeExample = async (project: string): Promise<void> => {
     const [, example] = /^```ts\n(import \{ NodeRuntime[^]*?)^```/m.exec(readFileSync(join(root, "README.md"), "utf8"))!
     writeFileSync(join(project, "example.mts"), example!)
-    await complete(project, "npm", ...quietly, "--save-dev", "@types/node@20", "@types/ws")
+    await complete(project, "npm", ...quietly, "--save-dev", "@types/node@26", "@types/ws")
     const options = "--strict --module nodenext --target es2022 --types node".split(" ")
     await complete(project, process.execPath, join(root, "node_modules/typescript/bin/tsc"), ...options, "example.mts")
     const node = new Run([join(project, "example.mjs")], { GAME_IP: new Lan().nextAddress() }, [process.execPath])

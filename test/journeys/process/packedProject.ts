@@ -38,7 +38,7 @@ export const makeProject = async (directory: string, tarball: string): Promise<s
 /** Compiles the project's TypeScript against the package's types. */
 export const compile = async (project: string): Promise<void> => {
   // Effect's types need those of ws.
-  await complete(project, "npm", ...quietly, "--save-dev", "@types/node@20", "@types/ws")
+  await complete(project, "npm", ...quietly, "--save-dev", "@types/node@26", "@types/ws")
   writeFileSync(
     join(project, "tsconfig.json"),
     JSON.stringify({

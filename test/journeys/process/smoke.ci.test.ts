@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { transformWithEsbuild } from "vite"
+import { transformWithOxc } from "vite"
 import { test } from "vitest"
 import { slow } from "../../setup/slow.ts"
 import { relaxed } from "./machine.ts"
@@ -54,7 +54,7 @@ const projectOf = async (directory: string): Promise<string> => {
   symlinkSync(join(root, "node_modules", "effect"), join(directory, "node_modules", "effect"))
   const source = join(root, "docs", "examples", "own-game.ts")
   const file = join(directory, "game.mjs")
-  const { code } = await transformWithEsbuild(readFileSync(source, "utf8"), source)
+  const { code } = await transformWithOxc(readFileSync(source, "utf8"), source)
   writeFileSync(file, `import "hostless/layers"\n${code}`)
   return file
 }

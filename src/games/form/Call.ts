@@ -33,6 +33,7 @@ import type {
 } from "./Context.ts"
 import type { Plan } from "./Plan.ts"
 import { likely } from "./Spelling.ts"
+import { timersMax, TimerTable } from "./TimerTable.ts"
 
 const wordValues = 0x1_0000_0000
 
@@ -121,7 +122,7 @@ export class Call {
   commands: Array<Command> | null = null
   hasReadClock = false
   hasBegunTurn = false
-  private timers: ReadonlyArray<Timer>
+  private ownTimers: TimerTable | null = null
   private result: Envelope["result"]
   private ownTurn: Turn | undefined
   private generator: ReturnType<typeof diceOf> | null = null
@@ -129,15 +130,15 @@ export class Call {
   private playing: ReadonlyArray<Player> | null = null
   private ownLobby: { value: unknown } | null = null
 
-  /** A predicting client has no `room`. */
+  /** A predicting client has no `room`. `sharedTimers` takes the place of the envelope's, and its owner lists it. */
   constructor(
     private readonly plan: Plan,
     private readonly before: Envelope,
     private readonly occasion: Occasion,
     private readonly facts: Facts,
-    private readonly room: RoomState | undefined
+    private readonly room: RoomState | undefined,
+    private readonly sharedTimers: TimerTable | null = null
   ) {
-    this.timers = before.timers
     this.result = before.result
     this.ownTurn = before.turn
   }
@@ -149,7 +150,10 @@ export class Call {
 
   /** The envelope after the call. It keeps its identity if nothing has changed. */
   envelopeWith(state: unknown): Envelope {
-    const { before, generator, ownLobby, ownTurn, result, timers } = this
+    const { before, generator, ownLobby, ownTimers, ownTurn, result, sharedTimers } = this
+    sharedTimers?.commit()
+    ownTimers?.commit()
+    const timers = ownTimers?.list() ?? before.timers
     const lobby = ownLobby === null || isSame(ownLobby.value, before.lobby) ? before.lobby : ownLobby.value
     const isUnchanged = state === before[stateKey] && generator === null && lobby === before.lobby
       && timers === before.timers && result === before.result && ownTurn === before.turn
@@ -284,17 +288,18 @@ export class Call {
       : this.isInMatch("after") && this.result === null
     if (!mayRun) return
     const marks = { ...seat && { seat }, ...keepsDate === true && { keepsDate: true as const } }
+    this.checkRoomFor(name, key)
     this.schedule(ms, { name, key: key as TimerKey, ...this.argOf(name, arg), ...marks })
   }
 
   cancel(name: string, key: TimerKey = null): void {
     this.checkTimer("cancel", name, key)
-    this.unschedule(name, key)
+    this.timers.delete(name, key)
   }
 
   timeLeft(name: string, key: TimerKey = null): number | null {
     this.checkTimer("timeLeft", name, key)
-    const timer = this.timers.find((one) => isTimer(one, name, key))
+    const timer = this.timers.get(name, key)
     return timer === undefined ? null : this.leftMsOf(timer)
   }
 
@@ -338,7 +343,7 @@ export class Call {
       ...isOver && { isOver }
     }
     this.hasBegunTurn = true
-    if (ms === null) this.unschedule(turnTimer, null)
+    if (ms === null) this.timers.delete(turnTimer, null)
     else this.schedule(ms, { name: turnTimer, key: null })
   }
 
@@ -393,7 +398,7 @@ export class Call {
     const checked = data === undefined ? null : check("result's data", data, undefined)
     if (typeof checked === "string") throw new TypeError(`ctx.end: ${checked}`)
     if ((!this.isInMatch("end") && this.occasion.kind !== "migration") || this.result !== null) return
-    this.timers = []
+    this.timers.clear()
     this.ownTurn = undefined
     this.result = {
       ...named && endOf(named, undefined),
@@ -505,19 +510,27 @@ export class Call {
   }
 
   private schedule(ms: number, given: Omit<Timer, "atMs">): void {
-    const timer = { ...given, atMs: this.timersNowMs + ms }
-    const others = this.timers.filter((one) => !isTimer(one, timer.name, timer.key))
-    const at = others.findLastIndex(({ atMs }) => atMs <= timer.atMs) + 1
-    this.timers = [...others.slice(0, at), timer, ...others.slice(at)]
+    this.timers.set({ ...given, atMs: this.timersNowMs + ms })
   }
 
-  private unschedule(name: string, key: TimerKey): void {
-    const others = this.timers.filter((one) => !isTimer(one, name, key))
-    if (others.length < this.timers.length) this.timers = others
+  /** A log without a date may have more timers, and must still apply. */
+  private checkRoomFor(name: string, key: unknown): void {
+    const { occasion: { kind }, timers } = this
+    if (timers.size < timersMax || !this.isDated || timers.get(name, key) !== undefined) return
+    const problem = `A room may have at most ${timersMax} timers running.`
+    if (kind === undefined || kind === "migration") throw new RangeError(`ctx.after("${name}"): ${problem}`)
+    this.refuse(problem)
+  }
+
+  private get timers(): TimerTable {
+    if (this.sharedTimers !== null) return this.sharedTimers
+    this.ownTimers ??= new TimerTable(this.before.timers)
+    return this.ownTimers
   }
 
   private runningOrDue(name: string, key: TimerKey): Timer | undefined {
-    return [...this.timers, this.occasion.timer].find((one) => one !== undefined && isTimer(one, name, key))
+    const due = this.occasion.timer
+    return this.timers.get(name, key) ?? (due !== undefined && isTimer(due, name, key) ? due : undefined)
   }
 
   private leftMsOf({ atMs }: Timer): number {

@@ -16,6 +16,7 @@ import { Call, type Occasion, refused } from "./Call.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
 import { hasTimers, type Named, type Plan } from "./Plan.ts"
 import { withFinalResult } from "./Results.ts"
+import { TimerTable } from "./TimerTable.ts"
 
 export interface Move {
   readonly move: string
@@ -72,6 +73,8 @@ class Progress {
   private refusal: string | null = null
   private hasReadClock = false
   private hasBegunTurn = false
+  /** While timers fire, it takes the place of the envelope's list. */
+  private timers: TimerTable | null = null
   /** See `Occasion`. */
   ticksAhead = 0
 
@@ -116,7 +119,7 @@ class Progress {
 
   /** `body` returns the next state. */
   call(occasion: Occasion, body: (call: Call) => unknown): void {
-    const call = new Call(this.plan, this.envelope, occasion, this.facts, this.room)
+    const call = new Call(this.plan, this.envelope, occasion, this.facts, this.room, this.timers)
     this.enter?.(occasion.rule)
     try {
       const state = body(call)
@@ -124,6 +127,7 @@ class Progress {
     } catch (thrown) {
       if (thrown !== refused) throw thrown
     }
+    this.timers?.rollBack()
     this.refusal = call.refusal
     this.hasReadClock ||= call.hasReadClock
     if (call.refusal !== null) return
@@ -184,15 +188,23 @@ class Progress {
 
   /** Runs the timers that are due at this time. One that they set runs in a later tick at the earliest. */
   runTimers(untilMs: number): void {
-    for (const timer of this.envelope.timers) {
-      if (timer.atMs > untilMs + dueMarginMs) return
-      if (!this.envelope.timers.includes(timer)) continue
-      this.envelope = { ...this.envelope, timers: this.envelope.timers.filter((other) => other !== timer) }
+    const listed = this.envelope.timers
+    const isDue = (timer: Timer | undefined): boolean => timer !== undefined && timer.atMs <= untilMs + dueMarginMs
+    if (!isDue(listed[0])) return
+    const timers = new TimerTable(listed)
+    this.timers = timers
+    for (const timer of listed) {
+      if (!isDue(timer)) break
+      if (timers.get(timer.name, timer.key) !== timer) continue
+      timers.delete(timer.name, timer.key)
+      timers.commit()
       const isTurn = timer.name === turnTimer
       if (!isTurn) this.runTimer(timer)
       else if (this.envelope.turn) this.envelope = { ...this.envelope, turn: { ...this.envelope.turn, isOver: true } }
       this.passTurns(isTurn ? timer : undefined)
     }
+    this.timers = null
+    this.envelope = { ...this.envelope, timers: timers.list() }
   }
 
   private runTimer(timer: Timer): void {

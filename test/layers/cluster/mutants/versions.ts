@@ -161,7 +161,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "removing a timer that fires",
     edits: [
       edit("core/room/RoomTime.ts", "withResult(withTime(state, { deadlineMs: null }),", "withResult(state,"),
-      edit("games/form/Transitions.ts", "(other) => other !== timer", "() => true")
+      edit("games/form/Transitions.ts", "timers.delete(timer.name, timer.key)", "")
     ],
     scenario: script(1, [{ kind: "no-storage", side: [0], atMs: 15_000, forMs: 10 }]),
     caughtBy: /^deadline once:/

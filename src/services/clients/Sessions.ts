@@ -39,6 +39,11 @@ export interface SessionSocket {
    * ordered, in which case each view can be a delta against the previous one.
    */
   readonly sendNewest: ((body: Uint8Array) => void) | null
+  /**
+   * For a client in this process, which need not decode a copy of the game's view. It is called before each view is sent, and that
+   * view has `number` in the place of the game's own.
+   */
+  readonly shareView?: (room: string, number: number, view: unknown) => void
   /** Sends a keepalive probe. The transport reports the answer by calling `heard`. */
   readonly ask: () => void
   /** Closes the connection. Messages already sent may still arrive. */

@@ -33,6 +33,7 @@ interface Encoded {
 export type Packing = boolean | "differences"
 
 const formOf = (asBits: Packing): number => asBits === true ? 0 : asBits ? 2 : 1
+const formByReference = 3
 
 /** A view that clients may hold as the base of deltas. */
 export interface Base {
@@ -140,6 +141,26 @@ export class RoomFeed {
     if (message === null || message.length <= viewBytesMax) return message
     this.onOversized?.("view", message.length)
     return null
+  }
+
+  /**
+   * Replaces a result of `message` in MessagePack, which has shown that the view may be sent. This one has the view's number in
+   * the place of the game's own view, and no state.
+   */
+  byReference(message: Uint8Array, base: Base | null): Uint8Array {
+    const head = this.head!
+    const from = base !== null && this.isDelta(message, base) ? base : null
+    const bare = ({ number, view: { state: _, ...view } }: Base): RoomView => ({ ...view, game: number })
+    // `message` has filled this cache.
+    const { messages } = (from ?? this.nothing).encoded!
+    const fields = { epoch: head.shown.epoch, number: head.number }
+    messages[formByReference] ??= encodeBody(
+      from === null
+        ? { _tag: "snapshot", ...fields, view: bare(head) }
+        : { _tag: "delta", ...fields, base: from.number, patch: diff(bare(from), bare(head), "edits") },
+      "msgpack"
+    )
+    return messages[formByReference]
   }
 
   /** Completes a result of `message` for one client. */

@@ -47,6 +47,9 @@ class OwnViews {
   private readonly sent: Array<Sent> = []
   private latest: OwnView | null = null
 
+  /** `snapshotOf` returns the feed's latest view in full, as this client reads it. */
+  constructor(private readonly snapshotOf: (feed: RoomFeed) => Uint8Array | null) {}
+
   /** Whether the client's part of this view differs from the last one sent. */
   hasChanged({ shown }: Base): boolean {
     return (this.viewer?.(shown) ?? null) !== this.latest
@@ -108,7 +111,7 @@ class OwnViews {
     const isValid = latest === null || maySend(feed.codec.schemas?.PrivateView, latest.privateView)
     const own = isValid ? latest : { ...latest, privateView: null }
     this.sentWith(feed.head)!.own = own
-    const snapshot = feed.message(null, false)
+    const snapshot = this.snapshotOf(feed)
     return snapshot && withField(forSubscription(snapshot, subscription), "own", own)
   }
 }
@@ -121,7 +124,9 @@ export class ViewSender {
   /** Whether a delta may have a base of any age. A full view would only set a slow client further back. */
   reachesAnyBase = false
   /** The client's own part of each view, in a game with secrets. */
-  readonly own = new OwnViews()
+  readonly own: OwnViews = new OwnViews((feed) => this.messageOf(feed, null, false))
+  /** The size of the largest view so far, including a game's view that was passed by reference. */
+  largestBytes = 0
 
   /** The view that the client is certain to hold when the next one arrives. */
   private base: Base | null = null
@@ -138,8 +143,8 @@ export class ViewSender {
   /** Whether the room ended before this client joined. Its views are withheld, because no end notice would follow them. */
   private hasMissedEnd = false
 
-  /** `isLossy` is whether the transport can lose views. */
-  constructor(private readonly isLossy: boolean) {}
+  /** `isLossy` is whether the transport can lose views. For `isByReference`, see `RoomFeed.byReference`. */
+  constructor(private readonly isLossy: boolean, private readonly isByReference = false) {}
 
   /** Takes what the client says it can read. `hash` is that of the node's codec. */
   announced({ differences, views }: Omit<typeof Resync.Type, "_tag">, hash: number): void {
@@ -202,12 +207,13 @@ export class ViewSender {
   take(feed: RoomFeed, subscription: number, seat: SeatId | null): Uint8Array | null {
     const { head } = feed
     if (this.isLossy && this.base !== null && feed.number - this.base.number > basesMax) this.base = null
-    const message = feed.message(this.base, this.readsBits, this.reachesAnyBase)
+    const message = this.messageOf(feed, this.base, this.readsBits)
     if (head === null || message === null) return null
     const ack = feed.codec.tellsAcks ? "same" : this.acknowledge(head, seat)
     const shared = feed.addressed(message, subscription, ack)
     const base = this.base !== null && feed.isDelta(message, this.base) ? this.base : null
     const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription)
+    this.largestBytes = Math.max(this.largestBytes, body.length)
     this.number = head.number
     this.seq = head.view.seq
     this.hasMissedEnd = false
@@ -220,6 +226,13 @@ export class ViewSender {
       if (ack !== "same") this.ack = ack
     }
     return body
+  }
+
+  private messageOf(feed: RoomFeed, base: Base | null, asBits: Packing): Uint8Array | null {
+    const message = feed.message(base, asBits, this.reachesAnyBase)
+    if (message === null || !this.isByReference) return message
+    this.largestBytes = Math.max(this.largestBytes, message.length)
+    return feed.byReference(message, base)
   }
 
   /**

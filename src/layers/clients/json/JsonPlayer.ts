@@ -264,7 +264,7 @@ export class JsonPlayer {
     opening.nodes.answerMs = patienceMs
     // Without a game, the client runs none of its rules, which would have no time limit here.
     const room = new ConnectedRoom({ token: () => this.token, roomList: false }, opening)
-    const states = new JsonStates(room, game, join.patches === true)
+    const states = new JsonStates(room, game, join.patches === true, (view) => this.wire.gameOf(view))
     this.playing = { room, states }
     room.client.standIn(join.clientId as SeatToken, join.gameVersion)
     room.seating.newToken = () => join.seatToken as SeatToken
@@ -407,8 +407,8 @@ export class JsonPlayer {
       this.wire.send({ type: "servers", servers: (room.client.cluster?.elsewhere ?? []).map(serverOf) })
     }
     if (this.waiting !== null || (this.wire.isBusy && !isUrgent && !states.isUrgent)) return
-    const message = states.take()
-    if (message !== null) this.wire.send(message)
+    const parts = states.take()
+    if (parts !== null) this.wire.sendParts(parts)
   }
 
   /** A `leave` that the node could not pass on to a host would be lost. */

@@ -8,12 +8,20 @@ import { isEqual } from "../../../core/data/StateHash.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
-import { type JsonMessage, type State, Ticket } from "../../../protocol/JsonSession.ts"
+import { type State, Ticket } from "../../../protocol/JsonSession.ts"
+import { toJson } from "../../../protocol/PlainData.ts"
 import { codeOfRoom } from "../../../protocol/Unlisted.ts"
 import { guard } from "../../../protocol/Validation.ts"
+import type { RoomView } from "../../../protocol/View.ts"
+import * as SharedViews from "./SharedViews.ts"
 
 /** More events than this are sent even to a busy client. */
 const eventsWaitingMax = 256
+
+const utf8 = new TextEncoder()
+
+/** The part of a state that differs between the clients of a room. */
+type OwnState = Omit<State, "view">
 
 const isTicket = guard(Ticket)
 
@@ -33,15 +41,23 @@ export class JsonStates {
   private events: Array<{ readonly event: unknown; readonly tick: number }> = []
   private hasMissedEvents = false
   /** The view in which the player last had its seat, and the room's values at that time. */
-  private latest: { readonly shown: ReceivedView; readonly values: NonNullable<ConnectedRoom["state"]> } | null = null
-  private sent: State | null = null
+  private latest: {
+    readonly shown: ReceivedView
+    readonly view: unknown
+    readonly values: NonNullable<ConnectedRoom["state"]>
+  } | null = null
+  /** The game's own view, for the view that the room shows. */
+  private view: unknown = null
+  private sent: OwnState | null = null
+  private sentView: unknown = null
   private sentTicket = ""
   private readonly countdowns: Countdowns
 
   constructor(
     private readonly room: ConnectedRoom,
     private readonly game: AnyGame,
-    private readonly usesPatches: boolean
+    private readonly usesPatches: boolean,
+    private readonly gameOf: (view: RoomView) => unknown
   ) {
     // Timers count from the view, so that a state changes only with it.
     this.countdowns = new Countdowns(game, () => 0)
@@ -59,16 +75,19 @@ export class JsonStates {
   /** Call it whenever the room may have changed. Nothing counts until a view shows the player's seat. */
   look(): void {
     const { client: { play: { shown } }, seating, state: values } = this.room
-    if (shown === null || values === null || (seating.wanted.token !== null && values.seat === null)) return
-    this.latest = { shown, values }
+    if (shown === null) return
+    const view = this.gameOf(shown.view)
+    if (view !== undefined) this.view = view
+    if (values === null || (seating.wanted.token !== null && values.seat === null)) return
+    this.latest = { shown, view: this.view, values }
     const { events, heard, isGap } = hear(this.heard, shown, { seat: values.seat as never, isNewSeat: seating.isNew })
     this.heard = heard
     this.hasMissedEvents ||= isGap
     for (const { event, tick } of events) this.events.push({ event, tick })
   }
 
-  /** The message that brings the client up to date, or null if it is. */
-  take(): JsonMessage | null {
+  /** The parts of the message that brings the client up to date, or null if it is. */
+  take(): ReadonlyArray<Uint8Array> | null {
     if (this.latest === null) return null
     const { events, hasMissedEvents, sent } = this
     const state = this.stateOf(this.latest)
@@ -79,17 +98,26 @@ export class JsonStates {
       ...hasMissedEvents && { eventsMissed: true as const }
     }
     const patch = sent && jsonPatch(sent, state)
-    if (patch?.length === 0 && Object.keys(news).length === 0) return null
+    const { view } = this.latest
+    const viewPatch = sent && SharedViews.patchOf(this.sentView, view)
+    this.sentView = view
+    if (patch?.length === 0 && viewPatch?.length === 0 && Object.keys(news).length === 0) return null
     this.sent = state
     this.sentTicket = ticket
     this.events = []
     this.hasMissedEvents = false
-    return patch !== null && this.usesPatches ? { type: "patch", patch, ...news } : { type: "state", state, ...news }
+    // The message ends with its patch or its state, so the shared part goes before the last two brackets.
+    if (patch === null || viewPatch === null || !this.usesPatches) {
+      const start = toJson({ type: "state", ...news, state }).slice(0, -2)
+      return [utf8.encode(`${start},"view":`), SharedViews.textOf(view), utf8.encode("}}")]
+    }
+    const start = toJson({ type: "patch", ...news, patch }).slice(0, -2)
+    return [utf8.encode(patch.length > 0 && viewPatch.length > 0 ? `${start},` : start), viewPatch, utf8.encode("]}")]
   }
 
-  private stateOf({ shown, values }: NonNullable<JsonStates["latest"]>): State {
+  private stateOf({ shown, values }: NonNullable<JsonStates["latest"]>): OwnState {
     const { clock, context, options, room, seq } = shown.view
-    const { connection: { fault, status }, match, players, privateView, seat, view } = values
+    const { connection: { fault, status }, match, players, privateView, seat } = values
     this.countdowns.see(shown, false)
     return {
       room,
@@ -99,7 +127,6 @@ export class JsonStates {
       tick: clock,
       status: status === "connected" || status === "unavailable" || status === "suspended" ? status : "waiting",
       fault: fault?.message ?? null,
-      view: view ?? null,
       privateView,
       players: players.map(({ self: _, ...player }) => player),
       match: match && {

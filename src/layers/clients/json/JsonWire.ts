@@ -12,7 +12,9 @@ import type { Source } from "../../../core/network/admission/Source.ts"
 import { SendWindow } from "../../../core/network/SendWindow.ts"
 import type { JsonMessage } from "../../../protocol/JsonSession.ts"
 import { toJson } from "../../../protocol/PlainData.ts"
+import type { RoomView } from "../../../protocol/View.ts"
 import type { AttachedSession, SessionEnd, SessionSocket, SessionsService } from "../../../services/clients/Sessions.ts"
+import { silentAfterMs } from "../sessions/ClientSession.ts"
 
 export interface JsonSocket
   extends Pick<SessionSocket, "bufferedBytes" | "hasUnread" | "isGuest" | "isNearby" | "isOpen">
@@ -30,6 +32,9 @@ const heardWithinMs = 50
 /** The stand-in repeats whatever has no answer, so the oldest messages can be dropped. */
 const heldMax = 64
 
+/** A shorter message is copied into one piece, which saves writes. */
+const copiedBytesMax = 16 * 1024
+
 const utf8 = new TextEncoder()
 
 export class JsonWire {
@@ -39,7 +44,11 @@ export class JsonWire {
   private standIn: SocketEvents | null = null
   private held: Array<Uint8Array> = []
   private heardAtMs = -Infinity
+  /** When the first keepalive probe after the client's last pong was sent. */
+  private probedAtMs: number | null = null
   private readonly window: SendWindow
+  /** The game's view that goes with the message which the stand-in has received last. */
+  private shared: { readonly room: string; readonly number: number; readonly view: unknown } | null = null
 
   constructor(
     readonly socket: JsonSocket,
@@ -57,8 +66,22 @@ export class JsonWire {
       hasFlowControl: true,
       send: (body) => soon(() => this.standIn === null ? this.early.push(body) : this.standIn.message(body)),
       sendNewest: null,
-      ask: () => socket.ping(this.window.ask())
+      shareView: (room, number, view) => soon(() => this.shared = { room, number, view }),
+      ask: () => this.probe()
     }, source)
+  }
+
+  /** The game's own view, or undefined unless this is the latest view. The stand-in begins to show no other. */
+  gameOf({ game, room }: RoomView): unknown {
+    return this.shared?.room === room && this.shared.number === game ? this.shared.view ?? null : undefined
+  }
+
+  /** A client that sends messages but reads none is not silent. Only its missing pongs show that it has stopped reading. */
+  private probe(): void {
+    const nowMs = this.clock.nowMs()
+    this.probedAtMs ??= nowMs
+    if (nowMs - this.probedAtMs >= silentAfterMs && this.socket.hasUnread?.() !== true) this.socket.end("slow")
+    else this.socket.ping(this.window.ask())
   }
 
   /** Whether a state would have to wait, so that a later one should be sent instead. */
@@ -80,13 +103,23 @@ export class JsonWire {
     }
   }
 
-  /** A large message goes in fragments, so that the pings between them are answered while it is arriving. */
   send(message: JsonMessage): void {
-    const bytes = utf8.encode(toJson(message))
+    this.write(utf8.encode(toJson(message)), true)
+  }
+
+  /** Sends one message, given as parts of its text. Large parts are not copied, because other clients share them. */
+  sendParts(parts: ReadonlyArray<Uint8Array>): void {
+    const isSmall = parts.reduce((sum, { length }) => sum + length, 0) <= copiedBytesMax
+    if (isSmall) return this.write(Buffer.concat(parts), true)
+    for (const [at, part] of parts.entries()) this.write(part, at === parts.length - 1)
+  }
+
+  /** A large message goes in fragments, so that the pings between them are answered while it is arriving. */
+  private write(bytes: Uint8Array, isLast: boolean): void {
     for (let at = 0; at < bytes.length;) {
       const fragment = bytes.subarray(at, at + this.window.pieceBytes)
       at += fragment.length
-      this.socket.write(fragment, at === bytes.length)
+      this.socket.write(fragment, isLast && at === bytes.length)
       const report = this.window.sent(fragment.length)
       if (report !== 0) this.socket.ping(report)
     }
@@ -95,7 +128,10 @@ export class JsonWire {
   /** Returns whether the pong was expected. */
   ponged(number: number): boolean {
     const isExpected = this.window.reported(number)
-    if (isExpected) this.session.heard()
+    if (isExpected) {
+      this.probedAtMs = null
+      this.session.heard()
+    }
     this.heard()
     return isExpected
   }

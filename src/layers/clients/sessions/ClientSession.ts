@@ -37,7 +37,7 @@ const fullBytes = 1024 * 1024
 const slowBytes = 4 * 1024 * 1024
 export const slowAfterMs = 10_000
 /** A client that sends nothing for this long, not even a pong, is disconnected. */
-const silentAfterMs = 15_000
+export const silentAfterMs = 15_000
 /** The interval between keepalive probes. A resting client's pings do their job, apart from measuring the round trip. */
 const probeEveryMs = 5_000
 const restingProbeEveryMs = 30_000
@@ -138,7 +138,6 @@ export class ClientSession implements Watcher {
   private readonly flow: FlowControl | null
   /** Whether the last message that `flow` has queued is a view. */
   private isViewLast = false
-  private largestViewBytes = 0
   private busySinceMs: number | null = null
   private cluster: (() => Uint8Array) | null = null
   /** The ping whose pong waits for the next view, and when it arrived. */
@@ -157,7 +156,7 @@ export class ClientSession implements Watcher {
   ) {
     const { now } = owner
     this.now = now
-    this.views = new ViewSender(socket.sendNewest !== null)
+    this.views = new ViewSender(socket.sendNewest !== null, socket.shareView !== undefined)
     const link = { send: socket.send, isFull: () => socket.bufferedBytes() > fullBytes }
     this.flow = socket.hasFlowControl === true ? null : new FlowControl(link, now)
     this.views.reachesAnyBase = this.flow !== null
@@ -449,7 +448,7 @@ export class ClientSession implements Watcher {
     const body = this.views.take(feed, this.subscription, this.ackedSeat)
     if (body === null) return
     this.metrics.views.sent++
-    if (body.length > this.largestViewBytes) this.largestViewBytes = body.length
+    socket.shareView?.(this.room!, feed.number, feed.head!.view.game)
     if (this.seating !== null) this.onSent?.(this.room!, this.seating.seat, body.length, this.now())
     if (socket.sendNewest !== null) return socket.sendNewest(body)
     const passed = flow === null ? body : flow.pass(body)
@@ -471,7 +470,7 @@ export class ClientSession implements Watcher {
     if (bytes <= busyBytes) this.busySinceMs = null
     else this.busySinceMs ??= this.now()
     const isStuck = this.busySinceMs !== null && this.now() - this.busySinceMs >= slowAfterMs
-    if (!isStuck && bytes + (this.flow?.waitingBytes ?? 0) <= slowBytes + this.largestViewBytes) return false
+    if (!isStuck && bytes + (this.flow?.waitingBytes ?? 0) <= slowBytes + this.views.largestBytes) return false
     this.metrics.slow(1)
     this.socket.end("slow")
     return true

@@ -1,5 +1,6 @@
 /** Stories about fairness: turns, outages, absences, lobbies and results. Each runs on servers and between tabs. */
 import assert from "node:assert/strict"
+import { isDeepStrictEqual } from "node:util"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom } from "../../src/browser/client/index.ts"
 import { withSource } from "../../src/core/host/faults/Revision.ts"
@@ -238,13 +239,22 @@ export const everywhere = {
       for (const change of [() => ada!.moves.stake!(100), () => ada!.moves.packs!(["sea", "sky"])]) {
         bo!.setReady()
         await until(world, "Bo is not ready", () => ada!.players[1]!.ready)
+        const { options } = ada!
         // Cy's ready is on its way when the options change.
         const changed = change()
         await world.sleep(1)
         cy!.setReady()
+        // Cy's page takes a stale ready back by itself, so every view has to be checked.
+        const ready = new Set<string>()
+        const unsubscribe = ada!.subscribe(() => {
+          if (isDeepStrictEqual(ada!.options, options)) return
+          for (const player of ada!.players) if (player.ready) ready.add(player.name)
+        })
         await changed
         await world.sleep(1_000)
-        assert.deepEqual(ada!.players.filter(({ ready }) => ready), [], "unseen: a ready has outlasted its options")
+        unsubscribe()
+        assert.notDeepEqual(ada!.options, options)
+        assert.deepEqual([...ready], [], "unseen: a ready has outlasted its options")
         assert.equal(bo!.match!.ready, false)
       }
       bo!.setReady()

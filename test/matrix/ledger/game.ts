@@ -95,6 +95,8 @@ export const rulesFor = (mode: Mode, changes: Definition = {}): AnyGame => {
     setup: () => firstState(version),
     step: () => {},
     moves: movesWith(playIn(mode)),
+    // `play` is for everyone only so that spectators can use it too. Stories make it as fast as any ordinary move.
+    rateLimit: false,
     View,
     view: viewOf,
     privateView: ({ dice }: State, seat) => dice[seat] ?? null,

@@ -192,6 +192,11 @@ export const cells = {
       await sleep(way, running, world, 40_000)
       const [ada, bo] = await both(running)
       await bo.moves.note!(1)
+      if (way === "tabs") {
+        // The last tabs closed during play, which is an outage, so the timer still has the time that it had then.
+        assert.equal(viewOf(bo).deadlines, 0)
+        await world.sleep(21_000)
+      }
       assert.deepEqual([[ada.seat, bo.seat], viewOf(bo).deadlines], [seats, 1])
     }),
 

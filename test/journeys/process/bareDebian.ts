@@ -28,7 +28,9 @@ export const bareDebian = () => {
   ]
   const launcher = asNobody("/tmp/ada")
   const hostless = (line: string) => complete(root, ...launcher, ...line.split(" "))
-  const play = (line: string) => ({ launcher, command: ["play", ...line.split(" "), "--headless", "--bots", "2"] })
+  /** Only the test sees this, and finds the node's key file by it. */
+  const env = { XDG_STATE_HOME: join(debian, "tmp/ada/.local/state") }
+  const play = (line: string) => ({ launcher, env, command: ["play", ...line.split(" "), "--headless", "--bots", "2"] })
   const played = (nodes: Lan["nodes"]) =>
     untilAll("bots at play", nodes, ({ players }) => players.some(({ lastInput }) => lastInput > 0))
 

@@ -36,7 +36,10 @@ describe.skipIf(!canInstallDebian)("the one file (skipped without root and deboo
     const node = await lan.start(play("raftian --data-dir log"))
     const [before] = await played([node])
     await node.kill()
-    const again = await lan.start({ launcher, command: ["play", "raftian", "--headless", "--data-dir", "log"] })
+    const again = await lan.start({
+      ...play("raftian"),
+      command: ["play", "raftian", "--headless", "--data-dir", "log"]
+    })
     await untilAll("the same room", [again], ({ clock, players }) => clock >= before!.clock && players.length === 2)
   })
 

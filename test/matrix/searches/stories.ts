@@ -74,6 +74,11 @@ export const stories = {
     await start(cy, di)
     if (cy.match !== null) await cy.moves.win()
     for (const room of [bo, di]) room.leave()
+    if (cy.match !== null) {
+      // The room is offered again only once Cy asks for another match.
+      await world.until(() => cy.match!.stage === "over", 5_000)
+      cy.setReady()
+    }
     await world.sleep(6_000)
     assert.equal(cy.id, id, "moved")
     together(cy, ada)

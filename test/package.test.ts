@@ -65,7 +65,7 @@ describe("the packages", () => {
     ])
     for (const [name, range] of Object.entries(library.peerDependencies)) {
       // A narrower range would stop npm from installing hostless in an app that has another version and never uses ours.
-      const isInMostApps = name === "react" || name === "vite"
+      const isInMostApps = name === "react" || name === "vite" || name === "boardgame.io"
       assert.strictEqual(range, isInMostApps ? "*" : library.devDependencies[name], name)
     }
     const create = JSON.parse(read("create-hostless/package.json"))

@@ -2,6 +2,7 @@
 import { Client } from "boardgame.io/client"
 import { afterEach, assert, beforeEach, describe, test, vi } from "vitest"
 import { fromBoardgameIO, Hostless } from "../../src/browser/boardgame/index.ts"
+import type { View } from "../../src/browser/boardgame/Views.ts"
 import { type AnyGame, race, raid } from "../browser/boardgame/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { slow } from "../setup/slow.ts"
@@ -162,3 +163,46 @@ slow(test)("a state of 1 MB reaches a player", () => {
     }
   })
 })
+
+const cues = (): AnyGame => ({
+  setup: () => ({ hits: 0, secret: "hidden" }),
+  moves: { hit: ({ G }) => void G.hits++ },
+  playerView: ({ G }) => ({ hits: G.hits })
+})
+
+describe.each(["quorum", "runners", "tabs"] as const)("%s", (way) => {
+  test("clients get the state after every move of a burst, with its log entry", () =>
+    story(way, fromBoardgameIO(cues()), null, async (running, world) => {
+      const { enter, until } = clientsOf(cues, running, world)
+      const ada = await enter("Ada", "0")
+      const others = [await enter("Bo", "1"), await enter("Cy")]
+      const seen = others.map(({ client }) => {
+        const states = new Set<string>()
+        client.subscribe((state) => states.add(`${JSON.stringify(state!.G)} ${state!.log.length}`))
+        return states
+      })
+      for (let count = 0; count < 5; count++) ada.client.moves["hit"]!()
+      await until("the moves", () => others.every(({ state }) => state().G.hits === 5))
+      const expected = [0, 1, 2, 3, 4, 5].map((hits) => `{"hits":${hits}} ${hits}`)
+      for (const states of seen) assert.deepEqual([...states], expected)
+
+      await world.sleep(6_000)
+      ada.client.moves["hit"]!()
+      await until("a later move", () => others[1]!.state().G.hits === 6)
+      assert.deepEqual((others[1]!.room.view as View).recent, {})
+    }))
+})
+
+test("a client that has lost its seat takes back its move", () =>
+  story("quorum", fromBoardgameIO(cues()), null, async (running, world) => {
+    const { enter, until } = clientsOf(cues, running, world)
+    const ada = await enter("Ada", "0")
+    ada.client.moves["hit"]!()
+    await world.sleep(1_000)
+    ada.room.leave()
+    await until("the seat to go", () => !ada.state().isConnected)
+    ada.client.moves["hit"]!()
+    await until("the refusal", () => ada.errors.length === 1)
+    await world.sleep(100)
+    assert.deepEqual([ada.state().G.hits, ada.state().log.length], [1, 1])
+  }))

@@ -7,7 +7,9 @@ import { jsonOf, load, newest, sizeOf, store, throughJson } from "./Text.ts"
 const logBytesMax = 256 * 1_024
 const initialBytesMax = 256 * 1_024
 const undoBytesMax = 1_024 * 1_024
-/** For the state and its undo history together. With the limits above, a room stays below the 3 MiB at which a host warns. */
+/** A view can skip states, so the states of the last moments are kept for the clients that have not seen them. */
+const recent = { withinMs: 5_000, countMax: 32, bytesMax: 256 * 1_024 }
+/** For the state, the recent states and the undo history together. With the limits above, a room stays below the 3 MiB at which a host warns. */
 const statesBytesMax = 2_304 * 1_024
 
 const Entry = Schema.Struct({
@@ -18,6 +20,9 @@ const Entry = Schema.Struct({
 })
 type Entry = typeof Entry.Type
 
+/** The state that a move left at `atMs`. `logEnd` is the length of the whole log at that time. */
+const Step = Schema.Struct({ state: Schema.String, stateID: Schema.Int, logEnd: Schema.Int, atMs: Schema.Number })
+
 export const Match = Schema.Struct({
   /** `G`, `ctx`, `plugins` and `_stateID`. */
   state: Schema.String,
@@ -27,7 +32,11 @@ export const Match = Schema.Struct({
   redo: Schema.Array(Schema.String),
   log: Schema.Array(Entry),
   /** How many entries have been dropped from the start of the log. */
-  logStart: Schema.Int
+  logStart: Schema.Int,
+  /** When a move left `state`. */
+  movedAtMs: Schema.optional(Schema.Number),
+  /** The states that shortly preceded it, oldest first. */
+  recent: Schema.optional(Schema.Array(Step))
 })
 export type Match = typeof Match.Type
 
@@ -142,6 +151,16 @@ export const apply = (game: ProcessedGame, match: Match, playerID: string, reque
   })
 }
 
+/** Adds the state before a move to the recent ones, and drops those that every connected client must have by now. */
+export const withRecent = (before: Match, after: Match, nowMs: number): Match => {
+  const { log, logStart, movedAtMs: atMs = 0, state } = before
+  const last = { state, stateID: load<State>(state)._stateID, logEnd: logStart + log.length, atMs }
+  const fresh = [...before.recent ?? [], last].filter((one) => nowMs - one.atMs < recent.withinMs)
+  const bytesLeft = statesBytesMax - sizeOf([after.state, ...after.undo, ...after.redo])
+  const kept = newest(fresh.slice(-recent.countMax), Math.min(recent.bytesMax, bytesLeft), (one) => one.state.length)
+  return { ...after, movedAtMs: nowMs, recent: kept }
+}
+
 /** A stored state after the `playerView` of the game and of its plugins, as JSON. A spectator's `playerID` is null. */
 export const seenBy = (game: ProcessedGame, text: string, playerID: string | null): string =>
   JSON.stringify(filtered(game, load(text), playerID))
@@ -151,5 +170,6 @@ export const migrate = (match: Match, convert: (G: unknown) => unknown): Match =
   const state = load<State>(match.state)
   const next = { ...state, G: convert(state.G) ?? state.G }
   const undo = match.undo.length === 0 ? [] : [undoText({ G: next.G, ctx: next.ctx, plugins: next.plugins })]
-  return withinLimits({ ...match, state: stateText(next), initial: null, undo, redo: [] })
+  const { movedAtMs: _movedAtMs, recent: _recent, ...kept } = match
+  return withinLimits({ ...kept, state: stateText(next), initial: null, undo, redo: [] })
 }

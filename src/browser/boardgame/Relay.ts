@@ -1,5 +1,5 @@
 /** Passes a room's views to one boardgame.io client, and that client's actions to the room. */
-import type { ChatMessage, CredentialedActionShape, FilteredMetadata, LogEntry, State } from "boardgame.io"
+import type { ChatMessage, CredentialedActionShape, FilteredMetadata, LogEntry, State, SyncInfo } from "boardgame.io"
 import { ClientError } from "../client/ClientError.ts"
 import type { GameRoom } from "../client/Context.ts"
 import type { ClientOptions } from "./Engine.ts"
@@ -26,26 +26,37 @@ interface Shown {
   readonly state: string
   readonly stateID: number
   readonly logEnd: number
-  readonly lastEntry: string | undefined
+  readonly view: View
+  readonly own: PrivateView
 }
 
 const metadataOf = ({ players }: View): FilteredMetadata =>
   players.map((player, id) => player === null ? { id } : { id, name: player.name, isConnected: player.isConnected })
 
-const logFrom = (position: number, { log, logStart }: View, own: PrivateView): Array<LogEntry> => {
-  const start = Math.max(position, logStart)
-  return log.slice(start - logStart).map((text, at) => JSON.parse(own?.log[start + at] ?? text))
+const logBetween = (from: number, to: number, { log, logStart }: View, own: PrivateView): Array<LogEntry> => {
+  const start = Math.max(from, logStart)
+  const texts = log.slice(start - logStart, Math.max(0, to - logStart))
+  return texts.map((text, at) => JSON.parse(own?.log[start + at] ?? text))
 }
 
+const syncOf = ({ own, state, view }: Pick<Shown, "own" | "state" | "view">): SyncInfo => ({
+  state: JSON.parse(state),
+  initialState: JSON.parse((own ?? view).initial ?? state),
+  log: logBetween(0, Infinity, view, own),
+  filteredMetadata: metadataOf(view)
+})
+
 /** False if play has been undone since, so that the client's log has entries that the room's lacks. */
-const continues = ({ lastEntry, logEnd }: Shown, { log, logStart }: View): boolean =>
-  logEnd <= logStart || log[logEnd - logStart - 1] === lastEntry
+const continues = ({ logEnd, view }: Shown, { log, logStart }: View): boolean =>
+  logEnd <= logStart || log[logEnd - logStart - 1] === view.log.at(-1)
 
 const noView = "The game's playerView has thrown for this player. The host's log has the error."
 const noSpectators = "This game cannot be watched, because its playerView throws when playerID is null."
 
 export class Relay {
   private shown: Shown | null = null
+  /** Set once the client has lost its place, for example to another tab. It gets a whole state when it is back. */
+  private isShutOut = false
   private metadata = ""
   /** The actions that have been sent and have no result yet. */
   private pending = 0
@@ -75,6 +86,12 @@ export class Relay {
   sync(): void {
     this.isAstray = true
     this.update()
+  }
+
+  /** Takes back the client's predictions when the room has no newer state for it. */
+  takeBack(): void {
+    const { listener: { matchID, receive }, shown } = this
+    if (shown !== null) receive({ type: "sync", args: [matchID, syncOf(shown)] })
   }
 
   async send({ _stateID: stateID }: State, { payload, type }: CredentialedActionShape.Any): Promise<void> {
@@ -109,8 +126,12 @@ export class Relay {
     const own = listener.playerID !== null && privateView?.playerID === listener.playerID ? privateView : null
     const isAdmitted = view.creator === "person" && (listener.playerID === null || own !== null)
     if (!isAdmitted) {
-      this.shown = null
+      this.isShutOut = true
       listener.setConnected(false)
+      if (this.isAstray && this.pending === 0) {
+        this.isAstray = false
+        this.takeBack()
+      }
       const isClaimed = listener.playerID !== null && view.players[Number(listener.playerID)]?.seat === seat
       if (isClaimed && this.blindAt !== view) listener.onError(new ClientError("refused", noView))
       this.blindAt = isClaimed ? view : null
@@ -118,10 +139,10 @@ export class Relay {
       if (mayEnter && !this.isEntering && connection.status === "connected") void this.enter(view)
       return
     }
-    const { initial, state } = own ?? view
+    const { state } = own ?? view
     if (state === null) return listener.onRefused(new ClientError("refused", noSpectators))
     listener.setConnected(connection.status === "connected")
-    this.showState(view, own, state, initial)
+    this.showState(view, own, state)
     this.showPlayers(view)
     this.showChat(view)
   }
@@ -142,21 +163,27 @@ export class Relay {
     this.update()
   }
 
-  private showState(view: View, own: PrivateView, text: string, initial: string | null): void {
+  private showState(view: View, own: PrivateView, text: string): void {
     const { listener: { matchID, receive }, room: { id }, shown } = this
-    const mustSync = this.isAstray && this.pending === 0
+    const mustSync = this.isShutOut || (this.isAstray && this.pending === 0)
+    this.isShutOut = false
     if (shown?.state === text && shown.room === id && !mustSync) return
     const state: State = JSON.parse(text)
     const logEnd = view.logStart + view.log.length
-    this.shown = { room: id, state: text, stateID: state._stateID, logEnd, lastEntry: view.log.at(-1) }
-    if (shown?.room === id && state._stateID >= shown.stateID && continues(shown, view) && !mustSync) {
-      return receive({ type: "update", args: [matchID, state, logFrom(shown.logEnd, view, own)] })
+    this.shown = { room: id, state: text, stateID: state._stateID, logEnd, view, own }
+    if (shown?.room === id && state._stateID >= shown.stateID && continues(shown, view)) {
+      // Plugins keep a move's effects only in the state after that move. Integer keys are in ascending order.
+      let from = shown.logEnd
+      for (const [stateID, step] of Object.entries((own ?? view).recent)) {
+        if (Number(stateID) <= shown.stateID) continue
+        receive({ type: "update", args: [matchID, JSON.parse(step.state), logBetween(from, step.logEnd, view, own)] })
+        from = step.logEnd
+      }
+      if (!mustSync) return receive({ type: "update", args: [matchID, state, logBetween(from, logEnd, view, own)] })
     }
     this.isAstray = this.pending > 0
-    const filteredMetadata = metadataOf(view)
-    this.metadata = JSON.stringify(filteredMetadata)
-    const initialState: State = JSON.parse(initial ?? text)
-    receive({ type: "sync", args: [matchID, { state, initialState, log: logFrom(0, view, own), filteredMetadata }] })
+    this.metadata = JSON.stringify(metadataOf(view))
+    receive({ type: "sync", args: [matchID, syncOf({ own, state: text, view })] })
   }
 
   private showPlayers(view: View): void {

@@ -15,6 +15,7 @@ import { engine, type ProcessedGame } from "./Engine.ts"
 import type { Request } from "./Match.ts"
 import * as Match from "./Match.ts"
 import { jsonOf, newest, throughJson } from "./Text.ts"
+import { checkEngine, checkSignatures } from "./Version.ts"
 import { Creator, Player, PrivateView, View } from "./Views.ts"
 
 /** A person may take over from a bot. A bot may take over only from a bot that is gone. */
@@ -176,11 +177,17 @@ const viewsOf = (processed: ProcessedGame) => {
       return null
     }
   }
+  const recentOf = (match: Match.Match | null, playerID: string | null): View["recent"] =>
+    Object.fromEntries((match?.recent ?? []).flatMap(({ logEnd, state: text, stateID }) => {
+      const state = ifShown(text, playerID)
+      return state === null ? [] : [[stateID, { state, logEnd }]]
+    }))
   return {
     view: ({ chat, creator, match, players }: Table): View => ({
       creator,
       state: ifShown(match?.state ?? null, null),
       initial: ifShown(match?.initial ?? null, null),
+      recent: recentOf(match, null),
       players,
       log: match?.log.map(({ text }) => text) ?? [],
       logStart: match?.logStart ?? 0,
@@ -192,6 +199,7 @@ const viewsOf = (processed: ProcessedGame) => {
       return match === null || playerID === null ? null : {
         state: Match.seenBy(processed, match.state, playerID),
         initial: ifShown(match.initial, playerID),
+        recent: recentOf(match, playerID),
         playerID,
         log: Object.fromEntries(
           match.log.flatMap(({ own }, at) => own?.playerID === playerID ? [[match.logStart + at, own.text]] : [])
@@ -215,10 +223,11 @@ const migrationsOf = ({ migrations = {}, version = 1 }: BoardgameOptions): Recor
 const optionNames: ReadonlyArray<string> = ["name", "numPlayers", "setupData", "lifetime", "version", "migrations"]
 
 const check = (original: Game, options: BoardgameOptions): void => {
-  if (engine.getFilterPlayerView === undefined) throw new TypeError("hostless/boardgame needs boardgame.io 0.50.")
+  checkEngine()
   if (typeof original !== "object" || original === null || "State" in original) {
     throw new TypeError("fromBoardgameIO needs a boardgame.io game: the object with setup and moves.")
   }
+  checkSignatures(original)
   const unknown = Object.keys(options).find((name) => !optionNames.includes(name))
   if (unknown !== undefined) {
     throw new TypeError(`fromBoardgameIO has no option "${unknown}". It takes ${optionNames.join(", ")}.`)
@@ -260,7 +269,8 @@ export const fromBoardgameIO = (original: Game<any, any, any>, options: Boardgam
     const playerID = playerIdOf(table, ctx.seat)
     if (match === null || playerID === null) return ctx.refuse("This seat has not claimed a playerID.")
     const next = within(ctx, () => Match.apply(processed, match, playerID, request))
-    return typeof next === "string" ? ctx.refuse(next) : { ...table, match: next }
+    if (typeof next === "string") return ctx.refuse(next)
+    return { ...table, match: ctx.isDated ? Match.withRecent(match, next, ctx.dateMs) : next }
   }
 
   return game({

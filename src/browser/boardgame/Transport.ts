@@ -10,6 +10,7 @@ import { systemClock } from "../webrtc/Clock.ts"
 import { type BaseTransport, type ClientOptions, engine } from "./Engine.ts"
 import { Relay } from "./Relay.ts"
 import type { BoardgameRules } from "./Rules.ts"
+import { checkEngine } from "./Version.ts"
 
 /**
  * The options of `Hostless`: either `game`, with any options of `connect`, or a `room` that you have connected yourself and
@@ -36,6 +37,8 @@ const retryMs = 2_000
 
 class RoomTransport extends engine.Transport {
   private relay: Relay | null = null
+  /** The relay that the room has shut out for good. Its client still shows the match. */
+  private refused: Relay | null = null
   /** Ends the current connection, or the attempt at one. Null while the client is stopped. */
   private session: AbortController | null = null
   private readonly heard = new Set<string>()
@@ -58,8 +61,10 @@ class RoomTransport extends engine.Transport {
   }
 
   sendAction(state: State, action: CredentialedActionShape.Any): void {
-    if (this.relay === null) this.report(new ClientError("cancelled", "The client is not connected to a match."))
-    else void this.relay.send(state, action)
+    if (this.relay !== null) return void this.relay.send(state, action)
+    this.report(new ClientError("cancelled", "The client is not connected to a match."))
+    // The client is still in its `dispatch`.
+    void Promise.resolve().then(() => this.refused?.takeBack())
   }
 
   sendChatMessage(_matchID: string, message: ChatMessage): void {
@@ -127,27 +132,30 @@ class RoomTransport extends engine.Transport {
     else if (playerID !== null && room.seat === null) {
       this.report(new ClientError("invalid", `Player ${playerID} needs a seat, but the room is spectating.`))
     }
-    this.relay = new Relay(room, {
+    const relay: Relay = new Relay(room, {
       matchID,
       playerID,
       creation: { numPlayers, setupData: options.setupData },
-      receive: (data) => signal.aborted || this.notifyClient(data),
+      receive: (data) => (relay === this.relay || relay === this.refused) && this.notifyClient(data),
       setConnected: (isConnected) => isConnected === this.isConnected || this.setConnectionStatus(isConnected),
       onError: (error) => this.report(error),
       onRefused: (error) => {
         // A seat without a `playerID` would keep a real player out.
         if (isOwn && room.privateView === null) room.leave()
         this.end()
+        this.refused = relay
         this.report(error)
       }
     }, this.heard)
-    this.relay.update()
+    this.relay = relay
+    relay.update()
     if (!signal.aborted) options.onRoom?.(room)
   }
 
   private end(): void {
     this.relay?.stop()
     this.relay = null
+    this.refused = null
     this.session?.abort()
     if (this.isConnected) this.setConnectionStatus(false)
   }
@@ -177,6 +185,7 @@ const memoryStorage = (): StorageLike => {
  * ```
  */
 export const Hostless = (options: TransportOptions): (client: ClientOptions) => BaseTransport => {
+  checkEngine()
   const rules = options?.room === undefined ? options?.game : options.room.game
   if (rules?.moves?.["claim"] === undefined) {
     throw new ClientError(

@@ -13,7 +13,9 @@ export const Creator = Schema.Literal("nobody", "bot", "person")
 const Seen = {
   /** Null until the match has been created, and if the game's `playerView` throws for a spectator. */
   state: Schema.NullOr(Schema.String),
-  initial: Schema.NullOr(Schema.String)
+  initial: Schema.NullOr(Schema.String),
+  /** The states that shortly preceded `state`. They are keyed by `_stateID`, so that a view's delta sends each only once. */
+  recent: Schema.Record({ key: Schema.String, value: Schema.Struct({ state: Schema.String, logEnd: Schema.Int }) })
 }
 
 export const View = Schema.Struct({

@@ -560,6 +560,7 @@ const values = [
   "tick",
   "now",
   "dateMs",
+  "isDated",
   "seed",
   "random",
   "currentTurn"

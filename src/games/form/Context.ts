@@ -115,6 +115,8 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   readonly now: number
   /** Milliseconds since 1970, by the clocks of the room's hosts. It needs a `lifetime`, and no `prediction`. @internal */
   readonly dateMs: number
+  /** False in log entries of 0.6.0 or earlier, which must keep their results. @internal */
+  readonly isDated: boolean
   readonly random: Dice
 
   /** Null in a game without `turns`, in `setup` before `ctx.turn`, and after the end. */

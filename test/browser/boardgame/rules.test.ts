@@ -115,7 +115,7 @@ describe("a long match", () => {
       assert.isNull(room.moves(1).chat({ id: String(at), payload: "y".repeat(15_000) }))
     }
     assert.equal(seen().G.count, count)
-    assert.isBelow(encodeBody(room.state, "msgpack").length, bytes < 100_000 ? 1_500_000 : 3 * 2 ** 20)
+    assert.isBelow(encodeBody(room.state, "msgpack").length, bytes < 100_000 ? 1_750_000 : 3 * 2 ** 20)
     const { log, logStart } = room.view
     assert.equal(logStart + log.length, count)
     assert.equal(JSON.parse(room.privateView(1)!.log[count - 1]!).action.payload.args[0].length, 15_000)
@@ -215,4 +215,25 @@ it("a wrong argument is named", () => {
   expect(() => fromBoardgameIO(fromBoardgameIO(race()) as never)).toThrow(/needs a boardgame.io game/)
   expect(() => fromBoardgameIO(race(), { players: 2 } as never)).toThrow(/no option "players"/)
   expect(() => fromBoardgameIO(race(), { migrations: { 1: (G) => G } })).toThrow(/version above 1/)
+})
+
+describe("a game for boardgame.io 0.49", () => {
+  const load = (source: string) => () => fromBoardgameIO(runInThisContext(`(${source})`))
+
+  it.each([
+    ["{ moves: { mark: (G, ctx, id) => { G.cells[id] = ctx.currentPlayer } } }", "moves.mark"],
+    ["{ moves: { add(G) { G.count++ } } }", "moves.add"],
+    ["{ moves: { add: { move: G => ({ count: G.count + 1 }) } } }", "moves.add.move"],
+    ["{ phases: { a: { turn: { onBegin: function(state, ctx) { ctx.events.endTurn() } } } } }", "phases.a.turn.onBegin"]
+  ])("is named as the cause: %s", (source, path) => {
+    expect(load(source)).toThrow(`0.49 or earlier: ${path} takes (G, ctx)`)
+  })
+
+  it.each([
+    "{ moves: { add: ({ G }) => void G.count++, unused: (G, ctx) => void G.count-- } }",
+    "{ moves: { add:G=>{G.events.endTurn()} } }",
+    "{ moves: { add: (context, id) => void context.G.cells.push(id), pass: (G, ctx) => {} } }"
+  ])("is not suspected in %s", (source) => {
+    expect(load(source)).not.toThrow()
+  })
 })

@@ -63,7 +63,7 @@ export type Position = typeof Position.Type
 const Change = Struct({ path: List(Text), before: optional(Value), after: optional(Value) })
 export type Change = typeof Change.Type
 
-const Thrown = Struct({ message: Text, stack: Text })
+const Failure = Struct({ rule: Text, event: NullOr(Entry), message: Text, stack: Text })
 
 export const Inspection = Struct({
   id: Text,
@@ -82,13 +82,11 @@ export const Inspection = Struct({
   position: Position,
   /** The first 200 changes that event `at` has made. */
   changes: List(Change),
-  /** The failure that follows `last`. */
+  /** The failure that follows `last`, or else the one that keeps a dev server's rules from reaching `last`. */
   failure: NullOr(Struct({
-    rule: Text,
-    event: NullOr(Entry),
-    ...Thrown.fields,
-    /** On a dev server: how the present rules fail there, or null if they no longer do. */
-    local: optional(NullOr(Thrown))
+    ...Failure.fields,
+    /** On a dev server: the first failure under the present rules, which may be at an earlier event. Null if there is none. */
+    local: optional(NullOr(Failure))
   })),
   /** JSON Schemas, or null where the game has none. One that JSON Schema cannot express is `{}`. */
   schemas: Struct({ action: Value, input: Value, command: Value })

@@ -58,6 +58,45 @@ describe("a dev server", () => {
     })
   })
 
+  it("reruns a whole recording, and names the earlier move at which the present rules fail", async () => {
+    const failingAt = (...texts: ReadonlyArray<string>) =>
+      notesWith(
+        noting((state, text, { seat }) =>
+          texts.includes(text) ? assert.fail(`planted ${text}`) : state.log.push(`${seat}${text}`)
+        )
+      )
+    let file = ""
+    await devStory(failingAt("c"), null, async ({ running }) => {
+      const ada = await running.join("Ada")
+      await ada.moves.note!("a")
+      await (await running.join("Bo")).moves.note!("b")
+      await assert.rejects(ada.moves.note!("c"))
+      const { key } = (await running.backend().recordings()).recordings[0]!
+      file = await running.backend().recording("table", { key })
+    })
+    await devStory(failingAt("a", "c"), null, async ({ control, inspect }, edit) => {
+      const blamed = async () => {
+        const { message, local } = (await inspect()).failure!
+        assert.match(message, /planted c/)
+        return local && `${/planted (.)/.exec(local.message)![1]} by ${local.event!.seat}`
+      }
+      await control("load", { file })
+      assert.equal(await blamed(), "a by 1")
+      await edit(failingAt("c"))
+      assert.equal(await blamed(), "c by 1")
+      await edit(failingAt("b"))
+      assert.equal(await blamed(), "b by 2")
+      await edit(failingAt())
+      assert.equal(await blamed(), null)
+      await control("seek", { at: (await inspect()).last })
+      await control("step")
+      const { file: position } = await control("save")
+      assert.deepEqual(((await inspect()).position.view as State).log, ["1a", "2b", "1c"])
+      await control("load", { file: position })
+      assert.equal((await inspect()).failure, null)
+    })
+  })
+
   it("warns of a file's actions that no longer fit", async () => {
     let file = ""
     await devStory(notes, null, async ({ running }) => {

@@ -11,7 +11,6 @@ import { currentOf } from "../../../core/diagnosis/timeline/Timelines.ts"
 import { pausing, pinned, placing, unpinned } from "../../../core/diagnosis/timeline/Travel.ts"
 import * as BotProfiles from "../../../core/host/BotProfiles.ts"
 import { Cursor } from "../../../core/host/recording/Cursor.ts"
-import { recordedFailure } from "../../../core/host/recording/Failures.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { parsed, sendable } from "../../../core/room/Actions.ts"
 import { holdsDeadline } from "../../../core/room/Pauses.ts"
@@ -213,10 +212,6 @@ const load = Effect.fnUntraced(
     if (state === null) return yield* failureOf(failure!)
     if ((state.match === null) !== (game.match === undefined)) {
       return yield* unusable(`The file belongs to a game ${state.match === null ? "without" : "with"} matches.`)
-    }
-    if (failure !== null) {
-      timeline.cut(state.seq)
-      timeline.failure = recordedFailure({ ...failure, result: "refused" })
     }
     yield* host.open(room)
     const result = failure ? `These rules fail before the end of the file, in ${failure.rule}.` : opened.notice

@@ -27,7 +27,7 @@ import type { DevHost } from "./DevHost.ts"
 import { CurrentDevRooms } from "./DevRooms.ts"
 import { failureOf, type Quietly, replay, replayAfresh } from "./Replaying.ts"
 
-type Local = NonNullable<Inspection["failure"]>["local"]
+type Shown = Omit<NonNullable<Inspection["failure"]>, "local">
 
 interface Source {
   readonly timeline: Timeline
@@ -65,7 +65,7 @@ const makeInspect = ({ game, host, quietly, rooms }: Surroundings): (request: In
   const loops = new Map<string, Set<string>>()
   /** Weak, because it must not keep an erased room in memory. */
   let latest: WeakRef<Timeline> | undefined
-  const retried = new WeakMap<RecordedFailure, readonly [revision: string, local: Local]>()
+  const retried = new WeakMap<Timeline | RecordedFailure, readonly [key: string, local: Shown | null]>()
 
   /** A dev server's page polls, so the audit log would fill the developer's terminal. */
   const logging: (call: Call<string>) => Call<string> = host === null
@@ -102,14 +102,25 @@ const makeInspect = ({ game, host, quietly, rooms }: Surroundings): (request: In
       Effect.catchIf(({ reason }) => reason === "unreadable", () => Effect.succeed("suspended" as const))
     )
 
-  const localOf = Effect.fnUntraced(function*(timeline: Timeline, recorded: RecordedFailure) {
-    if (retried.get(recorded)?.[0] !== revisionOf(game)) {
-      const end = yield* replayAfresh(quietly, timeline)
-      const failure = end.failure ?? quietly(() => timeline.cursor(end.state, [], recorded).retry()).failure
-      const found = failure && recordedFailure({ ...failure, result: recorded.result })
-      retried.set(recorded, [revisionOf(game), found && { message: found.message, stack: found.stack }])
-    }
-    return retried.get(recorded)![1]
+  const shownAt = (at: number, { event, message, rule, stack }: RecordedFailure): Shown => ({
+    rule,
+    event: event && { ...entryOf(event, misfitsIn(game, event)), at },
+    message,
+    stack
+  })
+
+  /** The first failure under the present rules. Without a recorded one, the states that really occurred are trusted. */
+  const localOf = Effect.fnUntraced(function*(timeline: Timeline) {
+    const { failure: recorded, last } = timeline
+    const key = `${revisionOf(game)} ${last}`
+    const known = retried.get(recorded ?? timeline)
+    if (known?.[0] === key) return known[1]
+    const end = yield* recorded === null ? replay(quietly, timeline, last) : replayAfresh(quietly, timeline)
+    const failure = end.failure ?? quietly(() => timeline.cursor(end.state, [], recorded).retry()).failure
+    const at = end.failure?.event?.seq ?? last + 1
+    const local = failure && shownAt(at, recordedFailure({ ...failure, result: "refused" }))
+    retried.set(recorded ?? timeline, [key, local])
+    return local
   })
 
   const show = Effect.fnUntraced(function*(room: RoomId, { failure, live, timeline }: Source, at: number) {
@@ -141,7 +152,8 @@ const makeInspect = ({ game, host, quietly, rooms }: Surroundings): (request: In
     const { failure, live, timeline, timeline: { first, last } } = source
     const current = live === undefined ? last : currentOf(live)
     const { Action, bot, Command, Input, name, tickRate, version } = game
-    const local = live && timeline.failure && { local: yield* localOf(timeline, timeline.failure) }
+    const local = live?.paused || (live && timeline.failure) ? yield* localOf(timeline) : undefined
+    const shown = failure === null ? local ?? null : shownAt(last + 1, failure)
     return {
       id,
       game: { name, version, tickRate, hasBot: bot !== undefined },
@@ -151,13 +163,7 @@ const makeInspect = ({ game, host, quietly, rooms }: Surroundings): (request: In
       last,
       current,
       ...yield* show(room, source, Math.max(first, Math.min(last, at ?? current))),
-      failure: failure && {
-        rule: failure.rule,
-        event: failure.event && { ...entryOf(failure.event, misfitsIn(game, failure.event)), at: last + 1 },
-        message: failure.message,
-        stack: failure.stack,
-        ...local
-      },
+      failure: shown && { ...shown, ...local !== undefined && (failure === timeline.failure) && { local } },
       schemas: { action: jsonSchemaOf(Action), input: jsonSchemaOf(Input), command: jsonSchemaOf(Command) }
     }
   })

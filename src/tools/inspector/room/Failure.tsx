@@ -35,12 +35,15 @@ export const Failure = (
   }
 ): ReactNode => {
   const { current, id, last, position, status } = inspection
-  const { event, local, rule, ...recorded } = inspection.failure!
-  const { message, stack } = local ?? recorded
+  const { local, ...recorded } = inspection.failure!
+  const { event, message, rule, stack } = local ?? recorded
+  /** The position before the event that fails. */
+  const before = event === null ? last : event.at - 1
+  const hidesAnother = before < last && recorded.event?.at !== event?.at
   const isFixed = local === null
   const isSuspended = status === "suspended" && recording === undefined
   const attempt = useAttempt()
-  const save = async (): Promise<void> => saveRecording(`${id}-${rule}`, await fetchRecording(id, recording))
+  const save = async (): Promise<void> => saveRecording(`${id}-${recorded.rule}`, await fetchRecording(id, recording))
   return (
     <section className={isFixed ? "failure fixed" : "failure"} aria-label="Failure">
       <div className="stack">
@@ -53,6 +56,12 @@ export const Failure = (
             At event {event.at}: <code>{kindOf(event)} {describe(event, position)}</code>
           </p>
         )}
+        {hidesAnother && (
+          <p>
+            Your rules fail before they reach the recorded failure of{" "}
+            <code>{recorded.rule}</code>, so it has not been tried.
+          </p>
+        )}
         {event?.refusals[0] && <p className="problem">{event.refusals[0]} It does not reach your rules.</p>}
         {stack !== "" && (
           <details>
@@ -63,11 +72,11 @@ export const Failure = (
         <div className="row">
           {(isSuspended || !isControlled) && <button onClick={() => attempt(save)}>Download the file</button>}
           {isSuspended && <a className="button" href={linkTo({ page: "api", room: id, call: "resume" })}>Resume…</a>}
-          {isControlled && event && current === last && (
+          {isControlled && event && before === last && current === last && (
             <button onClick={() => run("step", {})}>Run the event again</button>
           )}
-          {isControlled && current < last && (
-            <button onClick={() => run("seek", { at: last })}>Go to the failure</button>
+          {isControlled && current !== before && (
+            <button onClick={() => run("seek", { at: before })}>Go to the failure</button>
           )}
           {!isDev && (
             <span className="muted">Load the file in your dev server's inspector to see the failing line.</span>

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
 import { rarely, slow } from "../../setup/slow.ts"
+import { gameFile } from "./gameFile.ts"
 import { run, temporaryDirectory } from "./nodes.ts"
 
 describe("hostless simulate", () => {
@@ -53,6 +54,16 @@ describe("hostless simulate", () => {
     assert.match(stderr, /^seed \d+$/m)
     assert.match(stdout, /^1 run of 2 nodes playing gather, liveness: \d+ s simulated/)
     assert.match(stdout, /No promise was broken\.$/m)
+  })
+
+  test("names the game's line when a call of ctx throws", async () => {
+    const file = gameFile(
+      `import { game, move, Schema } from "hostless/games"
+      export default game({ name: "report", State: Schema.Struct({}), setup: () => ({}), moves: {
+        report: move(Schema.Literal(99), (state, seat, ctx) => void ctx.player(seat)) } })`
+    )
+    const { stderr, stdout } = await run(["simulate", file, "--seeds", "1"])
+    assert.match(stdout + stderr, /moves\.report threw RangeError: ctx\.player.*game\.mjs:3:/)
   })
 
   const wrong: ReadonlyArray<readonly [ReadonlyArray<string>, RegExp]> = [

@@ -11,6 +11,7 @@ import * as RuleTimeouts from "../../../layers/node/RuleTimeouts.ts"
 import { mainRoom } from "../../../protocol/Ids.ts"
 import type { RecordedFailure } from "../../../protocol/Recording.ts"
 import { recordingExtension, writeRecording } from "../../../protocol/RecordingFile.ts"
+import { gameFrameOf } from "../../../tools/simulation/GameFrame.ts"
 import { findDeadEnd } from "../../../tools/simulation/moves/DeadEnds.ts"
 import { isIdle, type Move } from "../../../tools/simulation/moves/Move.ts"
 import { type Finding, Referee } from "../../../tools/simulation/moves/Referee.ts"
@@ -101,8 +102,8 @@ const reported = (
   const failure = recordedFailure({ ...finding ?? first, result: resultOf(finding ?? first) })
   const detail = failure.rule === "invariant" ? `invariant failed: ${failure.message.replace(/^Error: /, "")}` : [
     `${failure.rule} threw ${failure.message}`,
-    .../at .*:\d+:\d+.*/.exec(failure.stack) ?? []
-  ].join(", ")
+    gameFrameOf(failure.stack) ?? []
+  ].flat().join(", ")
   if (finding === null) {
     // The simulation of the cluster names the rule that is not pure.
     note(`seed ${seed}: ${detail}, but the same moves do not fail again, so a rule is not pure`)

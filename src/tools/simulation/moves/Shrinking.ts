@@ -1,6 +1,7 @@
 /** Reduces a finding to the fewest and simplest moves that make the same line fail. */
 import { source } from "../../../core/data/Random.ts"
 import { recordedFailure } from "../../../core/host/recording/Failures.ts"
+import { gameFrameOf } from "../GameFrame.ts"
 import { idle, isIdle, type Move } from "./Move.ts"
 import { below, type Source } from "./Primitives.ts"
 import type { Finding, Referee } from "./Referee.ts"
@@ -14,7 +15,7 @@ const redraws = 1_500
 
 /** A message may quote values, which shrinking changes. */
 const placeOf = (finding: Finding): string =>
-  `${finding.rule} ${/.*:\d+:\d+/.exec(recordedFailure({ ...finding, result: "ignored" }).stack)}`
+  `${finding.rule} ${gameFrameOf(recordedFailure({ ...finding, result: "ignored" }).stack)}`
 
 const sizeOf = ({ moves }: Finding): ReadonlyArray<number> => [
   moves.filter((move) => !isIdle(move)).length,

@@ -7,6 +7,7 @@ import * as FileResponses from "./FileResponses.ts"
 import * as HashedNames from "./HashedNames.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PublicFiles from "./PublicFiles.ts"
+import * as WithheldFiles from "./WithheldFiles.ts"
 
 /** A page has a different tag at each depth of route, so this bounds the number of its compressed copies. */
 const compressedDepthMax = 4
@@ -53,10 +54,13 @@ export const make = (directory: string): PageFiles.PageFiles["client"] => {
       }
       return PageFiles.notFound
     })
+  const logWithheld = WithheldFiles.logger(directory)
   return (path, request) =>
-    /\.html?$/i.test(path) ? page(path, request) : Effect.filterOrElse(
-      files.client(path, request),
-      ({ status }) => status !== 404 || extname(path) !== "",
-      () => page(path, request)
-    )
+    /\.html?$/i.test(path)
+      ? Effect.tap(page(path, request), ({ status }) => status === 404 ? logWithheld(path) : undefined)
+      : Effect.filterOrElse(
+        files.client(path, request),
+        ({ status }) => status !== 404 || extname(path) !== "",
+        () => page(path, request)
+      )
 }

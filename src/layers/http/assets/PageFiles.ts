@@ -12,6 +12,7 @@ import { fileURLToPath } from "node:url"
 import * as FileResponses from "./FileResponses.ts"
 import { contentTypeOf } from "./MediaTypes.ts"
 import * as PublicFiles from "./PublicFiles.ts"
+import * as WithheldFiles from "./WithheldFiles.ts"
 
 /** A scene's asset directory lies among the game's sources, so only modules, images and sounds are served from it. */
 export const isSceneAsset = (path: string): boolean => /\.(?:m?js|svg|png|jpe?g|webp|mp3|ogg|wav)$/i.test(path)
@@ -75,6 +76,7 @@ export const built = (page: string): string | null =>
 /** `isImmutable` is given the requested path. Browsers ask for all other files again on every use. */
 export const make = (webRoot: string | null, scene: string | null, isImmutable = isHashed): PageFiles => {
   const send = FileResponses.make()
+  const logWithheld = webRoot === null ? null : WithheldFiles.logger(webRoot)
 
   const respond = (path: string, find: () => Promise<PublicFiles.File | null>, request: Headers, mayKeep: boolean) =>
     Effect.promise(async () => {
@@ -91,7 +93,10 @@ export const make = (webRoot: string | null, scene: string | null, isImmutable =
     client: (path, request) =>
       webRoot === null
         ? Effect.succeed(missingClient)
-        : respond(path, () => PublicFiles.find(webRoot, path), request, true),
+        : Effect.tap(
+          respond(path, () => PublicFiles.find(webRoot, path), request, true),
+          (response) => response === notFound ? logWithheld?.(path) : undefined
+        ),
     scene: Effect.promise(async () => {
       const file = scene === null ? null : await realpath(scene).catch(() => null)
       if (file === null) return notFound

@@ -1,6 +1,6 @@
 /** What every file server and `hostless build` publish of a directory, and how the servers send it. */
 import { assert, describe, it } from "@effect/vitest"
-import { Effect, type Scope } from "effect"
+import { Effect, HashMap, Logger, type Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import * as Fs from "node:fs"
@@ -298,6 +298,22 @@ it.scopedLive("an app's textures, scenes and well-known files are served", () =>
       const { body } = yield* Effect.promise(() => request(new URL(path, `http://${address}:${port}`)))
       assert.deepEqual(body, bytes, path)
     }
+  }))
+
+it.scopedLive("a node logs each withheld file once, and no missing one", () =>
+  Effect.gen(function*() {
+    const app = site()
+    for (const path of ["production.env", ".draft.html"]) Fs.writeFileSync(join(app, path), "KEY=secret")
+    const logged: Array<unknown> = []
+    const logger = Logger.make(({ annotations, message }) => {
+      if (String(message) === "file withheld") logged.push(HashMap.unsafeGet(annotations, "file"))
+    })
+    const { port } = yield* Effect.provide(house({}, { app }), Logger.replace(Logger.defaultLogger, logger))
+    const withheld = ["/production.env", "/.draft.html", "/deep/.git/a.txt", "/out.txt"]
+    for (const path of [...withheld, "/missing.env", "/deep", "/deep/a.js", ...withheld]) {
+      yield* Effect.promise(() => request(new URL(path, `http://${address}:${port}`)))
+    }
+    assert.deepEqual(logged, withheld)
   }))
 
 it("a copy holds the public files, and no link", () => {

@@ -79,7 +79,11 @@ const limitConnections = (
     })
   })
   // After an upgrade, the connection is either counted as a client or refused.
-  server.prependListener("upgrade", ({ socket }) => leave(socket))
+  server.prependListener("upgrade", ({ socket }) => {
+    leave(socket)
+    // Node hands the socket over to the listeners. If this is the only one, it would stay open and keep the server from closing.
+    if (server.listenerCount("upgrade") === 1) socket.destroy()
+  })
 }
 
 export interface Options extends Proxies.Options {

@@ -28,8 +28,9 @@ const index = "relay/index.html"
 const serve = (host: string, httpPort: number) =>
   Effect.gen(function*() {
     const { place } = yield* EventRelay
-    const page = yield* StaticPage.serve(built(index), index, host, httpPort)
-    yield* Console.log(`${page}relay/?relay=ws://${place.address}:${place.port}/`)
+    const home = `relay/?relay=ws://${place.address}:${place.port}/`
+    const page = yield* StaticPage.serve(built(index), index, host, httpPort, home)
+    yield* Console.log(page + home)
     return yield* Effect.never
   })
 

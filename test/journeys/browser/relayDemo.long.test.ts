@@ -55,6 +55,18 @@ describe.skipIf(findChromium() === null)("hostless demo relay", () => {
     assert.deepStrictEqual(errors, [])
   })
 
+  it("works at its root, and keeps two windows apart", async () => {
+    const root = new URL("/", await start()).href
+    const first = await open(root)
+    await eventually("circles", async () => (await measured(first.page)).received > 60 || null)
+    const second = await open(root)
+    await eventually("circles", async () => (await measured(second.page)).received > 60 || null)
+    // The other window's clock would make one of the latencies negative.
+    for (const { page } of [first, second]) assert.match((await page.locator("#trip").textContent())!, /^\d+ ms$/)
+    // A socket that the page's server left open would keep the process from ending.
+    await first.page.evaluate(() => new Promise((done) => new WebSocket("/").addEventListener("close", done)))
+  })
+
   it("fits a phone and responds to touch", async () => {
     const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 }
     const { errors, page } = await open(await start(), phone)

@@ -36,8 +36,10 @@ interface Update {
 
 const byId = <A extends HTMLElement>(id: string): A => document.getElementById(id) as A
 const address = new URL(location.href).searchParams.get("relay") ?? ""
-const sender = connect(address, "local", "demo")
-const receiver = connect(address, "remote", "demo")
+/** Each window has its own, because another window's circles carry the times of another clock. */
+const channel = `demo-${crypto.randomUUID()}`
+const sender = connect(address, "local", channel)
+const receiver = connect(address, "remote", channel)
 const local = Array.from({ length: circles }, (_, i) => move("ball", () => (0.17 + i * 0.381966) % 1))
 let remote: ReadonlyArray<RemoteObject> = []
 let inFlight: Array<{ readonly atMs: number; readonly update: Update }> = []

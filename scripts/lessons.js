@@ -6,7 +6,7 @@ const lesson = /^## (.*)\n\n```scenario\n([^`]*)```\n\n((?:(?:\d+\. | {3}).*\n|\
 
 /**
  * Splits a chapter into its title with the first paragraph, the steps of all lessons, and the remaining text. `index`
- * counts the steps of one lesson.
+ * counts the steps of one lesson, and `quotes` are the labels that a step names.
  * @param {string} markdown
  */
 export const partsOf = (markdown) => {
@@ -15,6 +15,7 @@ export const partsOf = (markdown) => {
       title,
       scenario: scenario.trim(),
       index,
+      quotes: Array.from(item.matchAll(/`([^`]+)`/g), ([, quote]) => quote),
       markdown: item.replace(/^ {3}/gm, "").trim()
     }))
   )

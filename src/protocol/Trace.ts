@@ -43,7 +43,9 @@ export const Entry = Schema.Struct({
   endMs: optional(Schema.Finite),
   isLost: optional(Schema.Boolean),
   /** Why the message was lost, if that is known. */
-  lost: optional(Text)
+  lost: optional(Text),
+  /** On a fault that cuts or heals the network: the cuts from then on, such as `A ↔ B`. Empty if there is none. */
+  cuts: optional(Text)
 })
 export type Entry = typeof Entry.Type
 

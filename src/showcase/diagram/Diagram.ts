@@ -20,6 +20,8 @@ export interface Sheet {
 export const gutter = 46
 const head = 26
 const foot = 26
+/** The height of the strip that names the network's cuts, below `head`. */
+const strip = 16
 /** The minimum spacing of routine messages between two nodes, in pixels. */
 const routineApart = 4
 
@@ -64,6 +66,24 @@ export class Diagram {
     for (const placed of inSight) if (placed.entry.to !== undefined) this.arrow(placed)
     for (const placed of inSight) if (placed.text !== null) this.label(placed, placed.text)
     this.edges()
+    this.cuts()
+  }
+
+  /** Whether a text that contains this one is drawn in full below the names and the cuts. */
+  shows(quote: string): boolean {
+    return this.shapes.some((shape) =>
+      shape._tag === "text" && shape.y >= head + strip + 9 && shape.text.includes(quote)
+    )
+  }
+
+  /** A cut stays marked after its label has scrolled out of sight. */
+  private cuts(): void {
+    const { palette, width } = this.sheet
+    const { nowMs } = this.outlook
+    const cuts = this.recording.story.findLast((entry) => entry.cuts !== undefined && entry.atMs <= nowMs)?.cuts
+    if (!cuts) return
+    this.box(0, head, width, strip, palette.fault)
+    this.text(width / 2, head + strip / 2 + 0.5, `Network cut: ${cuts}`, palette.paper, 11, width - 8)
   }
 
   private hasLanes({ lane, to = lane }: Entry): boolean {

@@ -1,5 +1,15 @@
 /** An interactive diagram: hovering explains an arrow, clicking selects it, and the wheel scrolls through time. */
-import { type JSX, type MouseEvent, useContext, useEffect, useEffectEvent, useRef, useState } from "react"
+import {
+  type CSSProperties,
+  type JSX,
+  type MouseEvent,
+  useContext,
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useRef,
+  useState
+} from "react"
 import type { Recording } from "../../core/diagnosis/trace/Recording.ts"
 import { textOf } from "../../core/diagnosis/trace/Repeats.ts"
 import { describeTiming, sentenceOf } from "../../core/diagnosis/trace/Words.ts"
@@ -15,15 +25,20 @@ interface Props {
   readonly recording: Recording
   /** Called on every frame. */
   readonly outlook: () => Outlook
+  /** The height that a diagram of this width needs. A style sheet can read it as `--needed`. Keep the function stable. */
+  readonly heightFor?: ((width: number) => number | null) | undefined
   readonly onPick: (entry: Entry | undefined) => void
   readonly onTravel: (toMs: number) => void
 }
 
-export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JSX.Element => {
+export const DiagramView = ({ heightFor, onPick, onTravel, outlook, recording }: Props): JSX.Element => {
   const translate = useContext(Translation)
   const drawn = useRef<Diagram>(null)
   const [tip, setTip] = useState<{ readonly entry: Entry; readonly isHigh: boolean } | null>(null)
+  const [width, setWidth] = useState(0)
+  const needed = useMemo(() => width === 0 ? null : heightFor?.(width), [heightFor, width])
   const canvas = useCanvas(() => outlook().nowMs, (sheet) => {
+    if (sheet.width !== width) setWidth(sheet.width)
     const seen = outlook()
     drawn.current = new Diagram(recording, tip ? { ...seen, marked: [...seen.marked, tip.entry] } : seen, {
       ...sheet,
@@ -62,7 +77,7 @@ export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JS
     }
   }
   return (
-    <div className="diagram">
+    <div className="diagram" style={{ "--needed": `${needed ?? 0}px` } as CSSProperties}>
       <canvas
         ref={canvas}
         role="img"

@@ -8,6 +8,8 @@ export interface Step {
   readonly scenario: string
   readonly index: number
   readonly html: string
+  /** What the text quotes from the diagram or from the nodes' states. */
+  readonly quotes: ReadonlyArray<string>
 }
 
 export interface Chapter {

@@ -9,6 +9,29 @@ export const startLab = (): Promise<string> => new Run(["lab", "--headless", "--
 /** Waits until it shows the moment that it was sent to. */
 export const arrived = (page: Page): Promise<void> => page.locator("[aria-busy=false]").waitFor()
 
+/** Notes the texts of each canvas's latest frame from now on. */
+export const watchCanvases = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const { fillText, setTransform } = CanvasRenderingContext2D.prototype
+    Object.assign(CanvasRenderingContext2D.prototype, {
+      setTransform(this: CanvasRenderingContext2D, ...given: []) {
+        Reflect.set(this.canvas, "texts", [])
+        setTransform.apply(this, given)
+      },
+      fillText(this: CanvasRenderingContext2D, ...given: [string, number, number]) {
+        Reflect.get(this.canvas, "texts").push({ text: given[0], y: given[2] })
+        fillText.apply(this, given)
+      }
+    })
+  })
+
+/** The texts that the diagram has drawn below the lanes' names. It needs `watchCanvases`. */
+export const drawnTexts = (page: Page): Promise<ReadonlyArray<string>> =>
+  page.locator(".diagram canvas").first().evaluate((canvas) => {
+    const texts: ReadonlyArray<{ text: string; y: number }> = Reflect.get(canvas, "texts") ?? []
+    return texts.filter(({ y }) => y > 30).map(({ text }) => text)
+  })
+
 export const saved = async (page: Page, what: string): Promise<{ readonly path: string; readonly text: string }> => {
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByLabel("Save").selectOption(what)])
   const path = await download.path()

@@ -53,7 +53,9 @@ export const collapse = (entries: ReadonlyArray<Entry>): ReadonlyArray<Repeat> =
     const key = keyOf(entry)
     const group = open.get(key) ?? []
     const withinMs = group.some((other) => other.to === to) ? repeatMs : togetherMs
-    if (atMs - (group.at(-1)?.atMs ?? -Infinity) <= withinMs) group.push(entry)
+    // A retry that arrives must not hide among the copies that were lost, nor a lost one among those that arrived.
+    const hasOtherFate = group.some((other) => other.to === to && !other.isLost !== !entry.isLost)
+    if (!hasOtherFate && atMs - (group.at(-1)?.atMs ?? -Infinity) <= withinMs) group.push(entry)
     else byLane.set(lane, open.set(key, groups[groups.push([entry]) - 1]!))
   }
   return groups.map(repeatOf)

@@ -26,3 +26,7 @@ export const linkOf = ({ chapter, isOnStep, player, step }: Guide): string => {
   const fields = new URLSearchParams({ ...(chapter && { chapter: chapter.name }), ...view, at: `${nowMs}` })
   return new URL(`#${fields}`, location.href).href
 }
+
+/** Writes the step into the URL, so that a reload returns to it. */
+export const remember = ({ chapter, step }: Guide): void =>
+  history.replaceState(null, "", `#${new URLSearchParams({ chapter: chapter!.name, step: `${step! + 1}` })}`)

@@ -1,8 +1,10 @@
 /** The page layout: the tutorial chapter, the cluster, and a sidebar with the nodes' states, the controls and the event list. */
-import { type CSSProperties, type JSX, memo, type MouseEvent, useRef, useSyncExternalStore } from "react"
+import { type CSSProperties, type JSX, memo, type MouseEvent, useMemo, useRef, useSyncExternalStore } from "react"
 import type { Entry } from "../../../protocol/Trace.ts"
+import { palettes } from "../../diagram/Palette.ts"
 import { Story } from "../../diagram/Story.tsx"
 import type { Chapter } from "../Links.ts"
+import { heightFor, marksOf } from "../Marks.ts"
 import * as Address from "./Address.ts"
 import { chapters } from "./Address.ts"
 import { Button } from "./controls.tsx"
@@ -21,8 +23,13 @@ const GuideCard = ({ guide }: { readonly guide: Guide }): JSX.Element => {
   const following = chapters[chapters.indexOf(chapter!) + 1]
   const go = (to: number) => () => {
     guide.go(to)
+    Address.remember(guide)
     // In a single column, this brings the states and the diagram below the card into view.
-    if (getComputedStyle(card.current!.parentElement!).display === "contents") card.current!.scrollIntoView()
+    const reading = card.current!.parentElement!
+    // The card may be sticky, so the heading above it gives the position.
+    if (getComputedStyle(reading).display === "contents") {
+      scrollBy(0, reading.firstElementChild!.getBoundingClientRect().bottom + 4)
+    }
   }
   if (step === null || current === undefined) {
     return (
@@ -77,10 +84,23 @@ const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: 
   )
 })
 
+/** The height that the diagram needs for the current step. Undefined unless the step points at marks in it. */
+const useHeightFor = ({ current, player: { scenario, tape, text } }: Guide) => {
+  const nowMs = current?.scenario === text ? tape.steps[current.index] : undefined
+  return useMemo(() => {
+    if (current === undefined || nowMs === undefined) return undefined
+    const outlook = { nowMs, show: scenario.show, zoom: scenario.zoom, marked: [] }
+    const marks = marksOf(current.quotes, tape, outlook)
+    if (marks.length === 0) return undefined
+    return (width: number) => heightFor(marks, tape, outlook, { width, palette: palettes.light })
+  }, [current, nowMs, scenario, tape])
+}
+
 export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
   const { player } = guide
   useSyncExternalStore(player.subscribe, () => player.version)
   const { chapter } = guide
+  const neededHeight = useHeightFor(guide)
   const { outlook, tape: { recording } } = player
   const hasControls = player.hasControls || guide.current?.scenario !== player.text || player.isFile
   const headlines = recording.story.filter(({ atMs, kind, role }) =>
@@ -113,6 +133,7 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
       </header>
       <main
         className={hasControls ? undefined : "guided"}
+        data-points-at={neededHeight === undefined ? "states" : "diagram"}
         style={{ "--lanes": recording.lanesAt(outlook.nowMs).length } as CSSProperties}
       >
         {chapter && (
@@ -122,7 +143,7 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
             <ChapterText chapter={chapter} player={player} />
           </div>
         )}
-        <Stage player={player} hasControls={hasControls} />
+        <Stage player={player} hasControls={hasControls} heightFor={neededHeight} />
         <div className="beside">
           {player.isFile && <Button onPress={() => Address.follow(guide)}>Back to the simulation</Button>}
           {hasControls && !player.isFile && <FaultPanel player={player} />}

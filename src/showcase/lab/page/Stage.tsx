@@ -92,7 +92,13 @@ const Transport = ({ player }: WithPlayer): JSX.Element => {
   )
 }
 
-export const Stage = ({ hasControls, player }: WithPlayer & { readonly hasControls: boolean }): JSX.Element => {
+interface Props extends WithPlayer {
+  readonly hasControls: boolean
+  /** Set while a guided step points at marks in the diagram. */
+  readonly heightFor: ((width: number) => number | null) | undefined
+}
+
+export const Stage = ({ hasControls, heightFor, player }: Props): JSX.Element => {
   const { goal, runs, untilMs } = player
   return (
     <section className="stage" aria-label="The cluster" aria-busy={goal !== null}>
@@ -113,6 +119,7 @@ export const Stage = ({ hasControls, player }: WithPlayer & { readonly hasContro
             <DiagramView
               recording={tape.recording}
               outlook={() => player.outlook}
+              heightFor={heightFor}
               onPick={(entry) => player.pick(entry, side)}
               onTravel={(toMs) => player.travel(toMs)}
             />

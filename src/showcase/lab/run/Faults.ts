@@ -5,13 +5,17 @@ import type { Chance } from "../../../tools/simulation/time/Chance.ts"
 import type { VirtualClock } from "../../../tools/simulation/time/VirtualClock.ts"
 import { type Action, lanes } from "../Scenario.ts"
 
-export type FaultNote = Pick<Entry, "detail" | "label" | "role">
+export type FaultNote = Pick<Entry, "cuts" | "detail" | "label" | "role">
 
 /** Keys for the network conditions. They are negative because cuts are numbered from 0. */
 const keys = { loss: -1, delay: -2, jitter: -3 }
 
+/** More cuts than this do not fit above the diagram. */
+const marksMax = 12
+
 export class Faults {
-  private cuts = 0
+  /** The cuts in force, in short. Their positions are their keys. */
+  private readonly cuts: Array<string> = []
   private readonly stopped = new Set<number>()
 
   constructor(
@@ -25,15 +29,16 @@ export class Faults {
     const { cables } = this.cluster
     const [a, b] = targets
     const [first, second] = targets.map((lane) => lanes[lane])
-    const cut = (
-      label: string,
-      detail: string,
-      isCut: (from: number, to: number) => boolean
-    ) => [note({ label, detail }), cables.cut(this.cuts++, isCut)]
+    const cut = (mark: string, label: string, detail: string, isCut: (from: number, to: number) => boolean): void => {
+      const key = this.cuts.push(mark) - 1
+      note({ label, detail, cuts: [...new Set(this.cuts)].slice(-marksMax).join(", ") })
+      cables.cut(key, isCut)
+    }
     switch (verb) {
       case "split": {
         const side = targets.map((lane) => lanes[lane]).join(" ")
         return cut(
+          `${side} ↔ others`,
           `split ${side}`,
           `The network splits: ${side} on one side, all others on the other.`,
           (from, to) => targets.includes(from) !== targets.includes(to)
@@ -41,19 +46,21 @@ export class Faults {
       }
       case "cut":
         return cut(
+          `${first} ↔ ${second}`,
           `cut from ${second}`,
           `All traffic between ${first} and ${second} is blocked.`,
           (from, to) => targets.includes(from) && targets.includes(to)
         )
       case "mute":
         return cut(
+          `${first} → ${second}`,
           `muted to ${second}`,
           `Traffic from ${first} to ${second} is blocked.`,
           (from, to) => from === a && to === b
         )
       case "heal":
-        note({ label: "heal", detail: "All cuts are healed." })
-        while (this.cuts > 0) cables.mend(--this.cuts)
+        note({ label: "heal", detail: "All cuts are healed.", cuts: "" })
+        while (this.cuts.pop() !== undefined) cables.mend(this.cuts.length)
         return
       case "loss":
         note({ label: `loss ${amount}%`, detail: `The network drops ${amount}% of packets.` })

@@ -8,6 +8,7 @@ import { DetailedError } from "../../services/node/DetailedError.ts"
 import { games } from "../../showcase/games/BuiltIn.ts"
 import { ownFile } from "../cli/ChildNode.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
+import { agentsFile } from "./AgentsFile.ts"
 
 /** The project cannot be created. `detail` gives the reason and what to do. */
 export class NewGameError extends DetailedError<NewGameError>()("NewGameError", {}) {}
@@ -82,6 +83,7 @@ const copyTemplate = (directory: string, template: Template): Effect.Effect<void
         // npm leaves .gitignore out of packages, so the template calls it _gitignore.
         writeFileSync(join(directory, file.replace(/^_/, ".")), text)
       }
+      writeFileSync(join(directory, "AGENTS.md"), agentsFile(isApp(template)))
     },
     catch: failure(`Cannot write ${directory}`)
   })

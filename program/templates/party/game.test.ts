@@ -84,6 +84,16 @@ test("a turn ends if its drawer leaves or stays away", () => {
   expect([left.view.phase, away.view.phase]).toEqual(["reveal", "reveal"])
 })
 
+test("a turn ends if its last guesser leaves or stays away", () => {
+  const [left, away, back] = [drawing(), drawing(), drawing()]
+  for (const room of [left, away, back]) room.moves(bo).guess("ice cream")
+  left.leave(cleo)
+  for (const room of [away, back]) room.away(cleo)
+  back.back(cleo)
+  for (const room of [away, back]) room.tick(rules.absenceSeconds * tickRate + 1)
+  expect([left, away, back].map(({ view }) => view.phase)).toEqual(["reveal", "reveal", "drawing"])
+})
+
 test("the game waits while everyone is away", () => {
   const room = drawing()
   for (const seat of room.seats) room.away(seat)

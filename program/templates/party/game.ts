@@ -9,7 +9,7 @@ import { z } from "zod"
 import { bot } from "./bot.ts"
 import { AccountData, Avatar, Choice, Guess, Lobby, Piece, PrivateView, Rounds, Seat, State, View } from "./schemas.ts"
 import { avatarsOf, rules, tickRate } from "./settings.ts"
-import { choose, drawMs, endTurn, guess } from "./turns.ts"
+import { choose, drawMs, endTurn, guess, isDeserted, isGuessed } from "./turns.ts"
 
 const checkDrawer = (state: State, phase: State["phase"], ctx: PlayerContext) => {
   if (ctx.seat !== state.drawer) ctx.refuse("It is not your turn to draw.")
@@ -52,16 +52,16 @@ export default game({
   leave: (state, ctx) => {
     delete state.players[ctx.seat]
     if (ctx.players.length < rules.players.min) ctx.end({ winner: null })
-    else if (ctx.seat === state.drawer && state.phase !== "reveal") endTurn(state, ctx)
+    else if ((ctx.seat === state.drawer && state.phase !== "reveal") || isGuessed(state)) endTurn(state, ctx)
   },
   // Phones fall asleep. The bot holds the seat meanwhile, so its player keeps the score.
   away: (state, ctx) => {
     state.players[ctx.seat].isAway = true
-    if (ctx.seat === state.drawer && state.phase === "drawing") ctx.after(rules.absenceSeconds * 1000, "absence")
+    if (isDeserted(state) && ctx.timeLeft("absence") === null) ctx.after(rules.absenceSeconds * 1000, "absence")
   },
   back: (state, ctx) => {
     state.players[ctx.seat].isAway = false
-    if (ctx.seat === state.drawer) ctx.cancel("absence")
+    if (!isDeserted(state)) ctx.cancel("absence")
     if (state.phase === "waiting") ctx.after(0, "phase")
   },
 

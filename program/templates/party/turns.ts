@@ -57,6 +57,15 @@ const award = (player: State["players"][string], points: number) => {
   player.gained += points
 }
 
+/** Whether nobody is left to guess. The others have the word, or are away. */
+export const isGuessed = ({ drawer, phase, players }: State) =>
+  phase === "drawing" &&
+  Object.entries(players).every(([seat, { gained, isAway }]) => Number(seat) === drawer || gained > 0 || isAway)
+
+/** Whether the turn only waits for players who are away. */
+export const isDeserted = (state: State) =>
+  isGuessed(state) || (state.phase === "drawing" && state.drawer !== null && state.players[state.drawer].isAway)
+
 export const guess = (state: State, text: string, ctx: PlayerContext) => {
   const { drawer, guesses, players } = state
   if (state.phase !== "drawing" || drawer === null) return ctx.refuse("There is nothing to guess right now.")
@@ -70,5 +79,5 @@ export const guess = (state: State, text: string, ctx: PlayerContext) => {
   const speed = (ctx.timeLeft("phase") ?? 0) / drawMs
   award(players[ctx.seat], rules.guessPoints + 10 * Math.round(speed * rules.speedPoints / 10))
   award(players[drawer], Math.min(rules.drawerPoints, Math.floor(rules.drawerPointsMax / (ctx.players.length - 1))))
-  if (Object.values(players).every(({ gained, isAway }) => gained > 0 || isAway)) endTurn(state, ctx)
+  if (isGuessed(state)) endTurn(state, ctx)
 }

@@ -1,17 +1,22 @@
-/** On a phone, the Invite button and a notice cover nothing of any template. `TEST_PICTURES=DIR` saves screenshots. */
+/** On a phone, nothing of any template is covered, and play needs no scrolling. `TEST_PICTURES=DIR` saves screenshots. */
 import { strict as assert } from "node:assert"
 import { join as path } from "node:path"
 import type { Page } from "playwright-core"
-import { describe, test } from "vitest"
+import { describe, expect, test } from "vitest"
 import { complete } from "../process/commands.ts"
 import { node, program } from "../process/nodes.ts"
-import { join } from "./browsing.ts"
+import { isDrawn, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { configure, entered, press, serveStatic, startBrowser, startGame, timeouts } from "./tabs.ts"
 import { copyTemplate, handOf, sitDown } from "./templatePages.ts"
 import { installTemplate } from "./templateProject.ts"
 
 const phone = { width: 390, height: 664 }
+const smallScreens = [
+  { width: 360, height: 600, colorScheme: "light" },
+  { width: 600, height: 360, colorScheme: "dark" }
+] as const
+const longNames = ["Wolfgang-Wilhelm", "Maximiliane Wurm"] as const
 const pictures = process.env["TEST_PICTURES"]
 
 /** Runs in the page. Returns the texts and controls that the shell's corner overlaps. */
@@ -50,7 +55,42 @@ const covered = (): ReadonlyArray<string> => {
   return found
 }
 
+/** Runs in the page. Returns the controls that are not wholly on the screen, or that something else covers. */
+const outOfReach = (mayScroll: boolean): ReadonlyArray<string> =>
+  Array.from(document.querySelectorAll("button, input, select, .paper")).filter((control) => {
+    if (!control.checkVisibility({ visibilityProperty: true }) || control.closest("[inert]") !== null) return false
+    if (mayScroll) control.scrollIntoView({ block: "center" })
+    const { bottom, height, left, right, top, width } = control.getBoundingClientRect()
+    // Cards overlap, but their left edge shows.
+    const hit = document.elementFromPoint(left + Math.min(8, width / 2), top + height / 2)
+    const isOnScreen = left >= -1 && top >= -1 && right <= innerWidth + 1 && bottom <= innerHeight + 1
+    return !isOnScreen || !(control.contains(hit) || hit?.contains(control) || hit?.closest("label")?.contains(control))
+  }).map((control) => control.outerHTML.slice(0, 80))
+
+/** Forms and lobbies may scroll, and so may the built-in page's side panels. */
+const mayScroll = (name: string): boolean => /-join$|-lobby$|^tick$/.test(name)
+
+const checkSmallScreens = async (page: Page, name: string): Promise<void> => {
+  const before = page.viewportSize()!
+  const showNotices = (display: string) =>
+    page.locator(".toasts").evaluate((toasts, to) => toasts.style.display = to, display)
+  await showNotices("none")
+  const found: Array<string> = []
+  for (const { colorScheme, ...size } of smallScreens) {
+    await page.setViewportSize(size)
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" })
+    await isDrawn(page)
+    if (pictures !== undefined) await page.screenshot({ path: path(pictures, `${name}-${size.width}.png`) })
+    const flaws = [...await page.evaluate(covered), ...await page.evaluate(outOfReach, mayScroll(name))]
+    found.push(...flaws.map((flaw) => `${name} at ${size.width} px: ${flaw}`))
+  }
+  expect.soft(found).toEqual([])
+  await showNotices("")
+  await page.setViewportSize(before)
+}
+
 const check = async (page: Page, name: string): Promise<void> => {
+  if (name !== "party-tv") await checkSmallScreens(page, name)
   // A notice of three lines, which needs no real fault.
   await page.evaluate(() =>
     dispatchEvent(
@@ -97,14 +137,14 @@ const apps: Readonly<Record<string, (open: (link?: string) => Promise<Page>) => 
     await startGame(page)
     await page.locator("#join").waitFor()
     await check(page, `${name}-join`)
-    await sitDown(page, "Ada")
+    await sitDown(page, longNames[0])
     await page.locator("#scores .self").waitFor()
     await check(page, name)
   }])),
   duel: async (open) => {
     const page = await open()
     await startGame(page)
-    await sitDown(page, "Ada")
+    await sitDown(page, longNames[0])
     await page.locator("#bots").waitFor()
     await check(page, "duel-lobby")
     await press(page, "Easy bot")
@@ -113,14 +153,24 @@ const apps: Readonly<Record<string, (open: (link?: string) => Promise<Page>) => 
   },
   cards: async (open) => {
     const ada = await open()
-    await sitDown(ada, "Ada")
+    await sitDown(ada, longNames[0])
     const bo = await open(await startGame(ada))
-    await sitDown(bo, "Bo")
+    await sitDown(bo, longNames[1])
     await entered(bo)
+    for (let bots = 0; bots < 3; bots++) await press(ada, "Add a bot")
+    await ada.locator(".roster li").nth(4).waitFor()
     await check(ada, "cards-lobby")
     for (const page of [ada, bo]) await press(page, "Ready")
     await handOf(ada)
     await check(ada, "cards")
+    // The chosen card must not return when the turn has timed out.
+    const bluff = ada.locator(".hand .card:enabled:not(.fits)").first()
+    await bluff.click()
+    await checkSmallScreens(ada, "cards-claim")
+    await ada.locator(".prompt", { hasText: "Waiting for" }).waitFor()
+    await press(bo, "Draw a card")
+    await ada.locator(".hand .card:enabled").first().waitFor()
+    assert.equal(await ada.locator(".suit").count(), 0)
   },
   party: async (open) => {
     const tv = await open()
@@ -130,7 +180,7 @@ const apps: Readonly<Record<string, (open: (link?: string) => Promise<Page>) => 
     await tv.locator(".tv").waitFor()
     const phones = [await open(tv.url()), await open(tv.url())]
     for (const [at, page] of phones.entries()) {
-      await page.getByRole("textbox", { name: "Your name" }).fill(["Ada", "Bo"][at]!)
+      await page.getByRole("textbox", { name: "Your name" }).fill(longNames[at]!)
       await press(page, "Join")
       await page.getByRole("button", { name: "Ready", exact: true }).waitFor()
     }
@@ -157,7 +207,7 @@ describe.skipIf(findChromium() === null)("the shell's corner (skipped without Ch
     await startGame(page)
     await page.locator(".lobby").waitFor()
     await check(page, "tick-join")
-    await join(page, "Ada")
+    await join(page, longNames[0])
     await check(page, "tick")
   })
 })

@@ -40,7 +40,10 @@ const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) =>
   const isMyTurn = turn?.mine === true
   // A refusal can arrive after the turn has passed. It is shown until the next one begins.
   const [[wasMyTurn, stale], setTurn] = useState([isMyTurn, error] as const)
-  if (isMyTurn !== wasMyTurn) setTurn([isMyTurn, isMyTurn ? error : stale])
+  if (isMyTurn !== wasMyTurn) {
+    setTurn([isMyTurn, isMyTurn ? error : stale])
+    choose(null)
+  }
   const canMove = isMyTurn && !pending
   const play = (card: string) => {
     choose(null)

@@ -14,9 +14,11 @@ it("a log line has one message, and its details as fields", () => {
 
 it("a failover claims only what the node knows", () => {
   const [a, b] = ["A", "B"].map((name) => ({ peerId: name, name, self: false }))
-  const told = (cause: string, from: unknown) =>
-    failoverLine({ cause, from, to: a, failoverMs: null, nothingLost: true } as never)
-  assert.equal(told("silence", a), "A is still the host after it stopped responding. Nothing was lost.")
+  const told = (cause: string, from: unknown, self?: string) =>
+    failoverLine({ cause, from, to: a, failoverMs: null, nothingLost: true } as never, self as never)
+  assert.include(told("silence", a), "A is still the host after it lost contact with the other nodes.")
+  assert.include(told("silence", b, "B"), "A is now the host after B lost contact with the other nodes.")
+  assert.include(told("silence", b), "A is now the host after B stopped responding.")
   assert.equal(told("heal", b), "A is now the host after the network reconnected. Nothing was lost on this node.")
 })
 

@@ -1,12 +1,12 @@
 import { Either, Redacted } from "effect"
 import { assert, describe, it } from "vitest"
-import { roomIn, withRoom } from "../../src/browser/client/RoomLink.ts"
 import * as Link from "../../src/browser/client/tab/Link.ts"
 import type { Page } from "../../src/browser/client/tab/Page.ts"
 import * as Invitations from "../../src/programs/node/Invitations.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { clusterOf, find, fragmentOf, read } from "../../src/protocol/InvitationLink.ts"
 import { withParameter } from "../../src/protocol/LinkParameters.ts"
+import { roomIn, withRoom } from "../../src/protocol/RoomLink.ts"
 import { WebStorage } from "../layers/tab/evenings/Browser.ts"
 
 const invitation = Invitation.create((length) => new Uint8Array(length).fill(7))

@@ -1,10 +1,10 @@
 import { Either, Redacted } from "effect"
 import { assert, it } from "vitest"
-import { roomIn, withRoom } from "../../src/browser/client/RoomLink.ts"
 import { parseUrl } from "../../src/browser/client/WebSocketEndpoint.ts"
 import * as Invitations from "../../src/programs/node/Invitations.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { fragmentOf, read } from "../../src/protocol/InvitationLink.ts"
+import { roomIn, withRoom } from "../../src/protocol/RoomLink.ts"
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
 import { parseCode } from "../../src/protocol/Unlisted.ts"
 

@@ -9,6 +9,7 @@ import type { OwnSeat } from "../../core/tab/Joining.ts"
 import { movesOf } from "../../games/form/Moves.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import { withRoom } from "../../protocol/RoomLink.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { BotLevel, Welcome } from "../../protocol/Session.ts"
 import { awaitsRepair } from "../../protocol/Subscription.ts"
@@ -27,7 +28,6 @@ import { Orders } from "./Orders.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
 import { replaced } from "./QuickSearch.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
-import { withRoom } from "./RoomLink.ts"
 import { gameLinkOf, NodeAvoidance, otherGame, seekerOf } from "./RoomNode.ts"
 import { RoomNotices } from "./RoomNotices.ts"
 import type { SavedSeat } from "./RoomSession.ts"
@@ -338,7 +338,7 @@ export class ConnectedRoom implements Room {
     return request(path, init)
   }
 
-  private readonly orders = new Orders(this)
+  private readonly orders = new Orders(this, () => this.opening.tab?.node)
   readonly lock = this.orders.lock
   readonly remove = this.orders.remove
   readonly restart = this.orders.restart

@@ -1,11 +1,11 @@
 /** What a room needs before it connects: its storage, its nodes and, in a built site, the node in this tab. */
 import type { AnyGame } from "../../games/Game.ts"
+import { roomIn } from "../../protocol/RoomLink.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { Nodes } from "./Nodes.ts"
 import { isAfterUpdate } from "./reloadForUpdate.ts"
-import { roomIn } from "./RoomLink.ts"
 import type { Announce } from "./RoomNotices.ts"
 import { type BrowserProfile, profileOrNone } from "./saved/BrowserProfile.ts"
 import { MatchIndex } from "./saved/MatchIndex.ts"

@@ -3,6 +3,7 @@ import type { Measure } from "../../protocol/Moderation.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import type { Room } from "./Room.ts"
+import type { NodeInTab } from "./tab/NodeInTab.ts"
 import type { NodeRequest } from "./Transport.ts"
 
 interface Target extends Pick<Room, "connection" | "id" | "moderation" | "players" | "subscribe"> {
@@ -20,11 +21,18 @@ const restartTries = 20
 export class Orders {
   private recovering: Promise<void> | null = null
 
-  constructor(private readonly room: Target) {}
+  constructor(private readonly room: Target, private readonly tabOf: () => NodeInTab | undefined) {}
 
   readonly lock = async (on = true): Promise<void> => {
     if (typeof on !== "boolean") throw new ClientError("invalid", "lock() takes true or false.")
-    await this.moderate({ _tag: "lock", on }, () => this.room.moderation.isLocked === on)
+    const { room } = this
+    const tab = this.tabOf()
+    await this.send("api/moderate", JSON.stringify({ room: room.id, measure: { _tag: "lock", on } }))
+    if (tab?.party.people.some(({ isModerator, isSelf }) => isModerator && isSelf)) {
+      const { isDone, text } = await tab.lock(on)
+      if (!isDone) throw new ClientError("invalid", text)
+    }
+    await this.until(() => room.moderation.isLocked === on, shownWithinMs)
   }
 
   readonly remove = async (seat: number): Promise<void> => {

@@ -148,7 +148,7 @@ export const stateOf = (
         seenFrom(circumstances.tab?.party, cluster)?.rooms.some(({ isOurs, room }) =>
           isOurs === true && room === shown.view.room
         ) === true,
-      isLocked: shown.view.moderation?.isLocked === true
+      isLocked: shown.view.moderation?.isLocked === true || circumstances.tab?.party.isLocked === true
     }),
     link: circumstances.link
   }

@@ -1,7 +1,7 @@
 /** Finds nodes by URL: those that the app names or its page describes, and those that the cluster advertises. */
 import { secretIn } from "../../protocol/LinkParameters.ts"
+import { roomIn, withRoom } from "../../protocol/RoomLink.ts"
 import { ClientError } from "./ClientError.ts"
-import { roomIn, withRoom } from "./RoomLink.ts"
 import type { TabStore } from "./TabStore.ts"
 import type { Endpoint, Transport } from "./Transport.ts"
 import { fetchJson, parseUrl, type WebSocketClass, webSocketEndpoint } from "./WebSocketEndpoint.ts"
@@ -11,7 +11,7 @@ type Urls = string | ReadonlyArray<string>
 export interface WebOptions {
   /**
    * The URL that a node printed, such as `http://10.0.0.5:8080/#key=…`, or several. A function is called again whenever
-   * the client looks for a node.
+   * the client looks for a node. A script may also give the address of Vite's dev server.
    * @default the nodes of the Vite plugin, or the node that served the page
    */
   readonly url?: Urls | (() => Urls | Promise<Urls>) | undefined
@@ -47,6 +47,21 @@ const urlsOfPage = async (): Promise<Urls> => {
   )
 }
 
+/**
+ * A script has no page that names the nodes, so its only URL may be that of a dev server, which lists them. The first answer
+ * decides, so that a node is asked only once.
+ */
+const urlsOfScript = (url: string, timeoutMs: number): () => Promise<Urls> => {
+  const { base, key } = parseUrl(url, "")
+  const list = new URL("/@hostless/nodes", base)
+  let isDevServer = key === "" ? undefined : false
+  return async () => {
+    const nodes = isDevServer === false ? null : await fetchJson(list, undefined, timeoutMs)
+    isDevServer ??= Array.isArray(nodes)
+    return Array.isArray(nodes) ? nodes.map((one) => new URL(one, base).href) : url
+  }
+}
+
 /** Moves the key from the page's link to the tab's storage, because URLs get seen, copied and saved in the history. */
 const keyOfLink = async (store: TabStore, timeoutMs: number): Promise<string> => {
   const hash = globalThis.location?.hash ?? ""
@@ -66,11 +81,13 @@ const keyOfLink = async (store: TabStore, timeoutMs: number): Promise<string> =>
 }
 
 export const webTransport = async (options: WebOptions, store: TabStore, timeoutMs: number): Promise<Transport> => {
-  const { url = urlsOfPage, WebSocket: Class = globalThis.WebSocket } = options
+  const { url: named = urlsOfPage, WebSocket: Class = globalThis.WebSocket } = options
   if (Class === undefined) {
     throw new ClientError("invalid", "There is no global WebSocket. Pass one to connect(), such as that of \"ws\".")
   }
   const key = options.key ?? await keyOfLink(store, timeoutMs)
+  const isScript = typeof named === "string" && key === "" && globalThis.document === undefined
+  const url = isScript ? urlsOfScript(named, timeoutMs) : named
   const endpointsOf = (text: string): ReadonlyArray<Endpoint> => {
     const node = parseUrl(text, key)
     return [webSocketEndpoint(node.base, node.key, Class)]

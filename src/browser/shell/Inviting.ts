@@ -2,7 +2,7 @@
 import type { Party, Person } from "../../core/tab/Joining.ts"
 import { mainRoom } from "../../protocol/Ids.ts"
 import { withParameter } from "../../protocol/LinkParameters.ts"
-import { withRoom } from "../client/RoomLink.ts"
+import { withRoom } from "../../protocol/RoomLink.ts"
 import type { CodePlace } from "../client/tab/CodeOffer.ts"
 import type { Answer } from "../client/tab/Messages.ts"
 import type { NodeInTab } from "../client/tab/NodeInTab.ts"
@@ -48,8 +48,7 @@ class PartyList {
 
   private content({ isLocked, people }: Party): ReadonlyArray<Child> {
     const mayDecide = !this.isBusy && people.some(({ isModerator, isSelf }) => isModerator && isSelf)
-    const lock = (): Promise<void> =>
-      this.act(this.node.order({ path: `api/members/${isLocked ? "unlock" : "lock"}`, body: "" }))
+    const lock = (): Promise<void> => this.act(this.node.lock(!isLocked))
     this.list.replaceChildren(...people.map((person) => this.row(person, mayDecide)))
     return [
       people.length > rowsShown &&

@@ -4,9 +4,9 @@
  */
 import { Either, Redacted } from "effect"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
+import { roomIn } from "../../protocol/RoomLink.ts"
 import { parseCode } from "../../protocol/Unlisted.ts"
 import { ClientError } from "../client/ClientError.ts"
-import { roomIn } from "../client/RoomLink.ts"
 import { errorOf, joinByCode } from "../client/tab/CodeJoin.ts"
 import { type CodePlace, offerWhile } from "../client/tab/CodeOffer.ts"
 import * as Link from "../client/tab/Link.ts"

@@ -57,20 +57,26 @@ const nameOf = (name: string, isSelf: boolean): string => isSelf ? `${name} (thi
 const hostLine = ({ host, nodes, self }: Snapshot): string =>
   `${nameOf(nodes.get(host!) ?? "Another node", host === self)} is the host.`
 
-const causes: Readonly<Record<ReignCause, (previous: string) => string>> = {
+const causes: Readonly<Record<ReignCause, (previous: string, isWitness: boolean) => string>> = {
   start: () => "after a restart",
   crash: (previous) => `after ${previous} crashed`,
-  silence: (previous) => `after ${previous} stopped responding`,
+  // A host that was cut off from the majority has kept running, so only another node can have found it silent.
+  silence: (previous, isWitness) =>
+    `after ${previous} ${isWitness ? "stopped responding" : "lost contact with the other nodes"}`,
   handover: (previous) => `after ${previous} handed over`,
   heal: () => "after the network reconnected"
 }
 
-export const failoverLine = ({ cause, from, failoverMs, nothingLost, room, to }: HostChanged): string =>
+export const failoverLine = ({ cause, from, failoverMs, nothingLost, room, to }: HostChanged, self?: PeerId): string =>
   [
     `${nameOf(to.name, to.self)} is ${from?.peerId === to.peerId ? "still" : "now"} the host${
       room === undefined ? "" : ` of room ${room}`
     }`,
-    ` ${causes[cause](from?.peerId === to.peerId ? "it" : from?.name ?? "the previous host")}.`,
+    ` ${
+      from?.peerId === to.peerId
+        ? causes[cause]("it", false)
+        : causes[cause](from?.name ?? "the previous host", from === null || from.peerId !== self)
+    }.`,
     failoverMs === null ? "" : ` Failover time: ${Math.round(failoverMs)} ms.`,
     // After a split, the other side may have lost play.
     nothingLost ? ` Nothing was lost${cause === "heal" ? " on this node" : ""}.` : ""
@@ -129,7 +135,7 @@ const follow = Effect.gen(function*() {
     if (notice.cause === "handover" && notice.from?.peerId === notice.to.peerId) return Effect.void
     announced = notice.to.peerId
     // Let the new host's first ticks go out, then report who left before who took over.
-    return Effect.delay(Effect.zipRight(poll, print(failoverLine(notice))), 50)
+    return Effect.delay(Effect.zipRight(poll, print(failoverLine(notice, before?.self))), 50)
   })
 
   yield* Effect.all([failovers, Effect.repeat(poll, Schedule.spaced(pollEveryMs))], { concurrency: 2 })

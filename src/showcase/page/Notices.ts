@@ -98,6 +98,7 @@ export class Notices {
       notice,
       atMs,
       from: from === null ? null : this.display.machineOf({ ...from, self: false }),
+      wasOwnNode: from !== null && from.peerId === this.session.details.node?.peerId,
       to: this.display.machineOf(to)
     }
     this.registry.set(state.reigns, [...this.registry.get(state.reigns), notice].slice(-reignsMax))

@@ -53,6 +53,8 @@ const seatAtHost = (
 
 export class RoomDisplay {
   players: ReadonlyMap<number, ScenePlayer> = new Map()
+  /** The dedicated servers, which are nobody's machine. A banner may name one after it has left the cluster. */
+  private readonly servers = new Set<PeerId>()
 
   constructor(
     private readonly registry: Registry.Registry,
@@ -93,6 +95,7 @@ export class RoomDisplay {
 
   updatePlayers(): void {
     const cluster = this.registry.get(state.cluster)
+    for (const { clientPort, peerId } of cluster?.nodes ?? []) if (clientPort !== null) this.servers.add(peerId)
     this.registry.set(state.hostName, cluster?.host == null ? null : this.machineOf(cluster.host))
     const view = this.session.details.view
     if (view === null) return
@@ -121,7 +124,8 @@ export class RoomDisplay {
     if (this.registry.get(state.demoUrl) !== null) return node.name
     const { tab } = this.session
     if (tab !== null) return tab.isOwn?.(node.peerId) ? words.machines.this : this.deviceOf(node.name)
-    return machineOf(node, this.session.details.view?.seats ?? {}, Place.isAtThisMachine)
+    const seats = this.servers.has(node.peerId) ? {} : this.session.details.view?.seats ?? {}
+    return machineOf(node, seats, Place.isAtThisMachine)
   }
 
   /** Between tabs, a node goes by its player's name. */

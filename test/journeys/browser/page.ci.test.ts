@@ -136,6 +136,26 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.strictEqual(await known(next, ({ room }) => room), "garden")
   })
 
+  it("invites to the player's room, and gives Space to the game after a click on a button", async () => {
+    const fixture = await serve({ rooms: ["main", "garden"] })
+    const { page } = await open(fixture.page)
+    await chooseRoom(page, "garden")
+    await join(page)
+    const mute = page.locator(".tools [aria-pressed]")
+    await mute.click()
+    await page.keyboard.press("Space")
+    assert.strictEqual(await mute.getAttribute("aria-pressed"), "true")
+    await mute.focus()
+    await page.keyboard.press("Space")
+    assert.strictEqual(await mute.getAttribute("aria-pressed"), "false")
+
+    await page.getByRole("button", { name: "Invite" }).click()
+    const guest = await open(await page.getByLabel("Invitation link").inputValue())
+    await until(guest.page, ({ view }) => view !== null)
+    await join(guest.page, "Ada")
+    assert.strictEqual(await known(guest.page, ({ room }) => room), "garden")
+  })
+
   it("is played by touch at the width of a phone", async () => {
     const fixture = await serve({ bots: 5 })
     const { errors, page } = await open(fixture.page, phone)

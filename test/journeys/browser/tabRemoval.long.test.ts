@@ -8,7 +8,7 @@ import { join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { linkIn, meetAt, namesIn, profiles, seen, seenCard } from "./party.ts"
 import { buildSite, card, configure, entered, press, startGame, timeouts } from "./tabs.ts"
-import { copyTemplate } from "./templatePages.ts"
+import { copyTemplate, sitDown } from "./templatePages.ts"
 import { edit } from "./templateProject.ts"
 
 describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", () => {
@@ -52,6 +52,22 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
       await card(await open(link), "nobody")
     }
   )
+
+  test("the lobby of cards and the invitation dialog have one lock", async () => {
+    const project = copyTemplate("cards")
+    await complete(project, node, program, "build", "./game.ts")
+    configure(`${project}/dist-web`, { timeouts })
+    const open = await profiles()
+    const ada = await open(await meetAt(`${project}/dist-web`))
+    await sitDown(ada, "Ada")
+    const link = await startGame(ada)
+    await press(ada, "Lock the room")
+    await card(await open(link).then((page) => sitDown(page, "Bo").then(() => page)), "refused")
+    await press(ada, "Invite")
+    await press(ada, "Unlock the game")
+    await ada.keyboard.press("Escape")
+    await ada.getByRole("button", { name: "Lock the room", exact: true }).waitFor()
+  })
 
   test("the shell covers an app until its first view, and tells a player whom the app removes", async () => {
     const project = copyTemplate("blank")

@@ -28,7 +28,7 @@ ${members}
 ${topLevel}`
 
 /** Players keep these rules while the server's change. */
-const notes = game({
+export const notes = game({
   name: "notes",
   tickRate: 10,
   State: Schema.Any,

@@ -1,6 +1,7 @@
 /** A developer makes the usual mistakes under the Vite plugin, and never loses the position. */
-import { expect, test } from "vitest"
-import { devProject, rules, soon } from "./devProject.ts"
+import { expect, onTestFinished, test } from "vitest"
+import { connect } from "../../../dist/browser/client/index.js"
+import { devProject, notes, rules, soon } from "./devProject.ts"
 
 test("a room survives a throw, a typo, a new field and a restart, and each line is logged once", async () => {
   const logging = `moves: playing((state, word, { seat }) => {
@@ -41,4 +42,15 @@ test("a room survives a throw, a typo, a new field and a restart, and each line 
     ["a", "bug", "b", "c"].map((word) => `[hostless] room main, tick N, moves.play: played ${word}`)
   )
   expect(dev.errors).toHaveLength(3)
+})
+
+test("a script connects to the dev server's own address, and a single node logs no warning", async () => {
+  const dev = await devProject({ "game.ts": rules("") })
+  const room = await connect({ game: notes, url: dev.url, timeoutMs: 60_000 })
+  onTestFinished(() => room.close())
+  await room.moves.play("a")
+  await dev.save(rules("tickRate: 20"))
+  await soon("the new node", () => room.connection.node === "node-2" && room.connection.status === "connected")
+  await room.moves.play("b")
+  expect([...dev.said, ...dev.errors].filter((line) => /warn|error/i.test(line))).toEqual([])
 })

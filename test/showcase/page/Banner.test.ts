@@ -87,6 +87,10 @@ describe("the banner", () => {
       "Ada's machine stopped responding. This machine is now the host. Nothing was lost."
     )
     assert.strictEqual(
+      say({ changed: { ...change({ cause: "silence" }), wasOwnNode: true } }),
+      "Your node lost contact with the others. Bo's machine is now the host. Nothing was lost."
+    )
+    assert.strictEqual(
       say({ changed: change({ cause: "handover" }) }),
       "Bo's machine took over as host without interruption."
     )

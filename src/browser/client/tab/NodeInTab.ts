@@ -243,8 +243,23 @@ export class NodeInTab implements Owner {
     return this.order({ path: "api/recover", body: "" })
   }
 
+  /** The game's one lock: the party refuses new tabs, and this tab's rooms refuse seats to those that are linked already. */
+  async lock(on: boolean): Promise<Answer> {
+    const answer = await this.order({ path: `api/members/${on ? "lock" : "unlock"}`, body: "" })
+    if (answer.isDone) await this.lockRooms(on)
+    return answer
+  }
+
+  private async lockRooms(on: boolean): Promise<void> {
+    for (const room of this.party.moderated ?? []) {
+      await this.order({ path: "api/moderate", body: JSON.stringify({ room, measure: { _tag: "lock", on } }) })
+    }
+  }
+
   /** Moves the match and the open tabs to a new link, and unlocks it. The answer lists the ids of the nodes left behind. */
   async move(): Promise<Answer> {
+    // The rooms take no orders while the tabs meet again. Until then the party's lock keeps newcomers out.
+    await this.lockRooms(false)
     const invitation = Invitation.create()
     const answer = await this.order({ path: "api/party/move", body: Redacted.value(invitation) })
     if (!answer.isDone) return answer

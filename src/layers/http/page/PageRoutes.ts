@@ -8,6 +8,7 @@ import type { AnyGame } from "../../../games/Game.ts"
 import { RoomId } from "../../../protocol/Ids.ts"
 import { Measure } from "../../../protocol/Moderation.ts"
 import { PageSession, sessionBytesMax, Ticket } from "../../../protocol/Moving.ts"
+import { withRoom } from "../../../protocol/RoomLink.ts"
 import type { Client } from "../../../services/clients/GameClient.ts"
 import type { SessionsService } from "../../../services/clients/Sessions.ts"
 import type { ElectionService } from "../../../services/Election.ts"
@@ -22,6 +23,9 @@ import * as Embedding from "../Embedding.ts"
 import * as PageAccess from "./PageAccess.ts"
 import { wrongKey } from "./PageAccess.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
+
+/** More than any room's name, and little enough for a QR code. */
+const roomLengthMax = 64
 
 const noStore = { "cache-control": "no-store" }
 
@@ -119,8 +123,9 @@ const qrCode = (socket: PageSocket) =>
     if (qr === null) {
       return HttpServerResponse.text("QR codes need an optional package: npm install qrcode\n", { status: 501 })
     }
+    const link = withRoom(address, urlOf(request).searchParams.get("room")?.slice(0, roomLengthMax) ?? null)
     const svg = yield* Effect.promise(() =>
-      qr.default.toString(address, { type: "svg", margin: 2, errorCorrectionLevel: "M" })
+      qr.default.toString(link, { type: "svg", margin: 2, errorCorrectionLevel: "M" })
     )
     return HttpServerResponse.text(svg, { ...fresh, contentType: "image/svg+xml" })
   })

@@ -57,6 +57,7 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
   constructor(private readonly isPlaying: () => boolean) {
     addEventListener("keydown", this.keyDown)
     addEventListener("keyup", this.keyUp)
+    addEventListener("click", this.dropFocus, true)
     addEventListener("focus", () => this.look(true))
     addEventListener("blur", () => this.look(false))
     document.addEventListener("visibilitychange", () => this.look(document.hasFocus()))
@@ -137,6 +138,13 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
     event.preventDefault()
     this.pressed.add(event.code)
     this.update()
+  }
+
+  /** A clicked button would keep the focus and take the next Space. One that is pressed by a key keeps it. */
+  private readonly dropFocus = (event: MouseEvent): void => {
+    const [target] = event.composedPath()
+    if (event.detail === 0 || !(target instanceof Element) || !this.isPlaying() || target.closest("dialog")) return
+    target.closest<HTMLElement>("button, summary")?.blur()
   }
 
   private readonly keyUp = (event: KeyboardEvent): void => {

@@ -3,6 +3,7 @@ import type { StorageLike } from "../../../browser/client/index.ts"
 import { Profile } from "../../../protocol/Ids.ts"
 import { secretIn } from "../../../protocol/LinkParameters.ts"
 import { Secret } from "../../../protocol/Moving.ts"
+import { roomIn, withRoom } from "../../../protocol/RoomLink.ts"
 import { guard } from "../../../protocol/Validation.ts"
 
 type Name = "key" | "profile" | "muted" | "evening" | "demo"
@@ -96,7 +97,8 @@ export const arrive = (): { readonly key: string; readonly ticket: string | null
   const { key, ticket } = secretsIn(location)
   const demo = new URLSearchParams(location.hash.slice(1)).get("demo")
   if (key !== null || ticket !== null) write(session, "demo", demo !== null && isDemoUrl.test(demo) ? demo : null)
-  if (location.hash !== "" || location.search !== "") history.replaceState(null, "", location.pathname)
+  // The session reads the room from the link.
+  history.replaceState(null, "", withRoom(location.pathname, roomIn(location.hash)))
   if (key !== null) rememberKey(key)
   return { key: key ?? read(session, "key") ?? "", ticket }
 }

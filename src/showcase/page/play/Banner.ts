@@ -20,6 +20,8 @@ export interface Banner {
 const loadingAfterMs = 1_500
 
 export interface Change {
+  /** Whether the previous host is the page's own node, which has kept responding to it. */
+  readonly wasOwnNode?: boolean
   readonly notice: HostChanged
   readonly atMs: number
   readonly from: string | null
@@ -73,7 +75,7 @@ const banner = (kind: Banner["kind"], title: string, detail: string | null): Ban
 })
 const wait = (title: string, detail: string | null = null): Banner => banner("wait", title, detail)
 
-const afterChange = ({ from, notice, to }: Change): Banner | null => {
+const afterChange = ({ from, notice, to, wasOwnNode }: Change): Banner | null => {
   const { cause, nothingLost } = notice
   // A node that has restarted may succeed itself.
   if (cause !== "heal" && notice.from?.peerId === notice.to.peerId) return null
@@ -87,6 +89,7 @@ const afterChange = ({ from, notice, to }: Change): Banner | null => {
     case "heal":
       return good(words.banner.healed(to), kept)
     case "silence":
+      if (wasOwnNode) return good(words.banner.cutOff(to), kept)
       return good(words.banner.silent(from ?? words.banner.theHost, to), kept)
     case "crash":
       return good(words.banner.crashed(from ?? words.banner.theHost, to), kept)

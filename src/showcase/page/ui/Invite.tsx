@@ -1,6 +1,7 @@
 /** The invitation dialog: a QR code, a link, and the command for joining with another node. */
 import { useAtom, useAtomSet, useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useEffect, useRef, useState } from "react"
+import { withRoom } from "../../../protocol/RoomLink.ts"
 import type { Welcome } from "../../../protocol/Session.ts"
 import type { Controller } from "../Controller.ts"
 import { type PageInfo, pageInfo } from "../net/PageInfo.ts"
@@ -28,22 +29,25 @@ const share = async (controller: Controller): Promise<PageInfo> => {
 }
 
 /** The QR code of the first link. It is fetched by script because an `<img>` request would not carry the key. */
-const Code = (): JSX.Element => {
+const Code = ({ room }: { readonly room: string | null }): JSX.Element => {
   const controller = useController()
   const [code, setCode] = useState<string | undefined>(undefined)
   useEffect(() => {
     let drawn: string | undefined
     let current = true
-    void controller.ask("qr.svg").then((response) => response.blob()).then((image) => {
-      if (!current) return
-      drawn = URL.createObjectURL(image)
-      setCode(drawn)
-    }, () => {})
+    void controller.ask(`qr.svg?${new URLSearchParams({ room: room ?? "" })}`).then((response) => response.blob()).then(
+      (image) => {
+        if (!current) return
+        drawn = URL.createObjectURL(image)
+        setCode(drawn)
+      },
+      () => {}
+    )
     return () => {
       current = false
       if (drawn !== undefined) URL.revokeObjectURL(drawn)
     }
-  }, [controller])
+  }, [controller, room])
   return <img src={code} alt={words.invite.code} width="260" height="260" />
 }
 
@@ -83,6 +87,7 @@ export const Invitation = (): JSX.Element => {
   const controller = useController()
   const link = useAtomValue(state.link)
   const node = useAtomValue(state.node)
+  const { room } = useAtomValue(state.presence)
   const [pages, setPages] = useAtom(state.sharedPages)
   const [isInviting, invite] = useAtom(state.isInviting)
   const [refusal, setRefusal] = useState<string | null>(null)
@@ -124,8 +129,8 @@ export const Invitation = (): JSX.Element => {
       {page !== undefined && (
         <>
           <p>{isLocal ? words.invite.local : words.invite.scan}</p>
-          {isLocal ? <p>{words.invite.localLink}</p> : <Code />}
-          <Address page={page} />
+          {isLocal ? <p>{words.invite.localLink}</p> : <Code room={room} />}
+          <Address page={withRoom(page, room)} />
         </>
       )}
       <p className="share-own">

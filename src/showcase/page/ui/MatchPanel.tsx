@@ -60,6 +60,13 @@ const Ready = ({ again, match }: { readonly match: MatchShown; readonly again: b
   )
 }
 
+const Missing = ({ match }: { readonly match: MatchShown }): JSX.Element | null =>
+  match.missing === 0 ? null : (
+    <div className="acts">
+      <AddPlayers />
+    </div>
+  )
+
 const Card = ({ children, title }: { readonly title: string; readonly children: ReactNode }): JSX.Element => (
   <section className="match-card" role="status">
     <h2>{title}</h2>
@@ -84,11 +91,7 @@ const Panel = ({ match }: { readonly match: MatchShown }): JSX.Element | null =>
           )}
           <Players match={match} mark={words.match.isReady} />
           <Ready match={match} again={false} />
-          {match.missing > 0 && (
-            <div className="acts">
-              <AddPlayers />
-            </div>
-          )}
+          <Missing match={match} />
         </Card>
       )
     case "starting":
@@ -112,6 +115,7 @@ const Panel = ({ match }: { readonly match: MatchShown }): JSX.Element | null =>
         <Card title={words.match.another}>
           <Players match={match} mark={words.match.isRematch} />
           <Ready match={match} again />
+          <Missing match={match} />
         </Card>
       )
     case "playing":

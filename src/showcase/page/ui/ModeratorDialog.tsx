@@ -120,14 +120,17 @@ export const ModeratorDialog = (): JSX.Element | null => {
         <p>{words.charge.about}</p>
         {refusal !== null && <p className="refusal" role="alert">{refusal}</p>}
         <div className="charge-room">
-          <button
-            type="button"
-            className="secondary"
-            aria-pressed={isLocked}
-            onClick={() => act({ _tag: "lock", on: !isLocked })}
-          >
-            {isLocked ? words.charge.unlock : words.charge.lock}
-          </button>
+          {/* Between tabs, the lock is under Invite. */}
+          {controller.session.tab === null && (
+            <button
+              type="button"
+              className="secondary"
+              aria-pressed={isLocked}
+              onClick={() => act({ _tag: "lock", on: !isLocked })}
+            >
+              {isLocked ? words.charge.unlock : words.charge.lock}
+            </button>
+          )}
           <Closing take={act} />
         </div>
         {others.length > 0 && (

@@ -56,7 +56,8 @@ export const Scoreboard = (): JSX.Element => {
   const players = useAtomValue(state.players)
   const isEmpty = useAtomValue(state.hasView) && players.length === 0
   const isDemo = useAtomValue(state.demoUrl) !== null
-  const hasWinners = lines.some(({ gamesWon }) => gamesWon > 0)
+  // A count that only marks this match's winner would contradict the tally of all matches.
+  const hasWinners = lines.some(({ gamesWon, seat }) => gamesWon > (seat === match?.winner?.seat ? 1 : 0))
   return (
     <section className="scores" aria-labelledby="scores-title">
       <div className="scores-head">

@@ -77,6 +77,7 @@ describe("a party with light clients", () => {
         for (const { room } of others) await assert.rejects(room!.lock(), /Only the person who started/)
         await ada.room!.lock(role === "replica")
         assert.equal(ada.room!.moderation.isLocked, role === "replica")
+        await c.until("the party has the same lock", () => nodeOf(ada).party.isLocked === (role === "replica"))
         ada.hide()
       }
       await ada.room!.remove(others[1].firstSeat!)

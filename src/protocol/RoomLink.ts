@@ -1,8 +1,8 @@
 /** Links that lead to one room of a game. The room is named in the fragment, beside the key or the invitation. */
-import { mainRoom } from "../../protocol/Ids.ts"
-import { parameterIn, withParameter } from "../../protocol/LinkParameters.ts"
-import { plainText } from "../../protocol/Pasted.ts"
-import { isUnlisted } from "../../protocol/Unlisted.ts"
+import { mainRoom } from "./Ids.ts"
+import { parameterIn, withParameter } from "./LinkParameters.ts"
+import { plainText } from "./Pasted.ts"
+import { isUnlisted } from "./Unlisted.ts"
 
 /** Apps have fragments of their own, so this is not just `room`. */
 const name = "hostless-room"

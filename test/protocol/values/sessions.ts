@@ -44,6 +44,7 @@ export const echo = (ordering: "tick" | "committed"): AnyGame => {
     setup: () => [],
     join: (kept, { name, player, seat }) => keep(kept, player(seat), { [name]: 0 }),
     step: (kept, inputs) => keep(kept, ...inputs.map(({ input }) => input)),
+    rateLimit: false,
     moves: {
       keep: moveForEveryone(
         Schema.Unknown,

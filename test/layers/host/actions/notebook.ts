@@ -36,6 +36,7 @@ export const notebook = (ordering: "tick" | "committed", changes: Definition = {
     step: (notes, inputs) => {
       for (const { input } of inputs) (notes["inputs"] ??= []).push(input.note)
     },
+    rateLimit: false,
     moves: { write: moveForEveryone(Note, write) },
     ...changes as {}
   })

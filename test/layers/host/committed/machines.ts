@@ -40,6 +40,7 @@ const gameWith = (bug: Bug, changes: Definition): AnyGame => {
     ...shared,
     setup: () => [],
     step: () => {},
+    rateLimit: false,
     moves: { say: moveForEveryone(Schema.String, (words, word) => void words.push(said(words, word))) },
     formerRules: changes.version === undefined ? [former] : [],
     ...changes as {}

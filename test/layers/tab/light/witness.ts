@@ -35,6 +35,7 @@ export const witness = (changes: Definition = {}): AnyGame => {
       state.inputs += inputs.length
       state.ticks++
     },
+    rateLimit: false,
     moves: {
       note: moveForEveryone(Note, (state: State, { note }, ctx: Context) => {
         state.notes.push(note)

@@ -5,6 +5,7 @@
  */
 import { Effect, FiberRef, HashMap, Layer, Logger, LogLevel, Option } from "effect"
 import { appendFileSync, renameSync, statSync } from "node:fs"
+import { escapeControls } from "../../core/data/text/Escapes.ts"
 import { Pseudonyms } from "../../core/data/text/Pseudonyms.ts"
 import { LoggedAccounts } from "../../services/clients/LoggedAccounts.ts"
 import { StartError } from "../node/NodeProgram.ts"
@@ -67,7 +68,11 @@ const layer = (write: (lines: ReadonlyArray<string>) => void, pseudonyms: Pseudo
   Layer.unwrapEffect(Effect.map(FiberRef.get(FiberRef.currentMinimumLogLevel), (before) =>
     Layer.mergeAll(
       Logger.addScoped(
-        Logger.batched(jsonWith(pseudonyms), writeEveryMs, (lines) => Effect.ignore(Effect.try(() => write(lines))))
+        Logger.batched(
+          jsonWith(pseudonyms),
+          writeEveryMs,
+          (lines) => Effect.ignore(Effect.try(() => write(lines.map(escapeControls))))
+        )
       ),
       Layer.succeed(LoggedAccounts, (id) => pseudonyms.add(id)),
       Logger.replace(

@@ -2,7 +2,8 @@
  * Logs go to standard error, one structured line each, leaving standard output for results. Without `--log-level`,
  * runners and gateways log at `info`, and other commands log only warnings and errors.
  */
-import { Context, Effect, HashMap, Layer, Logger, LogLevel } from "effect"
+import { Console, Context, Effect, HashMap, Layer, Logger, LogLevel } from "effect"
+import { escapeControls } from "../../core/data/text/Escapes.ts"
 
 /** Writes the object in `log("text", { key: value })` as fields, because logfmt would repeat the key `message` for it. */
 export const logfmt: Logger.Logger<unknown, string> = Logger.mapInputOptions(Logger.logfmtLogger, (options) => {
@@ -13,6 +14,21 @@ export const logfmt: Logger.Logger<unknown, string> = Logger.mapInputOptions(Log
 })
 
 export const toStandardError = Logger.withConsoleError(logfmt)
+
+const escaped = (parts: ReadonlyArray<unknown>): ReadonlyArray<unknown> =>
+  parts.map((part) => typeof part === "string" ? escapeControls(part) : part)
+
+/** Any command's results and logs may quote what a player has typed. */
+const escapingConsole: Layer.Layer<never> = Layer.unwrapEffect(
+  Console.consoleWith((inner) =>
+    Effect.succeed(Console.setConsole({
+      ...inner,
+      log: (...parts) => inner.log(...escaped(parts)),
+      error: (...parts) => inner.error(...escaped(parts)),
+      unsafe: { ...inner.unsafe, error: (...parts) => inner.unsafe.error(...escaped(parts)) }
+    }))
+  )
+)
 
 const levelOf: Readonly<Record<string, LogLevel.LogLevel>> = {
   all: LogLevel.All,
@@ -48,6 +64,7 @@ export const layerOf = (level: string | null): Layer.Layer<never> | null => {
   const name = level?.toLowerCase() ?? "warning"
   return Object.hasOwn(levelOf, name)
     ? Layer.mergeAll(
+      escapingConsole,
       Logger.replace(Logger.defaultLogger, toStandardError),
       Logger.minimumLogLevel(levelOf[name]!),
       Layer.succeed(IsChosen, level !== null)

@@ -1,5 +1,6 @@
 /** Turns a node's logs and errors into plain values for the app. */
 import { Cause, Inspectable, Layer, Logger, LogLevel, Predicate } from "effect"
+import { escapeControls } from "../../core/data/text/Escapes.ts"
 import type { AttachOptions, LogEntry } from "./AttachOptions.ts"
 
 const terms: ReadonlyArray<readonly [ofCommand: string, ofAttach: string]> = [
@@ -21,7 +22,10 @@ export const errorOf = (failure: Cause.Cause<unknown>): Error => {
 }
 
 const toConsole = ({ fields, message }: LogEntry): void =>
-  console.error("hostless:", message, ...Object.keys(fields).length > 0 ? [Inspectable.stringifyCircular(fields)] : [])
+  console.error(
+    "hostless:",
+    ...[message, ...Object.keys(fields).length > 0 ? [Inspectable.stringifyCircular(fields)] : []].map(escapeControls)
+  )
 
 const entryOf = ({ annotations, cause, logLevel, message }: Logger.Logger.Options<unknown>): LogEntry => {
   const parts: ReadonlyArray<unknown> = [message].flat()

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url"
 import { stripVTControlCharacters } from "node:util"
 import type { ErrorPayload, ViteDevServer } from "vite"
 import { setBounded } from "../../core/data/BoundedMap.ts"
+import { escapeControls } from "../../core/data/text/Escapes.ts"
 import type { Problem, ReportOf } from "../../protocol/DevChannel.ts"
 
 type Place = Required<NonNullable<ErrorPayload["err"]["loc"]>>
@@ -83,7 +84,7 @@ export class DevOutput {
   }
 
   print(text: string, isError: boolean): void {
-    if (!this.isClosed) this.server.config.logger[isError ? "warn" : "info"](`[hostless] ${text}`)
+    if (!this.isClosed) this.server.config.logger[isError ? "warn" : "info"](escapeControls(`[hostless] ${text}`))
   }
 
   /** Forgets the output of the previous code. */

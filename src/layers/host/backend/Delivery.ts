@@ -4,6 +4,7 @@
  */
 import { Duration, Effect, Metric, MetricLabel, Schedule, type Scope } from "effect"
 import { check } from "../../../core/data/ClientValues.ts"
+import { escapeControls } from "../../../core/data/text/Escapes.ts"
 import { loggable } from "../../../core/data/text/Thrown.ts"
 import * as Outbox from "../../../core/room/Outbox.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -81,17 +82,10 @@ const attemptOf =
       })
     )
 
-/** JSON leaves some of a terminal's control characters as they are. */
-const escapedJson = (value: unknown): string =>
-  JSON.stringify(value).replace(
-    /[\x7f-\x9f\u2028-\u202e\u2066-\u2069]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`
-  )
-
 const described = (room: RoomId, pending: Pending) => ({
   room,
   key: pending.key,
-  [pending._tag]: escapedJson(contentOf(pending))
+  [pending._tag]: escapeControls(JSON.stringify(contentOf(pending)))
 })
 
 const noteAccounts = (states: ReadonlyArray<RoomState>): Effect.Effect<void> =>

@@ -1,6 +1,7 @@
 /** What the subcommands of `hostless rooms` share: their options, their client and their output. */
 import { type Command, HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
+import { escapeControls } from "../../../core/data/text/Escapes.ts"
 import type { Answers, CallName, RequestOf } from "../../../protocol/BackupCalls.ts"
 import { readable } from "../../../protocol/Ids.ts"
 import { plainUrl } from "../../../protocol/Pasted.ts"
@@ -77,11 +78,7 @@ export const target = {
 type Target = Command.Command.ParseConfig<typeof target>
 
 /** Indented JSON. Players' text in it cannot control a terminal. */
-export const printed = (value: unknown): string =>
-  JSON.stringify(JSON.parse(toJson(value)), null, 2).replace(
-    /[\x7f-\x9f\u2028-\u202e\u2066-\u2069]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`
-  )
+export const printed = (value: unknown): string => escapeControls(JSON.stringify(JSON.parse(toJson(value)), null, 2))
 
 const serverOf = ({ token, url }: Omit<Target, "json">, running: ReadonlyArray<string>): ConnectRoomsOptions => {
   if (token === undefined) {

@@ -2,6 +2,7 @@
  * A terminal frame buffer: one character per cell, and only changed cells are written. Each cell holds two square
  * pixels, one above the other, so games can be drawn with colours alone.
  */
+import { readable } from "../../../protocol/Ids.ts"
 
 /** Red, green and blue, 0 to 255 each. */
 export type Rgb = readonly [number, number, number]
@@ -76,7 +77,7 @@ export class Cells {
   text(column: number, row: number, text: string, ink: Rgb, paper: Rgb | null = null): void {
     if (row < 0 || row >= this.rows) return
     let at = column
-    for (const character of text.normalize("NFC")) {
+    for (const character of readable(text).normalize("NFC")) {
       // Marks and joiners take no cell.
       if (/[\p{M}\u200c\u200d]/u.test(character)) continue
       if (at >= 0 && at < this.columns) {

@@ -161,6 +161,7 @@ export const JsonMessage = Schema.Union(
     reason: Schema.String,
     message: Schema.String
   }),
+  message("queued", "The join waits behind those of other players.", { place: Schema.Int, waitMs: Schema.Int }),
   message("pong", "The answer to a ping.", {})
 )
 export type JsonMessage = typeof JsonMessage.Type

@@ -13,5 +13,7 @@ export const viewBytesMax = 8 * 1024 * 1024
 export const inputsPerMessageMax = 64
 /** The maximum number of awake rooms on a runner or gateway, which send and store their rooms by shard or one by one. */
 export const shardedRoomsMax = 10_000
+/** How often a node tells a waiting client its place in the queue. */
+export const queueNoticeEveryMs = 3_000
 /** An empty room frees its slot after this time. A host or a leader ends it, and a runner unloads it. */
 export const emptyRoomMs = 60_000

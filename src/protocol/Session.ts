@@ -343,6 +343,15 @@ const BotRefused = Schema.TaggedStruct("bot-refused", { detail: Schema.String })
 /** A message of the client does not match its schema. `detail` names the field. */
 const Invalid = Schema.TaggedStruct("invalid", { detail: Schema.String })
 
+/**
+ * The client's request waits behind those of others. It is repeated every `queueNoticeEveryMs`, and the client need not ping
+ * meanwhile. Place 0 ends the wait.
+ */
+const Queued = Schema.TaggedStruct("queued", { place: Count, waitMs: Count })
+
+/** The node is full, and closes the connection. The client should try again, perhaps at another node. */
+const Busy = Schema.TaggedStruct("busy", {})
+
 export const Pong = Schema.TaggedStruct("pong", {
   at: Schema.Number,
   /** How long the pong waited for a view, which is not part of the round trip. */
@@ -371,6 +380,8 @@ export const NodeMessage = Schema.Union(
   Prompt,
   RoomPlaced,
   Reigns,
+  Queued,
+  Busy,
   Invalid
 )
 export type NodeMessage = typeof NodeMessage.Type

@@ -42,6 +42,8 @@ export const Join = Schema.Struct({
   had: optional(SeatId),
   /** Set unless the player has asked for the seat, as when the client reconnects by itself. */
   retry: optional(Retry),
+  /** The client has been seated with this token before, perhaps on an earlier page. See `sessions/Admission`. */
+  returns: optional(Schema.Literal(true)),
   /** If the tokens are those of a guest's seat, the client's account adopts it. */
   keepsSeat: optional(Schema.Literal(true)),
   views,

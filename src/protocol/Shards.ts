@@ -6,7 +6,7 @@ import { Schema } from "effect"
 import { Head, roomsMax, RoomSnapshot } from "./Event.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Introduction } from "./Handshake.ts"
-import { Count, Epoch, RoomId, SeatId, Seq } from "./Ids.ts"
+import { Count, Epoch, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { listChangesOf } from "./ListChanges.ts"
 import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
@@ -14,6 +14,9 @@ import { Registry, Shard, shardCount, ShardGroup } from "./Registry.ts"
 import { membersMax } from "./Reign.ts"
 import { RulesId } from "./RulesId.ts"
 import { RoomSummary } from "./Session.ts"
+
+/** The most seats that one greeting of a gateway names. */
+export const waitingSeatsMax = 2_048
 
 const upTo = <A, I>(most: number, item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(most))
 
@@ -75,7 +78,13 @@ export const ShardMessage = Schema.Union(
     group: ShardGroup,
     accounts: Schema.optionalWith(Schema.Literal(true), { exact: true }),
     /** It holds the rooms of the runner's latest `lobby`, and so can read `changes`. */
-    holdsRooms: optional(Schema.Literal(true))
+    holdsRooms: optional(Schema.Literal(true)),
+    /** The seats that are claimed by clients whom it keeps waiting. */
+    waiting: optional(Schema.Array(Schema.Tuple(RoomId, TokenHash)).pipe(Schema.maxItems(waitingSeatsMax))),
+    /** It has just refused a connection, without asking for a seat. */
+    isFull: optional(Schema.Literal(true)),
+    /** It is closing its clients' connections. */
+    isLeaving: optional(Schema.Literal(true))
   }),
   Schema.TaggedStruct("watch", { room: RoomId, epoch: Epoch, head: Schema.NullOr(Head), fingerprint }),
   Schema.TaggedStruct("unwatch", { room: RoomId }),

@@ -244,6 +244,17 @@ it("stays ready on another server, and pauses a match only while the program is 
     assert.equal(ada.connections, 2)
   }, Pong))
 
+it("drops a client that keeps sending but does not read", () =>
+  withClients("servers", async (open, _running, world) => {
+    const [ada, bo] = [await open({}).joined(), await open({ spectate: true }).joined()]
+    bo.answersPings = false
+    for (let seconds = 0; bo.closedBy === null && seconds < 25; seconds++) {
+      bo.send({ type: "ping" })
+      await world.sleep(1_000)
+    }
+    assert.deepEqual([bo.closedBy, ada.closedBy], ["slow", null])
+  }))
+
 it("gives a narrow link fewer states, but fresh ones and every event", () =>
   withClients("servers", async (open, _running, world) => {
     const [ada, bo] = [await open({}).joined(), await open({}).joined()]

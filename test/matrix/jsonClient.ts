@@ -28,6 +28,7 @@ export class JsonClient {
   bytesPerMs = Infinity
   /** A frozen program neither reads nor answers pings. */
   isFrozen = false
+  answersPings = true
   readonly join: object
   private ticket = ""
   private batch: { type: "actions"; number: number; since: number; actions: ReadonlyArray<unknown> } | null = null
@@ -130,7 +131,7 @@ export class JsonClient {
             this.received(validate(JSON.parse(text.toString())))
             text = Buffer.alloc(0)
           }, bytes.length),
-        ping: (number) => toClient(() => toServer(() => player.ponged(number))),
+        ping: (number) => toClient(() => this.answersPings && toServer(() => player.ponged(number))),
         end: (why) => {
           if (!isServerOpen) return
           toClient(() => {

@@ -28,6 +28,7 @@ import { mutants as heirs } from "../layers/tab/light/heirMutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as deletions } from "../matrix/backendMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
+import { mutants as crowds } from "../matrix/crowds/mutants.ts"
 import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
 import { mutants as fair } from "../matrix/fairMutants.ts"
@@ -68,6 +69,7 @@ const suites = {
   records,
   savedMatches,
   clocks,
+  crowds,
   kept,
   fair,
   near,

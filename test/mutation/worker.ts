@@ -28,6 +28,7 @@ import { play as heirs } from "../layers/tab/light/heirStories.ts"
 import { play as absences } from "../matrix/absences.ts"
 import { play as deletions } from "../matrix/backendDeletions.ts"
 import { play as clocks } from "../matrix/clocks.ts"
+import { play as crowds } from "../matrix/crowds/stories.ts"
 import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
 import { tell as fair } from "../matrix/fair.ts"
@@ -78,6 +79,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   records,
   savedMatches,
   clocks,
+  crowds,
   kept,
   fair,
   near,

@@ -132,10 +132,12 @@ export class Client {
     return this.isSeated && this.signIn.failures === 0 && this.cluster?.host !== null
   }
 
-  start(endpoint: Endpoint): void {
-    void this.connection.run(endpoint)
+  start(endpoint: Endpoint, openMs?: number): void {
+    void this.connection.run(endpoint, openMs)
     this.isRunning = true
     this.stopPings = repeat(this.clock, pingEveryMs, () => {
+      // The pings of a whole queue would leave its node no time for joins.
+      if (this.connection.queue !== null) return
       const { offeredRest } = this
       const nowMs = this.clock.nowMs()
       // Not every message has an answer, and the connection would take that for a failure.
@@ -371,7 +373,9 @@ export class Client {
     if (message._tag === "cluster") this.cluster = message
     else if (message._tag === "signed-in" || message._tag === "signed-out") this.signIn.answered(message)
     else if (message._tag === "bot-refused") this.events.error(new ClientError("busy", message.detail))
-    else if (message._tag === "prompt") {
+    else if (message._tag === "queued") {
+      this.connection.queue = message.place === 0 ? null : { place: message.place, waitMs: message.waitMs }
+    } else if (message._tag === "prompt") {
       this.rest(message.rests === true)
       this.attendMatch(true)
     } else if (message._tag === "pong") {
@@ -404,6 +408,7 @@ export class Client {
 
   private flush(): void {
     const nowMs = this.clock.nowMs()
+    if (this.connection.queue !== null) return
     this.play.flush(nowMs)
     const { isWelcome, node } = this.session
     if (

@@ -17,11 +17,13 @@ import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
+import type { QueuePlace } from "./Connection.ts"
 import { type ContextState, Countdowns } from "./Context.ts"
 import { Events } from "./Events.ts"
 import { farewellOf } from "./Farewell.ts"
 import { Finder } from "./Finder.ts"
 import { Listeners } from "./Listeners.ts"
+import { fullError } from "./Nodes.ts"
 import type { Opening, Options } from "./Opening.ts"
 import { OptimisticViews } from "./OptimisticViews.ts"
 import { Orders } from "./Orders.ts"
@@ -115,6 +117,8 @@ export class ConnectedRoom implements Room {
   private readonly position: PositionWriter
   private readonly optimism: OptimisticViews | undefined
   readonly updates = new Listeners<void>()
+  /** Each notice of the node's queue. Null ends the wait. */
+  readonly queued = new Listeners<QueuePlace | null>()
   readonly moves: ReturnType<typeof movesOf<Promise<void>>>
   private readonly countdowns: Countdowns
   state: RoomState & Partial<ContextState<AnyGame>> | null = null
@@ -247,11 +251,11 @@ export class ConnectedRoom implements Room {
     return this.state!.options
   }
 
-  start(endpoint: Endpoint): void {
+  start(endpoint: Endpoint, openMs?: number): void {
     const { nodes, tab } = this.opening
     // A light client's Worker replaces a silent replica, and the page must not give up before it does.
     this.client.connection.slackMs = 2 * (nodes.answerMs + (tab?.node.settings.timeouts.suspectAfterMs ?? 0))
-    this.client.start(endpoint)
+    this.client.start(endpoint, openMs)
   }
 
   readonly subscribe = (listener: (state: RoomState) => void): () => void => {
@@ -476,6 +480,9 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
       if (this.opening.tab === null) this.avoidance.check()
+    } else if (output._tag === "passed" && output.message._tag === "busy") this.turnedAway()
+    else if (output._tag === "passed" && output.message._tag === "queued") {
+      this.queued.emit(this.client.connection.queue)
     } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
     else if (output._tag === "passed" && output.message._tag === "room-placed") {
       this.client.play.placed(output.message.isPaused)
@@ -562,6 +569,16 @@ export class ConnectedRoom implements Room {
     const { connection } = this.client
     this.error = new ClientError("version", detail)
     this.opening.nodes.demote(connection.endpoint!)
+    connection.hangUp()
+  }
+
+  /** The node is full. Another node, or another attempt through a load balancer, may do. */
+  private turnedAway(): void {
+    const { connection } = this.client
+    // A message has just arrived from it.
+    const endpoint = connection.endpoint!
+    this.error = fullError(endpoint)
+    this.opening.nodes.demote(endpoint)
     connection.hangUp()
   }
 

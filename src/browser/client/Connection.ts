@@ -6,6 +6,7 @@ import * as KeepAlive from "../../core/client/session/KeepAlive.ts"
 import * as NodeLink from "../../core/client/session/NodeLink.ts"
 import { PieceReader } from "../../core/client/session/PieceReader.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
+import { queueNoticeEveryMs } from "../../protocol/Limits.ts"
 import type { ClientMessage } from "../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../protocol/ViewBits.ts"
 import { type Clock, repeat, sleep } from "../webrtc/Clock.ts"
@@ -32,6 +33,14 @@ const backlogMsMax = 32_000
 /** The timestamp of the ping that `drain` sends. No clock gives it. */
 const lastPingAt = -1
 
+/** A client's place in the queue of a node that many players are joining at once. */
+export interface QueuePlace {
+  /** 1 for the player who is next. */
+  readonly place: number
+  /** Roughly how much longer the wait takes. */
+  readonly waitMs: number
+}
+
 export interface ConnectionEvents {
   readonly link: (link: NodeLink.NodeLink) => void
   readonly connected: () => void
@@ -55,6 +64,8 @@ export class Connection {
   hasSwitched = false
   /** While this holds, the node's silence counts only if a message is unanswered. @internal */
   isResting: () => boolean = () => false
+  /** Set while the node keeps the client in its queue. The node then sends only a notice now and then. @internal */
+  queue: QueuePlace | null = null
   /** Whether something was sent after the node's last message. @internal */
   isUnanswered = false
   /** @internal */
@@ -71,11 +82,11 @@ export class Connection {
     this.link = NodeLink.initial(clock.nowMs())
   }
 
-  /** Runs until `close` is called. */
-  async run(first: Endpoint): Promise<void> {
+  /** Runs until `close` is called. `firstOpenMs` is the timeout of the first socket. */
+  async run(first: Endpoint, firstOpenMs = times.openMsMax): Promise<void> {
     this.events.link(this.link)
     let endpoint = first
-    let openMs = times.openMsMax
+    let openMs = firstOpenMs
     while (!this.isClosed) {
       const beganAtMs = this.clock.nowMs()
       this.isMovingOn = false
@@ -155,16 +166,20 @@ export class Connection {
         isOver = true
         stopWatching()
         this.socket = null
+        this.queue = null
         this.pieces = new PieceReader()
         socket.close()
         this.drained?.(false)
         resolve(alive.isOpen ? { _tag: "broke", left } : { _tag: "failed" })
       }
-      const { slackMs } = this
-      const patient = { ...times, openMsMax: openMs + slackMs, silentMsMax: times.silentMsMax + slackMs }
+      const patience = (): KeepAlive.Times => ({
+        ...times,
+        openMsMax: openMs + this.slackMs,
+        silentMsMax: times.silentMsMax + this.slackMs + (this.queue === null ? 0 : 4 * queueNoticeEveryMs)
+      })
       const stopWatching = repeat(this.clock, times.checkEveryMs, () => {
         if (alive.isOpen && !this.isUnanswered && this.isResting()) alive = KeepAlive.excused(alive, this.clock.nowMs())
-        const [looked, finding] = KeepAlive.look(alive, patient, this.clock.nowMs())
+        const [looked, finding] = KeepAlive.look(alive, patience(), this.clock.nowMs())
         alive = looked
         if (finding !== null) end()
       })

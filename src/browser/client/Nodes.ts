@@ -11,6 +11,9 @@ const advertisedMax = 32
 const isUrls = (value: unknown): value is ReadonlyArray<string> =>
   Array.isArray(value) && value.every((one) => typeof one === "string")
 
+export const fullError = ({ address }: Endpoint): ClientError =>
+  new ClientError("busy", `${address} has reached its limit of clients. Try again later.`)
+
 const errorOf = (endpoints: ReadonlyArray<Endpoint>, admissions: ReadonlyArray<Admission>): ClientError => {
   const at = admissions.findIndex((admission) => admission !== null)
   const address = endpoints[at]?.address
@@ -27,7 +30,7 @@ const errorOf = (endpoints: ReadonlyArray<Endpoint>, admissions: ReadonlyArray<A
           + "--origin (or GAME_ORIGIN) if that is its public address, or with --allow-origin for a page on another site."
       )
     case "full":
-      return new ClientError("busy", `${address} has reached its limit of clients. Try again later.`)
+      return fullError(endpoints[at]!)
     default: {
       const addresses = [...new Set(endpoints.map((one) => one.address))].join(", ")
       return new ClientError(
@@ -44,10 +47,12 @@ const patienceMsMax = 12_000
 export class Nodes {
   /** How long the last node that was found took to answer. A connection to it is given longer timeouts to match. */
   answerMs = 0
+  /** Set if the last search has failed, and this node was full. It still admits a player who has a seat. */
+  full: Endpoint | null = null
   /** Stored, so that a reload finds the cluster even if the first node has died since. */
   private advertised: ReadonlyArray<string>
   private misses = 0
-  /** The addresses of nodes with other rules, in the order in which to try them again. */
+  /** The addresses of nodes that were full or had other rules, in the order in which to try them again. */
   private behind: ReadonlyArray<string> = []
 
   constructor(
@@ -72,6 +77,12 @@ export class Nodes {
   /** The most preferred node, whether or not it answers. */
   async first(): Promise<Endpoint | ClientError> {
     return (await this.transport.endpoints([]))[0] ?? errorOf([], [])
+  }
+
+  /** The only known node, or null if there is a choice. */
+  async sole(): Promise<Endpoint | null> {
+    const [first = null, ...others] = await this.transport.endpoints(this.advertised)
+    return others.length === 0 ? first : null
   }
 
   /**
@@ -107,6 +118,7 @@ export class Nodes {
       decide()
     })
     this.misses = at < 0 ? this.misses + 1 : 0
+    this.full = at < 0 ? endpoints[answers.findIndex((answer) => answer![0] === "full")] ?? null : null
     if (at < 0) return errorOf(endpoints, answers.map((answer) => answer![0]))
     this.answerMs = answers[at]![1]
     return endpoints[at]!

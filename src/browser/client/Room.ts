@@ -7,6 +7,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
 import type { ClientError } from "./ClientError.ts"
+import type { QueuePlace } from "./Connection.ts"
 import type { CodeOffer } from "./tab/CodeOffer.ts"
 
 /** The type of a game's shared view. */
@@ -111,6 +112,8 @@ export interface ConnectionState {
   readonly isWeak?: true
   /** Set while a large view is taking long to arrive. For the first view, see `onProgress`. */
   readonly download?: Download
+  /** Set while the client is `reconnecting` and waits in a server's queue. For the first connection, see `onQueue`. */
+  readonly queue?: QueuePlace
   /** Set while another device or tab has taken this client's seat. Tell the player, and offer `playHere()`. */
   readonly isSuperseded?: true
   /** Set once the moderator, the rules or the backend have removed this player or spectator from the room. */

@@ -44,6 +44,9 @@ export class NodeAvoidance {
 export const otherGame = (theirs: string, ours: string): ClientError =>
   new ClientError("game", `The node runs the game "${theirs}", but this app plays "${ours}". Check the URL.`)
 
+/** The pause before a client tries a full node again. */
+const busyPauseMs = 1_000
+
 const doors: Readonly<Record<string, NodeLink.Door>> = { key: "key", busy: "full", origin: "open" }
 
 interface Seeker {
@@ -66,6 +69,7 @@ export const seekerOf =
       }
     }
     if (room.error?.reason === "version") await sleep(clock, backoffMs.first * 2)
+    if (room.error?.reason === "busy") await sleep(clock, busyPauseMs)
     const found = await nodes.find().catch((error: unknown) =>
       new ClientError("unreachable", `Cannot look up the nodes: ${error}`)
     )
@@ -74,7 +78,7 @@ export const seekerOf =
     room.error = failure ?? room.error
     connection.slackMs = 2 * nodes.answerMs
     connection.put({ _tag: "alone", door: failure === null ? "open" : doors[failure.reason] ?? null })
-    return found instanceof ClientError ? null : found
+    return found instanceof ClientError ? nodes.full : found
   }
 
 /** A node's shared page comes first, because the URL that it prints for its owner works only on its own machine. */

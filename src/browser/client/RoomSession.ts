@@ -6,6 +6,7 @@ import type { Profile, RoomId, SeatToken } from "../../protocol/Ids.ts"
 import type { TokenChain } from "../../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Welcome } from "../../protocol/Session.ts"
 import type { RoomView } from "../../protocol/View.ts"
+import type { QueuePlace } from "./Connection.ts"
 import type { Motion } from "./Play.ts"
 import type { Room, RoomState } from "./Room.ts"
 import type { SavedMatch } from "./saved/listSavedMatches.ts"
@@ -44,6 +45,8 @@ export interface SessionDetails {
   readonly silentMs: number
   /** Set while a large view is taking long to arrive, including the first. */
   readonly download?: Download | undefined
+  /** Set while the client waits in its node's queue. */
+  readonly queue?: QueuePlace | undefined
   /** The last acknowledged input's number and hash, and how many inputs are pending or were disputed. */
   readonly inputs: {
     readonly acknowledged: readonly [number, number]

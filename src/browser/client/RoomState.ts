@@ -70,12 +70,12 @@ export interface Circumstances {
 }
 
 const statusOf = (
-  { cluster, link, session, signIn }: Client,
+  { cluster, connection, link, session, signIn }: Client,
   { error, isClosed, tab }: Circumstances
 ): ConnectionState["status"] => {
   if (isClosed) return error?.isOutdated ? "outdated" : "closed"
   if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
-  if (signIn.failures > 0) return "reconnecting"
+  if (signIn.failures > 0 || connection.queue !== null) return "reconnecting"
   if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"
   if (session.fault?.kind === "suspended" || session.isBarred) return "suspended"
   return cluster?.host == null ? "waiting" : "connected"
@@ -91,13 +91,14 @@ const connectionOf = (client: Client, epoch: number, circumstances: Circumstance
   const { host, isStorageFailing, missing, servers, trouble, voters = 0 } = cluster ?? {}
   const own = circumstances.tab?.party.people.find(({ isSelf }) => isSelf)
   const status = statusOf(client, circumstances)
-  const { pieces } = client.connection
+  const { pieces, queue } = client.connection
   const nowMs = client.clock.nowMs()
   const download = pieces.download(nowMs)
   return {
     status,
     ...(pieces.isWeak(nowMs) || circumstances.tab?.status.isWeak === true) && { isWeak: true },
     ...download && { download },
+    ...queue && { queue },
     ...status === "unavailable" && isStorageFailing && { waitsFor: "storage" },
     ...fault && !circumstances.isClosed &&
       {

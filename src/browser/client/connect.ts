@@ -3,10 +3,12 @@ import type { Download } from "../../core/client/session/PieceReader.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { gameProblem } from "../../games/Given.ts"
 import { prepare } from "../../games/Prepare.ts"
+import { queueNoticeEveryMs } from "../../protocol/Limits.ts"
 import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { Alarm, type Clock, systemClock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
+import type { QueuePlace } from "./Connection.ts"
 import type { GameRoom } from "./Context.ts"
 import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
@@ -53,7 +55,8 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
   readonly seatKey?: string | undefined
   /**
    * How long to wait for a node to answer and send the room's first view, in milliseconds. A view that is still arriving gets
-   * more time, and a tab's own node has no limit.
+   * more time, the wait in a server's queue does not count, and a tab's own node has no limit. A full server is tried again
+   * until the time is up.
    * @default 15000, or 120000 in a page that `reloadForUpdate` has just reloaded
    */
   readonly timeoutMs?: number | undefined
@@ -80,6 +83,8 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
   readonly onUpdating?: ((failure?: ClientError) => void) | undefined
   /** Called repeatedly while a room's first view is taking long to arrive, so that the app can show a progress bar. */
   readonly onProgress?: ((download: Download) => void) | undefined
+  /** Called every few seconds while the player waits in the queue of a server that many are joining at once. */
+  readonly onQueue?: ((queue: QueuePlace) => void) | undefined
   /** Cancels the connection attempt, or closes the room. */
   readonly signal?: AbortSignal | undefined
   /** Replaces WebSockets, along with `url` and `key`. */
@@ -100,6 +105,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   name: true,
   onCheck: true,
   onProgress: true,
+  onQueue: true,
   onUpdating: true,
   options: true,
   playerOptions: true,
@@ -166,8 +172,9 @@ export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<
   return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as Room<G>
 }
 
-const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
-  if (cluster === null) return "A proxy may be blocking WebSockets."
+const whyLate = ({ client: { cluster, connection, link } }: ConnectedRoom): string => {
+  if (!link.wasIn) return "It may be overloaded, or a proxy may be blocking WebSockets."
+  if (cluster === null || connection.queue !== null) return "It may be overloaded."
   if (cluster.updating) return `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
   if (cluster.isStorageFailing) return "Its storage is failing."
   return cluster.host === null ? "Its cluster has no host." : "Play is paused, and the server's log says why."
@@ -175,6 +182,8 @@ const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
 
 /** The timeout is extended for as long as a view's pieces follow each other within this time. */
 const pieceWithinMs = 5_000
+/** A client that was turned away this recently reports that, although its next attempt is under way. */
+const busyWithinMs = 5_000
 const repairRetryMs = 2_000
 
 /** Repeats `enter` for as long as the room cannot be migrated or loaded, and reports the first failure. */
@@ -198,6 +207,35 @@ const checkAborted = (signal: AbortSignal | undefined): void => {
   if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
 }
 
+/**
+ * For a room that connects without a probe. If its socket fails, or is about to time out, this asks the node why, and closes the
+ * room unless another attempt may help.
+ */
+const probeOnFailure = (room: ConnectedRoom, { clock, nodes }: Opening.Opening, endMs: number) => {
+  const beganAtMs = clock.nowMs()
+  let isProbed = false
+  let hasAnswered = false
+  const probe = async (): Promise<void> => {
+    if (isProbed) return
+    isProbed = true
+    const found = await nodes.find(endMs - clock.nowMs())
+    hasAnswered = !(found instanceof ClientError)
+    if (found instanceof ClientError && found.reason !== "busy" && !room.client.link.wasIn) room.end(found)
+  }
+  const cancel = clock.after(0.9 * (endMs - beganAtMs), () => void probe())
+  const unwatch = room.updates.add(() => {
+    const { connection, link } = room.client
+    if (!link.wasIn && link.failures === 0) return
+    unwatch()
+    cancel()
+    if (!link.wasIn) return void probe()
+    // A distant node gets longer timeouts, as after a probe.
+    nodes.answerMs = clock.nowMs() - beganAtMs
+    connection.slackMs = 2 * nodes.answerMs
+  })
+  return { cancel, hasAnswered: (): boolean => hasAnswered || room.client.link.wasIn }
+}
+
 /** Finds a node and runs `begin` within the timeout. If that fails, the room is closed. */
 export const reach = async <A>(
   options: ConnectOptions,
@@ -209,26 +247,43 @@ export const reach = async <A>(
   const { signal, timeoutMs = Opening.usualTimeoutMs() } = options
   const endMs = clock.nowMs() + timeoutMs
   const opening = await Opening.open(options, tab, clock)
-  const found = await opening.nodes.find(timeoutMs)
+  // A probe chooses between nodes, or explains a failure. Before the only socket, it would double the work of an arrival.
+  const sole = tab === null && options.transport === undefined ? await opening.nodes.sole() : null
+  const answer = sole ?? await opening.nodes.find(timeoutMs)
+  const found = opening.nodes.full ?? answer
   checkAborted(signal)
   if (found instanceof ClientError) throw found
 
   const room = new ConnectedRoom(options, opening)
   signal?.addEventListener("abort", room.close)
-  const late = (): string => `${found.address} answers, but sent no ${awaited} within ${timeoutMs} ms. ${whyLate(room)}`
+  const probing = sole && probeOnFailure(room, opening, endMs)
+  const late = (): string =>
+    probing?.hasAnswered() !== false
+      ? `${found.address} answers, but sent no ${awaited} within ${timeoutMs} ms. ${whyLate(room)}`
+      : `No node answers at ${found.address}.`
   let arrivingAtMs = -Infinity
+  /** When a node was last full. Each new attempt clears the room's error for a moment. */
+  let busy: { readonly error: ClientError; readonly atMs: number } | null = null
+  let isTimed = tab === null
   const alarm = new Alarm(clock, () => {
     const { client: { cluster }, error } = room
     if (clock.nowMs() < arrivingAtMs + pieceWithinMs) alarm.set(arrivingAtMs + pieceWithinMs)
+    else if (busy !== null && clock.nowMs() < busy.atMs + busyWithinMs) room.end(busy.error)
     else room.end(error?.reason === "version" && !cluster?.updating ? error : new ClientError("unreachable", late()))
   })
-  if (tab === null) alarm.set(endMs)
+  if (isTimed) alarm.set(endMs)
+  const unqueue = room.queued.add((queue) => {
+    busy = null
+    if (isTimed) alarm.set(clock.nowMs() + Math.max(timeoutMs, queue === null ? 0 : 4 * queueNoticeEveryMs))
+    if (queue !== null) options.onQueue?.(queue)
+  })
   // A tab's own node is always there, and reports by itself why it has no host.
   const cancel = tab === null
     ? () => alarm.set(Infinity)
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   const onUpdating = tab === null ? options.onUpdating : undefined
   const wait = (...failure: [ClientError?]): void => {
+    isTimed = false
     unwatch()
     cancel()
     onUpdating!(...failure)
@@ -239,19 +294,25 @@ export const reach = async <A>(
     // A download that keeps starting again gets no further.
     if (now > receivedBytes) arrivingAtMs = clock.nowMs()
     receivedBytes = Math.max(receivedBytes, now)
+    if (room.error?.reason === "busy") busy = { error: room.error, atMs: clock.nowMs() }
     if (onUpdating && room.client.cluster?.updating) wait()
   })
   const enter = (): Promise<A> => begin(room, opening)
   try {
-    room.start(found)
+    room.start(found, sole === null ? undefined : timeoutMs)
     const result = await (onUpdating ? untilRepaired(room, enter, wait) : enter())
     tab?.node.viewed()
     return result
   } catch (error) {
     room.close()
-    if (error instanceof ClientError && error.reason === "cancelled") checkAborted(signal)
+    if (error instanceof ClientError && error.reason === "cancelled") {
+      checkAborted(signal)
+      throw room.error ?? error
+    }
     throw error
   } finally {
+    probing?.cancel()
+    unqueue()
     unwatch()
     cancel()
   }

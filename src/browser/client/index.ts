@@ -18,6 +18,7 @@ export type { RecordingInfo, RecordingOptions } from "../../protocol/RecordingIn
 export type { PeerRoute, RoutesStatus } from "../../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
 export { connect, type ConnectOptions } from "./connect.ts"
+export type { QueuePlace } from "./Connection.ts"
 export type { GameRoom, Turn } from "./Context.ts"
 export { host } from "./host.ts"
 export type { HostOptions, TabRoom } from "./HostOptions.ts"

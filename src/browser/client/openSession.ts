@@ -47,6 +47,7 @@ const detailsOf = (
     awaitsSeat: queue.isWaiting,
     silentMs: client.silentMs(clock.nowMs()),
     download: client.connection.pieces.download(clock.nowMs()),
+    queue: client.connection.queue ?? undefined,
     inputs: ledger && { acknowledged: ledger.acknowledged, waiting: ledger.pending.length, disputed: ledger.disputed },
     counters: { ...session.counters, regressions: session.views.regressions, mispredicted }
   }

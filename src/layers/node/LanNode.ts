@@ -38,6 +38,7 @@ import { expandHome } from "../network/identity/UserPath.ts"
 import * as JournalFiles from "../storage/journal/JournalFiles.ts"
 import * as JournalOver from "../storage/journal/JournalOver.ts"
 import * as NodeTransport from "./NodeTransport.ts"
+import * as ProcessMemory from "./ProcessMemory.ts"
 import * as Rehearsal from "./Rehearsal.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
 
@@ -237,7 +238,8 @@ const rehearsalOf = ({ game, rehearse = false }: Options) =>
 
 /** The node's quotas and capacity. `capacity` supplies the defaults. */
 export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "screensMax">, capacity: NodeCapacity) =>
-  Layer.merge(
+  Layer.mergeAll(
+    ProcessMemory.layer,
     Layer.succeed(AddressLimits, { ...usual, ...options.perAddress, explicit: options.perAddress ?? {} }),
     Layer.succeed(Capacity, {
       screens: options.screensMax ?? capacity.screens,

@@ -51,12 +51,20 @@ export interface Served extends Client {
   readonly admitted: (shown: ShownView) => ReadonlyArray<string> | undefined
   /** The hashes of those who must not see this view (see `core/room/Bans`). */
   readonly banned: (shown: ShownView) => ReadonlyArray<TokenHash> | undefined
-  /** What a gateway's runners have reported. Null on any other node. */
+  /** A gateway's runners. Null on any other node. */
   readonly runners: {
     /** All rooms in their memory. */
     readonly rooms: () => Cluster["rooms"]
     /** Whether one of them refuses this gateway, because it has no `Accounts`. */
     readonly needAccounts: () => boolean
+    /** How many there are. */
+    readonly count: () => number
+    /** Asks the room's runner to keep this seat, whose player is waiting here. Repeat it every few seconds. */
+    readonly keepSeat: (room: RoomId, token: SeatToken) => void
+    /** Reports a connection that was refused before its client could claim a seat. */
+    readonly refusedUnknown: () => void
+    /** Reports that this gateway is about to close its connections. */
+    readonly leave: () => void
   } | null
   /** Asks the host for every tick of the next two seconds, even if the room is idle. */
   readonly keepTicking: (room: RoomId) => Effect.Effect<void>

@@ -5,7 +5,7 @@ import type { Invitation } from "../../protocol/Invitation.ts"
 import type { BotOwner, TabBots } from "../tab/TabBots.ts"
 
 /** Why a node closes a client's connection. */
-export type SessionEnd = "leaving" | "invalid" | "slow" | "silent"
+export type SessionEnd = "leaving" | "invalid" | "slow" | "silent" | "busy"
 
 /** The transport's side of a client connection. */
 export interface SessionSocket {
@@ -28,6 +28,8 @@ export interface SessionSocket {
   readonly isOpen: () => boolean
   /** Whether the client has sent something that this node has been too busy to read. */
   readonly hasUnread?: () => boolean
+  /** Whether other connections are waiting for the transport to accept them. */
+  readonly hasBacklog?: () => boolean
   /** Bytes queued but not yet transmitted. */
   readonly bufferedBytes: () => number
   /** Sends one message, reliably and in order. */
@@ -69,10 +71,12 @@ export interface AttachedSession {
 export interface SessionsService {
   /** Set in a private cluster, where a transport must attach only clients that have the player key. */
   readonly invitation?: Invitation | undefined
-  /** Whether the node has reached its client limit, either for this source or in total. */
+  /** Whether the node has reached its client limit, either for this source or in total, or is short of memory. */
   isFull(source?: Source): boolean
+  /** Whether a client may be attached although the node `isFull`. It gets `busy` unless it proves that it has a seat. */
+  hasMargin(source: Source): boolean
   /**
-   * Starts serving a client. Do not call it while `isFull(source)` is true. Omitting `source` is deprecated: the client
+   * Starts serving a client. Do not call it while `isFull(source)`, unless `hasMargin(source)`. Omitting `source` is deprecated: the client
    * then counts as having an address of its own.
    */
   attach(socket: SessionSocket, source?: Source): AttachedSession

@@ -114,6 +114,7 @@ export class Notices {
       silentMs: this.session.details.view === null ? null : this.session.details.silentMs,
       isReconnecting: this.session.room?.connection.status === "reconnecting",
       download: this.session.details.download,
+      queue: this.session.details.queue,
       isWeak: this.session.room?.connection.isWeak === true,
       host: cluster?.host == null ? null : this.display.machineOf(cluster.host),
       tooSlow: cluster?.tooSlow?.map(this.display.nameOf) ?? [],

@@ -26,6 +26,8 @@ export interface Release {
   readonly settings?: Partial<ClusterSettings>
   /** For nodes and runners: `--max-rooms`. */
   readonly roomsMax?: number | undefined
+  /** For nodes and runners: `--max-screens`. */
+  readonly screensMax?: number | undefined
   /** For nodes and runners: services that replace the defaults, as in an Effect app that embeds them. */
   readonly services?: Layer.Layer<never> | undefined
   /** For nodes: whether they run without a data directory, whatever the mode. */

@@ -35,7 +35,9 @@ export const settingsOf = ({ settings, undoVersion }: Release) => ({
   ...undoVersion !== undefined && { undoVersion }
 })
 
-interface Program extends Pick<Release, "hasClientPort" | "hooks" | "isTraced" | "roomsMax" | "services"> {
+interface Program
+  extends Pick<Release, "hasClientPort" | "hooks" | "isTraced" | "roomsMax" | "screensMax" | "services">
+{
   readonly peerId: PeerId
   readonly servesClients: boolean
   readonly layerOf: (thread: Thread) => Layer.Layer<never, unknown, unknown>
@@ -118,7 +120,7 @@ export class Processes {
       : whole
     const layer = Layer.provide(Layer.provide(withPort, services), [
       hooks === null ? Layer.empty : ServerFile.layer(hooks),
-      Layer.succeed(Capacity, { ...ofPlayer, rooms: roomsMax })
+      Layer.succeed(Capacity, { screens: program.screensMax ?? ofPlayer.screens, rooms: roomsMax })
     ]) as unknown as Layer.Layer<never>
     const build = Layer.buildWithScope(layer, scope)
     process.services = await this.run(node, program.isTraced ? Effect.withSpan(build, "main") : build)

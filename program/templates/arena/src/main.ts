@@ -4,7 +4,7 @@ import game from "../game.ts"
 import { isFlying, rules } from "../physics.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
-import { handleError, loading, showNotices, updating } from "./notices.ts"
+import { handleError, loading, queued, showNotices, updating } from "./notices.ts"
 
 type Arena = GameRoom<typeof game>
 
@@ -71,6 +71,7 @@ connect({
   roomList: false,
   onUpdating: () => status.textContent = updating,
   onProgress: (download) => status.textContent = loading(download),
+  onQueue: (queue) => status.textContent = queued(queue),
   // These values are smoothed between ticks. Everything else is drawn from its launch and the smoothed tick.
   track: ({ ships, tick }) => ({
     ...Object.fromEntries(Object.entries(ships).map(([seat, { x, y }]) => [seat, [x, y]])),

@@ -1,5 +1,5 @@
 /** Tells the player what the network, or an error in the rules, has done to the match. */
-import type { Download, Reload } from "hostless/client"
+import type { Download, QueuePlace, Reload } from "hostless/client"
 import { useConnection, useRollback } from "hostless/react"
 import { useState } from "react"
 import type { RoomProps } from "./props.ts"
@@ -12,15 +12,18 @@ export const updates: Record<Reload, string> = {
 
 export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
 
+export const queued = ({ place, waitMs }: QueuePlace) =>
+  `Many players are joining. You are number ${place} in the queue, about ${Math.ceil(waitMs / 1000)} s to go.`
+
 export const loading = ({ receivedBytes, totalBytes }: Download) =>
   `Loading the game… ${Math.floor(100 * receivedBytes / totalBytes)}%`
 
 export const Status = ({ room }: RoomProps) => {
-  const { error, host, hostPlayer, isWeak, status } = useConnection(room)
+  const { error, host, hostPlayer, isWeak, queue, status } = useConnection(room)
   const texts: Record<string, string> = {
     connected: isWeak ? "Weak connection" : `Host: ${hostPlayer ?? host}`,
     waiting: "Waiting for a host…",
-    reconnecting: "Reconnecting…",
+    reconnecting: queue ? queued(queue) : "Reconnecting…",
     suspended: "Paused"
   }
   return <p id="status" role="status" data-state={status}>{error?.message ?? texts[status] ?? "Disconnected"}</p>

@@ -6,7 +6,7 @@ import { createRoot } from "react-dom/client"
 import game from "../game.ts"
 import { Chat } from "./Chat.tsx"
 import { Lobby, Welcome } from "./Lobby.tsx"
-import { loading, Notices, Status, updates, updating } from "./Notices.tsx"
+import { loading, Notices, queued, Status, updates, updating } from "./Notices.tsx"
 import type { RoomProps } from "./props.ts"
 import { Table } from "./Table.tsx"
 
@@ -36,6 +36,7 @@ const Connect = ({ name, resume }: { name: string; resume?: string }) => {
     spectate: "if-full",
     roomList: false,
     onProgress: (download) => setProgress(loading(download)),
+    onQueue: (queue) => setProgress(queued(queue)),
     onUpdating: () => setProgress(updating)
   })
   const reload = useReload({ error, room })

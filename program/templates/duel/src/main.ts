@@ -5,7 +5,7 @@ import type { Event } from "../schemas.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
 import { byId, type Duel, showHud } from "./hud.ts"
-import { handleError, loading, showNotices, updating } from "./notices.ts"
+import { handleError, loading, queued, showNotices, updating } from "./notices.ts"
 import { particles } from "./particles.ts"
 import { speaker } from "./sounds.ts"
 
@@ -57,6 +57,7 @@ connect({
   roomList: false,
   onUpdating: () => byId("status").textContent = updating,
   onProgress: (download) => byId("status").textContent = loading(download),
+  onQueue: (queue) => byId("status").textContent = queued(queue),
   // These points move smoothly between ticks, and glide to their new place after a correction.
   track: (view) => Object.fromEntries(Object.entries(view?.fighters ?? {}).map(([seat, { x, y }]) => [seat, [x, y]])),
   snapBeyond: 150

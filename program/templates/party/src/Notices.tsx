@@ -1,5 +1,5 @@
 /** Tells players what the network, or an error in the rules, has done to their game, in their words. */
-import type { ClientError, ClientErrorReason, Download, Reload } from "hostless/client"
+import type { ClientError, ClientErrorReason, Download, QueuePlace, Reload } from "hostless/client"
 import { useConnection, useRollback } from "hostless/react"
 import { useState } from "react"
 import type { RoomProps } from "./props.ts"
@@ -25,6 +25,9 @@ export const updates: Record<Reload, string> = {
 
 export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
 
+export const queued = ({ place, waitMs }: QueuePlace) =>
+  `Many players are joining. You are number ${place} in the queue, about ${Math.ceil(waitMs / 1000)} s to go.`
+
 export const loading = ({ receivedBytes, totalBytes }: Download) =>
   `Loading the game… ${Math.floor(100 * receivedBytes / totalBytes)}%`
 
@@ -42,11 +45,11 @@ const Offer = ({ act, id, label, text }: { act?: () => Promise<void>; id: string
 }
 
 export const Notices = ({ room }: RoomProps) => {
-  const { fault, host, hostPlayer, isSuperseded, isWeak, status } = useConnection(room)
+  const { fault, host, hostPlayer, isSuperseded, isWeak, queue, status } = useConnection(room)
   const [rollback, dismiss] = useRollback(room)
   return (
     <div id="status" role="status" data-state={status} data-host={hostPlayer ?? host}>
-      {status !== "connected" && status !== "suspended" && <p>Reconnecting…</p>}
+      {status !== "connected" && status !== "suspended" && <p>{queue ? queued(queue) : "Reconnecting…"}</p>}
       {status === "connected" && isWeak && <p>Weak connection</p>}
       {fault && (
         <Offer id="fault" text={fault.message} label="Start again" act={fault.canRestart ? room.restart : undefined} />

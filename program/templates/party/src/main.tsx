@@ -7,7 +7,7 @@ import game from "../game.ts"
 import { type Entry, isInvited, savedEntry, saveEntry, startOver, token } from "./entry.ts"
 import { Invite } from "./Invite.tsx"
 import { Lobby } from "./Lobby.tsx"
-import { explain, loading, Notices, updates, updating } from "./Notices.tsx"
+import { explain, loading, Notices, queued, updates, updating } from "./Notices.tsx"
 import type { RoomProps } from "./props.ts"
 import { Turn } from "./Turn.tsx"
 import { Logo, Welcome } from "./Welcome.tsx"
@@ -70,6 +70,7 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
     unlisted: entry.code === undefined && !entry.invited,
     onCheck: (pictures, words) => setCheck({ pictures, words }),
     onProgress: (download) => setProgress(loading(download)),
+    onQueue: (queue) => setProgress(queued(queue)),
     onUpdating: () => setProgress(updating),
     token,
     key: import.meta.env.VITE_GAME_KEY

@@ -4,7 +4,7 @@ import game from "../game.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
 import { element, type SeaRoom, showHud } from "./hud.ts"
-import { handleError, loading, showNotices, updating } from "./notices.ts"
+import { handleError, loading, queued, showNotices, updating } from "./notices.ts"
 import { trackPrivate } from "./scene.ts"
 
 const [canvas, status] = [document.querySelector("canvas")!, element("status")]
@@ -39,6 +39,7 @@ connect({
   roomList: false,
   onUpdating: () => status.textContent = updating,
   onProgress: (download) => status.textContent = loading(download),
+  onQueue: (queue) => status.textContent = queued(queue),
   trackPrivate,
   snapBeyond: 200
 }).then(play, showError)

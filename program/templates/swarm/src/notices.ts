@@ -3,6 +3,7 @@ import {
   type ClientError,
   type ConnectionState,
   type Download,
+  type QueuePlace,
   type Reload,
   reloadForUpdate,
   type Room
@@ -22,14 +23,18 @@ const updates: Record<Reload, string> = {
 
 export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
 
+export const queued = ({ place, waitMs }: QueuePlace) =>
+  `Many players are joining. You are number ${place} in the queue, about ${Math.ceil(waitMs / 1000)} s to go.`
+
 export const loading = ({ receivedBytes, totalBytes }: Download) =>
   `Loading the game… ${Math.floor(100 * receivedBytes / totalBytes)}%`
 
 /** The error's text. If the game was updated, it also reloads the page, which then returns to the same seat. */
 export const handleError = (error: ClientError) => error.isOutdated ? updates[reloadForUpdate()] : error.message
 
-const statusOf = ({ error, host, hostPlayer, isSaved, isWeak, majority, status }: ConnectionState) => {
+const statusOf = ({ error, host, hostPlayer, isSaved, isWeak, majority, queue, status }: ConnectionState) => {
   if (error !== null) return handleError(error)
+  if (queue !== undefined) return queued(queue)
   if (majority !== null) return `Paused until ${majority.needed} of ${majority.of} devices are back`
   if (isWeak && status === "connected") return "Weak connection"
   return status === "connected"

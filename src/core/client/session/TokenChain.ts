@@ -39,7 +39,9 @@ export const renewing = (
   if (message._tag !== "join" || message.seat === null) return message
   const chain = advanced(store.read(), message.seat.token, `${node?.peerId} ${message.room}`, randomToken())
   store.write(chain)
-  return { ...message, seat: { ...message.seat, renewal: { next: chain.next, earlier: chain.earlier } } }
+  const seat = { ...message.seat, renewal: { next: chain.next, earlier: chain.earlier } }
+  // The chain's tokens are all unconfirmed only until the client is first seated.
+  return { ...message, seat, ...chain.unconfirmed <= chain.earlier.length && { returns: true } }
 }
 
 /** Records that a node has seated the client. */

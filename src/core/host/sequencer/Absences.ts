@@ -42,6 +42,8 @@ export class Absences {
   /** Whether some nodes have restarted with other rules, and their players wait there for these rooms. */
   isSuperseded = false
   moveMs: MoveTime = () => 0
+  /** Whether an absent player has not had the time to get back in, through no fault of their own. */
+  isLockedOut: (seat: SeatRecord) => boolean = () => false
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
   private readonly awayTimes = new AwayTimes()
   private allowanceMs = 0
@@ -93,7 +95,7 @@ export class Absences {
     for (const record of state.seats) {
       const _tag = record.awaySince === null
         ? this.ifMissing(state, record, nowMs)
-        : keepsSeats
+        : keepsSeats || this.isLockedOut(record)
         ? null
         : this.ifAway(state, record)
       if (_tag === "abandoned") abandoning++
@@ -112,6 +114,11 @@ export class Absences {
   /** Whether a player who counts as present is on a missing node. */
   isMissingAny({ seats }: RoomState): boolean {
     return this.nodes.size > 0 && seats.some(({ awaySince, node }) => awaySince === null && this.nodes.has(node))
+  }
+
+  /** Whether some seat may be kept beyond its time, so that it has no timer. */
+  holdsAny({ seats }: RoomState): boolean {
+    return this.isSuperseded || seats.some((record) => record.awaySince !== null && this.isLockedOut(record))
   }
 
   /** The periods on which the absent players' seats depend at the moment. */

@@ -7,7 +7,7 @@
  */
 import { roomsMax, type SeatRecord } from "../../../protocol/Event.ts"
 import { mainRoom, type SeatId } from "../../../protocol/Ids.ts"
-import { emptyRoomMs, shardedRoomsMax } from "../../../protocol/Limits.ts"
+import { emptyRoomMs } from "../../../protocol/Limits.ts"
 import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { isManaged, isUnclaimed } from "../../room/BackendRecord.ts"
 import { isOn, reconnectSeconds } from "../../room/Match.ts"
@@ -196,6 +196,3 @@ export const hasSlot = (
 ): boolean =>
   openRooms < hardLimit &&
   (demand === "due" || openRooms < limit || openRooms - Math.min(suspended(), suspendedMax) < limit)
-
-/** The `hardLimit` of a runner or gateway. */
-export const shardedLimit = (limit: number): number => limit <= roomsMax ? roomsMax : shardedRoomsMax

@@ -250,7 +250,7 @@ export class Sequencer {
       ? 1
       : dueInTicks(this.game, state, this.absences.periods(state), this.outages === null)
     // A seat that is kept beyond its time has no timer.
-    const isSeatHeld = room.soleNode === null && (keepsSeats || this.absences.isSuperseded)
+    const isSeatHeld = room.soleNode === null && (keepsSeats || this.absences.holdsAny(state))
     const events = this.idle.tick(state, drafts, due, hasPlayers(state) && !isSeatHeld)
     if (!takesInputs || this.substitutes.playIn(state)) this.idle.check(state)
     return events

@@ -22,16 +22,16 @@ export class Quota {
     return this.strangers + this.here
   }
 
-  /** Which limit prevents this source from taking another unit, or null if none does. */
-  refusal({ isHere, name }: Source): "each" | "all" | null {
+  /** Which limit prevents this source from taking another unit, or null if none does. `margin` raises the totals. */
+  refusal({ isHere, name }: Source, margin = 0): "each" | "all" | null {
     const { each, here, strangers } = this.limits
-    if (isHere) return this.here < here ? null : "all"
-    return (this.counts.get(name) ?? 0) >= each ? "each" : this.strangers >= strangers ? "all" : null
+    if (isHere) return this.here < here + margin ? null : "all"
+    return (this.counts.get(name) ?? 0) >= each ? "each" : this.strangers >= strangers + margin ? "all" : null
   }
 
   /** Takes one unit if the limits allow it. Return it exactly once with `giveBack` and the same source. */
-  take(source: Source): boolean {
-    if (this.refusal(source) !== null) return false
+  take(source: Source, margin = 0): boolean {
+    if (this.refusal(source, margin) !== null) return false
     if (source.isHere) this.here += 1
     else {
       this.strangers += 1

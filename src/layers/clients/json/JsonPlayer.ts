@@ -310,6 +310,7 @@ export class JsonPlayer {
       states.look()
       this.flushSoon()
     })
+    room.queued.add((queue) => queue && this.wire.send({ type: "queued", ...queue }))
     room.onHostChange(({ epoch, host }) => this.wire.send({ type: "host-changed", host, epoch }))
     room.onRollback(({ seconds }) => {
       this.flush(true)

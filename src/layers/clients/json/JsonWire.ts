@@ -17,7 +17,7 @@ import type { AttachedSession, SessionEnd, SessionSocket, SessionsService } from
 import { silentAfterMs } from "../sessions/ClientSession.ts"
 
 export interface JsonSocket
-  extends Pick<SessionSocket, "bufferedBytes" | "hasUnread" | "isGuest" | "isNearby" | "isOpen">
+  extends Pick<SessionSocket, "bufferedBytes" | "hasBacklog" | "hasUnread" | "isGuest" | "isNearby" | "isOpen">
 {
   /** Sends a fragment of a text message. */
   readonly write: (bytes: Uint8Array, isLast: boolean) => void

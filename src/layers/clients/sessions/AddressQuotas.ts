@@ -15,7 +15,7 @@ import * as ClientAllowances from "./ClientAllowances.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
 const seatsPerClient = 16
-const loadsWithinMs = 3_000
+const loadsWithinMs = 5_000
 
 /** `keptMs` is how long the host reserves the seat of a disconnected player. */
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
@@ -61,6 +61,12 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     return yield* Effect.orElseSucceed(Effect.timeout(found, loadsWithinMs), () => false)
   })
 
+  /** Each runner has its own limit, and enforces it. The main room always has its slot. */
+  const lacksRoomSlot = (holder: Holder): boolean => {
+    const limit = capacity.rooms * Math.max(1, gameClient.runners?.count() ?? 1)
+    return counted.size >= limit || (!holder.isHere && rooms.reaches(limit - 1, counted))
+  }
+
   const take = (room: RoomId, token: SeatToken, holder: Holder): boolean => {
     const isOwn = hasSeat(room, token)
     const isNodeFull = !holder.isHere && seats.remote >= capacity.screens * seatsPerClient
@@ -99,9 +105,17 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     /** If a quota would refuse a seat that may be the player's own, the step that loads its room first. */
     lookUp: (room: RoomId, token: SeatToken, holder: Holder): Effect.Effect<unknown, never, Scope.Scope> | null => {
       const needed = exists(room) ? ["seats"] as const : ["seats", kindOf(room), "sleeping"] as const
-      const isAtLimit = needed.some((resource) => allowances[resource].refusal(holder) !== null)
+      const isAtLimit = needed.some((resource) => allowances[resource].refusal(holder) !== null) ||
+        (isGateway && !exists(room) && (lacksRoomSlot(holder) || clients.isShortOfMemory()))
       return isAtLimit && mayBeElsewhere(room) && !hasSeat(room, token) ? load(room, token) : null
     },
+    /** Whether the token has a seat in the room, which is loaded until the scope closes. */
+    provesSeat: (room: RoomId, token: SeatToken): Effect.Effect<boolean, never, Scope.Scope> =>
+      hasSeat(room, token)
+        ? Effect.succeed(true)
+        : isGateway || mayBeElsewhere(room)
+        ? load(room, token)
+        : Effect.succeed(false),
     /** Charges a seat. Returns false if the holder's quota is used up. */
     sit: (room: RoomId, token: SeatToken, holder: Holder): boolean => {
       seats.expire(now())
@@ -121,9 +135,11 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     /** Returns null if the room exists or the holder may open it, and otherwise the reason for refusing. */
     enter: (room: RoomId, holder: Holder): "address" | "too-many-rooms" | null => {
       if (exists(room)) return null
-      // The main room always has its slot.
-      const isNodeFull = counted.size >= capacity.rooms ||
-        (!holder.isHere && rooms.reaches(capacity.rooms - 1, counted))
+      if (clients.isShortOfMemory()) {
+        clients.report("memory", "node", holder)
+        return "too-many-rooms"
+      }
+      const isNodeFull = lacksRoomSlot(holder)
       if (!allows(kindOf(room), holder, isNodeFull)) return isNodeFull ? "too-many-rooms" : "address"
       if (!allows("sleeping", holder)) return "address"
       rooms.open(room, holder)

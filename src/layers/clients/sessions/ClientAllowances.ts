@@ -9,12 +9,17 @@ import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { AddressLimits, type PerAddress, usual } from "../../../services/clients/AddressLimits.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
+import { Memory } from "../../../services/node/Memory.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 
 /** The minimum capacity for clients on this machine, however low the limit for remote ones. */
 const ownLeast = 2_048
 /** Wrong codes. The burst lets all clients reconnect at once, since a right code is refunded. */
 const guesses = { perSecond: 0.2, atOnce: 20, accountsPerAddress: 4 }
+/** Players who have a seat may exceed the limit on clients by this share. */
+const marginShare = 0.5
+/** Claims to a seat that turn out to be false. A player whose seat has expired makes one too. */
+const falseClaims = { perSecond: 0.1, atOnce: 8 }
 
 const configured = Effect.gen(function*() {
   const given = yield* AddressLimits
@@ -23,6 +28,13 @@ const configured = Effect.gen(function*() {
   const explicit: Partial<PerAddress> = given === usual ? {} : given.explicit ?? given
   return { capacity, explicit, hasAccounts, limits: limitsOf({ usual, explicit, capacity, hasAccounts }) }
 })
+
+/** What raises a node's limit, for the log. */
+const options: Readonly<Record<string, string>> = {
+  screens: "--max-screens",
+  seats: "--max-screens",
+  memory: "NODE_OPTIONS=--max-old-space-size"
+}
 
 /** The idle connections of one address. All of its clients may connect at once, and each is idle until its request is read. */
 export const idleMax: Effect.Effect<number> = Effect.map(
@@ -43,10 +55,19 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
   const byAccount = bucketsOf(1)
   const byAddress = bucketsOf(hasAccounts ? guesses.accountsPerAddress : 1)
 
+  const claims = new SourceBuckets(falseClaims.perSecond, falseClaims.atOnce)
+  const margin = Math.ceil(marginShare * capacity.screens)
+  const memory = yield* Memory
+  const isShortOfMemory = (): boolean => memory.level() !== "enough"
+
   const limiter = new LogLimiter()
-  const report = (quota: Resource | "codes", per: "account" | "address" | "node", { account, name }: Holder): void => {
+  const report = (
+    quota: Resource | "claims" | "codes" | "memory",
+    per: "account" | "address" | "node",
+    { account, name }: Holder
+  ): void => {
     const admitted = limiter.admit(`${quota} ${per} ${per === "node" ? "" : name}`, now())
-    const option = per === "node" && (quota === "screens" || quota === "seats" ? "--max-screens" : "--max-rooms")
+    const option = per === "node" && (options[quota] ?? "--max-rooms")
     const fields = {
       quota,
       per,
@@ -64,18 +85,39 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
     return per === null
   }
 
+  const mayClaim = ({ name }: Source): boolean => claims.take(name, 1, now()) && claims.take(name, -1, now())
+
+  /** Logs why the node is full for this source, and returns whether it is. */
+  const isFull = (source: Source): boolean => {
+    const refusal = places.refusal(source)
+    if (refusal !== null) report("screens", refusal === "each" ? "address" : "node", source)
+    else if (isShortOfMemory()) report("memory", "node", source)
+    else return false
+    return true
+  }
+
   return {
     allowances,
     allows,
     report,
-    isFull: (source: Source): boolean => {
-      const refusal = places.refusal(source)
-      if (refusal !== null) report("screens", refusal === "each" ? "address" : "node", source)
-      return refusal !== null
+    isFull,
+    isShortOfMemory,
+    /** Whether the node has reached its limit on clients, apart from the margin. */
+    isAtLimit: (source: Source): boolean => places.refusal(source) === "all",
+    /** What keeps even a player with a seat from connecting, or null. */
+    marginRefusal: (source: Source): "address" | "node" | null => {
+      const refusal = places.refusal(source, margin)
+      if (refusal === "each" || !mayClaim(source)) return "address"
+      return refusal === "all" || memory.level() === "spent" ? "node" : null
+    },
+    /** Whether a claim to a seat is still believed until it has been checked. */
+    mayClaim,
+    chargeFalseClaim: (source: Source): void => {
+      if (!claims.take(source.name, 1, now()) || !mayClaim(source)) report("claims", "address", source)
     },
     /** Returns the connection's own holder, to which everything that it takes is charged. */
     connect: (source: Source): Holder => {
-      places.take(source)
+      places.take(source, margin)
       return { ...source }
     },
     /** Names the connection's account. Returns false if that has too many connections. */

@@ -124,6 +124,9 @@ export class ClientSession implements Watcher {
   restsUntilMs = -Infinity
   /** Whether its room, its seat or its match's stage has changed since the last check. */
   hasMoved = false
+  /** Whether the node had reached its limit of clients when this one connected. */
+  isAboveLimit = false
+  wasRefused = false
   invalidMessages = 0
   heardAtMs: number
   /** Whether the client has ever sent a valid message. */
@@ -173,6 +176,10 @@ export class ClientSession implements Watcher {
     return this.socket.hasUnread?.() === true
   }
 
+  get hasBacklog(): SessionSocket["hasBacklog"] {
+    return this.socket.hasBacklog
+  }
+
   get bots(): SessionSocket["bots"] {
     return this.socket.bots
   }
@@ -193,6 +200,11 @@ export class ClientSession implements Watcher {
   /** Whether it is still unknown if the client may be in its room. The room's first view settles that. */
   get awaitsAdmission(): boolean {
     return this.feed?.head === null && isBackendRoom(this.room!)
+  }
+
+  /** Whether the client's first `join` has had its answer: a seat, a refusal, or a spectator's view. */
+  get isJoinAnswered(): boolean {
+    return this.wasRefused || this.seating !== null || (this.token === null && this.feed?.newest != null)
   }
 
   get isOpen(): boolean {
@@ -484,5 +496,6 @@ export const refuse = (
   { detail, reason }: SeatError,
   more: Pick<typeof Refused.Type, "isShutOut" | "last"> = {}
 ): void => {
+  session.wasRefused = true
   session.send(encode({ _tag: "refused", subscription, reason, detail, ...more }))
 }

@@ -239,12 +239,18 @@ export const make = Effect.fnUntraced(
             return self || page === undefined || shared.some((one) => one.page === page) ? [] : [{ name, page }]
           }))
 
+    const paused = new WeakSet<ClientSession>()
+    const forgetNews = (session: ClientSession): void => {
+      for (const set of [listReaders, waiting, uninformed]) set.delete(session)
+    }
+
     const readers = new WeakMap<ClientSession, Reader>()
     const readerOf = (session: ClientSession): Reader =>
       readers.get(session) ?? readers.set(session, { listRequest: null, digest: null, sent: null }).get(session)!
 
     const update = (session: ClientSession): void => {
       if (latest === null || !sessions.has(session)) return
+      if (paused.has(session)) return forgetNews(session)
       const reader = readerOf(session)
       const sight = sightOf(session, reader.listRequest, latest)
       waiting.delete(session)
@@ -293,7 +299,16 @@ export const make = Effect.fnUntraced(
       },
       /** Call when a client has been removed from `sessions`. */
       forget: (session: ClientSession): void => {
-        for (const set of [nearbySessions, listReaders, waiting, uninformed]) set.delete(session)
+        nearbySessions.delete(session)
+        forgetNews(session)
+      },
+      /** Sends the client nothing until the returned function is called. */
+      pause: (session: ClientSession): () => void => {
+        paused.add(session)
+        return () => {
+          paused.delete(session)
+          update(session)
+        }
       },
       /** Call when a client's room, seat or stage has changed. */
       update,
@@ -306,7 +321,7 @@ export const make = Effect.fnUntraced(
       },
       /** Call periodically, because round-trip times do not count as changes. */
       sendRoundTrips: (session: ClientSession): void => {
-        if (latest !== null && sessions.has(session)) session.sendUnlessBusy(latest.roundTrips)
+        if (latest !== null && sessions.has(session) && !paused.has(session)) session.sendUnlessBusy(latest.roundTrips)
       },
       /** Publishes the current view of the cluster. */
       publish: (view: ClusterView): Effect.Effect<void> =>

@@ -27,6 +27,8 @@ export interface GateContext {
   readonly quotas: AddressQuotas
   /** Starts sending it the cluster's rooms and notices. */
   readonly admit: (session: ClientSession) => void
+  /** Holds the cluster's rooms back until the returned function is called. */
+  readonly pause: (session: ClientSession) => () => void
   /** Stops sending it anything, and releases its seat. */
   readonly expel: (session: ClientSession) => void
 }

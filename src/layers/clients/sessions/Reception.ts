@@ -1,6 +1,7 @@
 /**
  * The gate for clients that sign in, look for rooms or enter unlisted ones. Those steps take time, so each client's
- * requests wait in its own queue and keep their order. No other client waits for them.
+ * requests wait in its own queue and keep their order. Other clients wait for them only in the node's queue of joins
+ * (see `Admission`), which a client enters after it has signed in.
  */
 import { Effect, type Fiber, FiberId, Option } from "effect"
 import type { RoomId } from "../../../protocol/Ids.ts"
@@ -11,6 +12,7 @@ import { SeatError } from "../../../services/clients/GameClient.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
 import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
+import * as Admission from "./Admission.ts"
 import { type Join, playerOf } from "./ClientSeats.ts"
 import { type ClientSession, encode, refuse } from "./ClientSession.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
@@ -44,6 +46,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
   const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
   const signIns = accounts && (yield* SignIns.make(accounts, context))
   const finding = finder && (yield* RoomSearch.make(finder, context.quotas))
+  const admission = yield* Admission.make(context, accounts !== null)
   const run = yield* runner("client requests")
   const visitors = new WeakMap<ClientSession, Visitor>()
 
@@ -89,8 +92,19 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
       return signIns?.signIn(session, message)
     }
     if (!isAdmitted(session, message)) return
+    if (message._tag !== "find" && message._tag !== "join" && message._tag !== "open") return handle(session, message)
+    return admission.pass(session, message, () => enterRoom(session, message, handle))
+  }
+
+  /** The client may have lost its access while it was waiting. */
+  const enterRoom = (
+    session: ClientSession,
+    message: Admission.Request,
+    handle: Handle
+  ): Effect.Effect<void> | void => {
+    if (!isAdmitted(session, message)) return
     if (message._tag === "find") return begin(session, "find", finding?.find(session, message) ?? null)
-    const isHidden = "room" in message && isUnlisted(message.room) && finding !== null
+    const isHidden = isUnlisted(message.room) && finding !== null
     // Only `find` opens an unlisted room.
     if (message._tag !== "join") return isHidden ? undefined : handle(session, message)
     if (!isHidden || message.room === session.room) return join(session, message, handle)
@@ -120,10 +134,14 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
       if (!requests.has(message._tag)) return handle(session, message)
       // The connection may close right after a `leave`, while a token is still being checked.
       if (message._tag === "leave" && visitorOf(session).tasks.has("step")) handle(session, message)
+      if (message._tag === "join") admission.asked(session, message)
       if (visitorOf(session).waiting.push(message) > waitingMax) session.end("invalid")
       else advance(session, handle)
     },
-    arrived: (session) => signIns?.arrived(session),
+    arrived: (session) => {
+      signIns?.arrived(session)
+      admission.arrived(session)
+    },
     review: (sessions) => {
       if (!isShut()) return
       for (const session of sessions) {
@@ -138,6 +156,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
     },
     gone: (session) => {
       signIns?.gone(session)
+      admission.gone(session)
       visitorOf(session).waiting.length = 0
       for (const task of visitorOf(session).tasks.keys()) begin(session, task, null)
     }

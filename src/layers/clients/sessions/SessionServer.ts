@@ -37,6 +37,7 @@ import * as ClientTimeouts from "./ClientTimeouts.ts"
 import * as ClusterUpdates from "./ClusterUpdates.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
+import { handOver } from "./Handover.ts"
 import { PageStore } from "./PageStore.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import * as TabBots from "./TabBots.ts"
@@ -265,7 +266,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     feeds.unwatch(session)
     seats.release(session)
   }
-  const gate = yield* makeGate({ quotas, admit, expel })
+  const gate = yield* makeGate({ quotas, admit, expel, pause: cluster.pause })
   const entered = (session: ClientSession): void => {
     gate.entered(session)
     cluster.update(session)
@@ -317,7 +318,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const unnamedSource = unnamedSources()
   const attach = (socket: SessionSocket, source: Source = unnamedSource()): AttachedSession => {
     if (activity?.isTab) activity.stir()
+    const isAboveLimit = quotas.isAtLimit(source)
     const session = new ClientSession(socket, quotas.connect(source), metrics, owner)
+    session.isAboveLimit = isAboveLimit
     session.isQuiet = session.isTunnelled && mayIdle(game)
     session.onSent = dev?.sent
     sessions.add(session)
@@ -329,9 +332,11 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     return callbacksOf(session, handlers)
   }
 
+  let hasSuccessor = false
   yield* background(
     "cluster view sender",
     Stream.runForEach(gameClient.cluster, (view) => {
+      hasSuccessor = view.nodes.some(({ role, self }) => !self && (role === "peer" || view.servers === undefined))
       quotas.look(view.rooms)
       gate.review?.(sessions)
       return Effect.flatMap(welcomes.follow(view), (isNews) => {
@@ -340,11 +345,19 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       })
     })
   )
-  yield* Effect.addFinalizer(() => Effect.sync(() => sessions.forEach((session) => session.end("leaving"))))
+  yield* Effect.addFinalizer(() => {
+    gameClient.runners?.leave()
+    return handOver(sessions, hasSuccessor && activity?.isTab !== true)
+  })
 
   return Sessions.of({
     invitation,
     isFull: (source = unnamedSource()) => quotas.isFull(source),
+    hasMargin: (source) => {
+      const refusal = quotas.marginRefusal(source)
+      if (refusal === "node") gameClient.runners?.refusedUnknown()
+      return refusal === null
+    },
     attach,
     runBots: bots.runBots,
     count: Effect.sync(() => sessions.size)

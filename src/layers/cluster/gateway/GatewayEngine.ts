@@ -39,6 +39,7 @@ import * as RoomPortCalls from "../RoomPortCalls.ts"
 import * as ShardingLinks from "../ShardingLinks.ts"
 import * as GatewayRooms from "./GatewayRooms.ts"
 import * as GatewayView from "./GatewayView.ts"
+import { LockoutReports } from "./LockoutReports.ts"
 import * as OwnRunner from "./OwnRunner.ts"
 import { lacksOnAuth, RunnerReports } from "./RunnerReports.ts"
 
@@ -177,6 +178,14 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   })
   yield* supervised("room subscriptions", paced(checkEveryMs, idleMs, Effect.sync(() => rooms.lookAtDue())))
 
+  const lockouts = new LockoutReports()
+  const greetAll = (): void => {
+    const message = { ...greeting, ...lockouts.take() }
+    for (const peer of post.health.keys()) {
+      post.send(peer, runners.holdsRoomsOf(peer) ? { ...message, holdsRooms: true } : message)
+    }
+  }
+
   const cluster = yield* SubscriptionRef.make(yield* view.current)
   const countBytes = byteCounter(links, post, measure)
   yield* supervised(
@@ -186,9 +195,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       clusterEveryMs,
       Effect.gen(function*() {
         countBytes()
-        for (const peer of post.health.keys()) {
-          post.send(peer, runners.holdsRoomsOf(peer) ? { ...greeting, holdsRooms: true } : greeting)
-        }
+        greetAll()
         yield* SubscriptionRef.set(cluster, yield* view.current)
         yield* giveUpOrphans
       })
@@ -233,7 +240,17 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     Context.add(OwnRooms, yield* makeOwnRooms(group, post, view.awaitsHandover)),
     Context.merge(ServedClient.contextOf({
       ...client,
-      runners,
+      runners: {
+        rooms: runners.rooms,
+        needAccounts: runners.needAccounts,
+        count: () => Ring.membersOf(known.now, group).length,
+        keepSeat: (room, token) => lockouts.add(room, token),
+        refusedUnknown: () => lockouts.isFull = true,
+        leave: () => {
+          lockouts.isLeaving = true
+          greetAll()
+        }
+      },
       cluster: cluster.changes,
       // These servers show no replays, and must not open an ordinary room under such a name.
       open: (room, options) => isShowing(room) ? Effect.void : client.open(room, options),

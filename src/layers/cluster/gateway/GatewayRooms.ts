@@ -3,14 +3,13 @@
  * wants to play.
  */
 import { Deferred, Effect, Either, FiberId, PubSub, Stream } from "effect"
-import { shardedLimit } from "../../../core/host/sequencer/Lifecycle.ts"
 import { trackerOf } from "../../../core/replication/RoomStore.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { Epoch, RoomId } from "../../../protocol/Ids.ts"
+import { shardedRoomsMax } from "../../../protocol/Limits.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import { isBackendRoom } from "../../../protocol/Unlisted.ts"
-import { Capacity } from "../../../services/clients/Capacity.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import type { PlacementError, RoomPlacementService } from "../../../services/cluster/RoomPlacement.ts"
 import { refusalsMax } from "../../../services/GameServer.ts"
@@ -145,9 +144,8 @@ const earlyRetries = (rooms: AttachedRooms) => {
 export const make = Effect.fnUntraced(
   function*(group: string, post: Post, placement: RoomPlacementService, measure: Measure) {
     const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
-    const roomsMax = shardedLimit((yield* Capacity).rooms)
-    const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * roomsMax)
-    const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(roomsMax)
+    const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * shardedRoomsMax)
+    const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(shardedRoomsMax)
     const refusals = yield* PubSub.sliding<Stream.Stream.Success<RequestTarget["refusals"]>>(refusalsMax)
     const run = yield* runner("room wake-ups")
     const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
@@ -182,7 +180,7 @@ export const make = Effect.fnUntraced(
         barred.refused(rooms.all.get(state.room)!, unloadable)
       }
     })
-    rooms.logApplier.limit = roomsMax
+    rooms.logApplier.limit = shardedRoomsMax
     yield* handleEach(
       "refusals",
       (yield* MessageQueues).take("input"),

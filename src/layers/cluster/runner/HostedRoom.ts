@@ -1,5 +1,6 @@
 /** A room on its owner, for one epoch. Drives the sequencer and appends its events to the shard. Synchronous. */
 import { Audience } from "../../../core/cluster/Audience.ts"
+import { Lockouts, type LostGateways } from "../../../core/cluster/Lockouts.ts"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { arePlain, RecordWriter } from "../../../core/cluster/RecordStream.ts"
 import type { Uptime } from "../../../core/cluster/Uptime.ts"
@@ -10,18 +11,19 @@ import type { Proposal, Verdict } from "../../../core/host/faults/Trial.ts"
 import { LiveRoom } from "../../../core/host/LiveRoom.ts"
 import type { Missing } from "../../../core/host/sequencer/Absences.ts"
 import type { InputCounters } from "../../../core/host/sequencer/Inputs.ts"
-import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../../core/host/sequencer/Lifecycle.ts"
+import { emptyRoomMs, isEmpty, keepsAllSeats, keptInPlayMs } from "../../../core/host/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../../core/host/sequencer/Sequencer.ts"
 import * as Sleep from "../../../core/host/sequencer/Sleep.ts"
 import type { TickSchedule } from "../../../core/host/sequencer/TickSchedule.ts"
 import { hasMove } from "../../../core/room/Durability.ts"
+import { returnMs } from "../../../core/room/Outages.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import * as Room from "../../../core/room/Room.ts"
 import { isDue } from "../../../core/room/RoomTime.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Head } from "../../../protocol/Event.ts"
-import type { PeerId } from "../../../protocol/Ids.ts"
+import type { PeerId, TokenHash } from "../../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../../protocol/Input.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import type { RoomChange } from "../../../protocol/RoomChange.ts"
@@ -39,6 +41,7 @@ export interface RoomContext {
   readonly membership?: { readonly isAwaited: (nowMs: number) => boolean }
   /** When the last gateway went away. */
   readonly outage?: { atMs: number }
+  readonly lostGateways: LostGateways
   readonly ruleRunner: RuleRunner
   readonly counters: InputCounters & { inputsApplied: number }
   readonly actionWrites?: {
@@ -76,6 +79,7 @@ export class HostedRoom extends LiveRoom {
   /** Set while the storage works but rejects this room's rows. Unlike an outage, that may never end, so actions wait. */
   private isRejected = false
   private readonly sequencer: Sequencer
+  private readonly lockouts: Lockouts
   private readonly hostedAtMs: number
 
   constructor(
@@ -97,6 +101,8 @@ export class HostedRoom extends LiveRoom {
       past: () => runner.uptime.outagesOf(shard, context.wallMs())
     }
     this.sequencer = new Sequencer(game, config, context.wallMs, context.ruleRunner, counters, null, schedule, outages)
+    this.lockouts = new Lockouts(context.lostGateways, Math.min(returnMs, keptInPlayMs(game, config)))
+    this.sequencer.absences.isLockedOut = (record) => this.lockouts.keeps(record, nowMs())
     this.usedAtMs = this.hostedAtMs = nowMs()
   }
 
@@ -171,6 +177,11 @@ export class HostedRoom extends LiveRoom {
     const { audience, journal, state } = this
     if (this.sequencer.idle === null || audience.shown !== state || journal.lacks(state)) return
     if (!this.needsCopy && pendingIn(state).length === 0) this.sequencer.rest(state)
+  }
+
+  /** A gateway keeps the client with this token waiting. */
+  keepSeat(token: TokenHash): void {
+    this.lockouts.waiting(this.state.seats, token, this.context.nowMs())
   }
 
   /** A gateway no longer watches the room. */

@@ -1,4 +1,5 @@
 /** The dependencies that all parts of a runner share. */
+import type { LostGateways } from "../../../core/cluster/Lockouts.ts"
 import type { Membership } from "../../../core/cluster/Membership.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
@@ -14,6 +15,7 @@ export interface RunnerContext extends RulesChange.RulesContext {
   readonly membership: Membership
   /** The linked gateways that run this game version. */
   readonly gateways: Set<PeerId>
+  readonly lostGateways: LostGateways
   readonly measure: Measure
   /** Whether an event must be in the journal before clients see it. */
   readonly waitsForJournal: boolean

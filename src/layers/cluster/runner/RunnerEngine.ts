@@ -2,15 +2,17 @@
 import * as Entity from "@effect/cluster/Entity"
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer, Schema } from "effect"
+import { LostGateways } from "../../../core/cluster/Lockouts.ts"
 import { Membership } from "../../../core/cluster/Membership.ts"
 import { memberOf, placementOf } from "../../../core/cluster/Registry.ts"
 import { SoleMembership } from "../../../core/cluster/SoleMembership.ts"
 import { rulesOf } from "../../../core/host/RulesId.ts"
-import { shardedLimit, suspendedMax } from "../../../core/host/sequencer/Lifecycle.ts"
+import { suspendedMax } from "../../../core/host/sequencer/Lifecycle.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { type PeerId, RoomId } from "../../../protocol/Ids.ts"
+import { shardedRoomsMax } from "../../../protocol/Limits.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { AdvertisedPlace } from "../../../protocol/Registry.ts"
 import type { ShardMessage, ShardMessageOf } from "../../../protocol/Shards.ts"
@@ -94,7 +96,6 @@ const entityLayer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
 
     const status = Effect.suspend((): Effect.Effect<Placement, PlacementError> => {
       const shard = isRoom(room) ? shards.owned.get(shardOf(group, room)) : undefined
-      const limit = shardedLimit(capacity.rooms)
       shards.flush()
       return shard === undefined ? away : Effect.succeed({
         reign: shards.reignOf(shard),
@@ -102,12 +103,12 @@ const entityLayer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
         isOpen: shards.rooms.get(room)?.state.ended === false,
         free: Math.max(
           0,
-          Math.min(limit, capacity.rooms + Math.min(shards.suspended, suspendedMax)) - shards.rooms.size
+          Math.min(shardedRoomsMax, capacity.rooms + Math.min(shards.suspended, suspendedMax)) - shards.rooms.size
         )
       })
     })
 
-    const load = (options?: RoomOptions | null, purpose?: "close") =>
+    const load = (options?: RoomOptions | null, purpose: "player" | "close" = "player") =>
       isRoom(room) ? Effect.zipRight(wake(room, options, purpose), status) : away
 
     const close = Effect.suspend(() => {
@@ -192,8 +193,8 @@ export interface Options {
 
 const usualWriteMs = 100
 const checkEveryMs = 50
-/** Time limit for handing over on shutdown, shorter than the usual grace period of orchestrators. */
-const drainWithinMs = 20_000
+/** Time limit for handing over on shutdown. With a server's other steps, it fits into the 30 s that orchestrators usually allow. */
+const drainWithinMs = 15_000
 const lastWriteWithinMs = 2_000
 const snapshotsWithinMs = 4_000
 
@@ -211,6 +212,7 @@ const makeContext = Effect.fnUntraced(
     const config = yield* ClusterConfig
     const measure = yield* ClusterMetrics.make
     const { isExclusive, outageMs } = yield* ClusterStorage
+    const isThere = (peer: PeerId): boolean => post.health.get(peer) === "up"
     const self = { peerId, name, group, address, port, ...advertised, process: nonce() }
     return {
       game,
@@ -235,7 +237,8 @@ const makeContext = Effect.fnUntraced(
       counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
       nowMs: post.nowMs,
       wallMs: post.wallMs,
-      isThere: (peer) => post.health.get(peer) === "up",
+      isThere,
+      lostGateways: new LostGateways(isThere),
       reject: (peer, detail) => void post.run(links.reject(peer, detail)),
       refused: (state) => post.run(logRefusal(state)),
       unloaded: (state) => {
@@ -247,6 +250,17 @@ const makeContext = Effect.fnUntraced(
     } satisfies RunnerContext as RunnerContext
   }
 )
+
+const noteLockouts = (
+  { lostGateways, nowMs }: RunnerContext,
+  { rooms }: Shards,
+  gateway: PeerId,
+  { isFull, isLeaving, waiting = [] }: ShardMessageOf<"gateway">
+): void => {
+  if (isLeaving) lostGateways.lost(gateway, nowMs())
+  if (isFull) lostGateways.wasFull(nowMs())
+  for (const [room, token] of waiting) rooms.get(room)?.keepSeat(token)
+}
 
 /** Starts the handlers for registry changes, peer messages and timers. */
 const listen = Effect.fnUntraced(
@@ -287,6 +301,7 @@ const listen = Effect.fnUntraced(
       post.spread()
       if (isFresh) replication.relinked(peer)
       if (gateways.has(peer) && ![...gateways].some(context.isThere)) context.outage!.atMs = post.nowMs()
+      if (gateways.has(peer) && !context.isThere(peer)) context.lostGateways.lost(peer, post.nowMs())
       if (!post.health.has(peer)) {
         gateways.delete(peer)
         replication.unlinked(peer)
@@ -306,8 +321,9 @@ const listen = Effect.fnUntraced(
           return standby.copy(from, message)
         case "gateway":
           if (message.group !== group || !post.health.has(from)) return
-          if (gateways.has(from)) return lobby.greeted(from, message.holdsRooms === true)
-          return admitsGateway(from, message) && gateways.add(from)
+          if (!gateways.has(from)) return admitsGateway(from, message) && gateways.add(from)
+          noteLockouts(context, shards, from, message)
+          return lobby.greeted(from, message.holdsRooms === true)
         case "watch":
           return gateways.has(from) && replication.watch(from, message)
         case "unwatch":
@@ -377,7 +393,7 @@ const retire = Effect.fnUntraced(
   }
 )
 
-/** When its scope closes, the runner first drains for up to 20 s. */
+/** When its scope closes, the runner first drains for up to 15 s. */
 export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
     const { journalSync = "actions" } = options

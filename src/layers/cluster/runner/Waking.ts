@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { isRetiring } from "../../../core/cluster/Registry.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
-import { type Demand, hasSlot, shardedLimit } from "../../../core/host/sequencer/Lifecycle.ts"
+import { type Demand, hasSlot } from "../../../core/host/sequencer/Lifecycle.ts"
 import { opening, type Seeds } from "../../../core/host/sequencer/Opening.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -11,11 +11,13 @@ import { keepsTime } from "../../../core/room/RoomTime.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { Head } from "../../../protocol/Event.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
+import { shardedRoomsMax } from "../../../protocol/Limits.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import { isBackendRoom } from "../../../protocol/Unlisted.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
 import { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
+import { Memory } from "../../../services/node/Memory.ts"
 import { freshSeeds } from "../../host/ticking/Seeds.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import { shardOf } from "../Ring.ts"
@@ -37,7 +39,13 @@ const refusals = {
   "too-many-rooms": "This room's runner is full. Start another runner or raise --max-rooms.",
   "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
 }
+const outOfMemory = new PlacementError({
+  reason: "too-many-rooms",
+  detail: "This room's runner is short of memory. Start another runner, or give this one more."
+})
 const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
+
+type Purpose = Demand | "player" | "close"
 
 export interface Place {
   readonly room: RoomId
@@ -51,12 +59,12 @@ export type Opener = (place: Place, seeds: Seeds) => Effect.Effect<RoomState, Pl
 
 /**
  * Opens a new room if there is none, unless `options` is undefined. Null means the game's defaults. To `close` a room
- * that cannot be loaded, it opens an empty one in its place.
+ * that cannot be loaded, it opens an empty one in its place. For a `player`, a stored room with seats may exceed `--max-rooms`.
  */
 export type Wake = (
   room: RoomId,
   options?: RoomOptions | Opener | null,
-  purpose?: Demand | "close"
+  purpose?: Purpose
 ) => Effect.Effect<HostedRoom, PlacementError>
 
 interface Parts {
@@ -86,40 +94,44 @@ const opened = (
 export const make = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, { expired, fetch, transfers, uptime }: Parts) {
     const { game, group, measure, nowMs } = context
-    const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
+    const [known, capacity, memory] = yield* Effect.all([KnownRegistry, Capacity, Memory])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
     /** The new rooms that have a slot, and are waiting for the storage. */
     const claiming = new Set<RoomId>()
 
     /** Ask again after every wait. */
-    const admit = (shard: OwnedShard, room: RoomId, demand: Demand): Effect.Effect<void, PlacementError> => {
+    const admit = (shard: OwnedShard, room: RoomId, purpose: Purpose): Effect.Effect<void, PlacementError> => {
       if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return away
+      if (claiming.has(room)) return Effect.void
+      if (purpose === "client" && memory.level() !== "enough") return outOfMemory
+      if (purpose === "player" && memory.level() === "spent") return outOfMemory
       const openRooms = shards.rooms.size + claiming.size
-      const limit = shardedLimit(capacity.rooms)
-      return claiming.has(room) || hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, limit)
+      const demand = purpose === "client" ? "client" : "due"
+      return hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, shardedRoomsMax)
         ? Effect.void
         : refuse("too-many-rooms")
     }
 
     const load = Effect.fnUntraced(
-      function*(room: RoomId, options?: RoomOptions | Opener | null, purpose: Demand | "close" = "client") {
+      function*(room: RoomId, options?: RoomOptions | Opener | null, purpose: Purpose = "client") {
         const shard = shards.owned.get(shardOf(group, room))
         const hosted = shards.rooms.get(room)
         // An ended room is unloaded as soon as its last event is in the journal.
         if (hosted?.state.sealed !== undefined) return yield* outdated
         if (hosted !== undefined) return hosted.state.ended ? yield* away : hosted
         if (shard === undefined || shards.unstored.has(room)) return yield* away
-        const admitted = Effect.suspend(() => admit(shard, room, purpose === "close" ? "due" : purpose))
+        const admitted = (mayHaveSeats: boolean) =>
+          Effect.suspend(() => admit(shard, room, purpose === "player" && !mayHaveSeats ? "client" : purpose))
         const resume = (state: RoomState, cause?: "migrated" | "woken") =>
           Effect.gen(function*() {
             if (state.time?.deadlineMs != null && !(yield* uptime.read(shard, state))) return yield* away
-            yield* admitted
+            yield* admitted(state.seats.length > 0)
             return shards.resume(shard, state, cause)
           })
 
         /** The room is stored before it is hosted, and then has to be the only one of its name. */
         const open = Effect.fnUntraced(function*(replaced: Namesake | undefined, end: End | null) {
-          yield* isRetiring(known.now, group) ? refuse("version") : admitted
+          yield* isRetiring(known.now, group) ? refuse("version") : admitted(false)
           claiming.add(room)
           const place = { room, end, reign: shards.reignOf(shard) }
           const state = yield* opened(context, place, yield* freshSeeds(game), options ?? null)
@@ -127,12 +139,12 @@ export const make = Effect.fnUntraced(
           const winner = yield* fetch(shard, room)
           if (winner._tag !== "ready") return yield* away
           if (winner.state.seed !== state.seed || winner.state.seq !== state.seq) return yield* resume(winner.state)
-          yield* admitted
+          yield* admitted(false)
           measure("placements", 1, "opened")
           return shards.host(shard, state, [], 0)
         }, Effect.ensuring(Effect.sync(() => claiming.delete(room))))
 
-        yield* admitted
+        yield* admitted(true)
         const found = yield* fetch(shard, room)
         if (found._tag === "blocked") {
           return yield* purpose === "close" ? open(found.room, { seq: found.room.last.seq }) : found.error

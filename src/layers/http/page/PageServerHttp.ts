@@ -178,6 +178,8 @@ export const portFrom = 8080
 const pageAt = (port: number, key: string) => (address: string) =>
   `http://${Networks.withPort(address, port)}/#key=${key}`
 const portsTried = 200
+/** The kernel drops connections beyond this, and their clients retry only after seconds. */
+const backlog = 4_096
 
 const tooMany = "Too many connections to the page; closing the oldest. Players who share "
   + "an address need a higher limit: --per-address idle=N."
@@ -202,10 +204,10 @@ const listenError = (error: NodeJS.ErrnoException, host: string, port: number): 
 
 const bind = (server: Listener, host: string, port: number | undefined): Effect.Effect<number, GatewayError> => {
   if (port !== undefined) {
-    return listen(server, host, port).pipe(Effect.mapError((error) => listenError(error, host, port)))
+    return listen(server, host, port, backlog).pipe(Effect.mapError((error) => listenError(error, host, port)))
   }
   const from = (candidate: number): Effect.Effect<number, GatewayError> =>
-    listen(server, host, candidate).pipe(
+    listen(server, host, candidate, backlog).pipe(
       Effect.catchAll((error) =>
         isTaken(error) && candidate + 1 < portFrom + portsTried
           ? from(candidate + 1)

@@ -83,7 +83,15 @@ const memberRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
 })
 
 /** WebSocket close codes (RFC 6455, 7.4.1). */
-const closeCodes = { over: 1000, leaving: 1001, silent: 1001, invalid: 1008, moving: 1012, slow: 1013 } as const
+const closeCodes = {
+  over: 1000,
+  leaving: 1001,
+  silent: 1001,
+  invalid: 1008,
+  moving: 1012,
+  slow: 1013,
+  busy: 1013
+} as const
 const closesWithinMs = 2_000
 
 const notBinary = JSON.stringify({
@@ -115,7 +123,7 @@ const make = Effect.gen(function*() {
 
   const accept = (request: IncomingMessage, duplex: Duplex, head: Buffer, serve: Serve): void => {
     const visitor = socket.visitor(request.socket.remoteAddress ?? "", request.headers)
-    if (sessions.isFull(visitor)) {
+    if (sessions.isFull(visitor) && !sessions.hasMargin(visitor)) {
       return refuseUpgrade(duplex, "503 Refused", "too many clients on this node or from your address")
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
@@ -126,9 +134,17 @@ const make = Effect.gen(function*() {
         isGuest: !hasKey(request.headers, socket.ownKey),
         isOpen: () => ws.readyState === 1,
         hasUnread: () => Turns.hasUnread(duplex),
+        hasBacklog: Turns.hasBacklog,
         bufferedBytes: () => duplex.writableLength
       })
     })
+  }
+
+  const close = (ws: WebSocket, why: keyof typeof closeCodes): void => {
+    if (!atOnce.has(why as SessionEnd)) ws.close(closeCodes[why], why)
+    // A reset would discard the last messages if the client is still sending.
+    if (why === "over" || why === "moving" || why === "busy") clock.after(closesWithinMs, () => ws.terminate())
+    else ws.terminate()
   }
 
   const serveBinary = (duplex: Duplex): Serve => (ws, visitor, shared) => {
@@ -137,10 +153,7 @@ const make = Effect.gen(function*() {
       ...WebSocketWriter.make(ws, duplex),
       sendNewest: null,
       ask: () => ws.ping(),
-      end: (why) => {
-        if (!atOnce.has(why)) ws.close(closeCodes[why], why)
-        ws.terminate()
-      }
+      end: (why) => close(ws, why)
     }, visitor)
     ws.on("message", (data, isBinary) => {
       if (!isBinary && shared.isOpen()) ws.send(notBinary)
@@ -154,13 +167,7 @@ const make = Effect.gen(function*() {
   }
 
   const serveJson = (Player: typeof JsonPlayer, node: JsonNode, version: string): Serve => (ws, visitor, shared) => {
-    const end: JsonSocket["end"] = (why) => {
-      if (!shared.isOpen()) return
-      if (!atOnce.has(why as SessionEnd)) ws.close(closeCodes[why], why)
-      // A reset would discard the last messages if the client is still sending.
-      if (why === "over" || why === "moving") clock.after(closesWithinMs, () => ws.terminate())
-      else ws.terminate()
-    }
+    const end: JsonSocket["end"] = (why) => shared.isOpen() ? close(ws, why) : undefined
     const write: JsonSocket["write"] = (bytes, fin) => ws.send(bytes, { binary: false, fin })
     const ping: JsonSocket["ping"] = (number) => ws.ping(Uint8Array.of(number))
     const player = new Player(node, { ...shared, write, ping, end }, visitor, version)

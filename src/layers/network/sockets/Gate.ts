@@ -69,6 +69,7 @@ export const server = (
     if (outside.size > 0) timer = setTimeout(admitQueued, Turns.isOver() ? 1 : checkEveryMs)
   }
   const onConnection = (socket: Socket): void => {
+    Turns.accepted()
     outside.set(socket, null)
     if (tryOne(socket)) return
     if (outside.size > rates.outside) {

@@ -123,6 +123,29 @@ const next = (): void => {
   }
 }
 
+/** This many visitors in a row, or waiting to be read, show that more are coming. */
+const backlogLeast = 8
+/** The connections that have been accepted in consecutive iterations of the event loop, and their number at its last one. */
+let streak = 0
+let streakBefore = 0
+
+const followStreak = (): void => {
+  if (streak === streakBefore) streak = 0
+  else setImmediate(followStreak)
+  streakBefore = streak
+}
+
+/** Call it for each new connection. */
+export const accepted = (): void => {
+  if (streak++ === 0) setImmediate(followStreak)
+}
+
+/**
+ * Whether connections arrive faster than they are accepted and read. The event loop accepts only one in each iteration, so
+ * any other work slows that down.
+ */
+export const hasBacklog = (): boolean => streak >= backlogLeast || visitors.readers.size >= backlogLeast
+
 const exempted = new WeakSet<Socket>()
 
 /** Reads a socket at full speed until the returned function is called. Only for a sender that has proved its right to it. */

@@ -41,6 +41,7 @@ export interface Situation {
   /** Set while a tab that was frozen looks for the others. */
   readonly isReconnecting?: boolean
   readonly download?: SessionDetails["download"]
+  readonly queue?: SessionDetails["queue"]
   /** Whether the link is too slow for all the views. */
   readonly isWeak?: boolean
   /** Time since the last view, or null before the first. */
@@ -112,8 +113,9 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   if (link._tag === "lost") {
     return wait(words.banner.lost, words.banner.seatKept)
   }
+  const { download, isWeak, queue } = situation
+  if (queue !== undefined) return wait(words.banner.queued(queue.place, Math.ceil(queue.waitMs / 1_000)))
   if (moved === "arriving") return wait(words.banner.rejoining)
-  const { download, isWeak } = situation
   // A weak link is always in the middle of some view, but only a long one holds up the game.
   if (download !== undefined && (silentMs === null || silentMs > loadingAfterMs)) {
     return wait(words.banner.loading(10 * Math.floor(10 * download.receivedBytes / download.totalBytes)))

@@ -295,6 +295,7 @@ export const english = {
     lost: "Lost the connection. Reconnecting…",
     noBot: "No more bots can be added right now.",
     reconnecting: "Reconnecting…",
+    queued: (place: number, seconds: number) => `You are number ${place} in the queue, about ${seconds} s to go.`,
     loading: (percent: number) => `Loading the game… ${percent}%`,
     weak: "Your connection is weak, so the game may stutter.",
     seatKept: "Your seat is reserved for a short time.",

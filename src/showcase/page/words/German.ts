@@ -301,6 +301,7 @@ export const german: Words = {
     lost: "Verbindung verloren. Neuer Versuch …",
     noBot: "Im Moment sind keine weiteren Bots möglich.",
     reconnecting: "Verbindung wird wiederhergestellt …",
+    queued: (place, seconds) => `Du bist auf Platz ${place} der Warteschlange, noch etwa ${seconds} s.`,
     loading: (percent) => `Das Spiel wird geladen … ${percent} %`,
     weak: "Deine Verbindung ist schwach, deshalb kann das Spiel ruckeln.",
     seatKept: "Dein Platz bleibt kurze Zeit reserviert.",

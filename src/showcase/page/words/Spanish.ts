@@ -298,6 +298,7 @@ export const spanish: Words = {
     lost: "Se perdió la conexión. Reconectando…",
     noBot: "Ahora mismo no se pueden añadir más bots.",
     reconnecting: "Reconectando…",
+    queued: (place, seconds) => `Ocupas el puesto ${place} en la cola; faltan unos ${seconds} s.`,
     loading: (percent) => `Cargando el juego… ${percent} %`,
     weak: "Tu conexión es débil, así que el juego puede ir a saltos.",
     seatKept: "Tu puesto queda reservado unos instantes.",

@@ -1,0 +1,33 @@
+/** Mutants of the admission of clients, and of the absences that do not count. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { Scenario } from "./stories.ts"
+
+const lockouts = "core/cluster/Lockouts.ts"
+const waiting = "a seat is kept while its player waits in a queue, within a bound"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "keeping the seats of a lost gateway",
+    edits: [edit(lockouts, "this.gateways.untilMs(record.node, nowMs)", "-Infinity")],
+    scenario: "a player whose gateway has died gets time to move, but not for ever",
+    caughtBy: /^forfeit/
+  },
+  {
+    lacks: "keeping the seat of a player who waits",
+    edits: [edit(lockouts, "record !== undefined", "false")],
+    scenario: waiting,
+    caughtBy: /^forfeit/
+  },
+  {
+    lacks: "a bound on lockouts",
+    edits: [edit(lockouts, "Math.min(untilMs, fromMs + lockoutMsMax)", "untilMs")],
+    scenario: waiting,
+    caughtBy: /^held/
+  },
+  {
+    lacks: "asking for a seat above the limit on clients",
+    edits: [edit("layers/clients/sessions/Admission.ts", "session.isAboveLimit", "false")],
+    scenario: "a full gateway admits a player who has a seat, and a newcomer once there is space",
+    caughtBy: /^limit/
+  }
+]

@@ -178,7 +178,7 @@ describe("errors before anything starts", () => {
     for (const args of [["program/hostless.js"], ["--input-type=module", "--eval", attaching]]) {
       const { status, stderr } = spawnSync(process.execPath, [...imitated, ...args], { encoding: "utf8" })
       assert.equal(status, 1)
-      assert.include(stderr, "needs Node, and cannot run on Bun or Deno")
+      assert.match(stderr, /needs Node, and cannot run on Bun or Deno/)
     }
   })
 

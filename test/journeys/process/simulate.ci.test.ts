@@ -1,11 +1,12 @@
 /** `hostless simulate` as users see it: determinism across processes, the report, and exit codes. */
 import { strict as assert } from "node:assert"
+import { spawnSync } from "node:child_process"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
-import { join } from "node:path"
+import { dirname, join } from "node:path"
 import { describe, test } from "vitest"
 import { rarely, slow } from "../../setup/slow.ts"
 import { gameFile } from "./gameFile.ts"
-import { run, temporaryDirectory } from "./nodes.ts"
+import { node, program, run, temporaryDirectory } from "./nodes.ts"
 
 describe("hostless simulate", () => {
   slow(test)("gives byte-equal traces for the same seed, in two processes", async () => {
@@ -56,13 +57,15 @@ describe("hostless simulate", () => {
     assert.match(stdout, /No promise was broken\.$/m)
   })
 
-  test("names the game's line when a call of ctx throws", async () => {
+  test("names the game's line when a call of ctx throws", () => {
     const file = gameFile(
       `import { game, move, Schema } from "hostless/games"
       export default game({ name: "report", State: Schema.Struct({}), setup: () => ({}), moves: {
         report: move(Schema.Literal(99), (state, seat, ctx) => void ctx.player(seat)) } })`
     )
-    const { stderr, stdout } = await run(["simulate", file, "--seeds", "1"])
+    // It saves the failure's recording in the current directory.
+    const args = [program, "simulate", file, "--seeds", "1"]
+    const { stderr, stdout } = spawnSync(node, args, { cwd: dirname(file), encoding: "utf8" })
     assert.match(stdout + stderr, /moves\.report threw RangeError: ctx\.player.*game\.mjs:3:/)
   })
 

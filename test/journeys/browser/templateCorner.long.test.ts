@@ -59,6 +59,8 @@ const covered = (): ReadonlyArray<string> => {
 const outOfReach = (mayScroll: boolean): ReadonlyArray<string> =>
   Array.from(document.querySelectorAll("button, input, select, .paper")).filter((control) => {
     if (!control.checkVisibility({ visibilityProperty: true }) || control.closest("[inert]") !== null) return false
+    // The list of players in party continues below the game.
+    if (!mayScroll && control.closest(".people") !== null) return false
     if (mayScroll) control.scrollIntoView({ block: "center" })
     const { bottom, height, left, right, top, width } = control.getBoundingClientRect()
     // Cards overlap, but their left edge shows.

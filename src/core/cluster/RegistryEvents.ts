@@ -27,7 +27,9 @@ const inherited = (before: Registry, after: Registry, gone: Member): ReadonlyArr
   }
   if (taken.length < locks.length) {
     const notes = { from: gone.name, shards: locks.length - taken.length, epoch: after.version }
-    events.push({ level: "warning", text: "shards had no standby; their rooms resume from the journal", notes })
+    // A runner that drains saves its rooms first, and logs it if it cannot. The last runner of a deploy has nobody to take over.
+    const level = gone.isDraining ? "info" : "warning"
+    events.push({ level, text: "shards had no standby; their rooms resume from the journal", notes })
   }
   return events
 }

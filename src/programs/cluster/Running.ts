@@ -64,7 +64,7 @@ export const server = (
       NodeProgram.untilInterrupted(
         Commentary.showPage(setup).pipe(
           Effect.zipRight(Invitations.show(setup.privacy, true)),
-          Effect.zipRight(Commentary.start({ ...setup, file: ShardedServer.fileOf(ofRunner) })),
+          Effect.zipRight(Commentary.start({ ...setup, storageFile: ShardedServer.fileOf(ofRunner) })),
           Effect.zipRight(runnerFailure)
         )
       )

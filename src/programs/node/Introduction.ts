@@ -20,7 +20,7 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   /** Undefined in a peer cluster. */
   readonly storage?: "embedded" | "PostgreSQL" | undefined
   /** The embedded storage's file. */
-  readonly file?: string | null
+  readonly storageFile?: string | null
   /** The option that has selected the peer cluster for a game that would otherwise run on a storage. */
   readonly selectedBy?: string | null
   readonly app?: Option.Option<string>
@@ -104,8 +104,8 @@ const continuation = ({ command, election, quorum, storage }: Setup): string =>
     }`
 
 /** Where the embedded storage is, or why your own game has none. */
-const roomsOf = ({ dataDir = Option.none(), file, selectedBy }: Setup): ReadonlyArray<string> => {
-  if (file) return [`Rooms are saved in ${resolve(file)}`]
+const roomsOf = ({ dataDir = Option.none(), selectedBy, storageFile }: Setup): ReadonlyArray<string> => {
+  if (storageFile) return [`Rooms are saved in ${resolve(storageFile)}`]
   if (!selectedBy) return []
   const place = Option.isSome(dataDir) ? `saves its rooms in ${dataDir.value}` : "saves nothing without --data-dir"
   return [`${selectedBy} selects a peer cluster. This server ${place}.`]

@@ -45,11 +45,14 @@ test("a room survives a throw, a typo, a new field and a restart, and each line 
 })
 
 test("a script connects to the dev server's own address, and a single node logs no warning", async () => {
-  const dev = await devProject({ "game.ts": rules("") })
+  const server = `import { defineServer } from "hostless/server"
+    export default defineServer({ onEffect: () => {} })`
+  const effect = "Effect: Schema.String,"
+  const dev = await devProject({ "game.ts": rules(effect), "server.ts": server }, { server: "./server.ts" })
   const room = await connect({ game: notes, url: dev.url, timeoutMs: 60_000 })
   onTestFinished(() => room.close())
   await room.moves.play("a")
-  await dev.save(rules("tickRate: 20"))
+  await dev.save(rules(`${effect} tickRate: 20`))
   await soon("the new node", () => room.connection.node === "node-2" && room.connection.status === "connected")
   await room.moves.play("b")
   expect([...dev.said, ...dev.errors].filter((line) => /warn|error/i.test(line))).toEqual([])

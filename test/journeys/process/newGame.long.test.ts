@@ -24,6 +24,7 @@ test("a new game passes its tests, and can be played from its file alone", async
   const lan = new Lan()
   const command = ["play", join(game, "game.js"), "--headless", "--bots", "2"]
   const nodes = await lan.startAll(1, { command })
+  assert.doesNotMatch(nodes[0]!.stderr, /Rooms are saved/)
   const [before] = await untilAll(
     "a coin to be found",
     nodes,

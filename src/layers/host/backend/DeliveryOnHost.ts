@@ -12,6 +12,7 @@ import { RoomOrdering, type RoomOrderingService } from "../../../services/host/R
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { Journal, noJournal } from "../../../services/storage/Journal.ts"
 import { select } from "../../network/queues/Select.ts"
+import { DevHooks } from "../ticking/DevHooks.ts"
 import * as Delivery from "./Delivery.ts"
 
 const withoutQuorum =
@@ -29,7 +30,9 @@ const deliver = Effect.fnUntraced(function*(store: RoomOrderingService["store"] 
   }
   const [election, replica, server] = yield* Effect.all([Election, Replica, GameServer])
   const isStored = (yield* Journal) !== noJournal
-  if (!isCommitted && !(yield* ClusterConfig).quorum) yield* Effect.logWarning(withoutQuorum)
+  // A dev server's nodes share one machine, so no network can split them.
+  const maySplit = !isCommitted && !(yield* ClusterConfig).quorum && (yield* DevHooks) === null
+  if (maySplit) yield* Effect.logWarning(withoutQuorum)
   let isShared = false
   const withEffects = select(replica, (state) => pendingIn(state).length > 0 ? state : undefined)
   yield* Delivery.start({

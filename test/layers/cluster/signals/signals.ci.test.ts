@@ -77,7 +77,12 @@ it("a takeover or a drain is one event, however many shards it moves", () => {
     { level: "info", text: "runner left", notes: { runner: "a", runners: 1 } },
     { level: "warning", text: "shards taken over", notes: { from: "a", to: "b", shards: 3, cause: "crash", epoch: 5 } }
   ])
+  const alone = registry
   assert.match(textsOf({ _tag: "say", by: 2, what: "leaving" })[1], /no standby/)
+
+  registry = alone
+  eventsOf({ _tag: "say", by: 2, what: "draining" })
+  assert.deepEqual(eventsOf({ _tag: "say", by: 2, what: "leaving" }).map(({ level }) => level), ["info", "info"])
 
   registry = protectedByB
   assert.deepEqual(textsOf({ _tag: "say", by: 1, what: "draining" }), ["runner draining"])

@@ -59,6 +59,20 @@ interface Seeker {
 export const seekerOf =
   (room: Seeker, nodes: Opening["nodes"], relocate: Options["relocate"]): ClientEvents["seek"] => async (link) => {
     const { clock, cluster, connection } = room.client
+    if (room.error?.reason === "busy") {
+      connection.put({ _tag: "alone", door: "full" })
+      await sleep(clock, busyPauseMs)
+      // Behind a load balancer that takes its servers in turn, a probe before each socket would always find the other server.
+      const sole = relocate === undefined && link.failures === 0 ? await nodes.sole().catch(() => null) : null
+      if (sole !== null) return sole
+      // A page that shows the problem would flicker with each new connection.
+      const waitsForSpace = relocate !== undefined && room.client.session.seat === null
+      for (let isFull = waitsForSpace; isFull && !room.isClosed;) {
+        await nodes.find().catch(() => null)
+        isFull = nodes.full !== null
+        if (isFull) await sleep(clock, busyPauseMs)
+      }
+    }
     if (relocate !== undefined) {
       if (!NodeLink.seeks(link)) return null
       for (const other of cluster?.elsewhere ?? []) {
@@ -69,7 +83,6 @@ export const seekerOf =
       }
     }
     if (room.error?.reason === "version") await sleep(clock, backoffMs.first * 2)
-    if (room.error?.reason === "busy") await sleep(clock, busyPauseMs)
     const found = await nodes.find().catch((error: unknown) =>
       new ClientError("unreachable", `Cannot look up the nodes: ${error}`)
     )

@@ -116,6 +116,10 @@ await decided(screens)
 const crowd = Array.from({ length: 30 }, (_, i) => many(16, () => hold(`10.99.1.${i + 1}`, ports.page, upgrade(node))))
   .flat()
 await decided(crowd)
+// Those in the margin for players with a seat are turned away once they have claimed none.
+const isKept = (/** @type {Held} */ { text }) => !text().includes("busy")
+const keptUntil = performance.now() + 7_000
+while (letIn(crowd.filter(isKept)) > 240 && performance.now() < keptUntil) await setTimeout(20)
 const own = [
   hold("127.0.0.1", ports.page, upgrade("127.0.0.1")),
   hold(
@@ -134,7 +138,7 @@ process.stdout.write(JSON.stringify({
   held,
   udp,
   screens: letIn(screens),
-  crowd: letIn(crowd),
+  crowd: letIn(crowd.filter(isKept)),
   own: letIn(own),
   answers
 }))

@@ -1,7 +1,7 @@
 /** Stories in which the servers keep players out. */
 import { Layer, Schema } from "effect"
 import assert from "node:assert/strict"
-import type { ClientError, QueuePlace, Room } from "../../../src/browser/client/index.ts"
+import type { ClientError, Endpoint, QueuePlace, Room } from "../../../src/browser/client/index.ts"
 import { lockoutMsMax, movingMs } from "../../../src/core/cluster/Lockouts.ts"
 import { joinsMax } from "../../../src/core/network/admission/JoinQueue.ts"
 import { type AnyGame, game } from "../../../src/entries/games.ts"
@@ -91,6 +91,24 @@ export const stories = {
       await world.sleep(3_000)
       running.close("Bo")
       assert.equal(await patient, "in")
+    }
+  },
+
+  "a newcomer gets past a full gateway behind a load balancer that takes its servers in turn": {
+    game: Table,
+    release: { screensMax: 1 },
+    tell: async ({ running }) => {
+      await running.visit("Ada", { through: "gateway 1", address: "10.0.0.1" })
+      const [full, free] = running.servers.endpoints("Bo", { through: "gateway 1", address: "10.0.0.2" })
+      let requests = 1
+      const next = () => (requests++ % 2 === 0 ? full : free)!
+      const balancer: Endpoint = {
+        address: "balancer",
+        open: (events) => next().open(events),
+        probe: () => next().probe()
+      }
+      const bo = await running.visit("Bo", { transport: { endpoints: async () => [balancer] } })
+      assert.deepEqual([bo.connection.node, requests], ["gateway 2", 4])
     }
   },
 

@@ -38,7 +38,7 @@ export const postponed = <State extends RoomState>(state: State, outages: Outage
     countedMs = untilMs
   }
   if (timers.every((timer, at) => timer === before[at])) return state
-  const sorted = timers.toSorted((a, b) => a.atMs - b.atMs)
+  const sorted = [...timers].sort((a, b) => a.atMs - b.atMs)
   return {
     ...state,
     time: { ...time, deadlineMs: sorted[0]!.atMs },

@@ -1,6 +1,7 @@
 /** Pong in the built-in page, on two real servers. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
+import { relaxed } from "../process/machine.ts"
 import { agreed, Lan, split, untilAll } from "../process/nodes.ts"
 import { browsing, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -11,7 +12,7 @@ describe.skipIf(findChromium() === null)("Pong on servers", () => {
   const { open } = browsing({ webgl: false })
 
   it("calls the host by its name, and offers a bot and one count of wins after the opponent has left", async () => {
-    const nodes = await new Lan().startAll(2, { command: ["serve", "pong"] })
+    const nodes = await new Lan().startAll(2, { command: ["serve", "pong"], env: relaxed() })
     const { host, others: [follower] } = split(nodes, await untilAll("one host", nodes, agreed))
     const { page: ada } = await open(follower!.page)
     const { page: bo } = await open(host.page)

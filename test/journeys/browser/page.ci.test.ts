@@ -165,6 +165,10 @@ describe.skipIf(findChromium() === null)("the page", () => {
     const touches = await page.context().newCDPSession(page)
     const touch = (type: "touchStart" | "touchMove" | "touchEnd", x = 0, y = 0) =>
       touches.send("Input.dispatchTouchEvent", { type, touchPoints: type === "touchEnd" ? [] : [{ x, y }] })
+    await page.waitForFunction(() => {
+      const { clientHeight, clientWidth } = document.querySelector(".board")!
+      return clientHeight > clientWidth
+    })
     const box = (await page.locator(".board").boundingBox())!
     await touch("touchStart", box.x + 100, box.y + 100)
     await page.locator(".stick").waitFor()
